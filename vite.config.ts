@@ -88,7 +88,7 @@ export default defineConfig({
         'src/runs/weak-points/price/answer.ts',
         'src/runs/weak-points/watch/serve.ts',
         'src/runs/weak-points/serve.ts',
-        'src/runs/weak-points/applied/answer.ts',
+        'src/runs/designs/applied/answer.ts',
       ],
       chunks: {
         simulation: 'src/worker/simulation.worker.ts',

@@ -4,6 +4,7 @@ import type { Trial } from '../../domain/weak-points/analysis.ts';
 import { createShelf } from '../../runs/files/shelf.ts';
 import { collected, designOf } from '../../runs/weak-points/testing/inventories.ts';
 import { toFile } from '../../scenario/to-file.ts';
+import { changeDesign, filesLater, lastChange } from './files-later.ts';
 import { createProfile, found, openTab, sample, type Tab } from './testing/browser.ts';
 
 afterEach(() => {
@@ -104,3 +105,19 @@ it('given a changed datacenter, when its entry is deleted, then the browser keep
   await tab.files.mine.remove(id);
   expect([before.length, await earlier.list()]).toEqual([1, []]);
 });
+
+it.each(['a fix', 'another design'])(
+  'given that %s is being opened, when Undo comes, then the earlier datacenter returns with its last action',
+  async (what) => {
+    const { tab } = await openImport();
+    await tab.link.send('pauseVm', { vm: 'vm:1' });
+    const [original, { scenario }] = [await summaryOf(tab), await tab.saved()];
+    const files = filesLater(tab.link, tab.store, new URL('https://lab.test/'));
+    const opening = changeDesign(files, ({ apply, open }) =>
+      what === 'a fix' ? apply(MORE) : open({ ...scenario, name: 'Other' }),
+    );
+    const [, undone] = await tab.until(Promise.all([opening, lastChange.undo()]));
+    expect(undone).not.toBeNull();
+    expect(await summaryOf(tab)).toEqual(original);
+  },
+);

@@ -3,10 +3,11 @@
  * opened with the same history, in the same entry of My datacenters. Undo opens the earlier design again.
  */
 import { hasRealNames } from '../../domain/real-names.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { isTried, type Trial } from '../../domain/weak-points/analysis.ts';
 import type { Link } from '../../link/link.ts';
 import type { LinkError } from '../../protocol/messages.ts';
-import { askApplied } from '../../runs/weak-points/applied/ask.ts';
+import { askApplied } from '../../runs/designs/applied/ask.ts';
 import { writeStored } from '../../ui/stored.ts';
 import { appliedKey, readApplied } from './files-later.ts';
 import { ownActions, valueOf, type MyDatacenters } from './my-datacenters.ts';
@@ -15,6 +16,8 @@ import { changedName } from './version-name.ts';
 export type AppliedChanges = {
   /** Returns the run that it opened. Rejects with the reason if nothing was changed. */
   apply: (trial: Trial) => Promise<{ run: number }>;
+  /** The same for a design of Cost that is a datacenter of its own. */
+  open: (design: Scenario) => Promise<{ run: number }>;
   /** The same for taking back the last change, whatever was done since. */
   takeBack: () => Promise<{ run: number }>;
   canTakeBack: () => Promise<boolean>;
@@ -64,6 +67,11 @@ export const createAppliedChanges = (link: Link, mine: MyDatacenters, base: URL)
       const opened = await mine.openChanged(next).catch(() => ({ ok: false, message: NOT_KEPT }) as const);
       if (!opened.ok) throw new Error(opened.message);
       return note([...stepsOf(open.run), { actions: ownActions(made) }]);
+    },
+    open: async (design) => {
+      const { open } = await present();
+      if (open.isExercise) throw new Error(IN_EXERCISE);
+      return note([...stepsOf(open.run), { actions: 0, before: await mine.openBeside(design) }]);
     },
     takeBack: async () => back(stepsOf((await present()).open.run), await mine.openEarlier()),
     canTakeBack: () => mine.hasEarlier(),

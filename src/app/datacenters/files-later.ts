@@ -3,11 +3,12 @@ import type { Link } from '../../link/link.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { openSource } from '../../ui/export/open-source.ts';
 import { readStored } from '../../ui/stored.ts';
+import type { AppliedChanges } from './applied-changes.ts';
 import type { DatacenterFiles } from './datacenter-files.ts';
 
 export type FilesLater = () => Promise<DatacenterFiles>;
 
-/** The changes of Risks that led to a run: the user's actions up to each. Until version 27, the datacenter `before` it had an entry. */
+/** The changes of Plan that led to a run: the user's actions up to each, and the entry of the datacenter `before` it, if that has its own. */
 type AppliedSteps = { run: number; steps: { before?: number; actions: number }[] };
 
 export const appliedKey = ({ pathname }: URL): string => `failover-lab applied ${pathname}`;
@@ -15,6 +16,20 @@ export const readApplied = (base: URL) => readStored(appliedKey(base)) as Applie
 
 /** Undo asks here first, because the worker knows nothing of a datacenter that was replaced. */
 export const lastChange = { undo: (): Promise<{ run: number } | null> => Promise.resolve(null) };
+
+let changing: Promise<unknown> | null = null;
+
+/** Undo waits for such a change, and then takes it back. It would otherwise hit the action before it. */
+export const changeDesign = <T>(
+  files: FilesLater,
+  change: (changes: AppliedChanges) => Promise<T>,
+): Promise<T> => {
+  const done = files()
+    .then(({ changes }) => changes())
+    .then(change);
+  changing = done.catch(() => {}).finally(() => (changing = null));
+  return done;
+};
 
 /** It also tells the door for exports, and Undo, about the open datacenter. */
 export const filesLater = (link: Link, store: DatacenterStore, base: URL): FilesLater => {
@@ -32,9 +47,11 @@ export const filesLater = (link: Link, store: DatacenterStore, base: URL): Files
   const later = () => (files ??= load());
   openSource.isReal = () => store.getState().datacenter?.realNames === true;
   openSource.table = async () => (await later()).nameTable();
-  lastChange.undo = async () =>
-    readApplied(base)?.run === (store.getState().datacenter?.run ?? -1)
-      ? (await (await later()).changes()).undo()
-      : null;
+  lastChange.undo = async () => {
+    // The first frame of the changed datacenter can arrive after the change has ended.
+    const isChanged =
+      Boolean(await changing) || readApplied(base)?.run === (store.getState().datacenter?.run ?? -1);
+    return isChanged ? (await (await later()).changes()).undo() : null;
+  };
   return later;
 };

@@ -112,6 +112,18 @@ export class MyDatacenters {
     return keep ? this.#afterKeeping((safe) => this.#replace(next, safe)) : this.#replace(next);
   }
 
+  /** Opens a new datacenter, and gives both an entry. Returns that of the one that was open, as the way back. */
+  async openBeside(scenario: Scenario): Promise<number | undefined> {
+    let before: number | undefined;
+    const opened = await this.#afterKeeping((safe) => {
+      before = safe?.id ?? undefined;
+      return this.#replace({ scenario, past: null }, safe);
+    }, []);
+    if (!opened.ok) throw new Error(opened.message);
+    this.keepOpen();
+    return before;
+  }
+
   /** Keeps the open datacenter, and passes its entry to `setAside` before the lesson or drill replaces it. */
   openExercise(next: Next, setAside: (keptAs: number | null) => Promise<void>): Promise<Opened> {
     return this.#afterKeeping(async (safe) => {

@@ -10,7 +10,7 @@ import { playYears } from '../../runs/years/start.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { FilesLater } from '../datacenters/files-later.ts';
+import { changeDesign, type FilesLater } from '../datacenters/files-later.ts';
 
 // Without its server, the page cannot start a worker, and plays the failures itself.
 loadLater(() => import('../../runs/designs/serve.ts'));
@@ -34,15 +34,9 @@ const drawFailure = (shown: ShownFailure) => (
 type CostProps = Pick<ViewProps, 'goTo'> & { files: FilesLater; onReport: () => void };
 
 export function Cost({ files, ...props }: CostProps) {
-  const openDesign: OpenDesign = async (source) => {
-    const { changes, mine } = await files();
-    if (source.kind === 'fixed' && !source.scenario) return (await changes()).apply(source.trial);
-    if (await mine.isExerciseOpen())
-      throw new Error('A lesson or a drill stays on its design. Leave it first.');
-    const opened = await mine.open({ scenario: source.scenario!, past: null }, true);
-    if (!opened.ok) throw new Error(opened.message);
-    mine.keepOpen();
-    return opened;
-  };
+  const openDesign: OpenDesign = (source) =>
+    changeDesign(files, ({ apply, open }) =>
+      source.kind === 'fixed' && !source.scenario ? apply(source.trial) : open(source.scenario!),
+    );
   return <CostView {...props} {...{ playDesigns, playAverages, years, drawFailure, openDesign }} />;
 }

@@ -11,12 +11,12 @@ import { findWeakPoints } from '../../runs/weak-points/start.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { FilesLater } from '../datacenters/files-later.ts';
+import { changeDesign, type FilesLater } from '../datacenters/files-later.ts';
 
 // Without its server, the page cannot start a worker, and plays the failures itself.
 loadLater(() => import('../../runs/weak-points/serve.ts'));
 loadLater(() => import('../../runs/weak-points/watch/serve.ts'));
-loadLater(() => import('../../runs/weak-points/applied/answer.ts'));
+loadLater(() => import('../../runs/designs/applied/answer.ts'));
 loadLater(() => import('../../runs/weak-points/price/answer.ts'));
 loadLater(async () => findWeakPoints.prepare());
 
@@ -43,7 +43,7 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
   const designs = useDesigns(playDesigns, { onlyWithTargets: true });
   const opened = async () => (await files()).changes();
   const changes: Changes = {
-    apply: async (trial) => (await opened()).apply(trial),
+    apply: (trial) => changeDesign(files, ({ apply }) => apply(trial)),
     takeBack: async () => (await opened()).takeBack(),
     canTakeBack: async () => (await opened()).canTakeBack(),
   };

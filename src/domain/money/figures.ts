@@ -83,6 +83,7 @@ export const FIGURES: Record<FigureName, Figure> = {
   }),
   ...inGroup('Offer', {
     quote: amount('Vendor’s quote for hardware and licenses', 0),
+    stillDue: amount('Still to pay for the planned change', 0),
     termYears: row('count', 3, 5)('Term in years', 3),
   }),
   ...inGroup('Offer', { renewalQuote: amount('Quote for renewing VMware, per year', 0) }, 2025),

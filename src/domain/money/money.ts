@@ -67,6 +67,8 @@ export type Figures = {
   quote: number;
   /** For a year of VMware on the present hosts; 0: our estimate applies. */
   renewalQuote: number;
+  /** What an owner has yet to pay for the change that led to this datacenter. */
+  stillDue: number;
   termYears: number;
   sitePerYear: number;
   serverToday: number;

@@ -54,7 +54,9 @@ const ORIGINS: Record<PriceYear, Partial<Record<FigureName, string>>> = {
 
 /** For these, 0 means that nothing was entered, so their fields are empty. */
 export const isOptional = (name: FigureName): boolean =>
-  ['costOfWorkingHour', 'costOfHour', 'dependencePercent', 'quote', 'renewalQuote'].includes(name);
+  ['costOfWorkingHour', 'costOfHour', 'dependencePercent', 'quote', 'renewalQuote', 'stillDue'].includes(
+    name,
+  );
 
 /** What 0 means where it is no amount. */
 const WITHOUT: Partial<Record<FigureName, string>> = {
@@ -64,6 +66,7 @@ const WITHOUT: Partial<Record<FigureName, string>> = {
   leavingPercent: '0: no customers leave',
   customersValue: '0: lost customers are not counted',
   quote: 'For the whole open datacenter as new. If empty, list prices apply',
+  stillDue: 'Added to every design of an owner. Clear it once it is paid',
   renewalQuote: 'For an import from VMware. If empty, the price per core applies',
   perCustomers: '0: they do not grow with customers',
   termYears: 'From 3 to 5',

@@ -3,6 +3,7 @@ import { cellsOf, type Judged, missedIn } from './judge.ts';
 import { keptText } from './names.ts';
 import { rebuiltText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
+import { isStillDue } from './still-due.ts';
 import { isSmaller, joinsHosts, replacesHosts, rowOf, regroupingsOf } from './table.ts';
 
 import { type Row, TARGET_NAMES } from './targets.ts';
@@ -24,7 +25,7 @@ export const phraseOf = ({ design, key, bill }: Column, { alreadyOwned, yours }:
   if (design.keeps && key === 'sameHosts')
     return `moving to Hyper-V on ${keptText(design.keeps, 'our')}${fixes}`;
   if (design.keeps) return 'keeping ' + keptText(design.keeps, 'our') + where + platform + fixes;
-  return `our ${alreadyOwned && !design.isProposed ? 'present' : 'planned'} hardware${platform}${fixes || (upgradeIn(bill) > 0 ? ' with the upgrade' : '')}`;
+  return `our ${alreadyOwned && !design.isProposed && !isStillDue(bill) ? 'present' : 'planned'} hardware${platform}${fixes || (upgradeIn(bill) > 0 ? ' with the upgrade' : '')}`;
 };
 
 /** The name of a column on a paper that is signed, where the company speaks. */
@@ -37,7 +38,7 @@ export const ourName = ({ name, design, bill }: Column, result: Recommendation):
   if (keeps?.closes) return 'Ours, in one site';
   if (keeps && isSmaller(source)) return keeps.hosts < keeps.of ? 'Fewer of ours' : 'Ours, in two sites';
   if (source.kind === 'fixed') return 'Ours, with fixes';
-  if (!additions && upgradeIn(bill) > 0) return 'Ours, upgraded';
+  if (!additions && !isStillDue(bill) && upgradeIn(bill) > 0) return 'Ours, upgraded';
   return bill.now > 0 || additions ? 'Ours, as planned' : 'Ours, unchanged';
 };
 

@@ -2,6 +2,7 @@
 
 import { MINUTE } from '../units.ts';
 import { type Cells, cellsOf, missedIn } from './judge.ts';
+import { isStillDue } from './still-due.ts';
 import {
   joinsHosts,
   replacesHosts,
@@ -66,7 +67,12 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
   }
   if (joinsHosts(source)) return { key: 'joined', name, caption };
   if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
-  if (source.kind === 'open' && !design.additions && upgradeIn(design.bills.owned) > 0)
+  if (
+    source.kind === 'open' &&
+    !design.additions &&
+    !isStillDue(design.bills.owned) &&
+    upgradeIn(design.bills.owned) > 0
+  )
     return { key: 'yours', name: 'Yours, upgraded', caption };
   if (source.kind === 'open' && (design.bills.owned.now > 0 || design.additions))
     return { key: 'yours', name: 'Yours, as planned', caption };

@@ -58,6 +58,7 @@ export type BillLine = {
     | 'upgrade'
     | 'setup'
     | 'retiring'
+    | 'planned'
     | 'subscription'
     | 'support'
     | 'running'

@@ -14,6 +14,7 @@ import { regroupingText, presentHostsText } from './proposal-text.ts';
 import { rebuildingText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
+import { isStillDue } from './still-due.ts';
 import { type Row, ROWS } from './targets.ts';
 import { joinsHosts, replacesHosts } from './table.ts';
 import { upgradingText } from './upgrade.ts';
@@ -152,6 +153,8 @@ const addedText = ({ design: { source, purchase, additions, keeps } }: Column, i
   return stepsText(0, added || '', keeps?.closes);
 };
 
+const keepText = ({ bill }: Column): string => (isStillDue(bill) ? 'Carry out the plan for' : 'Keep');
+
 const exportText = ({ design }: Column): string =>
   `Get a full export before ordering: the files ${design.filesLack}.`;
 
@@ -168,7 +171,7 @@ const headlineOf = (best: Column, result: Recommendation): string => {
   if (best.design.keeps && result.alreadyOwned)
     return `Keep ${keptText(best.design.keeps, 'your')}${addedText(best, true)}.`;
   if (source.kind === 'fixed' || (source.kind === 'open' && result.alreadyOwned))
-    return `Keep ${result.yours.design.additions ? 'your hardware' : result.yours.design.phrase}${addedText(best, result.alreadyOwned)}.`;
+    return `${keepText(best)} ${result.yours.design.additions ? 'your hardware' : result.yours.design.phrase}${addedText(best, result.alreadyOwned)}.`;
   return `${capital(phrase)} ${isPlural ? 'are' : 'is'} the cheapest way to meet your targets.`;
 };
 
@@ -239,7 +242,7 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
   }
   if (best.design.source.kind === 'new') return `Buy ${best.design.purchase} for ${ours}.`;
   return alreadyOwned && !best.design.isProposed
-    ? `Keep our ${yours.design.additions || yours.design.hosts === 1 ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`
+    ? `${keepText(best)} our ${yours.design.additions || yours.design.hosts === 1 ? 'hardware' : formatQuantity(yours.design.hosts, 'host')}${addedText(best, alreadyOwned)}.`
     : `Buy ${yours.design.purchase} for ${ours}${addedText(best, alreadyOwned)}.`;
 };
 

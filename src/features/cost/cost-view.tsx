@@ -49,6 +49,7 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
   const quotes: FigureName[] = decision.columns[0].key === 'stay' ? ['renewalQuote'] : [];
   // That quote is for the whole open datacenter as new, which no vendor is asked for after an import.
   if (!decision.yours.design.clusters || money.quote > 0) quotes.push('quote');
+  if (decision.alreadyOwned && money.stillDue > 0) quotes.push('stillDue');
   const allFigures = (
     <p>
       <Button disabled={changeAll.disabled !== undefined} onClick={changeAll.run}>

@@ -11,6 +11,7 @@ import { FigureTable, type FigureRow } from './figure-table.tsx';
 import { WithAverages, type PlayAverages } from './with-averages.tsx';
 
 const LINES: Record<BillLine['key'], string> = {
+  planned: 'Planned change',
   hosts: 'Hosts',
   storage: 'Shared storage',
   network: 'Network and domain controllers',

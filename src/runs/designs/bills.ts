@@ -2,10 +2,11 @@
 
 import { BILLED_CORES } from '../../domain/money/core-licenses.ts';
 import { type Design, DRIVE_GB, DRIVE_MB, type Pool, devicesOf } from '../../domain/money/designs.ts';
-import { pricesOf } from '../../domain/money/plan.ts';
+import { quoteWithSameDiscount } from '../../domain/money/same-discount.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { item } from '../../domain/targets/bill-items.ts';
 import { billOf, linesOf } from '../../domain/targets/bill.ts';
+import { withStillDue } from '../../domain/targets/still-due.ts';
 import {
   joinsHosts,
   replacesHosts,
@@ -31,12 +32,10 @@ export type Way = 'new' | 'same' | 'stay' | 'refresh';
 
 export const buysHosts = (way: Way): boolean => way === 'new' || way === 'refresh';
 
-/** The user's quote is for the open datacenter. A new design gets one with the same discount, so that it opens at its price. */
-export const withQuote = (file: Scenario, world: World, { open, pricing }: Baseline): Scenario => {
-  if (pricing.money.quote === 0) return file;
-  const [, { hardware, licenses }] = pricesOf([open, openDesign(world)], pricing).designs;
-  return { ...file, money: { ...file.money, quote: hardware + licenses } };
-};
+export const withQuote = (file: Scenario, world: World, baseline: Baseline): Scenario =>
+  baseline.pricing.money.quote === 0
+    ? file
+    : { ...file, money: { ...file.money, quote: quoteWithSameDiscount(openDesign(world), baseline) } };
 
 /** A cluster that the open datacenter lacks is made of its single hosts. */
 const runsVmware = ({ vmware, open }: Baseline, { name = '', replicas, workloads }: Pool): boolean =>
@@ -228,6 +227,13 @@ export const ownersBill = (design: Design, source: Source, baseline: Baseline): 
   };
 };
 
+/** Without the upgrade of Windows, which each design has as its own line. */
+const stillDueIn = (baseline: Baseline): number => {
+  const { pricing, owned, isOutdated, imported } = baseline;
+  const { stillDue } = pricing.money;
+  return stillDue > 0 && isOutdated && !imported ? stillDue - upgradeLine(owned, baseline).now : stillDue;
+};
+
 export const billsOf = (
   design: Design,
   { world, source }: { world: World; source: Source },
@@ -284,6 +290,9 @@ export const billsOf = (
   };
   return {
     bought: whole(),
-    owned: baseline.imported ? whole(baseline.owned) : ownersBill(design, source, baseline),
+    owned: withStillDue(
+      baseline.imported ? whole(baseline.owned) : ownersBill(design, source, baseline),
+      stillDueIn(baseline),
+    ),
   };
 };

@@ -9,15 +9,17 @@ import { answered, OPENING_ANSWERS } from '../../domain/new-datacenter/sizing.ts
 import type { FormValues } from '../../domain/new-datacenter/values.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { amountOf } from '../../domain/targets/bill-items.ts';
-import { cellsOf, missedIn } from '../../domain/targets/judge.ts';
+import { openedFile } from '../../domain/targets/opened.ts';
 import { type Column, recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS, TARGET_NAMES, TARGET_STEPS, type Targets } from '../../domain/targets/targets.ts';
 import { decisionOf, verdictOf } from '../../domain/targets/text.ts';
+import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
+import { restoreEngine } from '../../engine/engine.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
-import { savedAtStart } from '../weak-points/job.ts';
+import { savedAtStart, savedOf } from '../weak-points/job.ts';
 import { openSaved } from '../weak-points/open.ts';
 import { jobOf } from './open.ts';
 import { outcomesIn } from './outcomes.ts';
@@ -79,7 +81,7 @@ const expectRoom = ({ hosts, clusters, vms }: Scenario) => {
   }
 };
 
-const SEEDS = Array.from({ length: sampleSize(3, 60) }, (_, i) => `designs-${i}`);
+const SEEDS = Array.from({ length: sampleSize(3, 60) }, (_, i) => `${process.env.SEED ?? 'designs'}-${i}`);
 
 describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
   const job = { saved: savedAtStart(datacenterOf(seed)) };
@@ -121,23 +123,29 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
     }
   });
 
-  it('when a recommended design is opened, then it meets every target, at the same price', () => {
+  it('when a recommended design is opened, then it meets every target in Risks, at the same price', () => {
     const results = targetsOf(seed).flatMap((targets) => [choice(targets), choice(targets, true)]);
-    for (const [design, alike] of Map.groupBy(results, ({ recommended }) => recommended?.design)) {
-      if (design === undefined) continue;
-      const opened = jobOf(job, design.source);
-      const outcomes = outcomesIn(openSaved(opened.saved).world);
-      expect(alike.flatMap(({ targets }) => missedIn(cellsOf(outcomes, targets)))).toEqual([]);
-      const { bought, owned } = Comparison.of(opened)!.table.designs[0].bills;
-      // A quote stays the user's own figure when a fix is applied.
-      const { quote = 0 } = openSaved(opened.saved).world.money!;
-      const setup = sumOf(bought.lines, ({ key, now }) => (key === 'setup' ? now : 0));
-      const ofFix = quote > 0 ? [bought.now - setup, quote] : [{ bought, owned }, design.bills];
-      const [found, promised] =
-        design.source.kind === 'fixed' && !design.source.scenario
-          ? ofFix
-          : [bought.total, design.bills.bought.total];
-      expect(found).toEqual(promised);
+    for (const [bill, alike] of Map.groupBy(results, ({ recommended }) => recommended?.bill)) {
+      if (bill === undefined) continue;
+      const { id, source } = alike[0].recommended!.design;
+      const file = source.kind !== 'open' && source.scenario;
+      const opened = file ? { saved: savedAtStart(openedFile(file, alike[0])) } : jobOf(job, source);
+      const { world } = openSaved(opened.saved);
+      const [outcomes, after] = [outcomesIn(world), Comparison.of(opened)!.table];
+      const hostIn = ({ designs }: typeof after) =>
+        designs.find((it) => it.id === 'host')!.bills.bought.total;
+      expect([id, hostIn(after)]).toEqual([id, hostIn(table())]);
+      const designs = [{ ...after.designs[0], outcomes }];
+      for (const { targets, alreadyOwned } of alike) {
+        const result = recommend({ ...after, designs }, { targets, alreadyOwned });
+        const { now, perYear } = result.yours.bill;
+        expect([id, targetPageOf(result).label.figure, now, perYear]).toEqual([
+          id,
+          'Meets all',
+          bill.now,
+          bill.perYear,
+        ]);
+      }
     }
   });
 
@@ -164,6 +172,17 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
 });
 
 describe('the run for a window', () => {
+  it('given a clock that runs, then the cells do not depend on the instant of the comparison', () => {
+    const file = datacenterOf(SEEDS[0]);
+    const engine = restoreEngine(openSaved(savedAtStart(file)).world);
+    const [first, ...others] = [0, 37_300, 4_000_700].map((at) => {
+      engine.runUntil(at);
+      const { saved } = jobOf({ saved: savedOf(file, engine.world, []) }, { kind: 'open' });
+      return Object.values(outcomesIn(openSaved(saved).world)).map((it) => [it.downtimeMs, it.lostWorkMs]);
+    });
+    expect(others).toEqual([first, first]);
+  });
+
   it('when it is watched, then prices come before any failure, and the parts add up to the whole table', async () => {
     const [job, played] = [{ saved: savedAtStart(datacenterOf(SEEDS[0])) }, [] as number[]];
     const table = await playDesigns(job, {

@@ -49,6 +49,11 @@ export class Variants {
     return this.#ranOriginal().isFaithful();
   }
 
+  /** Runs the history again, without any change. */
+  unchanged(): World {
+    return this.#run(this.#ranOriginal().original);
+  }
+
   /** `original`: the unchanged datacenter at the start of its cases. */
   testbedWith(trial: Trial, original: World): Testbed | NotApplicable {
     const { repairs, changes, fixes = [] } = trial;

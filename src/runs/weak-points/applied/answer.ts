@@ -65,6 +65,3 @@ export const applied = (history: History, trial: Trial): Applied | NotApplicable
   const result = appliedWorld(history, trial);
   return 'reason' in result ? result : result.made;
 };
-
-export const answer = ({ history, trial }: { history: History; trial: Trial }) =>
-  Promise.resolve(applied(history, trial));

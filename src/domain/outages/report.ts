@@ -55,12 +55,20 @@ export type Harm = Weighed &
     isAutomatic: boolean;
     /** How its machines came back, if all did so on other hosts. */
     moved?: false | 'restarted' | 'running';
+    /** Those that planned work had stopped before the fault. */
+    earlier?: { names: string[]; from: SimMs };
     /** All were down for the same time. */
     isEven?: boolean;
     /** The repair of its fault, if that ended it. */
     repair?: Pick<Moment, 'at' | 'text'> | undefined;
     /** The other faults and actions that hit its machines while they were down, with a clause for each. */
-    setbacks?: { event: FactId; text: string }[];
+    setbacks?: {
+      event: FactId;
+      at: SimMs;
+      text: string;
+      repairedAt: SimMs | undefined;
+      isOfLongest: boolean;
+    }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;
     /** If they are down for different causes: the machines of each, the most first. */
@@ -77,6 +85,10 @@ export type PlannedDowntime = {
   action: string;
   done: string;
   isRepeated: boolean;
+  /** A sentence on why it was more than a pause. Can be empty. */
+  why: string;
+  /** Its machines have failed to start again. */
+  isStuck: boolean;
 };
 
 /** Two sentences, of which the second can be empty. */
@@ -85,7 +97,7 @@ export type Remark = { title: string; detail: string };
 export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   to: SimMs;
   vms: number;
-  /** The worst first: what is still down, the lost work, and the two failures with the most downtime. */
+  /** The worst first: what is still down, the lost work, and the three failures with the most downtime. */
   harms: Harm[];
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
   /** The planned downtime that continues, and the longest other one. */
@@ -96,6 +108,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** What holds most of the machines that are still down, and what prolonged the outages of the headline. Empty if the cause says so. */
   blocker: string;
   reason: string;
+  /** Why the longest outage took so long, if no event shows that. */
+  delay: string;
   /** What brings back the machines that are still down, and when. Can be empty. */
   outlook: string;
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
@@ -109,7 +123,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   pastSiteLosses: string[];
   /** The hosts that are booting after a fault. */
   starting: string[];
-  /** The last failure of an update or of a site failover. */
+  /** The last failure of a backup, an update, an evacuation or a site failover. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
   degraded: {
@@ -164,6 +178,8 @@ export type Advice = Remark &
     measure: 'stayDown' | 'longest' | 'total';
     /** The longest outage of the machines that the change brings back. */
     backAfterMs?: SimMs;
+    /** The longest outage, if that is what is compared. `isOpen`: it lasts beyond the history. */
+    outage?: { from: SimMs; isOpen: boolean };
   };
 
 /** Why no link can open a history. In a link that is not repeatable, the actions would lead to another state. */

@@ -97,28 +97,33 @@ const hostOf = (
   return (ids?.migration && migrations[ids.migration]?.from) ?? ids?.host ?? homes.get(vm);
 };
 
-/** By host if there are few, else by cluster, else by site. The pauses of live migrations have their own lane, as has planned downtime beside failures. */
+/** A machine that failed by itself has its own lane if there is room. The others go by host if there are few, else by cluster, else by site. The pauses of live migrations have their own lane, as has planned downtime beside failures. */
 const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes): Row[] => {
   const nameOf = nameIn(world);
   const hasFailures = outages.some(({ planned }) => !planned);
   const hosts = outages.map((it) => hostOf(world, it, homes));
-  const levels = (['id', 'cluster', 'site'] as const).map((level) =>
+  const levels = (['id', 'id', 'cluster', 'site'] as const).map((level, rank) =>
     Map.groupBy(outages, (it, i) => {
       const host = hosts[i];
       if (isPause(it)) return 'moved live';
-      if (it.planned && hasFailures) return 'in planned work';
-      const place = host && (world.hosts[host]?.[level] ?? host);
+      if (it.planned && hasFailures) return 'as planned';
+      const root = chainOf(world.history, it.because).at(0);
+      if (rank === 0 && !it.planned && root?.ids.vm === it.vm) return it.vm;
+      // Without their array, machines go from node to node, so the first host says nothing about them.
+      const isOfArray = level === 'id' && root?.data?.kind === 'arrayDown';
+      const place = host && (world.hosts[host]?.[isOfArray ? 'cluster' : level] ?? host);
       return place ? `${place === host ? 'on' : 'in'} ${nameOf(place)}` : 'added later';
     }),
   );
-  return Array.from(levels.find(({ size }) => size <= MOST.machines) ?? levels[1], ([where, own]) => {
-    const { size } = new Set(own.map(({ vm }) => vm));
-    return {
-      name: size === 1 && !isPause(own[0]) ? nameOf(own[0].vm) : `${formatCount(size)} ${where}`,
-      members: size,
-      spans: own.map(downSpanOf),
-    };
-  });
+  const countOf = (own: readonly AnyOutage[]) => new Set(own.map(({ vm }) => vm)).size;
+  const named = Map.groupBy(levels.find(({ size }) => size <= MOST.machines) ?? levels[2], ([where, own]) =>
+    countOf(own) === 1 && !isPause(own[0]) ? nameOf(own[0].vm) : `${formatCount(countOf(own))} ${where}`,
+  );
+  return Array.from(named, ([name, groups]) => ({
+    name,
+    members: countOf(groups[0][1]),
+    spans: groups.flatMap(([, own]) => own.map(downSpanOf)),
+  }));
 };
 
 /** A bar for each time in which the same number of members is in one state. That of a failure covers the others, and so counts all that are down. */
@@ -211,7 +216,9 @@ export const lanesOf = (world: World, { facts, outages, services, homes }: Sourc
   const machines = lanesIn('Machines', machineRows(world, outages, homes), MOST.machines, world.now);
   const rows = services.map(({ of, spans: all }) => {
     const spans = all.filter(
-      ({ kind, from, to }) => kind === 'failure' || (to ?? Infinity) - from > LONGEST_PAUSE_MS,
+      ({ from, to }) =>
+        (to ?? Infinity) - from > LONGEST_PAUSE_MS ||
+        all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to)),
     );
     return { name: of, members: 1, spans, outages: wholeOutages(spans) };
   });

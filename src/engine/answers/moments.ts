@@ -107,6 +107,8 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
       { ...reason, data: { ...reason.data, reason: 'machines could not be moved off it' } },
       nameOf,
     );
+  if (reason?.kind === 'nodeNotEvacuated')
+    return `The evacuation of ${nameOf(reason.ids.host!)} ended early: ${reason.data!.reason}`;
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
   const [root] = chainOf(world.history, cause);
   const noun = order && order.kind === 'ordered' && actionNoun(order);
@@ -139,6 +141,12 @@ const DONE = [
   ['backUpVm', 'backed up'],
 ] as const;
 
+const MOVES = [
+  ['quickMigrate', 'quick migration'],
+  ['liveMigrate', 'live migration'],
+  ['vmotion', 'VMotion'],
+] as const;
+
 /** Only the actions whose jobs have completed are told as done. */
 const ordersText = (orders: readonly Fact[], names: readonly string[], world: World): string => {
   const [[first], subject] = [orders, listed(names, 3)];
@@ -162,9 +170,14 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}${noun && orders.length === 1 && ms >= MINUTE ? `, which took ${formatDuration(ms)}` : ''}`;
   if (isDone && first.data!.command === jobLabel('bringWitnessOnline'))
     return `The witness of ${subject} was brought online`;
+  if (first.data!.command === jobLabel('addNode'))
+    return `An administrator ${isDone ? 'added' : 'began to add'} ${subject}`;
   if (first.data!.command === jobLabel('moveGroup'))
     return `An administrator ${isDone ? 'moved' : 'began to move'} ${subject}`;
   if (!noun) return `An administrator chose "${first.data!.command}" for ${subject}`;
+  // The job of a migration lasts longer than the move.
+  const move = MOVES.find(([kind]) => jobLabel(kind) === first.data!.command);
+  if (move && isDone) return `An administrator moved ${subject} by ${move[1]}`;
   if (ms > 0 && orders.length === 1) return `${capitalized(noun)} took ${formatDuration(ms)}`;
   return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ' (still in progress)' : ''}`;
 };

@@ -80,9 +80,11 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
   return { text: sentences(first.reason, first.next), told: [first] };
 };
 
-/** These only keep users from reaching virtual machines, so they are not why one restarts. */
+/** These keep users from reaching virtual machines, or machines from starting, so they are not why one restarts. */
 const OUT_OF_REACH: ReadonlySet<Cause['fault']> = new Set([
   null,
+  'arrayDown',
+  'lunLost',
   'nicFailure',
   'networkDown',
   'virtualNetworkMissing',

@@ -75,9 +75,15 @@ export const outageHeadline = (outage: Outage | null, state: DatacenterState): L
   // "3 of 12" would lay all of them at the door of what took down the last three.
   if (allCauses && downIn(state).length > 1)
     return { sentence, detail: sentences(causesSentence(allCauses), progress(outage, state, true).outlook) };
-  // Virtual machines restart because their storage is back, however long ago it failed.
+  // Virtual machines restart because their storage or their only host is back, however long ago it failed.
   const repaired =
-    effect && causes.every(({ fault }) => OF_STORAGE.has(fault)) && repairedText(causes, state);
+    effect &&
+    causes.every(
+      ({ fault, ids }) =>
+        OF_STORAGE.has(fault) ||
+        downIn(state).every(({ group, lastHost }) => !group && lastHost === ids.host),
+    ) &&
+    repairedText(causes, state);
   const cause = repaired ? sentenceOf(repaired) : outage.cause;
   const both = together(repaired || causesStatement(causes), effect);
   if (both.length <= LINE) return { sentence: both, detail };

@@ -52,7 +52,7 @@ export const withFailover = (
     return {
       tone: forced || newer ? 'error' : 'busy',
       sentence: newer ? briefly(newer) : `${site.name} is failing over to ${to}.`,
-      detail: sentences(newer && `The failover to ${to} has not ended.`, detail),
+      detail: sentences(newer && `The failover to ${to} is still running.`, detail),
     };
   }
   const needsDns =

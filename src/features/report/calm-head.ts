@@ -1,5 +1,5 @@
 /** The head of a report on a history in which no machine failed. */
-import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
+import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Report } from '../../domain/outages/report.ts';
 
 import { MINUTE } from '../../domain/units.ts';
@@ -21,6 +21,18 @@ import { worstService, servicesText, degradedText } from './head-services.ts';
 const survivedTexts = (report: Report, none: string): string[] => {
   const { risk, openFaults, pastFaults, unprotected } = report;
   const past = pastFaults.length > 3 ? `${pastFaults.length} faults occurred` : clauses(pastFaults);
+  const site = clauses(report.pastSiteLosses);
+  if (
+    !site &&
+    !openFaults.at(0)?.isSite &&
+    report.starting.length > 0 &&
+    risk &&
+    past &&
+    past.length <= LONGEST_CAUSES
+  )
+    return [`${none}, although ${past}.`, ...riskTexts(report)];
+  if (site && !openFaults.at(0)?.isSite && (risk ?? openFaults.length > 0))
+    return [`${none}, although ${site}.`, ...riskTexts(report)];
   const leadsRisk = risk && !openFaults.at(0)?.isSite;
   const worst = leadsRisk ? risk.result : openFaults.at(0)?.state;
   const isBrief = leadsRisk && risk.why && `${risk.why}${risk.result}`.length <= LONGEST_CAUSES;
@@ -32,15 +44,15 @@ const survivedTexts = (report: Report, none: string): string[] => {
         leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) },
         Boolean(risk?.sentence && risk.why),
       ),
-      report.pastSiteLosses.length > 0 ? `${capitalized(clauses(report.pastSiteLosses))} for a time.` : '',
+      sentence(site),
     ];
   const starting = startingText(report);
   const isWhole = (past || report.freeze) && unprotected.length === 0 && !starting;
   return [
     ...(past.length > LONGEST_CAUSES
-      ? [`${none}.`, sentence(past)]
-      : [`${none}${past && `, although ${past}`}.`]),
-    isWhole ? 'Nothing is left to repair.' : (unprotected.at(0)?.title.replace(/:$/, '.') ?? ''),
+      ? [`${none}.`, `Earlier, ${past}.`]
+      : [`${none}${past && `, although ${(pastFaults.length === 1 && site) || past}`}.`]),
+    isWhole ? 'Nothing is left to repair.' : sentences(unprotected.at(0)?.title, unprotected.at(0)?.detail),
     starting,
   ];
 };
@@ -63,25 +75,29 @@ export const calmHead = (report: Report) => {
   const survived =
     frozen.length > 0
       ? []
-      : blocker || isQuiet
+      : blocker || isQuiet || hasFailed || (stopped && report.openFaults.at(0)?.isSite)
         ? riskTexts(report)
         : survivedTexts(
-            { ...report, pastFaults: hasFailed && pastFaults.length === 1 ? [] : pastFaults },
+            { ...report, pastFaults },
             stopped || planned || freeze
               ? 'No virtual machine failed'
               : `No ${services ? 'virtual ' : ''}machine had an outage`,
           );
   const leads =
-    !stopped && !isQuiet && (report.services.length === 0 || (isBroken && (planned?.ms ?? 0) < BRIEF_MS));
+    !stopped &&
+    !isQuiet &&
+    (report.services.length === 0 ||
+      (isBroken && (planned?.ms ?? 0) < BRIEF_MS && 2 * (planned?.names.length ?? 0) <= vms));
   return [
     frozenText(report),
-    hasFailed && services,
+    hasFailed && !stopped && services,
     leadsFreeze && froze,
     leads && survived,
     stoppedText(report, false),
-    shortened(blocker),
-    stopped && !hasFailed && services,
-    planned && plannedText(planned, vms),
+    shortened(blocker) || (stopped?.why ?? ''),
+    stopped && services,
+    planned && [plannedText(planned, vms), planned.why !== stopped?.why && planned.why],
+    report.delay,
     !stopped && !hasFailed && services,
     degradedText(report),
     report.failedJob,

@@ -1,5 +1,5 @@
 /** The phrases that all heads of a report share. */
-import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
+import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -29,7 +29,7 @@ export const who = (names: readonly string[], all?: number): string =>
 export const plannedText = (planned: PlannedDowntime, all?: number): string => {
   const { names, ms, action, done } = planned;
   const length = `${names.length === 1 ? '' : 'up to '}${formatDuration(ms)}`;
-  const reason = done ? ` after an administrator ${done}` : action && ` during ${action}`;
+  const reason = done ? ` after an administrator ${done}` : action && ` because of ${action}`;
   return `${who(names, all)} had ${length} of planned downtime${reason}${planned.isRepeated ? (names.length > 1 ? ', some more than once' : ', more than once') : ''}.`;
 };
 
@@ -46,7 +46,7 @@ export const stoppedText = (report: Report, isAlso: boolean): string | false => 
     isAlso && names.length > 1
       ? `Another ${who(names)} are`
       : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}${isAlso ? '' : ` ${since}`}`;
-  if (blocker && !isAlso) return `${subject} down after ${action || 'planned work'}.`;
+  if (isAlso ? stopped.isStuck : blocker) return `${subject} down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;
@@ -64,9 +64,10 @@ export const riskTexts = (
   { risk, openFaults, starting }: Report,
   hasAbsent = Boolean(risk?.sentence && risk.why),
 ): string[] => [
-  sentence(clauses(openFaults.slice(0, risk ? 2 : 3).map(({ state }) => state))),
+  ...openFaults.slice(0, risk ? 2 : 3).map(({ state }) => sentence(state)),
   hasAbsent ? '' : startingText({ starting }),
-  risk?.why ? sentence(`${risk.why}, so ${risk.result}`) : (risk?.sentence ?? sentence(risk?.result ?? '')),
+  sentence(risk?.why ?? ''),
+  risk?.sentence ?? sentence(risk?.result ?? ''),
 ];
 
 export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>

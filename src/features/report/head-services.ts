@@ -21,15 +21,8 @@ const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
 /** If all machines are down, so are their services. */
 export const missedText = ({ services, harms, vms }: Report): string | false => {
   const open = missedIn({ services });
-  const late = services.flatMap(({ name, isOpen, reconnects }) => (isOpen && reconnects ? name : []));
-  return (
-    open.length > 0 &&
-    harms[0].names.length < vms &&
-    sentences(
-      `Users are currently without ${named(open)}.`,
-      late.length > 0 && `${listed(late, 3)} ${is(late)} already reconnecting.`,
-    )
-  );
+
+  return open.length > 0 && harms[0].names.length < vms && `Users are currently without ${named(open)}.`;
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
@@ -37,11 +30,11 @@ export const worstService = ({ services: outages, harms, longestOutage, vms }: R
   const isAnyDown = harms.at(0)?.importance === 'stillDown';
   // Beside machines that are still down, the minute in which a service reconnected is no news.
   const isTold = ({ ms }: { ms: SimMs }) =>
-    ms < (longestOutage?.ms ?? 0) + (isAnyDown ? 2 * MINUTE : 10 * SECOND);
+    ms < (longestOutage?.ms ?? 0) + (isAnyDown || ms > 20 * MINUTE ? 2 * MINUTE : 10 * SECOND);
   return (
     outages.find((it) => it.isOpen && it.cause && (!isAnyDown || harms[0].names.length < vms)) ??
     outages.find((it) => it.isOpen && !isAnyDown) ??
-    outages.find((it) => !isTold(it) && (!it.isOpen || it.cause))
+    outages.find((it) => (!isTold(it) || (it.cause && harms.length === 0)) && (!it.isOpen || it.cause))
   );
 };
 
@@ -73,7 +66,10 @@ export const servicesText = (report: Report): string | false => {
     );
   if (cause)
     return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${cause}.`;
-  return `The longest outage of a service was ${formatDuration(worst.ms)} (${worst.name})${worst.reconnects ? ', including the time to reconnect' : ''}.`;
+  return `The longest outage of a service was ${formatDuration(worst.ms)} (${listed(
+    report.services.flatMap(({ name, ms }) => (Math.abs(ms - worst.ms) < SECOND / 2 ? name : [])),
+    3,
+  )}${Math.abs(worst.from - (report.harms.at(0)?.at ?? worst.from)) > MINUTE ? `, from ${minuteOf(report, worst.from)}` : ''})${worst.reconnects ? ', including the time to reconnect' : ''}.`;
 };
 
 export const degradedText = (report: Report): string | false => {

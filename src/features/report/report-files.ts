@@ -7,7 +7,7 @@ import { timeText } from '../../domain/text/clock-text.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { Rename } from '../../format/renamer.ts';
 import { dateText, momentText } from '../../store/clock.ts';
-import { adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
+import { adviceDetail, adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
 import type { Page } from './report-parcels.ts';
 
 const stampOf = (startsAt: string, at: number): string =>
@@ -57,7 +57,7 @@ export const markdownOf = (
     'What would have helped':
       advice &&
       list([
-        sentences(advice.title, advice.detail),
+        sentences(advice.title, adviceDetail(advice, report)),
         ...adviceRows(advice, report).map((it) => `${it.label}: ${it.text}`),
       ]),
   };

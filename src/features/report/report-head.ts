@@ -29,14 +29,20 @@ const toldParts = ({ parts = [], isOvertaking }: Harm): number =>
     ? 2
     : 1;
 
-const harmText = (harm: Harm, all?: number): string => {
+const partText = ({ names, cause }: Pick<Harm, 'names' | 'cause'>): string =>
+  `${names.length > 1 ? formatCount(names.length) : names[0]} after ${cause}`;
+
+/** `shares`: the outages that it consists of, if each keeps its own count. */
+type Joined = Harm & { shares?: Harm[] };
+
+const harmText = (harm: Joined, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, isOpen, back = 0 } = harm;
   const subject = who(names, all);
-  const after = cause && ` after ${cause}`;
+  const after = harm.shares ? `: ${clauses(harm.shares.map(partText))}` : cause && ` after ${cause}`;
+  if (harm.parts?.length === names.length && harm.parts.every((it) => it.cause === harm.parts![0].cause))
+    return `${subject} are still down, each after ${harm.parts[0].cause}`;
   if (harm.parts && !harm.isOvertaking) {
-    const parts = harm.parts
-      .slice(0, toldParts(harm))
-      .map((it) => `${it.names.length > 1 ? formatCount(it.names.length) : it.names[0]} after ${it.cause}`);
+    const parts = harm.parts.slice(0, toldParts(harm)).map(partText);
     return `${subject} are still down${cause && (parts.length > 1 ? `: ${clauses(parts)}` : `, including ${parts[0]}`)}`;
   }
   if (importance === 'stillDown' && back > 0 && harm.causes.length === 1)
@@ -54,19 +60,23 @@ const overlap = (a: Harm, b: Harm): boolean =>
   Math.abs(a.at - b.at) <= Math.max(MINUTE, (a.at < b.at ? a : b).ms);
 
 /** Two faults whose outages overlap are one cause, unless a machine had both, or they lasted for very different times. */
-const joined = (harms: readonly Harm[]): readonly Harm[] => {
+const joined = (harms: readonly Harm[]): readonly Joined[] => {
   const [a, b] = harms.filter(({ importance }) => importance === 'outage');
-  if (!b || a.names.length === 1 || b.names.length === 1 || !overlap(a, b)) return harms;
+  if (!b || !overlap(a, b)) return harms;
   if (a.names.some((name) => b.names.includes(name))) return harms;
   const [first, second] = a.at <= b.at ? [a.cause, b.cause] : [b.cause, a.cause];
   const isUnlike = Math.max(a.ms, b.ms) > 2 * Math.min(a.ms, b.ms);
-  if (first !== second && (isUnlike || a.isOpen || b.isOpen || `${first}${second}`.length > LONGEST_CAUSES))
-    return harms;
+  const isApart =
+    a.names.length === 1 ||
+    b.names.length === 1 ||
+    (!second.includes(first) && `${first}${second}`.length > LONGEST_CAUSES);
+  if ((isApart || first !== second) && (isUnlike || a.isOpen || b.isOpen)) return harms;
+  if (isApart && (b.ms < a.ms || `${first}${second}`.length > 1.5 * LONGEST_CAUSES)) return harms;
   const cause =
     [first, second].find((it) => it.includes(first) && it.includes(second)) ?? `${first}, and then ${second}`;
   const names = [...new Set([...a.names, ...b.names])];
   return [
-    ...harms.slice(0, -2),
+    ...harms.slice(0, harms.indexOf(a)),
     {
       ...a,
       cause,
@@ -77,8 +87,10 @@ const joined = (harms: readonly Harm[]): readonly Harm[] => {
       repair: undefined,
       moved: a.moved === b.moved && a.moved,
       isEven: false,
+      ...(isApart && { shares: a.at <= b.at ? [a, b] : [b, a] }),
       causes: [a.event, b.event],
     },
+    ...harms.slice(harms.indexOf(b) + 1),
   ];
 };
 
@@ -90,13 +102,15 @@ const furtherText = (harm: Harm, head: Harm, report: Report): string => {
   if (harm.isOpen && head.causes.includes(harm.event)) return '';
   const when =
     !head.cause ||
-    overlap(harm, head) ||
+    (harm.at < head.at ? harm.at + harm.ms > head.at : head.at + head.ms > harm.at) ||
     report.harms.filter((it) => it.importance === 'outage' && it.event !== head.event).length > 1
       ? `From ${minuteOf(report, harm.at)}`
       : harm.at < head.at
         ? 'Earlier'
         : 'Later';
-  return `${when}, ${inSentence(harm.cause && harm.cause === head.cause ? { ...harm, cause: 'the same kind of failure' } : harm, report)}.`;
+  const blow = harm.setbacks?.find(({ isOfLongest }) => isOfLongest);
+  const isAgain = harm.cause && harm.cause === head.cause;
+  return `${when}, ${inSentence(isAgain ? { ...harm, cause: 'the same kind of failure' } : harm, report)}${blow && harm.cause ? `, and then ${blow.text}` : ''}.`;
 };
 
 /** In letters: three lines. */
@@ -109,7 +123,7 @@ const failureHead = (report: Report) => {
   const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
   const [head] = first;
   const { back = 0 } = head;
-  const repair = report.repair ?? head.repair;
+  const repair = report.repair ?? (!head.isOpen && head.repair);
   const isSmall = ({ names }: Harm) => 3 * names.length < head.names.length;
   const setbacks = (head.setbacks ?? []).filter(
     ({ event }) =>
@@ -117,7 +131,10 @@ const failureHead = (report: Report) => {
       harms.every((it) => (isSmall(it) && !it.isOpen) || !it.causes.includes(event)),
   );
   const isDown = head.importance === 'stillDown';
-  const stopped = [stoppedText(report, isDown), !isDown && shortened(blocker)];
+  const stopped = [
+    stoppedText(report, isDown),
+    !isDown && (shortened(blocker) || (report.stopped?.why ?? '')),
+  ];
   // Planned downtime is what is still down if it is stuck, or has outlasted every failure and keeps users from working.
   const leads =
     head.importance === 'outage' &&
@@ -126,18 +143,31 @@ const failureHead = (report: Report) => {
         report.services.some(({ isOpen }) => isOpen)));
   const further = told
     .filter((it) => furtherText(it, head, report) && setbacks.every(({ event }) => event !== it.event))
+    .slice(0, report.chronicle.marks.length > 6 ? 1 : 2)
     .sort((a, b) => a.at - b.at);
+  // A later fault that is not repaired keeps them down as much as the first.
+  const lasting =
+    isDown &&
+    back === 0 &&
+    head.cause.length < LONGEST_CAUSES &&
+    !head.parts &&
+    setbacks.find((it) => it.isOfLongest && report.openFaults.some(({ event }) => event === it.event));
+  if (lasting) first[0] = { ...head, cause: `${head.cause}, and then ${lasting.text}` };
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
   const frozen = frozenText(report);
   const isUnserved = head.importance === 'outage' && !leads && Boolean(worstService(report)?.needsRepair);
   const isOvertaken = isUnserved || (head.importance === 'outage' && frozen.length > 0);
-  // What is still down comes first, but shares the headline with a far larger outage.
+  // What is still down shares the headline with a far larger outage, and an outage with one that was about as bad.
   const larger = further.find(
     (it) =>
-      isDown &&
-      it.names.length > head.names.length &&
-      it.size > 2 * head.ms * head.names.length &&
+      (isDown
+        ? it.names.length > head.names.length && it.size > 2 * head.ms * head.names.length
+        : !leads &&
+          !isOvertaken &&
+          !repair &&
+          head.importance === 'outage' &&
+          (2 * it.size > head.size || it.ms > 2 * head.ms)) &&
       `${failure}${furtherText(it, head, report)}`.length < LONGEST_HEADLINE,
   );
   const past = `From ${minuteOf(report, head.at)}, ${inSentence(head, report)}.`;
@@ -166,17 +196,31 @@ const failureHead = (report: Report) => {
           cause &&
           `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
       ),
+    head.earlier &&
+      `${who(head.earlier.names)} had already been down since planned work at ${minuteOf(report, head.earlier.from)}.`,
     back > 0 &&
       head.causes.length > 1 &&
       `${formatQuantity(back, 'other machine is', 'other machines are')} already back.`,
-    setbacks.length > 0 && `During the outage, ${clauses(setbacks.slice(0, 2).map(({ text }) => text))}.`,
-    repair && `${repair.text} at ${minuteOf(report, repair.at)}.`,
+    [
+      ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
+      ...setbacks
+        .filter((it) => it !== lasting)
+        .slice(0, 2)
+        .map(({ at, text, repairedAt }) => ({
+          at,
+          text: `At ${minuteOf(report, at)}, during the outage, ${text}${repairedAt ? ` (repaired after ${formatDuration(repairedAt - at)})` : ''}.`,
+        })),
+    ]
+      .sort((a, b) => a.at - b.at)
+      .map(({ text }) => text),
+    !isDown && report.delay,
     isDown && (larger ?? !isAllDown) && stopped[0],
     isDown && missedText(report),
     isDown && shortened(blocker),
+    isDown && report.delay,
 
     isToldBack &&
-      `${head.names.length === 1 ? 'It' : 'They'} ${head.moved === 'restarted' ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
+      `${head.names.length === 1 ? (repair ? head.names[0] : 'It') : repair || setbacks.length > 0 ? 'The machines' : 'They'} ${head.moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
 
     ...further.map((it) => it !== larger && furtherText(it, head, report)),
     !report.stopped &&
@@ -184,12 +228,15 @@ const failureHead = (report: Report) => {
       [...first, ...further].every(({ names }) => names.length + 1 < peak.count) &&
       `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
     !leads && !worstService(report)?.isOpen && servicesText(report),
-    planned && (planned.names.length > 1 || planned.ms > head.ms) && plannedText(planned),
+    planned &&
+      (planned.ms > head.ms || (planned.names.length > 1 && 4 * planned.ms > head.ms)) &&
+      plannedText(planned),
     ...(leads
       ? []
       : [...(isDown ? [] : stopped), !isUnserved && worstService(report)?.isOpen && servicesText(report)]),
 
     degradedText(report),
+    report.failedJob,
     !isOvertaken &&
       frozen.length > 0 &&
       `${isDown && report.frozen.length > 1 ? 'Another ' : ''}${frozen[0]}`,
@@ -197,7 +244,9 @@ const failureHead = (report: Report) => {
       !(isToldBack && further.length === 0) &&
       !report.stopped &&
       !report.services.some(({ isOpen }) => isOpen) &&
-      'No machine is down now.',
+      (larger?.isAutomatic && head.isAutomatic && further.length === 1
+        ? 'All machines came back automatically.'
+        : 'No machine is down now.'),
     isOver && riskTexts(report),
     !isOver && report.risk?.isOfData && sentence(report.risk.result),
     isDown &&
@@ -208,10 +257,19 @@ const failureHead = (report: Report) => {
 };
 
 /** The sentences of the head, the worst first. */
-export const headOf = (report: Report): string[] =>
-  [
+export const headOf = (report: Report): string[] => {
+  const [headline, ...lead] = [
     ...(report.harms.length > 0 ? failureHead(report) : calmHead(report)),
     !report.isFaithful && 'This version replays the history differently than it first ran.',
   ]
     .flat()
     .flatMap((it) => it || []);
+  // The loss of a site is no aside, even if it took nothing down.
+  const site = report.openFaults.find(
+    ({ isSite, event }) => isSite && !report.harms.at(0)?.causes.includes(event),
+  );
+  const text = sentence(site?.state ?? '');
+  return lead.includes(text) && `${headline}${text}`.length < LONGEST_HEADLINE - 30
+    ? [sentences(headline, text), ...lead.filter((it) => it !== text)]
+    : [headline, ...lead];
+};

@@ -24,11 +24,14 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   if (!report.longestOutage)
     return {
       value: 'None',
-      caption: report.freeze
-        ? `only a freeze of ${formatDuration(report.freeze.ms)}`
-        : report.machines.length > 0
-          ? 'only brief pauses'
-          : '',
+      caption:
+        report.frozen.length > 0
+          ? `yet; ${formatQuantity(report.frozen.length, 'machine')} frozen`
+          : report.freeze
+            ? `only a freeze of ${formatDuration(report.freeze.ms)}`
+            : report.machines.length > 0
+              ? 'only brief pauses'
+              : '',
       isBad: false,
     };
   const { names, from, ms, planned, isOpen } = report.longestOutage;
@@ -78,6 +81,8 @@ const costFigure = (
       value,
       caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
     };
+  if (!isGrowing && down.at(0)?.isUnpriced && down.every((it) => it.isUnpriced || 2 * it.ms < down[0].ms))
+    return { value, caption: `without ${down[0].name} (no price)` };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {
@@ -120,10 +125,23 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
   };
 };
 
+/** Among several outages, it names the one that the bars compare. */
+export const adviceDetail = ({ detail, outage }: Advice, report: Report): string =>
+  sentences(
+    detail,
+    outage &&
+      new Set(report.harms.map(({ event }) => event)).size > 1 &&
+      `For the outage from ${minuteOf(report, outage.from)}:`,
+  );
+
 /** The two bars below a piece of advice. An outage that is not over was played to its end on both sides. */
-export const adviceRows = ({ measure, left, right, backAfterMs }: Advice, { harms, stopped }: Report) =>
+export const adviceRows = (
+  { measure, left, right, backAfterMs, outage }: Advice,
+  { harms, stopped }: Report,
+) =>
   [left, right].map((value, i) => ({
-    label: (measure === 'stayDown' || (stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)
+    label: (measure === 'stayDown' ||
+    (outage?.isOpen ?? ((stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)))
       ? ['Projected', 'With change']
       : ['As it was', 'Replayed'])[i],
     share: value / left,

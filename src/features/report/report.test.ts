@@ -109,8 +109,8 @@ it('given two hosts that fail within a minute, then the headline has both, and m
 it('given a cut link between two sites, then the stopped copy is still unprotected', () => {
   const page = pageOf('two-sites', [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' })], HOUR);
   expect(page.report.unprotected.slice(0, 2)).toContainEqual({
-    title: 'SAN-A cannot replicate to SAN-B.',
-    detail: '',
+    title: 'The WAN link is still cut.',
+    detail: 'Nothing can be replicated across it.',
   });
 });
 
@@ -148,7 +148,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /failed over and came back automatically\. HVNODE02 has no power, so if HVNODE01 fails/,
+    /failed over and came back automatically\. HVNODE02 has no power\. If HVNODE01 fails/,
   ],
   [
     'one slow machine of four',
@@ -169,7 +169,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [{ at: MINUTE, name: 'evacuateNode', args: { host: 'host:1' } }],
     HOUR,
-    /^4 of 16 machines had .* planned downtime during the evacuation of HVNODE01\./,
+    /^4 of 16 machines had .* planned downtime because of the evacuation of HVNODE01\./,
   ],
   [
     'a vote that an update had taken',
@@ -211,7 +211,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [{ at: MINUTE, name: 'evictNode', args: { host: 'host:2' } }],
     HOUR,
-    /HVNODE02 was evicted, so if HVNODE01 fails/,
+    /HVNODE02 has been evicted\. If HVNODE01 fails/,
   ],
   [
     'a lost path',
@@ -253,7 +253,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'replica',
     [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' })],
     2 * MINUTE,
-    /^No machine had an outage, but Site B is still down\. No replica is available for 5 /,
+    /^No machine had an outage, but Site B was lost and is still down\. No replica is available for 5 /,
   ],
   [
     'an older fault that keeps machines from failing over',
@@ -291,7 +291,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-node',
     [fault(MINUTE, { kind: 'partition', host: 'host:1' })],
     HOUR,
-    /NODE1 is still cut off .* NODE2 cannot rejoin/,
+    /NODE1 .* runs the cluster alone.* NODE2 cannot rejoin/,
   ],
   [
     'the loss of the last node',

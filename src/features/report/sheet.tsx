@@ -4,16 +4,15 @@ import { Icon } from '../../ui/controls/icons.tsx';
 import { Unbroken } from '../../ui/controls/unbroken.tsx';
 import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/chronicle/chronicle.tsx';
 import type { Page } from './report-parcels.ts';
-import { adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
+import { adviceDetail, adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
 import { useOnePage } from './use-one-page.ts';
 import { firstSentence } from './head-phrases.ts';
 import '../../ui/print.css';
+import { withinLimit } from './word-limit.ts';
 
-/** A short history leaves room for more. */
-const mostUnprotected = ({ chronicle: { marks, lanes } }: Page['report']): number =>
-  2 * marks.length + lanes.length <= 24 ? 4 : 2;
-
-export function Sheet({ report, text, advice, link }: Page) {
+export function Sheet(page: Page) {
+  const { report, text, advice, link } = page;
+  const { lead, unprotected } = withinLimit(page);
   const drawn = { chronicle: report.chronicle, clock: (at: number) => momentText(report.startsAt, at, 0) };
   return (
     <article ref={useOnePage()} className="report-sheet ui-printed" aria-label="Incident report">
@@ -28,7 +27,7 @@ export function Sheet({ report, text, advice, link }: Page) {
           <Unbroken>{text.headline}</Unbroken>
         </h3>
         <p className="report-lead">
-          <Unbroken>{text.lead}</Unbroken>
+          <Unbroken>{lead}</Unbroken>
         </p>
         {report.outlook && (
           <p>
@@ -56,7 +55,7 @@ export function Sheet({ report, text, advice, link }: Page) {
           <ChronicleMarks {...drawn} reason={firstSentence(report.reason)} />
         </section>
       )}
-      <Lessons report={report} advice={advice} />
+      <Lessons report={report} advice={advice} most={unprotected.length} />
       <footer>
         <span>Simulated by Failover Lab. </span>
         {typeof link === 'string' ? <a href={link}>{LINK_LABEL}</a> : link && NO_LINK[link.because]}
@@ -65,8 +64,7 @@ export function Sheet({ report, text, advice, link }: Page) {
   );
 }
 
-function Lessons({ report, advice }: Pick<Page, 'report' | 'advice'>) {
-  const most = mostUnprotected(report);
+function Lessons({ report, advice, most }: Pick<Page, 'report' | 'advice'> & { most: number }) {
   return (
     <div className="report-lessons">
       {report.unprotected.length > 0 && (
@@ -93,7 +91,7 @@ function Lessons({ report, advice }: Pick<Page, 'report' | 'advice'>) {
         <section>
           <h4>What would have helped</h4>
           <p>
-            <b>{advice.title}</b> {advice.detail}
+            <b>{advice.title}</b> {adviceDetail(advice, report)}
           </p>
           <div className="report-replayed">
             {adviceRows(advice, report).map(({ label, share, text }) => (

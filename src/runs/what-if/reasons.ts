@@ -1,19 +1,20 @@
 /** Follows the diagnosis while a history is run again, to tell afterwards what kept each virtual machine down. */
 import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, type Words, namesOf } from '../../domain/diagnosis/wording.ts';
+import { machinesText, type Words, namesOf, absentText } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason } from '../../domain/outages/report.ts';
 import { same } from '../../domain/same.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import type { Replay, Run, Work } from './replay.ts';
+import { formatDuration } from '../../format/format.ts';
+import type { Replay, Run, Work, VmOutage } from './replay.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 
 /** A sample looks at every machine that is down, so the more there are, the more time may pass between two samples. */
@@ -28,6 +29,11 @@ const PAUSED = ' paused';
 type Finding = { kind: string; blocked: Blocked; diagnosis: Diagnosis };
 /** `finding` is the one of its kind that stood longest, for `longestMs`. */
 type Tally = { ms: SimMs; longestMs: SimMs; finding: Finding };
+
+type Down = Pick<VmOutage, 'vm' | 'from'>;
+const keyOf = ({ vm, from }: Down): string => `${vm} ${from}`;
+
+const LONG_DELAY_MS = 1.5 * MINUTE;
 
 const reasonOf = ({ blocked: { blocker }, diagnosis }: Pick<Finding, 'blocked' | 'diagnosis'>): Reason => ({
   blocker,
@@ -98,11 +104,12 @@ export class Reasons {
   readonly #world: World;
   readonly #period: Period;
   readonly #down = new Set<VmId>();
-  readonly #tallies = new Map<VmId, Map<string, Tally>>();
+  /** By machine, and also by outage. */
+  readonly #tallies = new Map<string, Map<string, Tally>>();
   /** The first event that has not been read; null before the period. */
   #unread: FactId | null = null;
   #isStale = true;
-  #sample = { at: -Infinity, findings: new Map<VmId, Finding>() };
+  #sample = { at: -Infinity, findings: new Map<VmId, Finding>(), outages: [] as Down[] };
 
   constructor(replay: Replay, period: Period) {
     this.#replay = replay;
@@ -142,7 +149,11 @@ export class Reasons {
       const isRestored = isDoing(findings.get(vm), 'starting') && !this.#world.vms[vm].outage?.memory;
       if (isRestored && isDoing(before, 'moving')) findings.set(vm, before);
     }
-    this.#sample = { at: Math.max(now, from), findings };
+    const outages = Array.from(findings.keys(), (vm) => ({
+      vm,
+      from: this.#world.vms[vm].outage?.from ?? now,
+    }));
+    this.#sample = { at: Math.max(now, from), findings, outages };
     this.#isStale = false;
   }
 
@@ -167,19 +178,47 @@ export class Reasons {
     return longest ? textOf(longest, [vm], this.#words()) : '';
   }
 
-  /** The longest reason of the first of these machines, told for all that share it. Empty if that was no trouble, such as a boot. */
-  sharedBy(vms: readonly VmId[]): string {
-    const finding = this.#ranked(vms[0]).at(0);
+  /** A long wait of the first of these outages for memory or for an administrator, which no event shows. Empty if it continues. */
+  delayOf(outages: readonly VmOutage[]): string {
+    const [first] = outages;
+    const present = first.to === null && this.#sample.findings.get(first.vm)?.kind;
+    const least = Math.max(LONG_DELAY_MS, ((first.to ?? this.#period.to) - first.from) / 4);
+    const tally = this.#tallied(keyOf(first)).find(
+      ({ ms, finding }) =>
+        ms > least &&
+        finding.kind !== present &&
+        (finding.kind === 'memory' || ['idle', 'wrongOwner'].includes(finding.blocked.blocker.kind)),
+    );
+    if (!tally) return '';
+    const { ms, finding } = tally;
+    const held = [
+      ...new Set(
+        outages.flatMap((it) =>
+          (this.#tallies.get(keyOf(it))?.get(finding.kind)?.ms ?? 0) > 0.9 * ms ? it.vm : [],
+        ),
+      ),
+    ];
+    const [who, time] = [
+      machinesText(held, this.#words()),
+      `about ${formatDuration(Math.round(ms / MINUTE) * MINUTE)}`,
+    ];
+    if (finding.kind === 'memory') return `For ${time}, no available node had enough free memory for ${who}.`;
+    return `For ${time}, ${who} could have run again, but no administrator ${finding.kind === 'wrongOwner' ? 'moved' : finding.kind === 'idle paused' ? 'resumed' : 'started'} ${held.length > 1 ? 'them' : 'it'}.`;
+  }
+
+  /** The longest reason of the first of these outages, told for all that share it. Empty if that was no trouble, such as a boot. */
+  sharedBy(outages: readonly Down[]): string {
+    const vms = outages.map(({ vm }) => vm);
+    const finding = this.#ranked(keyOf(outages[0])).at(0);
     if (!finding || faultsBehind(finding) || finding.kind === 'network' || !isTrouble(finding.blocked))
       return '';
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
-    // The reason stands beside the fault, at whose time nothing could have been started.
-    if (finding.blocked.blocker.kind === 'idle')
-      return `Most of the downtime was avoidable: ${machinesText(held, this.#words())} could have run again, but no administrator had started ${held.length > 1 ? 'them' : 'it'}.`;
+    const isAfterPowerCut = this.#tallies.get(keyOf(outages[0]))!.has(SITE_POWER);
+    if (finding.blocked.blocker.kind === 'idle' || isAfterPowerCut) return '';
     if (finding.blocked.blocker.kind === 'unmonitored') {
       const hosts = new Set(
-        vms.flatMap((vm) => {
-          const blocker = this.#ranked(vm).at(0)?.blocked.blocker;
+        outages.flatMap((it) => {
+          const blocker = this.#ranked(keyOf(it)).at(0)?.blocked.blocker;
           return blocker?.kind === 'unmonitored' ? blocker.host : [];
         }),
       );
@@ -202,6 +241,29 @@ export class Reasons {
     const { cluster } = reasonOf(finding);
     if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
       return `${words.nameOf(cluster.cluster)} has no quorum: its nodes have lost contact, and no side has enough votes.`;
+    if (
+      finding.kind === 'votes' &&
+      cluster?.stop?.witness &&
+      cluster.absent.length > 0 &&
+      cluster.sides.length > 0
+    )
+      return `${words.nameOf(cluster.cluster)} has no quorum: ${absentText(cluster.absent, words)}, and the vote of the witness is missing.`;
+    const volumes = new Set(
+      groups.flatMap(([it]) => {
+        const other = it!.blocked.blocker;
+        return other.kind === 'obstacle' && other.obstacle.kind === 'pool' && other.obstacle.why === 'copies'
+          ? other.obstacle.lun
+          : [];
+      }),
+    );
+    if (volumes.size > 1)
+      return `${namesOf([...volumes], words)} are offline, because too few copies of their data are current.`;
+    const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
+    if (blocker.kind === 'idle' && idle.length > 1)
+      return `${machinesText(
+        idle.flatMap(([, own]) => own),
+        words,
+      )} could run now, but have not been started.`;
     const short = groups.filter(([it]) => it!.kind === 'memory');
     if (finding.kind === 'memory' && short.length > 1)
       return `No available node has enough free memory for ${machinesText(
@@ -237,12 +299,12 @@ export class Reasons {
     return { nameOf: nameIn(this.#world), now: this.#period.to, clock: String, isPast: true };
   }
 
-  #tallied(vm: VmId): Tally[] {
-    return [...(this.#tallies.get(vm)?.values() ?? [])].toSorted((a, b) => b.ms - a.ms);
+  #tallied(key: string): Tally[] {
+    return [...(this.#tallies.get(key)?.values() ?? [])].toSorted((a, b) => b.ms - a.ms);
   }
 
-  #ranked(vm: VmId): Finding[] {
-    return this.#tallied(vm).map(({ finding }) => finding);
+  #ranked(key: string): Finding[] {
+    return this.#tallied(key).map(({ finding }) => finding);
   }
 
   /** An outage begins and ends with an event of its virtual machine, so the others are never looked at again. */
@@ -262,15 +324,17 @@ export class Reasons {
 
   #count(until: SimMs): void {
     const ms = until - this.#sample.at;
-    for (const [vm, finding] of this.#sample.findings) {
-      const own = this.#tallies.get(vm) ?? new Map<string, Tally>();
-      const known = own.get(finding.kind) ?? { ms: 0, longestMs: 0, finding };
-      own.set(finding.kind, {
-        ...known,
-        ms: known.ms + ms,
-        ...(ms > known.longestMs && { longestMs: ms, finding }),
-      });
-      this.#tallies.set(vm, own);
-    }
+    for (const outage of this.#sample.outages)
+      for (const key of [outage.vm, keyOf(outage)]) {
+        const finding = this.#sample.findings.get(outage.vm)!;
+        const own = this.#tallies.get(key) ?? new Map<string, Tally>();
+        const known = own.get(finding.kind) ?? { ms: 0, longestMs: 0, finding };
+        own.set(finding.kind, {
+          ...known,
+          ms: known.ms + ms,
+          ...(ms > known.longestMs && { longestMs: ms, finding }),
+        });
+        this.#tallies.set(key, own);
+      }
   }
 }

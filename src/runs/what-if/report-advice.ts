@@ -1,5 +1,6 @@
 /** Finds the one change that would have helped most, by running the history again with each. */
 
+import { CLUSTER_RESILIENCY } from '../../domain/clusters/resiliency.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { Advice } from '../../domain/outages/report.ts';
 import { changeObject, type Change } from '../../domain/runs/changes.ts';
@@ -11,7 +12,7 @@ import { buildWorld } from '../../engine/build.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { formatQuantity } from '../../format/format.ts';
+import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { pricesIn } from '../cost/plan.ts';
 import { plansOf, type History } from './history.ts';
@@ -19,7 +20,7 @@ import { AFTERWARDS_MS } from './prove.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 
 type Kind = Advice['kind'];
-type Result = Pick<Advice, 'measure' | 'left' | 'right' | 'backAfterMs'> & {
+type Result = Pick<Advice, 'measure' | 'left' | 'right' | 'backAfterMs' | 'outage'> & {
   savedVms: number;
   savedMs: SimMs;
 };
@@ -115,11 +116,25 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const isPlanned = over.left.every(({ planned }) => planned);
   const counted = both(over, (all) => all.filter(({ planned }) => isPlanned || !planned));
   const worst = counted.left.reduce((most, it) => (lengthOf(it) > lengthOf(most) ? it : most));
-  // An incident that was over by then is not what became of this one.
-  const longest = both(counted, (all) =>
-    all.reduce((most, it) => (!isPlanned && it.to! <= worst.from ? most : Math.max(most, lengthOf(it))), 0),
+  // An earlier or later incident is not what became of this one.
+  // Nor is a crash of another guest at the same time.
+  const isOther = (it: VmOutage) =>
+    ['appCrash', 'guestHang', 'guestBugcheck'].includes(faultBehind(runs.right, it)) &&
+    faultBehind(runs.right, it) !== faultBehind(runs.left, worst);
+  const longest = both({ ...counted, right: counted.right.filter((it) => !isOther(it)) }, (all) =>
+    all.reduce(
+      (most, it) =>
+        !isPlanned && (it.to! <= worst.from || it.from >= worst.to!) ? most : Math.max(most, lengthOf(it)),
+      0,
+    ),
   );
-  if (saves(longest)) return { ...saved, measure: 'longest', ...longest };
+  if (saves(longest))
+    return {
+      ...saved,
+      measure: 'longest',
+      ...longest,
+      outage: { from: worst.from, isOpen: worst.to! > end },
+    };
   return total.right <= 0.75 * total.left ? { ...saved, measure: 'total', ...total } : null;
 };
 
@@ -140,7 +155,11 @@ const titleOf = (change: Change, { clusters }: Scenario, { hosts }: Scenario): s
     clusters.some(({ name, os }) => name === change.name && can(os, 'liveMigration'))
   )
     return 'Live migration instead of quick migration.';
-  if (change.kind === 'shorterIsolation') return 'Waiting only 10 s for a lost host (the resiliency period).';
+  if (change.kind === 'shorterIsolation') {
+    const { resiliencyPeriodSeconds: seconds = CLUSTER_RESILIENCY.resiliencyPeriodSeconds } =
+      clusters.find(({ name }) => name === change.name) ?? {};
+    return `Waiting 10 s, not ${formatDuration(seconds * SECOND)}, for a lost host (the resiliency period).`;
+  }
   // The same node in another site might not help.
   const site = change.kind === 'oneMoreNode' && hosts.at(-1)!.site;
   return `${changeObject(change).replace(/^./, (letter) => letter.toUpperCase())}${site ? `, in ${site}` : ''}.`;
@@ -199,6 +218,6 @@ export function* advice(history: History, changes: readonly Change[]): Work<Advi
   }
   const best = bestOf(found);
   if (!best) return null;
-  const { kind, title, measure, backAfterMs, text: detail } = best;
-  return { kind, title, detail, measure, backAfterMs, left: best.left, right: best.right };
+  const { kind, title, measure, backAfterMs, outage, text: detail } = best;
+  return { kind, title, detail, measure, backAfterMs, outage, left: best.left, right: best.right };
 }

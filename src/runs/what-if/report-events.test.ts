@@ -173,7 +173,7 @@ it('given a failed migration that ends on a third node, then the evacuation name
     unprotected.map(({ title, detail }) => `${title} ${detail}`).join('\n'),
   )![1];
   expect(moments.map(({ text }) => text)).toEqual(
-    expect.arrayContaining([`HVNODE03 was not evacuated: ${stayed} could not be moved`]),
+    expect.arrayContaining([`The evacuation of HVNODE03 ended early: ${stayed} could not be moved`]),
   );
   expect(stayed).not.toContain('VM-PRT01');
 });

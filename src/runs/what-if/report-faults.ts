@@ -5,12 +5,19 @@ import type { Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Fault } from '../../domain/faults.ts';
+import type { HostId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { Remark } from '../../domain/outages/report.ts';
 import { can } from '../../domain/versions.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
+
+const isLastMember = ({ hosts, clusters, components }: World, host: HostId): boolean => {
+  const { cluster, node } = hosts[host] ?? {};
+  const component = cluster && clusters[cluster].component;
+  return Boolean(component) && components[component!].members.join() === node;
+};
 
 const stateOf = (world: World, fault: Fault): string | false => {
   const nameOf = titleIn(world);
@@ -20,7 +27,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'sitePowerLoss':
       return 'the datacenter still has no power';
     case 'siteLoss':
-      return `${nameOf(fault.site)} is still down`;
+      return `${nameOf(fault.site)} was lost and is still down`;
     case 'siteLinkLoss':
       return `${linkPhrase(nameOf(fault.siteLink))} is still cut`;
     case 'networkDown':
@@ -28,7 +35,9 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'nicFailure':
       return `${nameOf(fault.host)} still has a failed adapter on ${networkPhrase(nameOf(fault.network))}`;
     case 'partition':
-      return `${nameOf(fault.host)} is still cut off from the other ${world.hosts[fault.host]?.node ? 'nodes' : 'hosts'}`;
+      return isLastMember(world, fault.host)
+        ? `${nameOf(fault.host)} still cannot reach any other node, and runs the cluster alone`
+        : `${nameOf(fault.host)} is still cut off from ${world.hosts[fault.host]?.node ? 'the rest of its cluster' : 'the other hosts'}`;
     case 'storagePathLoss':
       return `${nameOf(fault.host)} still has a failed storage path`;
     case 'hostStorageLoss':
@@ -66,13 +75,17 @@ const stateOf = (world: World, fault: Fault): string | false => {
 
 /** What the datacenter now depends on. `warnings`: those that the fault causes. */
 const resultOf = (
-  { clusters, hosts, networks, servers, vms }: World,
+  { arrays, clusters, hosts, networks, servers, vms }: World,
   fault: Fault,
   warnings: readonly Warning[],
 ): string => {
   const paths = warnings.filter((it) => it.kind === 'storagePaths');
   if (fault.kind === 'storagePathLoss' && paths.some(({ up }) => up === 0)) return 'It has no other path.';
-  if (paths.length > 0 && paths.every(({ up }) => up === 1))
+  if (
+    paths.length > 0 &&
+    !Object.values(arrays).some(({ down }) => down) &&
+    paths.every(({ up }) => up === 1)
+  )
     return `${paths.length > 1 ? 'Each host' : 'The host'} depends on one last path to storage.`;
   if (warnings.some((it) => it.kind === 'array' && it.why === 'oneController'))
     return 'All its LUNs depend on the other one.';
@@ -81,18 +94,31 @@ const resultOf = (
     hosts[fault.host]?.nics.every(({ network, link }) => network !== fault.network || link !== 'up')
   )
     return networks[fault.network].purpose === 'guest'
-      ? 'Users cannot reach any machine that runs on this host.'
+      ? hosts[fault.host].vms.length > 0
+        ? 'Users cannot reach the machines on this host.'
+        : 'It runs no machine now, and users could not reach one there.'
       : 'It has no other link to that network.';
-  if (fault.kind === 'siteLinkLoss' && Object.values(vms).some(({ replica }) => replica))
+  if (
+    fault.kind === 'siteLinkLoss' &&
+    (Object.values(vms).some(({ replica }) => replica) ||
+      Object.values(arrays).some(({ replication }) => replication?.interrupted))
+  )
     return 'Nothing can be replicated across it.';
   if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')
-    return 'The nodes have one network fewer over which to reach each other.';
+    return 'Cluster traffic depends on the remaining networks.';
   if (
     fault.kind === 'networkDown' &&
     networks[fault.network].purpose === 'parent' &&
     Object.values(networks).some(({ purpose }) => purpose === 'guest')
   )
-    return 'It carries management traffic, not that of users.';
+    return 'It is the management network; users connect over another one.';
+  if (
+    fault.kind === 'driveFailure' &&
+    warnings.every((it) => it.kind === 'drivesOut' || (it.kind === 'pool' && it.why === 'rebuilding'))
+  )
+    return warnings.some(({ kind }) => kind === 'pool')
+      ? 'The pool is rebuilding the lost copies on other drives.'
+      : '';
   const waiting =
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&
@@ -115,7 +141,7 @@ export const openFault = (
   const state =
     (isAgain && `${titleIn(world)(fault.host)} has lost power again`) ||
     stateOf(world, fault) ||
-    `${causeOf([injected], titleIn(world))!.text} (not repaired)`;
+    `${causeOf([injected], titleIn(world))!.text}, and that is not repaired`;
   const caused = warnings.filter(({ causes }) => causes.some(({ id }) => id === injected.id));
   return { state, title: `${capitalized(state)}.`, detail: resultOf(world, fault, caused) };
 };

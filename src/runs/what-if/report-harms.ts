@@ -6,7 +6,13 @@ import { worstFirst } from '../../domain/importance.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { causesClause, faultOf, outageCause } from '../../domain/outages/outage-cause.ts';
+import {
+  causesClause,
+  faultOf,
+  outageCause,
+  FAULTS_OF_VOTES,
+  WITNESS_LOSSES,
+} from '../../domain/outages/outage-cause.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
 import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
@@ -102,6 +108,41 @@ const repairBefore = (
   return repair && isTold(repair) && outages.every(({ to }) => to !== null && to >= repair.at)
     ? repair
     : undefined;
+};
+
+/** A cluster that started again before any repair owes that to a node that had booted. */
+const quorumBack = (
+  world: World,
+  circumstances: readonly Fact[],
+  facts: readonly Fact[],
+  repair: Fact | undefined,
+): Harm['repair'] => {
+  const stop = circumstances.find(({ kind }) => kind === 'clusterDown');
+  const start =
+    stop &&
+    facts.find((it) => it.id > stop.id && it.kind === 'clusterFormed' && it.ids.cluster === stop.ids.cluster);
+  if (!start || (repair && (repair.id < start.id || !(String(repair.data!.kind) in FAULTS_OF_VOTES))))
+    return undefined;
+  const boots = facts.filter(({ kind, at }) => kind === 'hostBooted' && Math.abs(start.at - at) < MINUTE);
+  const when = boots.length === 1 ? `, with ${nameIn(world)(boots[0].ids.host!)} back,` : '';
+  return { at: start.at, text: `The cluster had stopped, and started again${when}` };
+};
+
+const takeover = (world: World, { vm, from, to }: Counted, facts: readonly Fact[]): Harm['repair'] => {
+  const fact = facts.find(
+    ({ kind, at, ids }) =>
+      from <= at &&
+      at <= (to ?? 0) &&
+      (kind === 'copyMadeWritable' || (kind === 'replicaFailedOver' && ids.vm === vm)),
+  );
+  return (
+    fact && {
+      at: fact.at,
+      text: fact.ids.vm
+        ? 'An administrator failed over to the replicas'
+        : `The storage was failed over to its copy on ${nameIn(world)(fact.ids.array!)}`,
+    }
+  );
 };
 
 const hasMoved = ({ history }: World, { vm, because, endedBy }: Counted): boolean => {
@@ -206,10 +247,35 @@ export const harmsOf = (
       ({ ids, data }) =>
         `${nameOf(ids.host!)} was ${data!.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
     );
-    const whole = sentences(cause, away.length > 0 && `while ${states.join(' and ')}`);
+    const stop = explained.circumstances.find(({ kind }) => kind === 'clusterDown');
+    if (explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
+      states.push('the witness was offline');
+    for (const { id, kind, ids } of stop && root?.ids.host ? facts : [])
+      if (
+        kind === 'nodeEvicted' &&
+        id < event &&
+        ids.cluster === stop!.ids.cluster &&
+        !world.hosts[ids.host!]?.cluster
+      )
+        states.push(`${nameOf(ids.host!)} was evicted`);
+    const earlier = outages.filter(({ from }) => root && from < root.at - MINUTE);
+    const whole = sentences(cause, states.length > 0 && `while ${states.join(' and ')}`);
+    // A machine that was still restarting after another failure was hit too.
+    const caught =
+      group.importance === 'outage' &&
+      HITS_ALL.has(root?.data?.kind) &&
+      outages.every(({ to }) => to !== null)
+        ? failures.filter(
+            (it) =>
+              it.from < root!.at &&
+              root!.at < (it.to ?? 0) &&
+              it.to! - root!.at <= outages[0].ms &&
+              explain(it).setbacks.includes(root!),
+          )
+        : [];
     return {
       ...group,
-      names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
+      names: [...new Set([...outages, ...caught].map(({ vm }) => vm))].map(nameOf),
       at: factOf(world.history, event)?.at ?? outages[0].from,
       ms: outages[0].ms,
       cause:
@@ -219,17 +285,32 @@ export const harmsOf = (
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
       isAutomatic,
+      ...(earlier.length > 0 && {
+        earlier: { names: earlier.map(({ vm }) => nameOf(vm)), from: earlier[0].from },
+      }),
       moved:
         outages.every((it) => hasMoved(world, it)) &&
         (outages.some(({ memory }) => memory) ? 'restarted' : 'running'),
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
-      repair: repair && { at: repair.at, text: momentText(repair, world) },
+      repair:
+        takeover(world, outages[0], facts) ??
+        quorumBack(world, explained.circumstances, facts, repair) ??
+        (repair && { at: repair.at, text: momentText(repair, world) }),
       setbacks: [...new Set(outages.slice(0, MOST_EXPLAINED).flatMap((it) => explain(it).setbacks))].flatMap(
         (it) =>
           it.id > event &&
-          (faultOf(it) ?? outages[0].memory) &&
-          (group.importance !== 'stillDown' || !isActive(event) || isActive(it.id))
-            ? { event: it.id, text: causesClause([[it]], titleIn(world)) }
+          (faultOf(it) ?? (outages[0].memory && explained.setbacks.includes(it))) &&
+          (group.importance !== 'stillDown' ||
+            !isActive(event) ||
+            isActive(it.id) ||
+            (root?.ids.array && it.ids.host))
+            ? {
+                event: it.id,
+                at: it.at,
+                text: causesClause([[it]], titleIn(world)),
+                repairedAt: repairBefore([], it, facts)?.at,
+                isOfLongest: explained.setbacks.includes(it),
+              }
             : [],
       ),
     };
@@ -274,7 +355,7 @@ export const harmsOf = (
   return worstFirst([
     ...stillDown,
     ...ofLosses(world, losses),
-    ...byCause(failures).slice(0, 2).map(told),
+    ...byCause(failures).slice(0, MOST_CAUSES).map(told),
   ]).map((it) => ({ ...it, cause: ownCause(world, it) }));
 };
 

@@ -1,8 +1,9 @@
 /** What the loss of one more node would do at the end of a report, and why. */
+import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { warningLine } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
-import { capitalized, clauses, type Words, sentences } from '../../domain/diagnosis/wording.ts';
+import { capitalized, clauses, type Words, sentences, aboutText } from '../../domain/diagnosis/wording.ts';
 import type { ClusterId, NodeId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -17,6 +18,7 @@ import type { Remark, Report } from '../../domain/outages/report.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
 import { formatQuantity } from '../../format/format.ts';
+import { strandedBy } from './report-stranded.ts';
 
 /** `risk` is set if one more failure would do lasting harm. */
 export type Line = Remark & { risk?: Report['risk'] };
@@ -31,8 +33,20 @@ export const isCutItself = (it: Warning): boolean =>
 export const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
   ...(it.kind === 'witnessFailed' && {
-    text: it.repairs.length === 0 ? 'still has to be brought online' : 'is offline',
+    text: it.repairs.length === 0 ? 'is not back online yet' : 'is offline',
+    ...(it.repairs.length === 0 &&
+      it.retryAt !== null && {
+        gist: 'is not back online yet',
+        detail: `bring it online, or the cluster will try again within ${aboutText(it.retryAt - words.now)}`,
+      }),
   }),
+  ...(it.kind === 'replica' &&
+    it.why === 'missed' && { gist: `missed some updates`, detail: 'replication is running again' }),
+  ...(it.kind === 'pool' &&
+    it.why === 'stale' && {
+      gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
+      text: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
+    }),
   ...(it.kind === 'joining' &&
     it.obstacle === 'cutOff' &&
     (isCutItself(it)
@@ -81,6 +95,7 @@ export const nextLoss = (
   { id, name, component, nodes }: Cluster,
   isCalm: boolean,
 ): (Line & { told: Warning[] })[] => {
+  if (Object.values(world.sites).some(({ failover }) => failover?.endedAt === null)) return [];
   const members = component && world.components[component].members;
   const tolerance = members && isSettled(world, id, members) ? atOnce(toleranceOf(world, id)) : null;
   if (tolerance?.limit?.hosts.length !== 1) return [];
@@ -96,6 +111,11 @@ export const nextLoss = (
   );
   // Room in another site is of no use until the storage has failed over.
   const sites = (neededByVms ?? limit.hosts).map((host) => world.hosts[host].site);
+  const { vms, ending, hasRoom, isMisplaced } = strandedBy(
+    world,
+    id,
+    isOfVotes ? [] : (neededByVms ?? limit.hosts),
+  );
   const told = warningsIn(world)
     .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
     .filter((it) => isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind)))
@@ -108,7 +128,7 @@ export const nextLoss = (
     kind === 'nodeEvicted' && ids.cluster === id && world.hosts[ids.host!]?.cluster !== id ? ids.host! : [],
   );
   const reasons = [
-    ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} was evicted`),
+    ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} has been evicted`),
     ...Array.from(
       alike.values(),
       (own) =>
@@ -123,22 +143,29 @@ export const nextLoss = (
     : hosts.length > 3
       ? `one of ${listed(hosts)}`
       : [hosts.slice(0, -1).join(', '), hosts.at(-1)].filter(Boolean).join(' or ');
-  const machines = hosts.length > 1 ? 'some machines' : formatQuantity(limit.down, 'machine');
-  const result = isOfVotes ? `${isAny ? 'the cluster' : name} will stop` : `${machines} will stay down`;
-  const needsFailover =
-    !isOfVotes &&
-    new Set(sites).size === 1 &&
-    Object.values(world.arrays).some(({ replication }) => replication) &&
-    members!.some((node) => world.hosts[world.nodes[node].host].site !== sites[0]);
+  const isNamed = vms.length === limit.down && vms.length <= 2;
+  const counted = formatQuantity(
+    limit.down,
+    Object.values(world.vms).some(({ outage }) => outage) ? 'other machine' : 'machine',
+  );
+  const machines = hosts.length > 1 ? 'some machines' : isNamed ? listed(vms.map(nameIn(world))) : counted;
+  const result = isOfVotes
+    ? `${isAny ? 'the cluster' : name} will stop`
+    : sentences(`${machines} will stay down`, ending);
+  const isAtThreshold =
+    hasRoom &&
+    vms.every((vm) => nearThresholdUntil(world.groups[world.vms[vm].group!], world.clusters[id]) > world.now);
   const loss = `${which} fails, ${result}`;
   const title = `If ${loss}.`;
   return [
     {
       title,
-      risk: { result: `if ${loss}`, sentence: title, why: reasons.length <= 2 ? why : '' },
+      risk: { result: `if ${loss}`, sentence: title, why },
       detail: sentences(
         why && `${capitalized(why)}.`,
-        needsFailover && 'The other site can take over only after a site failover.',
+        isAtThreshold
+          ? 'Recent failovers have used up the attempts that the failover threshold allows.'
+          : isMisplaced && 'The cluster would give up before it finds a node with enough memory.',
       ),
       told,
     },

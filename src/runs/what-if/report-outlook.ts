@@ -36,7 +36,7 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
         `${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
     )
     .join(named.length > 3 ? '; ' : ', then ');
-  return `To recover, ${steps}${isLong ? `, then ${rest}` : ''}.`;
+  return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
 /** Empty if a start alone would not help. */
@@ -69,9 +69,14 @@ const keptText = (world: World, down: readonly VmId[]): string => {
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
 const otherWay = (world: World, plan: RecoveryPlan): string => {
   const [site, words] = [atOnce(siteWayIn(world, plan)), wordsIn(world)];
-  if (site) return siteWayText(site, plan.at, words);
+  if (site) return siteWayText({ ...site, isQuicker: false }, plan.at, words);
   const replicas = atOnce(replicaWayIn(world, plan));
-  return replicas ? replicaWayText(replicas, plan.at, words) : '';
+  return replicas
+    ? sentences(
+        replicaWayText({ ...replicas, isQuicker: false }, plan.at, words),
+        'Only an administrator can start it.',
+      )
+    : '';
 };
 
 /** The times of the plan are those of machines that only have to continue. */
@@ -84,16 +89,14 @@ const deadlineText = (world: World): string => {
     : '';
 };
 
-/** The plan takes a step that saves seconds, which a report would pass off as necessary. Null if one is still down at `until`. */
-const backAloneMs = (world: World, down: readonly VmId[], until: SimMs): SimMs | null => {
+/** The plan takes a step that saves seconds, which a report would pass off as necessary. Infinity for those that are still down at `until`. */
+const backAloneMs = (world: World, down: readonly VmId[], until: SimMs): SimMs[] => {
   const copy = withSeed(world, world.seed);
   copy.runUntil(until);
-  const ends = down.map((id) => {
+  return down.map((id) => {
     const vm = copy.world.vms[id];
-    return vm?.outage === null ? vm.pastOutages[0].to! : Infinity;
+    return vm?.outage === null ? vm.pastOutages[0].to! - world.now : Infinity;
   });
-  const last = Math.max(...ends);
-  return last <= until ? last - world.now : null;
 };
 
 export const outlookFor = (
@@ -107,10 +110,11 @@ export const outlookFor = (
     const isKept = plan && down.every((vm) => plan.keptDown.includes(vm) && world.vms[vm].outage!.planned);
     return { outlook: isKept ? keptText(world, down) : '', needsOnlyStarts: false };
   }
-  const aloneMs = plan.steps.length > 0 && backAloneMs(world, down, plan.backAt + MINUTE);
-  if (aloneMs)
+  const ends = plan.steps.length > 0 ? backAloneMs(world, down, plan.backAt + MINUTE) : [];
+  const alone = down.filter((_, i) => ends[i] < Infinity);
+  if (alone.length === down.length)
     return {
-      outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(aloneMs)}.`,
+      outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(Math.max(...ends))}.`,
       needsOnlyStarts: plan.steps.every(({ fault }) => !fault),
     };
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
@@ -142,9 +146,11 @@ export const outlookFor = (
     };
   return {
     outlook: sentences(
-      stepsText(stages, plan.at),
+      alone.length > 0 &&
+        `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
+      `To recover${alone.length > 0 ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
       ...new Set(stages.map(({ risk }) => risk)),
-      `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' of the first step'}.`,
+      `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

@@ -1,12 +1,18 @@
 /** The planned downtime of a history, for the head of its report. */
 import { jobLabel } from '../../domain/actions.ts';
+import type { Fact } from '../../domain/facts.ts';
+import { isTrouble } from '../../domain/diagnosis.ts';
+import { clauses } from '../../domain/diagnosis/wording.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
 import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
 import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
+
+import { listed } from '../../domain/text/listed.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { factsSince } from '../../engine/kernel/history.ts';
+import { factsSince, factOf, chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Counted } from './report-harms.ts';
 
@@ -25,6 +31,44 @@ const laterStop = ({ history }: World, { vm, because, to }: Counted) =>
       kind === 'ordered' && ids.vm === vm && STOPS.some(([it]) => jobLabel(it) === data!.command),
   );
 
+const whyDown = (world: World, chain: readonly Fact[]): string => {
+  const { history } = world;
+  const stop = factsSince(history, Math.max(history.from, chain[0].id)).find(
+    ({ id, kind }) => kind === 'clusterDown' && chainOf(history, id)[0].id === chain[0].id,
+  );
+  if (stop && chain[0].ids.host)
+    return `${nameIn(world)(stop.ids.cluster!)} depended on ${nameIn(world)(chain[0].ids.host)}, and stopped with it.`;
+  return !chain[0].ids.vm && chain.some(({ kind }) => kind === 'migrationStarted')
+    ? 'Quick migration interrupts each machine that it moves.'
+    : '';
+};
+
+/** For machines that different actions have stopped. */
+const causesText = (world: World, outages: readonly Counted[]): string => {
+  const parts = Array.from(
+    Map.groupBy(outages, (it) => rootOf(world.history, it)),
+    ([id, own]) => {
+      const order = factOf(world.history, id);
+      const done = STOPS.find(([kind]) => jobLabel(kind) === order?.data?.command)?.[1];
+      const noun = order?.kind === 'ordered' && actionNoun(order, Boolean(order.ids.vm));
+      const who = own.length > 1 ? `${own.length} are` : `${nameIn(world)(own[0].vm)} is`;
+      return done ? `${who} down because an administrator ${done}` : noun ? `${who} down for ${noun}` : '';
+    },
+  );
+  if (
+    outages.length > 1 &&
+    outages.every(
+      (it) =>
+        laterStop(world, it) ||
+        STOPS.some(
+          ([kind]) => jobLabel(kind) === factOf(world.history, rootOf(world.history, it))?.data?.command,
+        ),
+    )
+  )
+    return 'An administrator stopped them.';
+  return parts.length === 2 && parts.every(Boolean) ? `${clauses(parts)}.` : '';
+};
+
 const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null => {
   if (outages.length === 0) return null;
   const stop = outages.length === 1 && laterStop(world, outages[0]);
@@ -40,6 +84,17 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
     from: stop ? stop.at : outages[0].from,
     ms: outages[0].ms,
+    why: isOrder
+      ? isParked &&
+        chain[0].data!.command === jobLabel('startMaintenanceMode') &&
+        !chain.some(({ kind }) => kind === 'migrationStarted')
+        ? 'Its machines were saved instead of moved.'
+        : whyDown(world, chain)
+      : causesText(world, outages),
+    isStuck: outages.every(
+      ({ vm, to }) =>
+        to === null && diagnose(world).machines.some((it) => isTrouble(it) && it.vms.includes(vm)),
+    ),
     isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:
       (isOrder &&
@@ -53,7 +108,7 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
       chain[0].data!.command === jobLabel('startMaintenanceMode') &&
       isParked &&
       !chain.some(({ kind }) => kind === 'migrationStarted')
-        ? `saved ${outages.length > 1 ? 'their' : 'its'} state for ${actionNoun(chain[0])}`
+        ? `put ${chain[0].data!.subject} into maintenance mode`
         : (STOPS.find(([kind]) => isOrder && jobLabel(kind) === chain[0].data!.command)?.[1] ?? ''),
   };
 };
@@ -62,11 +117,25 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
 export const plannedIn = (world: World, outages: readonly Counted[]): Pick<Report, 'stopped' | 'planned'> => {
   const all = outages.filter(({ planned }) => planned);
   const byCause = [...Map.groupBy(all, (it) => rootOf(world.history, it)).values()];
+  const over = byCause
+    .filter((own) => own.every(({ to }) => to !== null))
+    .slice(0, 3)
+    .map((own) => told(world, own)!);
+  const names = [...new Set(over.flatMap((it) => it.names))];
+  const areMoves = over.length > 1 && over.every((it) => it.action && it.names.length > 1);
   return {
     stopped: told(
       world,
       all.filter(({ to }) => to === null),
     ),
-    planned: told(world, byCause.find((own) => own.every(({ to }) => to !== null)) ?? []),
+    planned: areMoves
+      ? {
+          ...over[0],
+          names,
+          action: listed([...new Set(over.toSorted((a, b) => a.from - b.from).map(({ action }) => action))]),
+          isRepeated:
+            over.some((it) => it.isRepeated) || names.length < over.flatMap((it) => it.names).length,
+        }
+      : (over.at(0) ?? null),
   };
 };

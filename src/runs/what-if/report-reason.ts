@@ -1,13 +1,13 @@
 /** The sentences that can explain the outage of a headline, beside its mark in the timeline. */
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import type { Fact } from '../../domain/facts.ts';
-import type { Harm, MachineDowntime } from '../../domain/outages/report.ts';
+import type { Harm } from '../../domain/outages/report.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { factOf, chainOf } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { formatDuration } from '../../format/format.ts';
-import { Reasons } from './reasons.ts';
+import type { Reasons } from './reasons.ts';
 import type { Counted } from './report-harms.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { WITNESS_LOSSES, faultOf } from '../../domain/outages/outage-cause.ts';
@@ -38,7 +38,7 @@ export const withoutWitness = (world: World, outage: Counted | undefined): strin
 /** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
 export const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
   const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
-  if (!root || !['arrayDown', 'lunLost'].includes(faultOf(root) ?? '')) return '';
+  if (!root || !['arrayDown', 'lunLost', 'hostStorageLoss'].includes(faultOf(root) ?? '')) return '';
   const ms = Math.min(...outages.map(({ from }) => from)) - root.at;
   return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
     ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
@@ -51,18 +51,10 @@ export const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
     ? 'The machine kept running, so nothing restarted it automatically.'
     : '';
 
-/** Reasons are counted by machine, so they explain an outage only if it is nearly all of that machine's downtime. */
-export const reasonFor = (
-  outages: readonly Counted[],
-  machines: readonly MachineDowntime[],
-  { reasons, isBlocked }: { reasons: Reasons; isBlocked: boolean },
-): string => {
+/** `isBlocked`: the head tells what holds the machines now. */
+export const reasonFor = (outages: readonly Counted[], reasons: Reasons, isBlocked: boolean): string => {
   const first = outages.at(0);
-  const isAll =
-    first &&
-    (first.to !== null || (!isBlocked && first.ms > MINUTE)) &&
-    first.ms > 0.75 * machines.find(({ vm }) => vm === first.vm)!.downtimeMs;
-  return isAll ? reasons.sharedBy(outages.map(({ vm }) => vm)) : '';
+  return first && (first.to !== null || (!isBlocked && first.ms > MINUTE)) ? reasons.sharedBy(outages) : '';
 };
 
 export const unreachable = ({ history }: World, outages: readonly Counted[]): string =>

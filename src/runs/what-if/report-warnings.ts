@@ -4,6 +4,7 @@ import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
 import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
+import type { HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -128,12 +129,17 @@ const withoutSpareEsx = ({ hosts }: World): Remark[] =>
       : [],
   );
 
-/** A replica reports no trouble until it has missed a cycle, but is of no use from the moment that its host is off. */
-const withoutReplica = ({ vms, hosts }: World): Line[] => {
+/** A replica reports no trouble until it has missed a cycle, but is of no use from the moment that its host or its storage is off. */
+const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] => {
+  const lacksStorage = (host: HostId) => {
+    const own = Object.values(arrays).filter(({ site }) => site && site === hosts[host]?.site);
+    return own.length > 0 && own.every(({ down }) => down);
+  };
   const count = Object.values(vms).filter(
-    ({ replica, outage }) => !outage && replica && hosts[replica.host]?.power.kind === 'off',
+    ({ replica, outage }) =>
+      !outage && replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(replica.host)),
   ).length;
-  return count > 0 ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)] : [];
+  return count > behind ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)] : [];
 };
 
 const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
@@ -162,12 +168,17 @@ export const unprotectedIn = (
   const openRoots = new Set(
     [...byRoot].flatMap(([root, own]) => (own.some(({ to }) => to === null) ? root : [])),
   );
-  const weightOf = ({ id, data }: Fact) =>
+  const weightOf = ({ id, ids, data }: Fact) =>
     data?.kind === 'sitePowerLoss'
       ? Number.MAX_SAFE_INTEGER
       : (byRoot.get(id)?.length ?? 0) +
         (openRoots.has(id) ? failures.length : 0) +
-        (OF_PARTS.has(data?.kind) ? 0 : 0.5);
+        (data?.kind === 'arrayDown' ? 0.25 : 0) +
+        (data?.kind === 'lunFill' && !world.luns[ids.lun!]?.vms.length
+          ? -0.5
+          : OF_PARTS.has(data?.kind)
+            ? 0
+            : 0.5);
   const open = faults
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
     .sort((a, b) => weightOf(b) - weightOf(a))
@@ -217,7 +228,8 @@ export const unprotectedIn = (
       .map(({ because }) => because),
   );
   const unexplained = open.filter(({ id }) => !explained.has(id));
-  const isSite = ({ id }: Pick<Fact, 'id'>) => faultOf(factOf(world.history, id)!) === 'siteLoss';
+  const isSite = ({ id }: Pick<Fact, 'id'>) =>
+    ['siteLoss', 'siteLinkLoss'].includes(faultOf(factOf(world.history, id)!)!);
   const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
   // Cycles that were late in the past leave a replica current.
   const stale = ofCopies.filter(
@@ -243,12 +255,13 @@ export const unprotectedIn = (
           }))
         : [],
     ),
+    ...withoutReplica(world, behind.size),
     ...linesOf(stale, true).map((it) =>
       stale.length > 1 && behind.size > 1
         ? { ...it, risk: { result: `the replicas of ${behind.size} machines need attention`, why: '' } }
         : it,
     ),
-    ...(behind.size > 0 ? [] : withoutReplica(world)),
+
     ...risks,
     ...Object.values(world.arrays).flatMap(({ name, replication, down }) =>
       !down && replication?.interrupted
@@ -267,7 +280,7 @@ export const unprotectedIn = (
         : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
-    ...(isCalm && present.length === 0 ? nearThreshold(world) : []),
+    ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];
   const worst = all.find(({ risk }) => risk);
   const untold = worst?.risk!.why && 'told' in worst ? unexplained : open;

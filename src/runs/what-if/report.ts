@@ -1,4 +1,5 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
+import { explainObstacle } from '../../domain/diagnosis/obstacle-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
@@ -10,6 +11,7 @@ import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/histo
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
+import { formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
@@ -136,6 +138,18 @@ const pastFaultsIn = (world: World, faults: readonly Fact[]): string[] => {
   return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
 };
 
+const pastSiteLossesIn = ({ world, facts }: Watched): string[] =>
+  Array.from(
+    Map.groupBy(
+      facts.filter(({ data }) => data?.kind === 'siteLoss'),
+      ({ ids }) => ids.site!,
+    ),
+    ([site, own]) =>
+      own.length > 1 && own.at(-1)!.kind === 'faultHealed'
+        ? `${nameIn(world)(site)} was down for ${formatDuration(own.at(-1)!.at - own.at(-2)!.at)}`
+        : '',
+  ).filter(Boolean);
+
 const startingIn = ({ world, facts }: Watched): string[] =>
   Object.values(world.hosts).flatMap(({ id, name, power, site }) => {
     const last =
@@ -152,7 +166,13 @@ const failedJobIn = ({ world, facts }: Watched): string => {
   const failure = facts.findLast(
     ({ kind, cause }) =>
       kind === 'jobFailed' &&
-      ['updateStopped', 'siteFailoverFailed'].includes(factOf(world.history, cause)?.kind ?? ''),
+      [
+        'backupFailed',
+        'updateStopped',
+        'siteFailoverFailed',
+        'maintenanceModeNotStarted',
+        'nodeNotEvacuated',
+      ].includes(factOf(world.history, cause)?.kind ?? ''),
   );
   return failure ? `${momentText(failure, world)}.` : '';
 };
@@ -161,7 +181,8 @@ const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
   const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
-  return sentences(reason, next);
+  const { vms, blocker } = stalled[0];
+  return sentences(reason, ...new Set([next, explainObstacle(vms, blocker, wordsIn(world)).next]));
 };
 
 export function* report(history: History, names: VmNames = {}): Work<Report> {
@@ -183,7 +204,12 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const blocker = reasons.holding(
     down,
     Object.values(world.faults).flatMap(({ because, fault }) =>
-      harms.some(({ causes, isOpen }) => isOpen && causes.includes(because)) ? fault.kind : [],
+      harms.some(
+        ({ causes, isOpen, setbacks }) =>
+          isOpen && (causes.includes(because) || setbacks?.some(({ event }) => event === because)),
+      )
+        ? fault.kind
+        : [],
     ),
   );
   const services = servicesDownIn(world, outages);
@@ -192,6 +218,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
   ]);
+  const delay = noticed.length > 0 ? reasons.delayOf(noticed) : '';
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
     name: scenario.name,
@@ -206,6 +233,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ...plannedIn(world, noticed),
     repair: repairOf(run, harms.at(0)),
     blocker,
+    delay,
     needsOnlyStarts,
     outlook: sentences(
       outlook,
@@ -217,10 +245,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     starting: startingIn(run),
     degraded: degradedIn(world, outages),
     pastFaults: pastFaultsIn(world, facts.filter(faultOf)),
-    pastSiteLosses: pastFaultsIn(
-      world,
-      facts.filter((it) => faultOf(it) === 'siteLoss'),
-    ),
+    pastSiteLosses: pastSiteLossesIn(run),
     services,
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
@@ -228,10 +253,13 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     reason:
       wonAlone(run, harms.at(0)?.outages.at(0)) ||
       withoutWitness(world, harms.at(0)?.outages.at(0)) ||
-      reasonFor(harms.at(0)?.setbacks?.length === 0 ? harms[0].outages : [], machines, {
+      reasonFor(
+        delay || harms.at(0)?.setbacks?.some(({ isOfLongest }) => isOfLongest)
+          ? []
+          : (harms.at(0)?.outages ?? []),
         reasons,
-        isBlocked: Boolean(blocker || plan?.steps.length),
-      }) ||
+        Boolean(blocker || plan?.steps.length),
+      ) ||
       unnoticed(world, harms.at(0)) ||
       unreachable(world, harms.at(0)?.outages ?? []) ||
       frozenFirst(world, harms.at(0)?.outages ?? []),

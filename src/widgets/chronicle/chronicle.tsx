@@ -42,7 +42,7 @@ function Shape({ from, to, kind, share }: Bar) {
         {...across}
         y={isPart ? 16 - height : 8 - height / 2}
         height={height}
-        rx={kind === 'failure' ? 0 : 2}
+        rx={kind === 'failure' || kind === 'planned' ? 0 : 2}
       />
     </>
   );

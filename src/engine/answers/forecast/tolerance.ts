@@ -167,3 +167,8 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
     ? { ...found, isMoot: true }
     : found;
 }
+
+/** The datacenter once it has settled after the loss of these hosts. */
+export function* afterLossOf(world: World, cluster: ClusterId, hosts: readonly HostId[]): Sliced<World> {
+  return (yield* playUsually(world, losing(cluster, hosts, MOST_WORK)))!.world;
+}

@@ -207,7 +207,7 @@ const goOn = (ctx: Ctx, host: HostId): void => {
   const job = ctx.edit('jobs', id);
   if (job.state !== 'running') return;
   if (job.kind === 'evacuateNode' && !isPaused(ctx.world, host))
-    return giveUp(ctx, host, job, 'the node was resumed');
+    return giveUp(ctx, host, job, `the node was ${ctx.world.hosts[host].node ? 'resumed' : 'evicted'}`);
   const parts = partsOf(host, machines, job);
   for (const part of parts)
     if (isOpen(part) && hasLeft(ctx.world, part))

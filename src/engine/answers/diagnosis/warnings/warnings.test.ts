@@ -197,7 +197,7 @@ describe('the warnings of the diagnosis', () => {
       lab.after(MINUTE);
       const { warnings, steps } = toldOf(lab);
       expect(warnings).toContainEqual(
-        expect.stringMatching(/^The witness disk of \S+ has failed\. Cause: .+ went down\./),
+        expect.stringMatching(/^The witness disk of \S+ is still offline\. Cause: .+ went down\./),
       );
       expect(steps).toContainEqual(expect.stringMatching(/^Bring the witness of \S+ online$/));
     },

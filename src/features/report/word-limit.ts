@@ -1,0 +1,54 @@
+/** Chooses what the page of a report has room for. The Markdown file has all of it. */
+import { firstSentence } from './head-phrases.ts';
+import { adviceDetail, adviceRows } from './report-text.ts';
+import type { Page } from './report-parcels.ts';
+
+const MOST_WORDS = 325;
+/** Headings, the key and the footer. */
+const FIXED_WORDS = 36;
+const UNPROTECTED = { least: 2, most: 5 };
+
+const wordsIn = (...texts: readonly string[]): number => texts.join(' ').match(/\S+/g)?.length ?? 0;
+
+/** A mark has its number twice, and its time in the list and perhaps on the axis. */
+const wordsAround = ({ report, text, advice }: Page): number => {
+  const { lanes, marks, stretches } = report.chronicle;
+  return (
+    FIXED_WORDS +
+    3 * marks.length +
+    Math.min(marks.length + 2, 6) +
+    3 * (stretches.length - 1) +
+    wordsIn(
+      report.name,
+      text.period,
+      text.headline,
+      report.outlook,
+      firstSentence(report.reason),
+      ...text.figures.flatMap(({ label, value, caption }) => [label, value, caption]),
+      ...lanes.flatMap(({ name, result }) => [name, result]),
+      ...marks.map((it) => it.text),
+      ...(advice
+        ? [
+            advice.title,
+            adviceDetail(advice, report),
+            ...adviceRows(advice, report).flatMap((it) => [it.label, it.text]),
+          ]
+        : []),
+    )
+  );
+};
+
+/** Both lists have the worst first. Sentences of the lead that the box repeats are the first to go. */
+export const withinLimit = (page: Page) => {
+  const room = MOST_WORDS - wordsAround(page);
+  const unprotected = page.report.unprotected.slice(0, UNPROTECTED.most);
+  const lead = page.text.lead.split(/(?<=\.) /);
+  const box = () => unprotected.flatMap(({ title, detail }) => [title, detail]);
+  while (wordsIn(...lead, ...box()) > room) {
+    const repeated = lead.findLastIndex((it) => box().includes(it));
+    if (repeated >= 0) lead.splice(repeated, 1);
+    else if (unprotected.length > UNPROTECTED.least) unprotected.pop();
+    else if (lead.pop() === undefined) break;
+  }
+  return { lead: lead.join(' '), unprotected };
+};

@@ -1,0 +1,51 @@
+/** The virtual machines that the loss of a host would leave down, and why, from the diagnosis of that loss. */
+import type { Blocker } from '../../domain/diagnosis.ts';
+import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import { atOnce } from '../../domain/slices.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
+import { afterLossOf } from '../../engine/answers/forecast/tolerance.ts';
+import type { World } from '../../engine/kernel/world.ts';
+
+const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
+  if (
+    it.kind === 'site' ||
+    it.kind === 'noOwner' ||
+    (it.kind === 'obstacle' && it.obstacle.kind === 'otherSite')
+  )
+    return `because ${hasOtherSite ? 'the other site does not take over automatically' : 'no other node can take over'}`;
+  if (it.kind === 'obstacle')
+    return it.obstacle.kind === 'memory'
+      ? 'for lack of memory'
+      : it.obstacle.kind === 'pool'
+        ? 'because the storage goes offline'
+        : '';
+  return it.kind === 'wrongOwner' || it.kind === 'idle' ? 'until an administrator steps in' : '';
+};
+
+/** `ending` can follow "will stay down", and is empty if their reasons differ. `hasRoom`: another node could run them. `isMisplaced`: they end up on one without room. */
+export const strandedBy = (
+  world: World,
+  cluster: ClusterId,
+  hosts: readonly HostId[],
+): { vms: VmId[]; ending: string; hasRoom: boolean; isMisplaced: boolean } => {
+  const isNew = (vm: VmId) => world.vms[vm]?.group && !world.vms[vm].outage;
+  const blocked = hosts
+    .flatMap((host) => diagnose(atOnce(afterLossOf(world, cluster, [host]))).machines)
+    .filter(({ vms, blocker }) => blocker.kind !== 'stopped' && vms.some(isNew));
+  const sites = new Set(
+    Object.values(world.hosts)
+      .filter((it) => it.cluster === cluster && it.power.kind === 'on')
+      .map(({ site }) => site),
+  );
+  const endings = [...new Set(blocked.map(({ blocker }) => endingOf(blocker, sites.size > 1)))];
+  return {
+    vms: blocked.flatMap(({ vms }) => vms.filter(isNew)),
+    ending: endings.length === 1 ? endings[0] : '',
+    isMisplaced:
+      blocked.length > 0 &&
+      blocked.every(({ blocker }) => blocker.kind === 'wrongOwner' && blocker.lacksMemory),
+    hasRoom:
+      blocked.length > 0 &&
+      blocked.every(({ blocker }) => blocker.kind === 'wrongOwner' || blocker.kind === 'idle'),
+  };
+};

@@ -11,7 +11,9 @@ import { upgradeIn } from './upgrade.ts';
 
 /** For the paper. Several designs can be "yours, with fixes", so it names the fixes. */
 export const phraseOf = ({ design, key, bill }: Column, { alreadyOwned, yours }: Recommendation): string => {
-  if (design.rebuilt) return `using ${rebuiltText(design.rebuilt, 'our')}`;
+  const product =
+    key === 'stay' ? 'VMware on ' : key === 'sameHosts' || key === 'newHosts' ? 'Hyper-V on ' : '';
+  if (design.rebuilt) return `using ${product}${rebuiltText(design.rebuilt, 'our')}`;
   if (replacesHosts(design.source))
     return (
       (alreadyOwned || key === 'newHosts' || key === 'stay' ? 'buying ' : '') +

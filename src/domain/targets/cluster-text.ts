@@ -89,6 +89,9 @@ export const clusterTable = (
         ),
       ),
       ...(others.length > 0 ? [row(`${others.length} more`, counts(others), sumOf(others, priceOf))] : []),
+      ...(!split && all.length > 0 && design.shape.replicaHosts && hasOtherHosts
+        ? [row('Replicas', ['', formatCount(design.shape.replicaHosts), ''], 0)]
+        : []),
       ...(split
         ? [
             row(hasOtherHosts ? 'Other hosts, shared parts' : 'Shared parts', ['', '', ''], split.shared),

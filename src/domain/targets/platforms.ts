@@ -7,15 +7,17 @@ import type { Scenario } from '../scenario.ts';
 import { listed } from '../text/listed.ts';
 import { MINUTE } from '../units.ts';
 import { amountOf } from './bill-items.ts';
+import { keptText } from './names.ts';
+import { rebuiltHostsText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { replacesHosts, type Outcomes } from './table.ts';
+import { isOnNewHosts, type Outcomes, replacesHosts } from './table.ts';
 
 const stays = ({ key }: Column): boolean => key === 'stay';
 
 /** The best design of each platform on all present hosts, on fewer, and on new ones. */
 export const waysOf = ({ all }: Recommendation): Column[] => {
   const placeOf = (one: Column) =>
-    (replacesHosts(one.design.source) ? 4 : one.design.keeps ? 2 : 0) + Number(!stays(one));
+    (isOnNewHosts(one.design) ? 4 : one.design.keeps || one.design.rebuilt ? 2 : 0) + Number(!stays(one));
   return Array.from(Map.groupBy(all, placeOf).values(), (own) => bestOf(own)!).toSorted(
     (a, b) => placeOf(a) - placeOf(b),
   );
@@ -44,6 +46,11 @@ export const isTie = (best: Column, result: Recommendation): boolean => {
   );
 };
 
+export const hostsText = ({ source, keeps, rebuilt }: Column['design']): string => {
+  if (rebuilt) return rebuiltHostsText(rebuilt, 'our');
+  return replacesHosts(source) ? 'new hosts' : keeps ? keptText(keeps, 'our') : 'our present hosts';
+};
+
 /** The turning point is rounded to this, and away from the present price, so that the decision has reversed by then. */
 const STEP = 10;
 
@@ -55,16 +62,17 @@ const renewalText = (best: Column, meeting: Column[], { years, currency }: Recom
   const [staying, move] = [meeting.filter(stays), bestOf(meeting.filter((one) => !stays(one)))!];
   // The yearly amount of a bill is rounded.
   const rounding = stays(best) ? 1 : -1;
-  const even = Math.max(
-    ...staying.map(({ bill, design }) => {
-      const paid = bill.lines.find(({ key }) => key === 'subscription')?.perYear ?? 0;
-      return (paid + rounding + (move.bill.total - bill.total) / years) * design.renewal!.share;
-    }),
-  );
+  const evens = staying.map(({ bill, design }) => {
+    const paid = bill.lines.find(({ key }) => key === 'subscription')?.perYear ?? 0;
+    return (paid + rounding + (move.bill.total - bill.total) / years) * design.renewal!.share;
+  });
+  const even = Math.max(...evens);
+  const last = staying[evens.indexOf(even)];
+  const other = last === bestOf(staying) ? '' : `, staying on ${hostsText(last.design)}`;
   if (even <= 0) return 'No discount on VMware would change that.';
   const { perYear, isQuoted } = staying[0].design.renewal!;
   const limit = amountText(STEP * (stays(best) ? Math.ceil : Math.floor)(even / STEP), currency);
-  return `That reverses if renewing today’s hosts costs ${stays(best) ? 'over' : 'under'} ${limit} a year (${isQuoted ? 'quoted' : 'estimated'}: ${amountText(perYear, currency)}).`;
+  return `That reverses if renewing today’s hosts costs ${stays(best) ? 'over' : 'under'} ${limit} a year (${isQuoted ? 'quoted' : 'estimated'}: ${amountText(perYear, currency)})${other}.`;
 };
 
 /** Empty unless both platforms meet the targets. */

@@ -5,10 +5,10 @@ import { amountText } from '../money/amount-text.ts';
 import type { Design } from '../money/designs.ts';
 import { listed } from '../text/listed.ts';
 import type { Trial } from '../weak-points/analysis.ts';
-import { partsOf, keptText } from './names.ts';
-import { otherPlatform, totalWithout } from './platforms.ts';
+import { partsOf } from './names.ts';
+import { otherPlatform, totalWithout, hostsText } from './platforms.ts';
 import { type Column, type Recommendation, bestOf } from './recommend.ts';
-import { type Regrouping, type Candidate, regroupingsOf, replacesHosts } from './table.ts';
+import { type Regrouping, type Candidate, regroupingsOf, replacesHosts, isOnNewHosts } from './table.ts';
 
 const hostsOf = ({ pools }: Design) => pools.flatMap(({ hosts }) => hosts);
 
@@ -72,10 +72,12 @@ export const regroupingText = (best: Column, result: Recommendation): string => 
 
 /** Whoever is told to give up hosts asks what keeping them costs: some of them instead of new ones, or else all. */
 export const presentHostsText = (best: Column, result: Recommendation): string => {
-  const { source, keeps, clusters } = best.design;
+  const { source, keeps, clusters, rebuilt } = best.design;
   if (!clusters || !result.alreadyOwned || result.yours.design.isProposed) return '';
   const isKept = ({ design }: Column) =>
-    !replacesHosts(design.source) && (replacesHosts(source) || (keeps && !design.keeps));
+    replacesHosts(source)
+      ? !isOnNewHosts(design)
+      : !replacesHosts(design.source) && !design.rebuilt && (rebuilt ?? (keeps && !design.keeps));
   // The best way on the other platform has its own sentence.
   const kept = bestOf(
     result.all.filter((one) => isKept(one) && one.design.staysOnVmware === best.design.staysOnVmware),
@@ -84,7 +86,9 @@ export const presentHostsText = (best: Column, result: Recommendation): string =
 
   const what = keeps
     ? `Keeping all ${keeps.of} hosts${keeps.moved > 0 ? ' in this site' : ''}${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
-    : `Using ${kept.design.keeps ? keptText(kept.design.keeps, 'our') : 'our present hardware'} instead`;
+    : rebuilt && kept.design.shape.storage !== 'local' && result.yours.design.hasCluster
+      ? 'Keeping our present storage'
+      : `Using ${hostsText(kept.design)} instead`;
   const deciding = Object.entries({
     'new Windows licenses': 'isWindows',
     'System Center': 'isSystemCenter',

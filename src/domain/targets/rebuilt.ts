@@ -13,8 +13,10 @@ const hostsIn = ({ pools }: Design): number => sumOf(pools, ({ hosts }) => hosts
 
 const formOf = (design: Design, reused: Reused): string => {
   const { storage, sites, replicaHosts } = shapeOf(design);
-  if (sites > 1 && !replicaHosts) return 'as a cluster in two sites';
-  const cluster = replicaHosts ? `${hostsIn(design) - replicaHosts} nodes` : 'a cluster';
+  const { length } = design.pools.filter(({ isCluster }) => isCluster);
+  const clusters = length > 1 ? `${length} clusters` : 'a cluster';
+  if (sites > 1 && !replicaHosts) return `as ${clusters} in two sites`;
+  const cluster = replicaHosts ? `${hostsIn(design) - replicaHosts} nodes` : clusters;
   const base = {
     local: `with local disks${devicesOf(design).length > 0 ? ' (guest clusters on an array)' : ''}`,
     pool: `as ${cluster} on mirrored drives`,
@@ -23,14 +25,17 @@ const formOf = (design: Design, reused: Reused): string => {
   return replicaHosts ? `${base} and a ${sites > 1 ? 'replica site' : 'standby'}` : base;
 };
 
-/** "2 of our 4 hosts and 1 new one as a cluster on mirrored drives". */
-export const rebuiltText = ({ kept, of, added, form }: Rebuilt, whose: Whose): string => {
+export const rebuiltHostsText = ({ kept, of, added }: Rebuilt, whose: Whose): string => {
   const hosts = [
     kept > 0 && `${kept < of ? `${kept} of ` : ''}${whose} ${of > 1 ? `${of} hosts` : 'host'}`,
     added > 0 && formatQuantity(added, kept > 0 ? 'new one' : 'new host'),
   ];
-  return `${hosts.filter(Boolean).join(' and ')} ${form}`;
+  return hosts.filter(Boolean).join(' and ');
 };
+
+/** "2 of our 4 hosts and 1 new one as a cluster on mirrored drives". */
+export const rebuiltText = (rebuilt: Rebuilt, whose: Whose): string =>
+  `${rebuiltHostsText(rebuilt, whose)} ${rebuilt.form}`;
 
 export const rebuildingText = (rebuilt: Rebuilt, whose: Whose): string =>
   `Use ${rebuiltText(rebuilt, whose)}${rebuilt.ends.length > 0 ? `, and give up ${listed(rebuilt.ends)}` : ''}.`;

@@ -12,6 +12,7 @@ import {
   type Family,
   isSmaller,
   closesSite,
+  isOnNewHosts,
 } from './table.ts';
 import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
 import { upgradeIn } from './upgrade.ts';
@@ -61,8 +62,8 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
   const rest = caption[0].toLowerCase() + caption.slice(1);
   if (layout === 'vmware') {
     if (design.staysOnVmware) return { key: 'stay', name: 'Stay on VMware', caption };
-    return replacesHosts(source)
-      ? { key: 'newHosts', name: 'Move, new hosts', caption: `${name}, ${rest}` }
+    return isOnNewHosts(design)
+      ? { key: 'newHosts', name: 'Move, new hosts', caption: design.rebuilt ? caption : `${name}, ${rest}` }
       : { key: 'sameHosts', name: 'Move, same hosts', caption };
   }
   if (joinsHosts(source)) return { key: 'joined', name, caption };

@@ -102,6 +102,7 @@ const lossText = (chosen: Column, yours: Column): string[] =>
 /** The failures that the open datacenter bears better than a design with other or fewer hosts, one for each row. */
 export const setbacksOf = (chosen: Column, { yours }: Recommendation): string[] =>
   isReplacement(chosen) ||
+  chosen.design.rebuilt ||
   chosen.design.clusters?.some(({ replaces }) => replaces > 0) ||
   isSmaller(chosen.design.source)
     ? ROWS.flatMap((row) =>

@@ -137,6 +137,10 @@ export const joinsHosts = (source: Source): boolean => source.kind === 'new' && 
 export const replacesHosts = (source: Source): boolean =>
   source.kind === 'new' && !source.joins && !source.reuses;
 
+/** Most of its hosts are bought. */
+export const isOnNewHosts = ({ source, rebuilt }: Candidate): boolean =>
+  rebuilt ? rebuilt.added > rebuilt.kept : replacesHosts(source);
+
 export const regroupingsOf = (source: Source): Regrouping[] =>
   (source.kind === 'fixed' && source.regrouped) || [];
 
@@ -183,6 +187,8 @@ export type Candidate = DesignName & {
   filesLack?: string;
   /** Neither the files nor the user gave the disk size of most machines. */
   areDisksGuessed?: true;
+  /** The product on its hosts whose support has ended. */
+  unsupported?: string | undefined;
   /** It keeps running on VMware. */
   staysOnVmware?: true;
   /** The yearly price for today's hosts, and their cores as a `share` of those of this design. */

@@ -9,7 +9,7 @@ import { phraseOf, rivalOf, worstMiss } from './alternatives.ts';
 import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text.ts';
 import type { Judged } from './judge.ts';
 import { keptText, stepsText } from './names.ts';
-import { isTie, reversalText } from './platforms.ts';
+import { isTie, reversalText, hostsText } from './platforms.ts';
 import { regroupingText, presentHostsText } from './proposal-text.ts';
 import { rebuildingText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
@@ -127,9 +127,6 @@ export const easingText = ({ closest, attainable }: Recommendation): string => {
   return `“${closest.name}” would do if you allowed ${listed(eased, Infinity)}.`;
 };
 
-const hostsText = ({ source, keeps }: Column['design']): string =>
-  replacesHosts(source) ? 'new hosts' : keeps ? keptText(keeps, 'our') : 'our present hosts';
-
 const platformText = (best: Column, { columns, currency }: Recommendation, isInFull = false): string => {
   const stays = best.key === 'stay';
   const others = columns.filter(
@@ -141,7 +138,7 @@ const platformText = (best: Column, { columns, currency }: Recommendation, isInF
   const where =
     hostsText(design) === hostsText(best.design) && !replacesHosts(design.source)
       ? ''
-      : ` with ${hostsText(design)}`;
+      : ` on ${hostsText(design)}`;
   return `${choice}${!isInFull && replacesHosts(best.design.source) ? ' with new hosts' : ''} costs ${amountText(bill.total - best.bill.total, currency)} less than ${stays ? 'moving' : 'staying'}${isInFull ? where : ''}.`;
 };
 
@@ -222,8 +219,14 @@ export const verdictOf = (result: Recommendation): Verdict => {
   };
 };
 
+const PLATFORMS: Partial<Record<Column['key'], string>> = {
+  stay: 'Stay on VMware. ',
+  sameHosts: 'Move to Hyper-V. ',
+  newHosts: 'Move to Hyper-V. ',
+};
+
 const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendation): string => {
-  if (best.design.rebuilt) return rebuildingText(best.design.rebuilt, 'our');
+  if (best.design.rebuilt) return (PLATFORMS[best.key] ?? '') + rebuildingText(best.design.rebuilt, 'our');
   const ours = `our ${formatQuantity(machines, 'machine')}`;
   const kept = alreadyOwned && best.design.keeps && keptText(best.design.keeps, 'our');
   if (joinsHosts(best.design.source))
@@ -304,7 +307,9 @@ export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | n
   if (!best) return null;
   const priced = `This budget is for ${phraseOf(best, result)}`;
   const ofHosts = sentences(regroupingText(best, result), presentHostsText(best, result));
+  const { unsupported } = best.design;
   const reasons =
+    (unsupported ? ` ${unsupported} is out of support.` : '') +
     shortageText(best, result) +
     (ofHosts && ` ${ofHosts}`) +
     rivalText(best, result, workingHour) +

@@ -19,6 +19,7 @@ export type Baseline = {
   open: Design;
   /** The same without the `pending` fixes, which are applied here but still have to be bought. */
   owned: Design;
+  ownedHosts: ReadonlySet<string | undefined>;
   pending: Trial;
   pricing: Pricing;
   /** Its licenses are for a version whose support ends soon. */
@@ -115,9 +116,12 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
       workloads.map(({ id }) => [world.vms[id].name, name] as const),
     ),
   );
+  const { owned, pending } = ownedIn(world, file, imported);
   return {
     open,
-    ...ownedIn(world, file, imported),
+    owned,
+    pending,
+    ownedHosts: new Set(owned.pools.flatMap(({ hosts }) => hosts.map(({ name }) => name))),
     isOutdated: supportEndOf(versionIn(world)) !== null,
     pricing,
     imported,

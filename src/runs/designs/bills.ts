@@ -25,6 +25,7 @@ import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
 import { bareHosts, ownedFor } from './joined-hosts.ts';
 
+import { formsFirstCluster } from './kept-hosts.ts';
 import { licenseLine, NOTHING, rebuiltLines, tiedLicenses, upgradeLine } from './reuse-bill.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
@@ -46,7 +47,11 @@ const runsVmware = ({ vmware, open }: Baseline, { name = '', replicas, workloads
 export const vmwareCores = ({ pools }: Design, baseline: Baseline, way: Way = 'stay'): number =>
   sumOf(pools, (pool) => {
     if (way === 'refresh')
-      return sumOf(pool.hosts, (host) => BILLED_CORES.VMware({ ...host, sockets: host.sockets ?? 1 }));
+      return sumOf(pool.hosts, (host) =>
+        BILLED_CORES.VMware(
+          baseline.ownedHosts.has(host.name) ? host : { ...host, sockets: host.sockets ?? 1 },
+        ),
+      );
     return runsVmware(baseline, pool) ? sumOf(pool.hosts, BILLED_CORES.VMware) : 0;
   });
 
@@ -120,6 +125,14 @@ const onSameHosts: Lines = (design, owned, baseline) => {
 /** Our assumption: without a conversion, a machine moves to new hosts with this share of the work. */
 const UNCONVERTED = 1 / 4;
 
+const GUEST_LICENSES = 'Windows Server for the guests';
+
+const asEsx = (pool: Pool): Pool => ({
+  ...pool,
+  needsDatacenter: false,
+  hosts: pool.hosts.map((host) => ({ ...host, isEsx: true })),
+});
+
 /** Other hosts are subscribed at the price per core of the renewal. */
 const onVmware =
   (way: Way): Lines =>
@@ -128,11 +141,7 @@ const onVmware =
     const onEsx = (it: Design) =>
       withPools(
         it,
-        it.pools.map((pool) =>
-          way === 'refresh' || runsVmware(baseline, pool)
-            ? { ...pool, needsDatacenter: false, hosts: pool.hosts.map((host) => ({ ...host, isEsx: true })) }
-            : pool,
-        ),
+        it.pools.map((pool) => (way === 'refresh' || runsVmware(baseline, pool) ? asEsx(pool) : pool)),
       );
     const [cores, tib] = [vmwareCores(design, baseline, way), furtherTiB(design, baseline, way)];
     const perCore = renewalOf(baseline) / vmwareCores(baseline.owned, baseline);
@@ -149,9 +158,7 @@ const onVmware =
         ? onNewHosts(onEsx(design), owned, { ...baseline, pricing })
         : linesOf(onEsx(design), { open: baseline.open, owned: owned && onEsx(owned) }, pricing);
     return [
-      ...lines.map((line) =>
-        line.key === 'licenses' ? { ...line, label: 'Windows Server for the guests' } : line,
-      ),
+      ...lines.map((line) => (line.key === 'licenses' ? { ...line, label: GUEST_LICENSES } : line)),
       {
         key: 'subscription',
         label: `VMware subscription, ${formatCount(cores)} cores${tib > 0 ? ` and ${tib} TiB` : ''} billed`,
@@ -174,6 +181,21 @@ const LINES: Record<Way, Lines> = {
   same: onSameHosts,
   stay: onVmware('stay'),
   refresh: onVmware('refresh'),
+};
+
+/** Rebuilt hosts of an import keep their licenses, unless they leave VMware or form its first cluster. */
+const keptLicenses = (design: Design, owned: Design, way: Way, baseline: Baseline): BillLine => {
+  const kept = keptIn(design, owned);
+
+  const pools = formsFirstCluster(design, baseline.owned)
+    ? []
+    : kept.pools.filter((pool) => way === 'refresh' || !runsVmware(baseline, pool));
+  const on = (it: Design) => (way === 'refresh' ? withPools(it, it.pools.map(asEsx)) : it);
+  const pricing = { ...baseline.pricing, money: { ...baseline.pricing.money, vsphereToday: 0 } };
+  const line = linesOf(on(design), { open: baseline.open, owned: on(withPools(kept, pools)) }, pricing).find(
+    ({ key }) => key === 'licenses',
+  )!;
+  return way === 'refresh' ? { ...line, label: GUEST_LICENSES } : line;
 };
 
 /** Some hosts with their machines, without storage, switches, servers and sites. */
@@ -243,23 +265,27 @@ export const billsOf = (
   const { pricing, clusterOf } = baseline;
   const priced = (one: Design, owned?: Design) => {
     const keeps = owned && !buysHosts(way);
-    const isReplaced = owned && replacesHosts(source) && !assumes(baseline.imported, 'hosts');
-    const retired = keeps
-      ? retiredBy(design, owned)
-      : isReplaced
-        ? sumOf(owned.pools, ({ hosts }) => hosts.length)
-        : 0;
+    const reuses = source.kind === 'new' && source.reuses;
+    const isReplaced = owned && (reuses || replacesHosts(source)) && !assumes(baseline.imported, 'hosts');
+    const retired =
+      owned && (keeps || reuses)
+        ? retiredBy(design, owned)
+        : isReplaced
+          ? sumOf(owned.pools, ({ hosts }) => hosts.length)
+          : 0;
     const lines = LINES[way](
       one,
       keeps ? ownedFor(regroupingsOf(source), one, keptIn(one, owned)) : owned,
       baseline,
     );
-    if (owned && joinsHosts(source))
-      [lines[0]] = linesOf(one, { open: baseline.open, owned: bareHosts(owned) }, pricing);
+    if (owned && (reuses || joinsHosts(source)))
+      [lines[0]] = linesOf(one, { open: baseline.open, owned: keptIn(one, bareHosts(owned, one)) }, pricing);
+    if (owned && reuses)
+      lines[lines.findIndex(({ key }) => key === 'licenses')] = keptLicenses(one, owned, way, baseline);
     lines.splice(
       keeps ? 0 : lines.findIndex(({ key }) => key === 'support'),
       0,
-      retiringLine(retired, pricing.money),
+      retiringLine(retired, pricing.money, { arrays: isReplaced ? devicesOf(owned).length : 0 }),
     );
     return billOf(lines, pricing.money.termYears);
   };

@@ -34,6 +34,7 @@ import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
 import { detailsOf, copiesIn } from './details.ts';
 import { retiredBy } from './fewer-hosts.ts';
+import { unsupportedIn } from './kept-hosts.ts';
 import { withDrivesFor, leavingLocalDisks } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
 import { areDisksGuessed, lackText } from './unknowns.ts';
@@ -95,6 +96,7 @@ export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Ba
     baseline.clusterOf.size > 0 ? clustersOf(design, { world, origins, source }, baseline) : [];
   const termsOf = (way: Way) => ({
     bills: billsOf(billed, { world, source }, way, baseline),
+    unsupported: unsupportedIn(imported?.evidence ?? [], way === 'stay', baseline),
     caveats: caveatsFor(
       {
         design,

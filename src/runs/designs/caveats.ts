@@ -18,6 +18,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './bills.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
+import { formsFirstCluster, retiredText, slotsText, arrayText, drivesText } from './kept-hosts.ts';
 import {
   sampleText,
   disksText,
@@ -57,6 +58,9 @@ const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
 
 /** Reported for orders of VMware since 2025, but not everywhere, so it is not priced. */
 const LEAST_ORDER = 72;
+
+/** Fewer are not worth a sentence about their migration. */
+const MANY_STOPPED = 10;
 
 /** An end of support before this year may fall into the term. */
 const NEAR_YEAR = '2030';
@@ -185,7 +189,8 @@ const versionText = (world: World, buysWindows: boolean): string | false => {
 
 /** The weightiest come first, because the signed page may have room for only a few. */
 export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): string[] => {
-  const { design, clusters, steps, local, gaps, joins, world } = proposed;
+  const { design, clusters, steps, local, gaps, world } = proposed;
+  const joins = proposed.joins || (proposed.reuses && baseline.imported !== undefined);
   const { imported, vmware, pricing, stopped, owned } = baseline;
   const [isNew, stays] = [buysHosts(way), way === 'stay' || way === 'refresh'];
 
@@ -201,8 +206,11 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     return own.length > 0 && `${opening}: ${listed(own, Infinity)}.`;
   };
 
+  const keepsLicenses =
+    joins && proposed.reuses && (stays || vmware.size === 0) && !formsFirstCluster(design, owned);
   const buysWindows =
-    imported !== undefined && (isNew || topics.has('hosts') || (way === 'same' && vmware.size > 0));
+    imported !== undefined &&
+    ((isNew && !keepsLicenses) || topics.has('hosts') || (way === 'same' && vmware.size > 0));
   const hasPool = isNew ? shapeOf(design).storage === 'pool' : topics.has('vsan');
   const addsSite = imported !== undefined && !isNew && design.sites > owned.sites;
   const buysSpace =
@@ -220,35 +228,38 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     estimatedText(baseline),
 
     buysWindows && (stays || !hasPool) && sampleText(design, baseline),
+    imported && isNew && !proposed.joins && !topics.has('hosts') && arrayText(baseline),
+    !isNew && topics.has('vsan') && drivesText(design, world, baseline),
     ...regroupedTexts(proposed, stays, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
     imported && !stays && (isNew || !shows('product')) && versionText(world, buysWindows),
+    !topics.has('hosts') && (!isNew || joins) && slotsText(design, baseline),
     joins &&
       (hasPool
-        ? `Our hosts need free slots and drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
-        : 'Our hosts need free slots.'),
+        ? `Our hosts need free drive bays, and certification for ${stays ? 'vSAN' : 'Storage Spaces Direct'}.`
+        : 'Our hosts need room for the new drives or adapters.'),
     ...((isNew && !joins) || topics.has('hosts') ? [] : clusters.map((row) => tightText(row, baseline))),
     buysSpace && disksText(baseline),
-    imported &&
-      isNew &&
-      !joins &&
-      !topics.has('hosts') &&
-      devicesOf(owned).length > 0 &&
-      'Our present shared storage is given up, too.',
-    (joins || steps.some((it) => it.isNew)) && 'Clustering hosts that are in use needs planned downtime.',
+
+    joins &&
+      proposed.reuses &&
+      owned.arrays.some(({ drivesMB }) => drivesMB) &&
+      'Our present pool is dissolved, which needs a backup or temporary storage. Its drives may save new ones.',
+    (joins || steps.some((it) => it.isNew)) && 'Rebuilding hosts that are in use needs planned downtime.',
     vmware.size > 0 && !stays && oldGuestsText(world, baseline),
 
     buysWindows && !stays && 'Licenses are priced new: ours may carry over, and System Center is optional.',
 
     assumed('Not in the files, so assumed', isNew && !joins ? OF_MACHINES : { ...OF_HOSTS, ...OF_MACHINES }),
-    isNew && hasPool && (!joins || stays) && !proposed.reuses && OF_POOLS[way],
+    isNew && hasPool && (joins ? stays : !proposed.reuses) && OF_POOLS[way],
     stays &&
       cores < today &&
       `VMware must renew ${formatCount(cores)} cores instead of ${formatCount(today)} at the same price per core.`,
     stays &&
       design.pools.some(({ replicas }) => replicas) &&
       `We assume vSphere Replication every ${timeText(VSPHERE_REPLICATION_MS)}.`,
-    !isNew && clusters.some(({ added }) => added.ramGB > 0) && 'Our hosts need free memory slots.',
+    keepsLicenses && 'We assume that the hosts we keep are licensed already.',
+    (!isNew || joins) && !topics.has('hosts') && retiredText(design, baseline),
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
 
     proposed.becomesSynchronous &&
@@ -256,7 +267,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     !isNew && hasPool && OF_POOLS[way],
     stopped > 0 && `No memory is planned for ${formatQuantity(stopped, 'stopped machine')}.`,
 
-    way === 'same' && vmware.size > 0 && 'Hosts and storage must support Windows Server.',
+    (way === 'same' || (joins && !stays)) &&
+      vmware.size > 0 &&
+      'Hosts and storage must support Windows Server.',
     buysWindows && stays && 'Windows licenses are bought new; ours may carry over.',
     imported &&
       (isNew || addsSite || clusters.some(({ added }) => added.hosts < 0 || added.ramGB > 0)) &&
@@ -267,7 +280,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     isMostlyEstimated(imported, design.workloads.length) && UNSIZED,
     clusters.filter(({ hosts }) => hosts.length > 0).length > 1 &&
       'Merging clusters may cost less, and was not tested.',
-    stopped > 0 &&
+    stopped >= MANY_STOPPED &&
       imported &&
       migrates &&
       !stays &&

@@ -41,12 +41,16 @@ export const clustersOf = (
   baseline: Baseline,
 ): ClusterRow[] => {
   const own = importedIn(world, origins);
-  const keeps = !replacesHosts(source);
+
   const capacities = capacitiesIn(world, own?.evidence ?? [], origins);
   const poolsOf = poolsByCluster(design, world, baseline);
   const names = new Set(baseline.clusterOf.values());
   return Array.from(names, (name) => {
     const pools = poolsOf.get(name) ?? [];
+    const isRebuilt = source.kind === 'new' && source.reuses !== undefined;
+    const keeps = isRebuilt
+      ? pools.some(({ hosts }) => hosts.some((it) => baseline.ownedHosts.has(it.name)))
+      : !replacesHosts(source);
     const isAssumed = (...topics: AssumptionTopic[]) =>
       baseline.imported!.assumptions.some(
         (it) =>

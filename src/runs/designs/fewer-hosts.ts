@@ -26,7 +26,7 @@ const UNSIZED = new Set([
   'hosts',
   'host-size',
   'unlisted-hosts',
-  'vsan',
+
   'pool',
   'several-sites',
   'no-room',
@@ -39,7 +39,7 @@ const isSized = ({ name }: ScenarioCluster, imported: Imported | undefined): boo
     ({ topic, cluster = name }) => cluster === name && UNSIZED.has(topic),
   );
 
-type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number };
+type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number; leastGB: number };
 
 const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: Need): boolean => {
   const has = (amount: (host: ScenarioHost) => number) =>
@@ -57,10 +57,20 @@ const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: 
   );
 };
 
+/** A copy of all that the departure of a node changes, so that the work does not grow with the other clusters. */
+const partWith = (cluster: ScenarioCluster, file: Scenario): Scenario => ({
+  ...file,
+  clusters: [{ ...cluster }],
+  hostGroups: [],
+  hosts: file.hosts.flatMap((it) => (cluster.nodes.includes(it.name) ? { ...it } : [])),
+  vms: file.vms.flatMap((it) => (cluster.nodes.includes(it.on) ? { ...it } : [])),
+});
+
 /** The sites of a cluster shrink together, which keeps their votes even. Each can run all machines. */
 const shrunk = (original: Scenario, need: Need): Change[] => {
-  const [file, { name }] = [structuredClone(original), need.cluster];
+  const [file, { name }] = [partWith(need.cluster, original), need.cluster];
   const cluster = file.clusters.find((it) => it.name === name)!;
+  for (const host of file.hosts) host.ramMB = Math.max(host.ramMB, 1_024 * need.leastGB);
   const bySite = () =>
     Map.groupBy(
       file.hosts.filter((it) => cluster.nodes.includes(it.name)),
@@ -83,11 +93,14 @@ const shrunk = (original: Scenario, need: Need): Change[] => {
   return needsWitness ? [...changes, { kind: 'witness', name }] : changes;
 };
 
-/** The changes that leave each cluster the fewest nodes for its machines and replicas, and so many `spares` beside them. */
+/**
+ * The changes that leave each cluster the fewest nodes for its machines and replicas, and so many `spares` beside them.
+ * `leastGB`: the memory to which the nodes of a cluster are upgraded first.
+ */
 export const fewerHosts = (
   file: Scenario,
   { world, imported }: Pick<Testbed, 'world' | 'imported'>,
-  spares: 0 | 1,
+  { spares, leastGB }: { spares: 0 | 1; leastGB?: ReadonlyMap<string, number> },
 ): Change[] => {
   const running = machinesIn(world, imported)
     .flat()
@@ -103,6 +116,7 @@ export const fewerHosts = (
           machines,
           cluster,
           spares: own.length > 0 ? spares : 0,
+          leastGB: leastGB?.get(cluster.name) ?? 0,
         })
       : [];
   });

@@ -12,7 +12,7 @@ import type { Testbed } from '../weak-points/testbed.ts';
 import type { Variants } from '../weak-points/variants.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { fewerHosts } from './fewer-hosts.ts';
-import { withOrderedMemory, withMemoryForSpare } from './ordered-memory.ts';
+import { withOrderedMemory, memoryToShrink, withMemory } from './ordered-memory.ts';
 
 /** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
 const joined = (trials: readonly Trial[]): Trial => {
@@ -100,6 +100,39 @@ const combined = (parts: readonly Trial[][]): Trial[] =>
     .reduce<Trial[][]>((all, part) => [...all, ...all.map((set) => [...set, ...part])], [[]])
     .map(joined);
 
+/** A trial on the fewest nodes as they are, and for an import also on the fewest that more memory allows. */
+const onFewerHosts = (
+  trial: Trial,
+  spares: 0 | 1,
+  { file, testbed }: { file: Scenario; testbed: Testbed },
+): Trial[] => {
+  // The fixes of an import can free a host of the machines that were bound to it.
+  const mended = trial.fixes ? revised(file, { ...trial, changes: [] }) : file;
+  if ('reason' in mended) return [];
+  const shrunk = (given: Trial, leastGB?: Map<string, number>) => {
+    const grows = ({ name }: Change) =>
+      given.changes.some((it) => it.kind === 'oneMoreNode' && it.name === name);
+    return joined([
+      given,
+      trialOf(...fewerHosts(mended, testbed, { spares, leastGB }).filter((it) => !grows(it))),
+    ]);
+  };
+  const sizes = testbed.imported && memoryToShrink(mended, testbed);
+  return [shrunk(trial), ...(sizes?.size ? [shrunk(withMemory(trial, sizes), sizes)] : [])];
+};
+
+/** A replica site that comes before nodes leave gets new hosts instead of them, which can be fewer or need fewer licenses. */
+export const withNewReplicaHosts = (trial: Trial): Trial | false => {
+  const leaves = ({ kind }: Change) => kind === 'oneNodeLess';
+  return (
+    trial.changes.some(leaves) &&
+    trial.changes.at(-1)!.kind === 'replicaSite' && {
+      ...trial,
+      changes: trial.changes.toSorted((a, b) => +leaves(a) - +leaves(b)),
+    }
+  );
+};
+
 /** `each`: the outcomes of all cases of the unchanged datacenter. */
 export function* trialsFor(
   { each, testbed }: { each: readonly Outcome[]; testbed: Testbed },
@@ -124,21 +157,10 @@ export function* trialsFor(
   ];
   const all = combined([forHosts, ...others]);
   const smaller = (trials: readonly Trial[], spares: 0 | 1) =>
-    trials.map((trial) => {
-      // The fixes of an import can free a host of the machines that were bound to it.
-      const mended = trial.fixes ? revised(file, { ...trial, changes: [] }) : file;
-      const changes = 'reason' in mended ? [] : fewerHosts(mended, testbed, spares);
-      const grows = ({ name }: Change) =>
-        trial.changes.some((it) => it.kind === 'oneMoreNode' && it.name === name);
-      return joined([trial, trialOf(...changes.filter((it) => !grows(it)))]);
-    });
+    trials.flatMap((trial) => onFewerHosts(trial, spares, { file, testbed }));
   // Without a spare node or a second site, machines wait for the repair of a host whatever else is fixed.
   const bare = isOneSite ? combined(others) : all;
   // An import keeps its spare node: without one, it could meet its targets with hosts that are nearly full.
-  const trials = [
-    ...all,
-    ...smaller([...all, ...all.flatMap((it) => withMemoryForSpare(it, file, testbed))], 1),
-    ...smaller(testbed.imported ? [] : bare, 0),
-  ];
+  const trials = [...all, ...smaller(all, 1), ...smaller(testbed.imported ? [] : bare, 0)];
   return [...new Map(trials.map((trial) => [JSON.stringify(trial), trial])).values()].slice(1);
 }

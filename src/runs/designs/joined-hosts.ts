@@ -55,14 +55,28 @@ export const joinedGroup = (machines: readonly Machine[], world: World, { hosts 
   };
 };
 
-/** What the cluster takes over. No file shows ports or drives that it could use. */
-export const bareHosts = (owned: Design): Design => ({
-  ...owned,
-  pools: owned.pools.map((pool) => ({
-    ...pool,
-    hosts: pool.hosts.map((host) => ({ ...host, localMB: null, ports: [] })),
-  })),
-});
+/** No file shows ports or drives that a design could use. Only a single host that gets no further machine keeps its disks. */
+export const bareHosts = (owned: Design, design: Design): Design => {
+  const singles = new Map(
+    design.pools.flatMap((it) => (it.isCluster || it.replicas ? [] : [[it.hosts[0].name, it] as const])),
+  );
+  const disksOf = ({ name, ports }: HostSize, { isCluster, workloads }: Design['pools'][number]) => {
+    const now = singles.get(name);
+    return now &&
+      !isCluster &&
+      ports.every(({ use }) => use !== 'storage') &&
+      now.workloads.length <= workloads.length
+      ? now.hosts[0].localMB
+      : null;
+  };
+  return {
+    ...owned,
+    pools: owned.pools.map((pool) => ({
+      ...pool,
+      hosts: pool.hosts.map((host) => ({ ...host, localMB: disksOf(host, pool), ports: [] })),
+    })),
+  };
+};
 
 /** The same beside clusters that stay as they are. An array that no host uses any more pays for no drive. */
 export const ownedFor = (steps: readonly Regrouping[], design: Design, owned: Design): Design => {

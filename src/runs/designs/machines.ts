@@ -1,5 +1,6 @@
 /** What every new design takes over from the open datacenter: its machines, servers, services and figures. */
 
+import type { Host } from '../../domain/records/hardware.ts';
 import { keptMB } from '../../domain/hosts/memory.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Workload } from '../../domain/money/designs.ts';
@@ -100,6 +101,8 @@ export const stoppedIn = (world: World, imported: Imported | undefined): Set<Vm>
   return new Set(stopped.length < all.length ? stopped : []);
 };
 
+export const estateOf = ({ cluster, hostGroup }: Host) => cluster ?? hostGroup;
+
 /** The machines that may share hosts. The clusters of an import stay apart, because the files do not say why they are. */
 export const machinesIn = (world: World, imported: Imported | undefined): Machine[][] => {
   const stopped = stoppedIn(world, imported);
@@ -113,11 +116,9 @@ export const machinesIn = (world: World, imported: Imported | undefined): Machin
       settings: settingsOf(world, vm, runs),
     };
   });
-  const estateOf = ({ id }: Machine) => {
-    const { cluster, hostGroup } = world.hosts[world.vms[id].lastHost];
-    return imported && (cluster ?? hostGroup);
-  };
-  return [...Map.groupBy(machines, estateOf).values()];
+  return [
+    ...Map.groupBy(machines, ({ id }) => imported && estateOf(world.hosts[world.vms[id].lastHost])).values(),
+  ];
 };
 
 /** Those outside in further sites are left out, unless the first site has none. */

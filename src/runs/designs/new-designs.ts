@@ -89,10 +89,13 @@ const addMachines = (draft: Draft, groups: readonly Group[], { storage, copy }: 
     .map(({ machine, ...place }) => ({ ...machine.settings, ...place, ...alone }));
 };
 
+/** For the machines of each cluster of an import, or for all. Where there is none, hosts are bought. */
+export type Chosen = readonly (Group | undefined)[];
+
 /** What a recipe is built from, if not from new parts: the hosts for the machines and for their replicas, and the storage. */
 export type Parts = {
-  hosts?: Group;
-  copies?: Group;
+  hosts?: Chosen;
+  copies?: Chosen;
   draft?: Partial<Draft>;
   finish?: (file: Scenario) => void;
 };
@@ -100,15 +103,15 @@ export type Parts = {
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
 export const builderFor = (world: World, original: Scenario, imported: Imported | undefined) => {
   const [market, estates] = [marketIn(world), machinesIn(world, imported)];
-  const known = new Map<string, Group[]>();
-  const groupsFor = (wanted: Wanted): Group[] => {
+  const known = new Map<string, Group[][]>();
+  const groupsFor = (wanted: Wanted, chosen: Chosen = []): Group[] => {
     const key = [wanted.storage, wanted.sites, wanted.least].join();
     if (!known.has(key))
       known.set(
         key,
-        estates.flatMap((machines) => sized(machines, wanted, market)),
+        estates.map((machines) => sized(machines, wanted, market)),
       );
-    return known.get(key)!;
+    return known.get(key)!.flatMap((bought, i) => chosen[i] ?? bought);
   };
   return (recipe: Recipe, parts: Parts = {}): Scenario | { reason: string } => {
     if (assumes(imported, 'missing-machines'))
@@ -118,10 +121,8 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
     const file = companyIn(world, original);
     const groups = recipe.joins
       ? [joinedGroup(estates.flat(), world, original)]
-      : parts.hosts
-        ? [parts.hosts]
-        : groupsFor(recipe);
-    const copies = () => (parts.copies ? [parts.copies] : groupsFor({ storage: 'local' }));
+      : groupsFor(recipe, parts.hosts);
+    const copies = () => groupsFor({ storage: 'local' }, parts.copies);
     // Beside a host that nothing takes over from, a second switch gains nothing.
     const switches = storage === 'local' && !copy ? 1 : 2;
     const draft = withFabricFor(

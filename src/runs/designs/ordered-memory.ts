@@ -1,6 +1,7 @@
 /** Risks finds the least memory that survives a failure. A proposal orders a usual size, with room for growth. */
 
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
+import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can } from '../../domain/versions.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
@@ -40,22 +41,31 @@ export const withOrderedMemory = (trial: Trial, file: Scenario): Trial => {
   };
 };
 
-/** Gives the largest cluster of an import the least memory with which it can hand a node to a new replica site. */
-export const withMemoryForSpare = (trial: Trial, file: Scenario, testbed: Testbed): Trial | [] => {
-  const cluster = file.clusters.at(0);
-  if (
-    !testbed.imported ||
-    !cluster ||
-    cluster.nodes.length < 3 ||
-    trial.changes.every(({ kind }) => kind !== 'replicaSite')
-  )
-    return [];
-  const freedWith = (gigabytes: number) => {
-    const hosts = file.hosts.map((it) => ({ ...it, ramMB: Math.max(it.ramMB, 1_024 * gigabytes) }));
-    return fewerHosts({ ...file, hosts, clusters: [cluster] }, testbed, 1).length;
-  };
-  const gigabytes = freedWith(0) === 0 && freedWith(ORDERED_GB.at(-1)!) > 0 && ORDERED_GB.find(freedWith);
-  if (!gigabytes) return [];
-  const others = (trial.fixes ?? []).filter((it) => it.kind !== 'memory' || it.cluster !== cluster.name);
-  return { ...trial, fixes: [...others, { kind: 'memory', cluster: cluster.name, gigabytes }] };
+/** By cluster: the least memory for each node with which the most nodes can leave, if that is more nodes than without. */
+export const memoryToShrink = (file: Scenario, testbed: Testbed): Map<string, number> => {
+  const [sizes, freed] = [new Map<string, number>(), new Map<string, number>()];
+  const clusters = file.clusters.filter(({ os, nodes }) => nodes.length > 2 && can(os, 'laterHardware'));
+  if (clusters.length === 0) return sizes;
+  for (const gb of [0, ...ORDERED_GB.filter((it) => it <= offersFor(clusters[0].os!).memoryGB.at(-1)!)]) {
+    const leastGB = new Map(clusters.map(({ name }) => [name, gb]));
+    const changes = fewerHosts({ ...file, clusters }, testbed, { spares: 1, leastGB });
+    for (const [name, { length }] of Map.groupBy(changes, (it) => it.name!)) {
+      if (length <= (freed.get(name) ?? 0)) continue;
+      freed.set(name, length);
+      if (gb > 0) sizes.set(name, gb);
+    }
+  }
+  return sizes;
 };
+
+/** In place of the memory and the further nodes that the trial has for these clusters. */
+export const withMemory = (trial: Trial, sizes: ReadonlyMap<string, number>): Trial => ({
+  ...trial,
+  changes: trial.changes.filter(
+    ({ kind, name = '' }) => !(sizes.has(name) && (kind in MEMORY_SHARES || kind === 'oneMoreNode')),
+  ),
+  fixes: [
+    ...(trial.fixes ?? []).filter((it) => it.kind !== 'memory' || !sizes.has(it.cluster)),
+    ...Array.from(sizes, ([cluster, gigabytes]) => ({ kind: 'memory' as const, cluster, gigabytes })),
+  ],
+});

@@ -235,7 +235,7 @@ it('given that one of three listed machines runs Windows, then so do two of six 
   );
 });
 
-it('given new hosts, then both platforms pay for retiring three hosts and for moving three machines', async () => {
+it('given new hosts, then both platforms pay for retiring three hosts and an array, and for moving three machines', async () => {
   const { all } = priced((await designOf(exported({}))).scenario);
   const work = ['pool', 'pool-vmware'].map((id) =>
     all
@@ -243,8 +243,8 @@ it('given new hosts, then both platforms pay for retiring three hosts and for mo
       .bill.lines.flatMap(({ key, now }) => (key === 'setup' || key === 'retiring' ? now / 65 : [])),
   );
   expect(work).toEqual([
-    [24 + 3 * 4, 3 * 4],
-    [24 + 3, 3 * 4],
+    [24 + 3 * 4, 4 * 4],
+    [24 + 3, 4 * 4],
   ]);
 });
 

@@ -50,7 +50,7 @@ const groupsLike = (
 };
 
 /** Hosts are taken in the order of `stock`, those of the size itself before larger ones. The last choice is to buy all. */
-const choicesFrom = (stock: readonly Host[], wanted: Wanted, need: Need): (Group | undefined)[] => {
+export const choicesFrom = (stock: readonly Host[], wanted: Wanted, need: Need): (Group | undefined)[] => {
   const sizes = [
     ...Map.groupBy(stock, ({ logicalCpus, ramMB, cpu }) =>
       [logicalCpus, ramMB, cpu.vendor, cpu.family].join(),
@@ -136,7 +136,12 @@ export const reuserFor = (world: World, owned: Design, build: ReturnType<typeof 
       for (const copies of hasReplicas
         ? choicesFrom(without(hosts?.present), { storage: 'local' }, need)
         : [undefined]) {
-        const file = build(recipe, { hosts, copies, draft: { ...draftFor(hosts), reserved: stock }, finish });
+        const file = build(recipe, {
+          hosts: [hosts],
+          copies: [copies],
+          draft: { ...draftFor(hosts), reserved: stock },
+          finish,
+        });
         if ('reason' in file) continue;
         const names = file.hosts.flatMap(({ name }) => (stock.some((it) => it.name === name) ? name : []));
         const reuses = { hosts: names, ...reusedIn(file) };

@@ -6,7 +6,6 @@ import { atOnce } from '../../domain/slices.ts';
 import { ownedLicenseText } from '../../domain/targets/licenses.ts';
 import { outcomesOnVmware } from '../../domain/targets/platforms.ts';
 import {
-  type Candidate,
   type DesignTable,
   FAILURES,
   isSmaller,
@@ -28,7 +27,7 @@ import { type Baseline, baselineOf } from './baseline.ts';
 
 import { ownersBill, withQuote, withRenewal } from './bills.ts';
 import { candidatesOf } from './candidates.ts';
-import { trialsFor } from './fixes.ts';
+import { trialsFor, withNewReplicaHosts } from './fixes.ts';
 import { canJoin } from './joined-hosts.ts';
 import { builderFor, recipesFor } from './new-designs.ts';
 import { needsRepair, repaired } from './open.ts';
@@ -37,11 +36,12 @@ import { demandIn } from './machines.ts';
 import { same } from '../../domain/same.ts';
 import { inOneSite } from './one-site.ts';
 import { versionIn } from '../../engine/business/money/figures.ts';
+import { OwnHosts, type Priced } from './own-hosts.ts';
 import { regroupingsFor, regroupedFile } from './regrouping.ts';
 import { reuserFor } from './reuse.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
-type Entry = { candidates: Candidate[]; world: World; origins: Scenario; outcomes: Partial<Outcomes> };
+type Entry = Priced & { outcomes: Partial<Outcomes> };
 
 function* play({ world, origins, outcomes }: Entry): Generator<void, { testbed: Testbed; each: Outcome[] }> {
   const [testbed, each] = [new Testbed(world, { origins }), [] as Outcome[]];
@@ -154,22 +154,51 @@ export class Comparison {
     yield;
     const variants = new (this.#isRepaired ? RepairedVariants : Variants)(this.#history);
     for (const [i, trial] of (yield* trialsFor(open, this.#history.scenario, variants)).entries()) {
-      const result = appliedWorld(this.#history, trial);
-      if ('reason' in result) continue;
-      const { scenario } = result.made;
-      const [source, world] = [{ kind: 'fixed', trial } as const, repaired(result.world, scenario)];
-      if (!isSmaller(source) || hasMachinesOf(this.#entries[0].world, world))
-        this.#add(`fixed-${i + 1}`, source, world, scenario);
+      this.#addFixed(`fixed-${i + 1}`, trial);
       yield;
     }
     yield* this.#addOneSite();
     yield* this.#addRegrouped();
-    if (!this.#baseline.imported) yield* this.#addRebuilt();
+    yield* this.#baseline.imported ? this.#addOnOwnHosts() : this.#addRebuilt();
     this.#isListed = true;
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
     for (const entry of this.#entries.slice(1).sort((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
     this.#isComplete = true;
     return this.table;
+  }
+
+  #addFixed(id: string, trial: Trial): void {
+    const [own, other] = [trial, this.#baseline.imported && withNewReplicaHosts(trial)].map((it, i) => {
+      const result = it && appliedWorld(this.#history, it);
+      if (!result || 'reason' in result) return null;
+      const origins = result.made.scenario;
+      const [source, world] = [{ kind: 'fixed', trial: it } as const, repaired(result.world, origins)];
+      if (isSmaller(source) && !hasMachinesOf(this.#entries[0].world, world)) return null;
+      return {
+        candidates: candidatesOf({ id: i > 0 ? `${id}-new` : id, source, world, origins }, this.#baseline),
+        world,
+        origins,
+        outcomes: {},
+      };
+    });
+    if (own) this.#entries.push(own);
+    if (
+      other?.candidates.some(
+        ({ bills }, i) => !own || bills.owned.total < own.candidates[i].bills.owned.total,
+      )
+    )
+      this.#entries.push(other);
+  }
+
+  *#addOnOwnHosts(): Generator<void> {
+    const [{ world, origins }] = this.#entries;
+    const own = new OwnHosts(world, origins, this.#baseline);
+    for (const recipe of recipesFor(world)) {
+      const bought = this.#entries.find(({ candidates }) => candidates[0].id === recipe.id);
+      for (const way of bought ? own.waysFor(recipe, bought) : [])
+        this.#entries.push({ ...way, outcomes: {} });
+      yield;
+    }
   }
 
   /** The first site alone, with each of its own fixes but a new second site. */

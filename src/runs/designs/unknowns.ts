@@ -103,7 +103,9 @@ export const spaceText = (world: World, baseline: Baseline, isForReplicas: boole
     'for estimated machines': disksOf(true),
     'of memory files': memoryMB,
   }).flatMap(([text, mb]) => (mb > 0 ? `${formatCount(mb / 1_024)} GB ${text}` : []));
-  return `Storage for all machines takes ${formatMB(totalMB)}: ${listed(parts)}, plus a quarter.`;
+  const provisionedMB = sumOf(all, ({ disks }) => sumOf(disks, ({ sizeMB }) => sizeMB));
+  const growth = provisionedMB > totalMB ? ` Thin disks can grow to ${formatMB(provisionedMB)}.` : '';
+  return `Storage for all machines takes ${formatMB(totalMB)}: ${listed(parts)}, plus a quarter.${growth}`;
 };
 
 const OLD_GUESTS = new Set<GuestKey>([

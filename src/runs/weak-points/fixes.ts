@@ -9,7 +9,7 @@ import type { Fix, Trial } from '../../domain/weak-points/analysis.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
-import { applyChange } from '../what-if/changes/apply.ts';
+import { applyAfterFixes } from '../what-if/changes/apply.ts';
 import { freeName } from '../what-if/changes/edit.ts';
 import { OF_MACHINES, assumptionsOf, evidenceIn, isFaultOf } from './imported.ts';
 
@@ -246,7 +246,7 @@ export const revised = (original: Scenario, { changes, fixes = [] }: Trial): Sce
     if (reason) return { reason };
   }
   const fixed = fixes.length > 0 ? design : original;
-  const changed = applyChange(fixed, ...changes);
+  const changed = applyAfterFixes(fixed, original.hosts, changes);
   if ('reason' in changed) return changed;
   const read = parseScenario(
     toFile({ ...changed, orders: fixed.orders, randomFaults: fixed.randomFaults, expect: fixed.expect }),

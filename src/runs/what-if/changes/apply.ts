@@ -26,8 +26,17 @@ const edit = (scenario: Scenario, change: Change & { original: Scenario }): stri
  * Returns the datacenter with one or more changes, checked like any datacenter file. It has no timed actions: they belong to
  * the history, which is the same with and without the changes.
  */
-export const applyChange = (original: Scenario, ...changes: Change[]): Scenario | NotApplicable => {
-  const scenario = structuredClone<Scenario>({ ...original, orders: [], randomFaults: [], expect: [] });
+export const applyChange = (original: Scenario, ...changes: Change[]): Scenario | NotApplicable =>
+  applyAfterFixes(original, original.hosts, changes);
+
+/** The same for a file whose `hosts` have since got memory: a node that leaves is chosen by its size before, and keeps that. */
+export const applyAfterFixes = (
+  fixed: Scenario,
+  hosts: Scenario['hosts'],
+  changes: readonly Change[],
+): Scenario | NotApplicable => {
+  const original = { ...fixed, hosts };
+  const scenario = structuredClone<Scenario>({ ...fixed, orders: [], randomFaults: [], expect: [] });
   for (const change of changes) {
     const reason = edit(scenario, { ...change, original });
     if (reason) return { reason };

@@ -74,9 +74,11 @@ export const oneNodeLess: Edit<ScenarioCluster> = (cluster, scenario, { site, or
   const nodes = scenario.hosts.filter(
     (it) => cluster.nodes.includes(it.name) && it.site === (site ?? it.site),
   );
+  const sizes = new Map(original.hosts.map(({ name, ramMB }) => [name, ramMB]));
+  const sizeOf = ({ name, ramMB }: ScenarioHost) => sizes.get(name) ?? ramMB;
   const host = nodes
     .toSorted(
-      (a, b) => +isInService(b) - +isInService(a) || b.ramMB - a.ramMB || b.logicalCpus - a.logicalCpus,
+      (a, b) => +isInService(b) - +isInService(a) || sizeOf(b) - sizeOf(a) || b.logicalCpus - a.logicalCpus,
     )
     .findLast(({ name }) => !needed.has(name));
   const takers = nodes.filter((it) => it !== host && it.site === host?.site && isInService(it));

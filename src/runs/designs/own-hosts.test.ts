@@ -1,0 +1,100 @@
+import { expect, it } from 'vitest';
+import { recommend } from '../../domain/targets/recommend.ts';
+import { replacesHosts } from '../../domain/targets/table.ts';
+import { PRESETS } from '../../domain/targets/targets.ts';
+import { keyedInTurn } from '../../engine/kernel/random.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { savedAtStart } from '../weak-points/job.ts';
+import { designOf } from '../weak-points/testing/inventories.ts';
+import { alike, measured } from '../weak-points/testing/measured.ts';
+import { tableIn, Comparison } from './table.ts';
+
+const USUAL_GB = [128, 192, 256, 384, 512, 768, 1_024];
+
+const playedFrom = async (clusters: Parameters<typeof measured>[0]) =>
+  tableIn((await designOf(measured(clusters))).scenario)!;
+
+const estateOf = (seed: string) => {
+  const draw = keyedInTurn(seed, 'own hosts', 'test');
+  const pick = <T>(...all: T[]): T => all[Math.floor(draw() * all.length)];
+  const shape = {
+    hosts: pick(3, 4, 5),
+    each: pick(2, 3),
+    size: pick(8, 20, 30),
+    cpu: pick(5, 12, 25),
+    used: 50,
+  };
+  const [cluster, cores] = [{ ...alike(shape), isVsan: pick(false, true) }, pick(16, 16, 24, 32)];
+  for (const host of cluster.hosts) host.cores = cores;
+  return { ...shape, cores, cluster };
+};
+
+it.each(sampled(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-${i + 1}`)))(
+  'given the export of %s, then no hosts are bought where some of the owned ones, with more memory, do for less',
+  async (seed) => {
+    const { cluster, hosts, each, size, cpu, cores } = estateOf(seed);
+    const table = await playedFrom([cluster]);
+    const [presets, guests] = [Object.values(PRESETS), hosts * each];
+
+    // New hosts that an owned one could stand in for never win, on either platform.
+    for (const { targets } of presets)
+      for (const stays of [true, false]) {
+        const [{ design }] = recommend(table, { targets, alreadyOwned: true })
+          .all.filter(({ key, missed }) => (key === 'stay') === stays && missed.length === 0)
+          .toSorted((a, b) => a.bill.total - b.bill.total);
+        expect(replacesHosts(design.source) && design.clusters![0].hosts[0].cores === cores, design.id).toBe(
+          false,
+        );
+      }
+
+    // Each subset is written as an export of its own. The drives of vSAN allow no fewer than three hosts.
+    for (let kept = cluster.isVsan ? 3 : 2; kept < hosts; kept += 1) {
+      const gb = USUAL_GB.find((it) => guests * (size + 1) <= 0.8 * (kept - 1) * (it - 4))!;
+      if (cpu * hosts >= 75 * (kept - 1)) continue;
+      const subset = cluster.hosts
+        .slice(0, kept)
+        .map((host, i) => ({
+          ...host,
+          size: gb,
+          cpu: (cpu * hosts) / kept,
+          guests: Array.from({ length: Math.ceil((guests - i) / kept) }, () => size),
+        }));
+      const { scenario } = await designOf(measured([{ ...cluster, hosts: subset }]));
+      const [moving, staying] = Comparison.of({ saved: savedAtStart(scenario) })!.table.designs;
+      // Memory costs $8 a gigabyte, and retiring a host four hours at $65.
+      const price =
+        Math.min(moving.bills.owned.total, staying.bills.owned.total) +
+        8 * kept * (gb - 128) +
+        260 * (hosts - kept);
+      for (const { targets } of [PRESETS.basic, PRESETS.standard])
+        expect(
+          recommend(table, { targets, alreadyOwned: true }).recommended!.bill.total,
+          `${kept} hosts`,
+        ).toBeLessThanOrEqual(price + 3);
+    }
+  },
+);
+
+it('given hosts of two sizes, then the small one is retired, and only the memory that the others lack is bought', async () => {
+  const cluster = alike({ hosts: 3, each: 2, size: 40, cpu: 10, used: 50 });
+  for (const host of cluster.hosts.slice(1)) host.size = 256;
+  const { bills, caveats } = (await playedFrom([cluster])).designs.find(({ keeps }) => keeps?.hosts === 2)!;
+  expect(bills.owned.lines.find(({ key }) => key === 'hosts')!.now).toBe(2 * (384 - 256) * 8);
+  expect(caveats).toContain('We retire main1.');
+});
+
+it('given a branch host and the targets Basic, then it stays, and no host is bought', async () => {
+  const shape = { each: 2, size: 30, cpu: 10, used: 50 };
+  const table = await playedFrom([
+    alike({ ...shape, hosts: 3 }),
+    alike({ ...shape, name: 'Branch', hosts: 1 }),
+  ]);
+  const { design, bill } = recommend(table, {
+    targets: PRESETS.basic.targets,
+    alreadyOwned: true,
+  }).recommended!;
+  expect(design.rebuilt).toMatchObject({ kept: 2, added: 0 });
+  // The main host gets 128 GB. Both leave the array, and get a mirrored pair of drives.
+  expect(sumOf(bill.lines, ({ key, now }) => (key === 'hosts' ? now : 0))).toBe(128 * 8 + 2 * 2_000);
+});

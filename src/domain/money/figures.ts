@@ -82,7 +82,7 @@ export const FIGURES: Record<FigureName, Figure> = {
     costOfWorkingHour: row('amount', 0, 100_000_000)('Cost of a working hour of downtime', 0),
   }),
   ...inGroup('Offer', {
-    quote: amount('Vendor’s quote for hardware and licenses', 0),
+    quote: amount('Quote for the whole datacenter as new', 0),
     stillDue: amount('Still to pay for the planned change', 0),
     termYears: row('count', 3, 5)('Term in years', 3),
   }),

@@ -65,7 +65,7 @@ const WITHOUT: Partial<Record<FigureName, string>> = {
   dependencePercent: 'If empty, calculated from the services',
   leavingPercent: '0: no customers leave',
   customersValue: '0: lost customers are not counted',
-  quote: 'For the whole open datacenter as new. If empty, list prices apply',
+  quote: 'Sets the discount on all purchases. Enter a quote for one order under Prices',
   stillDue: 'Added to every design of an owner. Clear it once it is paid',
   renewalQuote: 'For an import from VMware. If empty, the price per core applies',
   perCustomers: '0: they do not grow with customers',

@@ -59,8 +59,10 @@ export const unrefunded = (design: Design, owned: Design | undefined, pricing: P
   return cost(design, owned) - cost(design) + cost(owned);
 };
 
-export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem =>
-  item(`Hour of ${what}`, projectHour, hours);
+export const workItem = (hours: number, { projectHour }: Money, what: string): BillItem => ({
+  ...item(`Hour of ${what}`, projectHour, hours),
+  isWork: true,
+});
 
 export const migrationItem = (machines: number, { hoursPerVm, projectHour }: Money): BillItem => ({
   ...item(`Migration of a machine, ${hoursPerVm} h`, hoursPerVm * projectHour, machines),

@@ -47,6 +47,7 @@ export type BillItem = {
   isSystemCenter?: boolean;
   isStaff?: boolean;
   isMigration?: boolean;
+  isWork?: boolean;
 };
 
 export type BillLine = {
@@ -118,6 +119,10 @@ export type Bill = {
   /** What more licenses would cost if the owned ones could not leave their hosts. */
   ifTied?: number;
   byCluster?: ByCluster;
+  /** The hardware and licenses to buy, before any quote. */
+  listed?: number;
+  /** For an import: the new price of the hardware whose support is counted. */
+  supported?: Partial<Record<BillLine['key'], number>>;
 };
 
 /** The machines of hosts without shared storage join a `cluster`: a new one of these hosts, or a present one. */
@@ -211,6 +216,8 @@ export type DesignTable = {
   demand: { ramMB: number; vcpus: number; busy: number };
   /** What the open datacenter needs, which its owner is assumed to have.  */
   licenses: string;
+  /** Of the hardware and licenses of the open datacenter, as new. */
+  listPrice: number;
   os: ClusterOs;
   designs: Candidate[];
   /** Outcomes, for a progress bar. */

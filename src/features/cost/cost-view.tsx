@@ -24,6 +24,7 @@ import { FiguresDialog } from './figures-dialog.tsx';
 import { CostProgress, NoCost } from './no-cost.tsx';
 import { OutageLine } from './outage-line.tsx';
 import { Bills, Platforms } from './prices.tsx';
+import { QuoteInput } from './quote-input.tsx';
 import { AlreadyOwned, Presets, TargetSelect } from './target-controls.tsx';
 import { Verdict, type OpenDesign } from './verdict.tsx';
 import type { PlayAverages } from './with-averages.tsx';
@@ -47,8 +48,7 @@ const fold = (title: string, content: ReactNode): Fold => ({
 const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] => {
   const { decision, money } = run;
   const quotes: FigureName[] = decision.columns[0].key === 'stay' ? ['renewalQuote'] : [];
-  // That quote is for the whole open datacenter as new, which no vendor is asked for after an import.
-  if (!decision.yours.design.clusters || money.quote > 0) quotes.push('quote');
+
   if (decision.alreadyOwned && money.stillDue > 0) quotes.push('stillDue');
   const allFigures = (
     <p>
@@ -71,11 +71,9 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
     fold(
       'Prices',
       <>
-        <FigureInputs
-          title={`For ${decision.yours.design.phrase}; the other designs get the same terms`}
-          names={[...quotes, 'termYears']}
-          money={money}
-        />
+        <FigureInputs title="All designs get the same terms" names={[...quotes, 'termYears']} money={money}>
+          <QuoteInput decision={decision} money={money} />
+        </FigureInputs>
         <Bills decision={decision} />
         {allFigures}
         <Platforms play={playAverages} />

@@ -1,5 +1,5 @@
 /** The figures that matter most. Each takes effect on Enter, or when the focus leaves its field. */
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { useAnswer } from '../../client/use-current.ts';
 import { FIGURES } from '../../domain/money/figures.ts';
@@ -14,25 +14,35 @@ type FigureInputProps = {
   money: Money;
   hint?: string;
   isInSentence?: boolean;
+  label?: string;
+  /** The figure is this multiple of the whole amount in the field. */
+  factor?: number;
   placeholder?: string | undefined;
 };
 
-export function FigureInput({ name, money, ...field }: FigureInputProps) {
+export function FigureInput({
+  name,
+  money,
+  factor,
+  label = FIGURES[name].label,
+  ...field
+}: FigureInputProps) {
   const [order, readOnly] = [useOrder(), useReadOnly()];
   const [draft, setDraft] = useState<{ text: string; problem?: string; isSent?: true } | null>(null);
-  const present = fieldText(name, money[name]);
+  const value = factor ? Math.round(money[name] / factor) : money[name];
+  const present = fieldText(name, value);
   const apply = async () => {
     if (draft === null || draft.isSent) return;
     const read = readField(name, draft.text, money.currency);
     if ('problem' in read) return setDraft({ ...draft, ...read });
     setDraft({ text: draft.text, isSent: true });
-    if (read.value !== money[name]) await order('configureMoney', { [name]: read.value });
+    if (read.value !== value) await order('configureMoney', { [name]: read.value * (factor ?? 1) });
     setDraft((now) => (now?.isSent ? null : now));
   };
   return (
     <AmountField
       {...field}
-      label={FIGURES[name].label}
+      label={label}
       unit={unitOf(name, money.currency)}
       value={draft?.text ?? present}
       problem={
@@ -58,7 +68,9 @@ export function FigureInputs({
   title,
   names,
   money,
+  children,
 }: {
+  children?: ReactNode;
   title: string;
   names: readonly FigureName[];
   money: Money;
@@ -75,6 +87,7 @@ export function FigureInputs({
           hint={basis && originOf(name, money[name], basis, money.exchangeRate)}
         />
       ))}
+      {children}
     </fieldset>
   );
 }

@@ -3,7 +3,7 @@
 import type { AssumptionTopic } from '../../domain/assumptions.ts';
 import { type Design, devicesOf } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
-import type { Pricing } from '../../domain/money/plan.ts';
+import { pricesOf, type Pricing } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { supportEndOf } from '../../domain/targets/upgrade.ts';
 import type { Imported, Trial } from '../../domain/weak-points/analysis.ts';
@@ -22,6 +22,8 @@ export type Baseline = {
   ownedHosts: ReadonlySet<string | undefined>;
   pending: Trial;
   pricing: Pricing;
+  /** Of the hardware and licenses of `open`, before any quote. */
+  listPrice: number;
   /** Its licenses are for a version whose support ends soon. */
   isOutdated: boolean;
   imported: Imported | undefined;
@@ -101,6 +103,8 @@ const ownedIn = (
   };
 };
 
+export const unquoted = ({ money, basis }: Pricing): Pricing => ({ basis, money: { ...money, quote: 0 } });
+
 export const baselineOf = (world: World, file: Scenario, imported: Imported | undefined): Baseline => {
   const pricing = { money: figuresIn(world), basis: basisOf(world.money, versionIn(world)) };
   // Without the hosts, or with the list of 2008, staying has no price.
@@ -116,6 +120,7 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
       workloads.map(({ id }) => [world.vms[id].name, name] as const),
     ),
   );
+  const [{ hardware, licenses }] = pricesOf([open], unquoted(pricing)).designs;
   const { owned, pending } = ownedIn(world, file, imported);
   return {
     open,
@@ -123,6 +128,7 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
     pending,
     ownedHosts: new Set(owned.pools.flatMap(({ hosts }) => hosts.map(({ name }) => name))),
     isOutdated: supportEndOf(versionIn(world)) !== null,
+    listPrice: hardware + licenses,
     pricing,
     imported,
     vmware,

@@ -29,7 +29,7 @@ import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { importedIn } from '../weak-points/imported.ts';
 import { assumes, type Baseline, ownDesign } from './baseline.ts';
-import { billsOf, furtherTiB, renewalOf, vmwareCores, type Way } from './bills.ts';
+import { billsOf } from './bills.ts';
 import { caveatsFor } from './caveats.ts';
 import { clustersOf } from './clusters.ts';
 import { detailsOf, copiesIn } from './details.ts';
@@ -39,6 +39,7 @@ import { withDrivesFor, leavingLocalDisks } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
 import { areDisksGuessed, lackText } from './unknowns.ts';
 import { hostsText } from '../../domain/targets/bill.ts';
+import { furtherTiB, renewalOf, vmwareCores, type Way } from './ways.ts';
 
 /** For names only: repeats a second switch for each site that gets one, so that the headline counts as the bill does. */
 const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({

@@ -15,10 +15,11 @@ import { supportFor } from '../../domain/weak-points/support.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { arrayText, keptArrayPrice } from './array-support.ts';
 import { assumes, type Baseline } from './baseline.ts';
-import { buysHosts, vmwareCores, type Way } from './bills.ts';
+import { buysHosts, vmwareCores, type Way } from './ways.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
-import { formsFirstCluster, retiredText, slotsText, arrayText, drivesText } from './kept-hosts.ts';
+import { formsFirstCluster, retiredText, slotsText, drivesText } from './kept-hosts.ts';
 import {
   sampleText,
   disksText,
@@ -228,7 +229,11 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     estimatedText(baseline),
 
     buysWindows && (stays || !hasPool) && sampleText(design, baseline),
-    imported && isNew && !proposed.joins && !topics.has('hosts') && arrayText(baseline),
+    imported &&
+      isNew &&
+      !proposed.joins &&
+      keptArrayPrice(owned, baseline) > 0 &&
+      'Our present array is given up.',
     !isNew && topics.has('vsan') && drivesText(design, world, baseline),
     ...regroupedTexts(proposed, stays, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
@@ -293,6 +298,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       cores < LEAST_ORDER &&
       (cores !== today || pricing.money.renewalQuote === 0) &&
       `A reseller may require at least ${LEAST_ORDER} cores.`,
+    !isNew && arrayText(design, baseline),
     assumed('Upkeep includes assumed parts', isNew || topics.has('hosts') ? OF_SERVERS : OF_HARDWARE),
     imported && way === 'new' && hasPool && 'The cluster uses a cloud witness, which needs an Azure account.',
     imported && `We assume an offsite backup every ${pricing.money.backupHours} h.`,

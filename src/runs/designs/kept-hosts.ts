@@ -1,8 +1,6 @@
 /** What a proposal says about the present hosts of an import: their memory, their support, and which of them leave. */
 import type { Evidence } from '../../domain/evidence.ts';
-import { amountText } from '../../domain/money/amount-text.ts';
-import { type Design, devicesOf } from '../../domain/money/designs.ts';
-import { PRICE_LISTS } from '../../domain/money/price-lists.ts';
+import type { Design } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { supportFor } from '../../domain/weak-points/support.ts';
 import { formatCount, formatMB } from '../../format/format.ts';
@@ -55,15 +53,6 @@ export const unsupportedIn = (
       (stays || !product.startsWith('ESXi')) &&
       supportFor(product).endsOn < String(pricing.basis.priceYear + 1),
   )?.product;
-
-/** No export tells what an array costs to keep, and that decides whether to give it up. */
-export const arrayText = ({ owned, pricing: { money, basis } }: Baseline): string | false => {
-  const price = sumOf(devicesOf(owned), (it) => PRICE_LISTS[basis.priceYear].array(it, money));
-  return (
-    price > 0 &&
-    `Giving up our array saves an estimated ${amountText((price * money.supportPercent) / 100, money.currency)} of support a year.`
-  );
-};
 
 /** A node takes its drives with it, and no export lists those of vSAN. */
 export const drivesText = ({ pools }: Design, { vms }: World, { owned }: Baseline): string | false => {

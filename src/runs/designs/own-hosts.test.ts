@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { recommend } from '../../domain/targets/recommend.ts';
 import { replacesHosts } from '../../domain/targets/table.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
+import { decisionOf } from '../../domain/targets/text.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { sampled, sampleSize } from '../../testing/sample-size.ts';
@@ -52,14 +53,12 @@ it.each(sampled(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-$
     for (let kept = cluster.isVsan ? 3 : 2; kept < hosts; kept += 1) {
       const gb = USUAL_GB.find((it) => guests * (size + 1) <= 0.8 * (kept - 1) * (it - 4))!;
       if (cpu * hosts >= 75 * (kept - 1)) continue;
-      const subset = cluster.hosts
-        .slice(0, kept)
-        .map((host, i) => ({
-          ...host,
-          size: gb,
-          cpu: (cpu * hosts) / kept,
-          guests: Array.from({ length: Math.ceil((guests - i) / kept) }, () => size),
-        }));
+      const subset = cluster.hosts.slice(0, kept).map((host, i) => ({
+        ...host,
+        size: gb,
+        cpu: (cpu * hosts) / kept,
+        guests: Array.from({ length: Math.ceil((guests - i) / kept) }, () => size),
+      }));
       const { scenario } = await designOf(measured([{ ...cluster, hosts: subset }]));
       const [moving, staying] = Comparison.of({ saved: savedAtStart(scenario) })!.table.designs;
       // Memory costs $8 a gigabyte, and retiring a host four hours at $65.
@@ -97,4 +96,17 @@ it('given a branch host and the targets Basic, then it stays, and no host is bou
   expect(design.rebuilt).toMatchObject({ kept: 2, added: 0 });
   // The main host gets 128 GB. Both leave the array, and get a mirrored pair of drives.
   expect(sumOf(bill.lines, ({ key, now }) => (key === 'hosts' ? now : 0))).toBe(128 * 8 + 2 * 2_000);
+});
+
+it('given two nodes on an array, then its unknown support is no reason to give it up, and the lead names their old ESXi', async () => {
+  const table = await playedFrom([alike({ hosts: 2, each: 1, size: 4, cpu: 10, used: 10 })]);
+  const result = recommend(table, { targets: PRESETS.standard.targets, alreadyOwned: true });
+  const { design, bill } = result.recommended!;
+  expect([design.source.kind, bill.supported!.storage]).toEqual(['open', 0]);
+  expect(bill.lines.find(({ key }) => key === 'support')!.perYear).toBe(
+    Math.round((bill.supported!.hosts! + bill.supported!.network!) / 10),
+  );
+  expect(decisionOf({ ...result, recommended: result.columns[0] })!.detail).toContain(
+    'ESXi 7.0 is out of support.',
+  );
 });

@@ -119,7 +119,12 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
         );
       expect(bought('Host,') + (source.reuses?.hosts.length ?? 0)).toBe(hosts);
       expect(bought('Array') + (source.reuses?.arrays ?? 0) > 0).toBe(shape.storage === 'array');
-      expect(bills.owned.perYear).toBe(bills.bought.perYear);
+      const { scenario } = source;
+      const unquoted = { ...scenario, money: { ...scenario.money, quote: 0 } };
+      const atList = scenario.money?.quote
+        ? Comparison.of({ saved: savedAtStart(unquoted) })!.table.designs[0].bills
+        : bills;
+      expect(bills.owned.perYear).toBe(atList.bought.perYear);
     }
   });
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { clusterTable } from '../../domain/targets/cluster-text.ts';
+import { orderIn } from '../../domain/targets/quote.ts';
 import { recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
 import { HOUR } from '../../domain/units.ts';
@@ -147,3 +148,21 @@ it('given thin disks and desktops, then each replica host has the same space, an
     expect(outcomes.site!.downtimeMs).toBeLessThan(HOUR);
   }
 });
+
+it.each([true, false])(
+  'given a quote for the order, and owned is %s, then that is due, plus the work',
+  async (alreadyOwned) => {
+    const { scenario } = await designOf(exported('D:\\VMs'));
+    const resultAt = (quote: number) =>
+      recommend(tableIn({ ...scenario, money: { quote } })!, { ...WISHES, alreadyOwned });
+    const listed = resultAt(0);
+    const [before, { bill }] = [
+      listed.recommended!.bill,
+      resultAt(28_001 * orderIn(listed)!.factor).recommended!,
+    ];
+    const work = before.lines.find(({ key }) => key === 'setup')!.now;
+    expect([bill.now, bill.listed]).toEqual([28_001 + work, before.now - work]);
+    // A discount on new parts does not lower the support of owned ones.
+    expect(bill.perYear === before.perYear).toBe(alreadyOwned);
+  },
+);

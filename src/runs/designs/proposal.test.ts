@@ -192,9 +192,17 @@ it('given new vSAN hosts with 32 cores for 8 TB of disks, then 28 TiB of drives 
   expect(bill.lines.at(-1)!.perYear).toBe((32 + 20) * 190);
 });
 
-it('given 336 GB on six hosts of 128 GB, then five are kept, because four would be 88 % full after a failure', async () => {
+it('given 336 GB on six hosts of 128 GB, then five are kept, as four would be 88 % full, or two with 512 GB', async () => {
   const { all } = await playedFrom(measured([cluster(6, 4, 14)]));
-  expect(Math.min(...all.flatMap(({ design }) => design.keeps?.hosts ?? []))).toBe(5);
+  const sizes = all.flatMap(({ key, design }) =>
+    key === 'stay' && design.keeps && design.shape.sites === 1
+      ? [design.clusters![0].hosts.map(({ ramGB }) => ramGB)]
+      : [],
+  );
+  expect(sizes).toEqual([
+    [128, 128, 128, 128, 128],
+    [512, 512],
+  ]);
 });
 
 it('given a list without hosts, then the paper buys those that the import proposes', async () => {

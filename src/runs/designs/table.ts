@@ -132,6 +132,7 @@ export class Comparison {
       machines: open.workloads.length,
       demand: this.#demand,
       licenses: this.#licenses,
+      listPrice: this.#baseline.listPrice,
       os: versionIn(this.#entries[0].world),
       designs: this.#entries.flatMap(({ candidates, outcomes }) =>
         candidates.map((it) => ({

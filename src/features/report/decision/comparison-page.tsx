@@ -1,4 +1,5 @@
 /** The table of Cost, and what it rests on. Without a recommendation, this is the whole paper. */
+import { useContext } from 'react';
 import { useAnswer } from '../../../client/use-current.ts';
 import type { Designs } from '../../../client/use-designs.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
@@ -9,6 +10,7 @@ import type { FigureName, Money } from '../../../domain/money/money.ts';
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { printedMs, targetText, timeText } from '../../../domain/targets/cell-text.ts';
 import { pricedConditions, unitsText } from '../../../domain/targets/conditions.ts';
+import { quotedText } from '../../../domain/targets/quote.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
 import { replacingText, swapsHosts, rebuildsPool } from '../../../domain/targets/replacing.ts';
@@ -24,6 +26,7 @@ import { HOUR } from '../../../domain/units.ts';
 import { formatCount, formatPercent, formatQuantity } from '../../../format/format.ts';
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import { isTried, type Trial } from '../../../domain/weak-points/analysis.ts';
+import { Said } from './to-confirm.tsx';
 
 type ComparisonProps = { decision: Recommendation; money: Money; designs: Designs };
 
@@ -71,6 +74,7 @@ const exampleText = ({ recommended, columns }: Recommendation): string => {
 function Assumptions({ decision, money, designs }: ComparisonProps) {
   const { workingHour = 0, hourFrom = 'assumed', targetsAssumed } = designs;
   const year = useAnswer('enteredMoney').data?.basis.priceYear;
+  const [said] = useContext(Said);
   const used = assumedIn(decision.columns);
   const times = FIGURE_NAMES.filter((name) => used.includes(name)).map(
     (name) => `${targetText(money[name])} for ${TIMES[name] ?? FIGURES[name].label}`,
@@ -91,7 +95,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
         <b>Prices</b>{' '}
         {sentences(
           money.quote > 0
-            ? `of hardware and licenses are scaled to the quote of ${amountText(money.quote, decision.currency)} for ${decision.alreadyOwned ? 'all that we have, as new' : `“${ourName(decision.yours, decision)}”`}.`
+            ? quotedText(money.quote, decision.recommended, decision)
             : `are estimates${year ? ` for ${year}` : ''}, unless entered.`,
           decision.alreadyOwned
             ? 'Owned hardware costs only its upkeep, and must last the term.'
@@ -102,9 +106,11 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
             `Assumed as owned, and movable: ${decision.licenses}.`,
         )}
       </p>
-      {conditionsOf(decision, targetsAssumed, (one) => ourName(one, decision)).map((text) => (
-        <p key={text}>{text}</p>
-      ))}
+      {conditionsOf(decision, targetsAssumed, { nameOf: (one) => ourName(one, decision), said }).map(
+        (text) => (
+          <p key={text}>{text}</p>
+        ),
+      )}
     </section>
   );
 }
@@ -112,6 +118,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
 /** The other pages of an import have its hosts. */
 function Equipment({ decision }: ComparisonProps) {
   const { recommended, demand } = decision;
+  const [said] = useContext(Said);
   if (!recommended || recommended.design.clusters) return null;
   const { site, storage } = recommended.cells;
   const {
@@ -135,7 +142,9 @@ function Equipment({ decision }: ComparisonProps) {
         {site!.assumed.length === 0 &&
           needsOnCall(storage!) &&
           ' It takes over a lost site automatically, but a lost array needs an administrator.'}{' '}
-        {pricedConditions(recommended, decision).join(' ')}
+        {pricedConditions(recommended, decision)
+          .filter((it) => !said.includes(it))
+          .join(' ')}
       </p>
       {bill.now > 0 && (
         <p>

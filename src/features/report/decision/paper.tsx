@@ -1,6 +1,6 @@
 /** The section Decision of the Report: the recommendation of Cost on two pages, and for an import its sums. */
 import { useQuery } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import { useClient } from '../../../client/client.tsx';
 import { useAnswer } from '../../../client/use-current.ts';
 import type { Designs } from '../../../client/use-designs.ts';
@@ -16,6 +16,7 @@ import { layoutOf } from './layout.ts';
 import { Picture } from './picture.tsx';
 import { PricesPage } from './prices-page.tsx';
 import './paper.css';
+import { Said } from './to-confirm.tsx';
 
 type PaperProps = {
   designs: Designs;
@@ -39,6 +40,7 @@ export function Paper(props: PaperProps) {
   const { designs, onReady } = props;
   const { decision, money, workingHour = 0, isEmpty } = designs;
   const layout = useLayout(props);
+  const said = useState<string[]>([]);
   const error = designs.error ?? layout.error;
   // The pages name the year of the prices, and count their words when they are first drawn.
   const hasYear = useAnswer('enteredMoney').data !== undefined;
@@ -64,7 +66,7 @@ export function Paper(props: PaperProps) {
     );
   const picture = layout.data && <Picture layout={layout.data} backupHours={money.backupHours} />;
   return (
-    <>
+    <Said value={said}>
       {decision.recommended && (
         <DecisionPage
           decision={decision}
@@ -80,6 +82,6 @@ export function Paper(props: PaperProps) {
         <PricesPage decision={decision} column={decision.recommended} />
       )}
       <AllClusters decision={decision} />
-    </>
+    </Said>
   );
 }

@@ -11,14 +11,16 @@ import { Page } from './page.tsx';
 import { Figures } from './table.tsx';
 import { listed } from '../../../domain/text/listed.ts';
 
-const SUPPORTED = { hosts: 'hosts', storage: 'storage', network: 'network and domain controllers' };
+const SUPPORTED: Record<string, string> = {
+  hosts: 'hosts',
+  storage: 'storage',
+  network: 'network and domain controllers',
+};
 
-const supportText = ({ design }: Column, currency: string): string =>
+const supportText = ({ bill }: Column, currency: string): string =>
   listed(
-    Object.entries(SUPPORTED).flatMap(([key, name]) =>
-      design.bills.bought.lines.flatMap((line) =>
-        line.key === key ? `${amountText(line.now, currency)} for ${name}` : [],
-      ),
+    Object.entries(bill.supported ?? {}).flatMap(([key, price]) =>
+      price > 0 ? `${amountText(price, currency)} for ${SUPPORTED[key]}` : [],
     ),
   );
 

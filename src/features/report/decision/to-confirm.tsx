@@ -1,8 +1,11 @@
-/** The weightiest caveats, as many as the signed page has words left for. The next page has them all. */
-import { useLayoutEffect, useRef, useState } from 'react';
+/** The weightiest caveats, as many as the signed page has words left for. The next page has the others. */
+import { createContext, useContext, useLayoutEffect, useRef, useState } from 'react';
 
 const MOST_WORDS = 325;
 const MOST_CAVEATS = 5;
+
+/** The caveats on the signed page, and their setter. */
+export const Said = createContext<[string[], (caveats: string[]) => void]>([[], () => {}]);
 
 export function ToConfirm({ caveats }: { caveats: readonly string[] }) {
   const text = useRef<HTMLSpanElement>(null);
@@ -11,6 +14,11 @@ export function ToConfirm({ caveats }: { caveats: readonly string[] }) {
     const { length } = text.current!.closest('article')!.innerText.split(/\s+/);
     if (length > MOST_WORDS && count > 0) setCount(count - 1);
   }, [count]);
+  const [[, setSaid], said] = [useContext(Said), caveats.slice(0, count).join('\n')];
+  useLayoutEffect(() => {
+    setSaid(said ? said.split('\n') : []);
+    return () => setSaid([]);
+  }, [setSaid, said]);
   return (
     <span ref={text}>
       {caveats.slice(0, count).join(' ')}

@@ -113,7 +113,9 @@ const fixText = (fix: Fix): string => {
 
 export const partsOf = (trials: readonly Trial[]): Set<string> => {
   const [changes, fixes] = [trials.flatMap((it) => it.changes), trials.flatMap((it) => it.fixes ?? [])];
+  // Last in the list, memory would read as part of the change before it.
   return new Set([
+    ...fixes.filter(({ kind }) => kind === 'memory').map(fixText),
     ...Array.from(
       Map.groupBy(
         changes.filter(({ kind }) => kind !== 'oneNodeLess'),

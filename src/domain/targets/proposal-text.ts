@@ -88,7 +88,9 @@ export const presentHostsText = (best: Column, result: Recommendation): string =
     ? `Keeping all ${keeps.of} hosts${keeps.moved > 0 ? ' in this site' : ''}${regroupingsOf(kept.design.source).length > 0 ? ', with failover,' : ''}`
     : rebuilt && kept.design.shape.storage !== 'local' && result.yours.design.hasCluster
       ? 'Keeping our present storage'
-      : `Using ${hostsText(kept.design)} instead`;
+      : rebuilt && !kept.design.keeps && rebuilt.kept < rebuilt.of
+        ? `Keeping all ${rebuilt.of} hosts`
+        : `Using ${hostsText(kept.design)} instead`;
   const deciding = Object.entries({
     'new Windows licenses': 'isWindows',
     'System Center': 'isSystemCenter',

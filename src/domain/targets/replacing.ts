@@ -89,6 +89,8 @@ const lossText = (chosen: Column, yours: Column): string[] =>
       ([after, before]) =>
         after.downtimeMs !== null &&
         before.downtimeMs !== null &&
+        // With the same storage, waiting for its repair instead of failing over still loses nothing.
+        !(after.kind === 'storage' && chosen.design.keeps?.moved) &&
         !waitsForSite(after) &&
         after.lostWorkMs > 1.1 * before.lostWorkMs,
     )

@@ -86,7 +86,7 @@ const summaryOf = (alike: readonly Change[]): string => {
 const fixText = (fix: Fix): string => {
   if (fix.kind === 'mend') return mendText(fix.evidence);
   if (fix.kind === 'memory')
-    return `${formatCount(fix.gigabytes)} GB of memory in each node of ${fix.cluster} and all its virtual machines running`;
+    return `${formatCount(fix.gigabytes)} GB of memory in each node of ${fix.cluster}`;
   return `the answer ${fix.isYes ? 'Yes' : 'No'} to "${questionText(fix.assumption)}"`;
 };
 

@@ -48,6 +48,6 @@ export const arrayText = (design: Design, baseline: Baseline): string | false =>
   const [price, { pricing }] = [keptArrayPrice(design, baseline), baseline];
   return (
     price > 0 &&
-    `As owned hardware, our array is counted without its support, which the files do not tell. A new one’s costs ${amountText(supportOf(price, pricing), pricing.money.currency)} a year.`
+    `The files do not tell what our array’s support costs, so an owner’s price has none. For a new array, it is ${amountText(supportOf(price, pricing), pricing.money.currency)} a year.`
   );
 };

@@ -49,7 +49,7 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
     title: `Both ${hasReplicas ? 'nodes' : 'hosts'} fail, or one while the other is patched`,
     harm: `all machines are down${hasReplicas ? ' until we fail over' : ''}.`,
   };
-  const isPair = (hosts === 2 && clusters.length < 2) || hasReplicas;
+  const isPair = (hosts === 2 && clusters.filter((it) => it.hosts.length > 0).length < 2) || hasReplicas;
 
   const double =
     hasCluster && !isPair

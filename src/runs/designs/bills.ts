@@ -18,7 +18,7 @@ import {
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { keptArrayPrice, supportedIn, withoutSupportOf } from './array-support.ts';
+import { linesBesideArray, supportedIn, usesOwnedArray, withoutArrayUpkeep } from './array-upkeep.ts';
 import { rowName, assumes, type Baseline, unquoted } from './baseline.ts';
 import { poolsByCluster } from './clusters.ts';
 import { keptIn, retiredBy, retiringLine } from './fewer-hosts.ts';
@@ -140,7 +140,7 @@ const partLines = (
     0,
     retiringLine(retired, pricing.money, { arrays: isReplaced ? devicesOf(owned).length : 0 }),
   );
-  return keeps ? withoutSupportOf(keptArrayPrice(one, baseline), lines, pricing) : lines;
+  return keeps && usesOwnedArray(one, baseline) ? withoutArrayUpkeep(lines, one, baseline) : lines;
 };
 
 export const billsOf = (
@@ -187,12 +187,14 @@ export const billsOf = (
     pricing.money.quote > 0
       ? partLines({ design, source, way }, design, undefined, atList(baseline))
       : bought.lines;
-  const supported = supportedIn(asNew, buysHosts(way) ? 0 : keptArrayPrice(design, baseline));
+  const supported = supportedIn(
+    !buysHosts(way) && usesOwnedArray(design, baseline) ? linesBesideArray(design, baseline) : asNew,
+  );
   return {
     bought: {
       ...bought,
       listed: goodsIn(asNew),
-      ...(baseline.imported && { supported: supportedIn(bought.lines, 0) }),
+      ...(baseline.imported && { supported: supportedIn(bought.lines) }),
     },
     owned: withStillDue(
       baseline.imported ? { ...whole(baseline.owned), supported } : ownersBill(design, source, baseline),

@@ -15,7 +15,7 @@ import { supportFor } from '../../domain/weak-points/support.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { arrayText, keptArrayPrice } from './array-support.ts';
+import { arrayText, usesOwnedArray } from './array-upkeep.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { buysHosts, vmwareCores, type Way } from './ways.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
@@ -51,7 +51,6 @@ const OF_HOSTS: Partial<Record<AssumptionTopic, string>> = {
 };
 const OF_SERVERS = { directory: 'a domain controller' };
 const OF_HARDWARE: Partial<Record<AssumptionTopic, string>> = {
-  array: 'an array',
   vsan: 'the drives of vSAN',
   switches: 'switches',
   ...OF_SERVERS,
@@ -198,7 +197,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
   const topics = new Set(imported?.assumptions.flatMap(({ topic, answered }) => (answered ? [] : topic)));
   // The estimate covers the memory that a listed machine lacks.
   if (topics.has('estimated-machines')) topics.delete('memory');
-  if (devicesOf(owned).length === 0) topics.delete('array');
+
   if (!stays) topics.delete('ha');
   const shows = (...wanted: EvidenceTopic[]) =>
     imported?.evidence.some(({ topic }) => wanted.includes(topic));
@@ -232,7 +231,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     imported &&
       isNew &&
       !proposed.joins &&
-      keptArrayPrice(owned, baseline) > 0 &&
+      usesOwnedArray(owned, baseline) &&
       'Our present array is given up.',
     !isNew && topics.has('vsan') && drivesText(design, world, baseline),
     ...regroupedTexts(proposed, stays, baseline),
@@ -298,7 +297,7 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       cores < LEAST_ORDER &&
       (cores !== today || pricing.money.renewalQuote === 0) &&
       `A reseller may require at least ${LEAST_ORDER} cores.`,
-    !isNew && arrayText(design, baseline),
+    !isNew && usesOwnedArray(design, baseline) && arrayText(baseline),
     assumed('Upkeep includes assumed parts', isNew || topics.has('hosts') ? OF_SERVERS : OF_HARDWARE),
     imported && way === 'new' && hasPool && 'The cluster uses a cloud witness, which needs an Azure account.',
     imported && `We assume an offsite backup every ${pricing.money.backupHours} h.`,

@@ -99,14 +99,13 @@ it('given a branch host and the targets Basic, then it stays, and no host is bou
 });
 
 it('given two nodes on an array, then its unknown support is no reason to give it up, and the lead names their old ESXi', async () => {
-  const table = await playedFrom([alike({ hosts: 2, each: 1, size: 4, cpu: 10, used: 10 })]);
+  const { scenario } = await designOf(measured([alike({ hosts: 2, each: 1, size: 4, cpu: 10, used: 10 })]));
+  const table = tableIn({ ...scenario, money: { renewalQuote: 1_000 } })!;
   const result = recommend(table, { targets: PRESETS.standard.targets, alreadyOwned: true });
   const { design, bill } = result.recommended!;
   expect([design.source.kind, bill.supported!.storage]).toEqual(['open', 0]);
   expect(bill.lines.find(({ key }) => key === 'support')!.perYear).toBe(
     Math.round((bill.supported!.hosts! + bill.supported!.network!) / 10),
   );
-  expect(decisionOf({ ...result, recommended: result.columns[0] })!.detail).toContain(
-    'ESXi 7.0 is out of support.',
-  );
+  expect(decisionOf(result)!.detail).toContain('ESXi 7.0 is out of support.');
 });

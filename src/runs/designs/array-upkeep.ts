@@ -15,7 +15,7 @@ export const usesOwnedArray = (design: Design, { owned, imported }: Baseline): b
   !assumes(imported, 'hosts') &&
   [design, owned].every((it) => devicesOf(it).length > 0);
 
-/** The lines of all else, as new and at list prices. */
+/** The lines of all else, as new and at list prices. Drives that are added to an array are part of it. */
 export const linesBesideArray = (design: Design, { open, owned, pricing }: Baseline): BillLine[] => {
   const arrays = devicesOf(design).slice(0, devicesOf(owned).length);
   const switches = new Set(
@@ -32,7 +32,13 @@ export const linesBesideArray = (design: Design, { open, owned, pricing }: Basel
     })),
   }));
   return linesOf(
-    { ...design, pools, arrays: design.arrays.filter((it) => !arrays.includes(it)) },
+    {
+      ...design,
+      pools,
+      arrays: design.arrays.filter(
+        (it) => !arrays.some((own) => own === it || (own.id === it.id && it.drivesMB)),
+      ),
+    },
     { open },
     unquoted(pricing),
   );

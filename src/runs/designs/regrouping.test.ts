@@ -7,8 +7,9 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { savedAtStart } from '../weak-points/job.ts';
 import { csv, designOf } from '../weak-points/testing/inventories.ts';
-import { tableIn } from './table.ts';
+import { tableIn, Comparison } from './table.ts';
 
 type Estate = { place: string; size: number; type: string };
 
@@ -56,6 +57,11 @@ it.each([
     expect(best.bill.lines.find(({ key }) => key === 'storage')!.now).toBeGreaterThan(0);
     expect(decisionOf(result)!.detail).toContain('The machines of solo move into Main. Keeping all 3 hosts');
     expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
+    const { scenario } = best.design.source as { scenario: Scenario };
+    const opened = Comparison.of({ saved: savedAtStart(scenario) })!.table.designs[
+      best.key === 'stay' ? 1 : 0
+    ];
+    expect(opened.bills.owned.perYear).toBe(best.bill.perYear);
   },
 );
 

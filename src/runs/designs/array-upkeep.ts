@@ -19,7 +19,7 @@ export const usesOwnedArray = (design: Design, { owned, imported }: Baseline): b
 export const linesBesideArray = (design: Design, { open, owned, pricing }: Baseline): BillLine[] => {
   const arrays = devicesOf(design).slice(0, devicesOf(owned).length);
   const switches = new Set(
-    owned.pools
+    design.pools
       .flatMap(({ hosts, needsDatacenter }) => (needsDatacenter ? [] : hosts))
       .flatMap(({ ports }) => ports.flatMap((it) => (it.use === 'storage' ? it.switch : []))),
   );

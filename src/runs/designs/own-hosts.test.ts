@@ -44,9 +44,10 @@ it.each(sampled(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-$
         const [{ design }] = recommend(table, { targets, alreadyOwned: true })
           .all.filter(({ key, missed }) => (key === 'stay') === stays && missed.length === 0)
           .toSorted((a, b) => a.bill.total - b.bill.total);
-        expect(replacesHosts(design.source) && design.clusters![0].hosts[0].cores === cores, design.id).toBe(
-          false,
-        );
+        expect(
+          replacesHosts(design.source) && design.clusters![0].hosts[0].cores === cores,
+          `design ${design.id}`,
+        ).toBe(false);
       }
 
     // Each subset is written as an export of its own. The drives of vSAN allow no fewer than three hosts.

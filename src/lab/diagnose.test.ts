@@ -28,7 +28,7 @@ describe('diagnose', () => {
       ),
       'Problems at 05:00.000:',
       expect.stringMatching(
-        /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. ARRAY1 is off, .* The witness disk is one of them/,
+        /only 1 of 3 votes, and 2 are needed: NODE2 has no power\. ARRAY1 is off, .* The witness disk is on ARRAY1/,
       ),
       'Warnings:',
       '  NODE2 has no power. Restore power to NODE2.',

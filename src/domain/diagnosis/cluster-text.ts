@@ -271,7 +271,7 @@ export const explainCluster = (cluster: Stopped, words: Words): Explanation => {
     isCause ? { ...cluster, stop: { ...cluster.stop, witness: null } } : cluster,
     words,
   );
-  const witness = isCause && `The witness disk ${verbsFor(1, words).is} one of them.`;
+  const witness = isCause && `The witness disk ${verbsFor(1, words).is} on ${words.nameOf(array!.array)}.`;
   const also = controllers !== null && lacks !== 'directory' && alsoNeeded(controllers, words);
   // A count of nodes would read as all that is missing.
   const alone = also && lacks === 'votes' ? '' : next;

@@ -316,7 +316,26 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
 };
 
 /** R-1660. The next step for an offline volume is already to bring it online. */
-const withVolumeRetry = (told: Explanation, { blocker, retryAt }: Told, words: Words): Explanation => {
+const withVolumeRetry = (
+  told: Explanation,
+  { blocker, retryAt }: Told,
+  { warnings }: Diagnosis,
+  words: Words,
+): Explanation => {
+  const lun =
+    blocker.kind === 'obstacle' &&
+    blocker.obstacle.kind === 'lun' &&
+    blocker.obstacle.why === 'offline' &&
+    blocker.obstacle.lun;
+  // Without an action for it, the volume is already on its way back.
+  if (
+    lun &&
+    retryAt === null &&
+    warnings.some(
+      (it) => it.kind === 'lunAccess' && it.how === 'disconnected' && it.luns.includes(lun) && !it.action,
+    )
+  )
+    return { ...told, next: '' };
   if (retryAt === null || blocker.kind !== 'obstacle') return told;
   const at = words.clock(retryAt);
   const isReady = blocker.obstacle.kind === 'lun' && blocker.obstacle.why === 'offline';
@@ -340,7 +359,7 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
   const { vms, blocker, behind, retryAt, remedy } = blocked;
   const told =
     blocker.kind === 'obstacle'
-      ? withVolumeRetry(explainObstacle(vms, blocker, words), blocked, words)
+      ? withVolumeRetry(explainObstacle(vms, blocker, words), blocked, diagnosis, words)
       : ofBlocker(blocker, contextOf(blocked, diagnosis, words));
   if (behind) {
     const second = { kind: 'obstacle', obstacle: behind, hosts: [], others: 0 } satisfies Blocker;

@@ -48,8 +48,14 @@ export type Harm = Weighed &
     ms: SimMs;
     cause: string;
     event: FactId;
+    /** When the first machine went down. */
+    from?: SimMs;
+    /** All its causes, if `cause` has room for only one. */
+    allCauses?: string;
     /** The events that `cause` tells. */
     causes: FactId[];
+    /** The earlier faults that it tells too. */
+    circumstances?: FactId[];
     isOpen: boolean;
     /** It ended without an action or a repair. */
     isAutomatic: boolean;
@@ -89,6 +95,10 @@ export type PlannedDowntime = {
   why: string;
   /** Its machines have failed to start again. */
   isStuck: boolean;
+  /** What kept them from starting again for long. Can be empty. */
+  held: string;
+  /** How many others of the same action are back. */
+  back: number;
 };
 
 /** Two sentences, of which the second can be empty. */
@@ -109,21 +119,23 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   blocker: string;
   reason: string;
   /** Why the longest outage took so long, if no event shows that. */
-  delay: string;
+  delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
   /** What brings back the machines that are still down, and when. Can be empty. */
   outlook: string;
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
   needsOnlyStarts: boolean;
   /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
   wasWeakened: boolean;
-  /** The most machines that were down together after failures. */
+  /** The most machines that were down together, planned or not. */
   peak: { count: number; at: SimMs };
   /** The faults that are over, as clauses. */
   pastFaults: string[];
   pastSiteLosses: string[];
+  /** The longest time without replication between arrays, if it is over. */
+  unreplicatedMs: SimMs;
   /** The hosts that are booting after a fault. */
   starting: string[];
-  /** The last failure of a backup, an update, an evacuation or a site failover. */
+  /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
   degraded: {
@@ -132,7 +144,6 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     ms: SimMs;
     isOpen: boolean;
     cause: string;
-    notice: string;
   } | null;
 
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
@@ -163,8 +174,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first. */
   unprotected: Remark[];
   /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. `sentence` is a `result` that needs a capital letter. */
-  risk: { result: string; why: string; sentence?: string; isOfData?: true } | null;
-  openFaults: { state: string; detail: string; isSite: boolean; event: FactId }[];
+  risk: { result: string; why: string; sentence?: string; isOfData?: true; isPlanned?: boolean } | null;
+  openFaults: { state: string; detail: string; isSite: boolean; event: FactId; at: SimMs; text: string }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** False if the history led to another result than it did when it was written. */

@@ -74,11 +74,19 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
         );
         const stopsHost = fault.data!.kind === 'blueScreen' || fault.data!.kind === 'nodePowerLoss';
         const isOut = stopsHost && world.hosts[fault.ids.host!]?.power.kind !== 'on';
+        const site =
+          fault.data!.kind === 'siteLoss' &&
+          Object.values(world.hosts).filter((it) => it.site === fault.ids.site);
+        const isBooting =
+          site &&
+          repair === own.at(-1) &&
+          site.length > 0 &&
+          site.every(({ power }) => power.kind === 'booting');
         const backAt = stopsHost ? (bootOf(fault, facts)?.at ?? (isOut ? world.now : undefined)) : undefined;
         const to = active.has(fault.id) ? null : (backAt ?? repair?.at);
         return to === undefined
           ? []
-          : [{ from: fault.at, to, kind: 'broken', isStarting: isOut && to === world.now }];
+          : [{ from: fault.at, to, kind: 'broken', isStarting: isBooting || (isOut && to === world.now) }];
       }),
     }),
   );
@@ -106,11 +114,13 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
     Map.groupBy(outages, (it, i) => {
       const host = hosts[i];
       if (isPause(it)) return 'moved live';
-      if (it.planned && hasFailures) return 'as planned';
+      if (it.planned && hasFailures) return 'with planned stops';
       const root = chainOf(world.history, it.because).at(0);
       if (rank === 0 && !it.planned && root?.ids.vm === it.vm) return it.vm;
       // Without their array, machines go from node to node, so the first host says nothing about them.
       const isOfArray = level === 'id' && root?.data?.kind === 'arrayDown';
+      const esx = (level !== 'id' || isOfArray) && host && world.hosts[host]?.esx?.cluster;
+      if (esx) return `in ${esx}`;
       const place = host && (world.hosts[host]?.[isOfArray ? 'cluster' : level] ?? host);
       return place ? `${place === host ? 'on' : 'in'} ${nameOf(place)}` : 'added later';
     }),
@@ -183,7 +193,7 @@ const lanesIn = (
       open: row.spans.filter(({ kind, to }) => to === null && kind !== 'degraded').length,
       ms: sumOf(
         row.spans,
-        ({ from, to, kind }) => ((to ?? now) - from) * (kind !== 'degraded' ? 1 : to === null ? 0.2 : 0),
+        ({ from, to, kind }) => ((to ?? now) - from) * (kind !== 'degraded' ? 1 : to === null ? 0.001 : 0),
       ),
     }))
     .sort((a, b) => b.open - a.open || b.ms - a.ms);

@@ -14,6 +14,8 @@ import {
   sentence,
   riskTexts,
   frozenText,
+  delayText,
+  unreplicatedText,
 } from './head-phrases.ts';
 import { worstService, servicesText, degradedText } from './head-services.ts';
 
@@ -33,7 +35,7 @@ const survivedTexts = (report: Report, none: string): string[] => {
     return [`${none}, although ${past}.`, ...riskTexts(report)];
   if (site && !openFaults.at(0)?.isSite && (risk ?? openFaults.length > 0))
     return [`${none}, although ${site}.`, ...riskTexts(report)];
-  const leadsRisk = risk && !openFaults.at(0)?.isSite;
+  const leadsRisk = risk && !(risk.isPlanned && openFaults.length > 0) && !openFaults.at(0)?.isSite;
   const worst = leadsRisk ? risk.result : openFaults.at(0)?.state;
   const isBrief = leadsRisk && risk.why && `${risk.why}${risk.result}`.length <= LONGEST_CAUSES;
   if (worst)
@@ -44,7 +46,10 @@ const survivedTexts = (report: Report, none: string): string[] => {
         leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) },
         Boolean(risk?.sentence && risk.why),
       ),
-      sentence(site),
+      site ? sentence(site) : past && `Earlier, ${past}, without an outage.`,
+      risk || openFaults.some(({ state }) => sentence(state) === unprotected[0].title)
+        ? ''
+        : sentences(unprotected[0].title, unprotected[0].detail),
     ];
   const starting = startingText(report);
   const isWhole = (past || report.freeze) && unprotected.length === 0 && !starting;
@@ -92,16 +97,16 @@ export const calmHead = (report: Report) => {
     frozenText(report),
     hasFailed && !stopped && services,
     leadsFreeze && froze,
-    leads && survived,
+    leads && [survived.at(0) ?? '', unreplicatedText(report), ...survived.slice(1)],
     stoppedText(report, false),
     shortened(blocker) || (stopped?.why ?? ''),
     stopped && services,
-    planned && [plannedText(planned, vms), planned.why !== stopped?.why && planned.why],
-    report.delay,
+    planned && [plannedText(planned, vms), planned.held || (planned.why !== stopped?.why && planned.why)],
+    delayText(report),
     !stopped && !hasFailed && services,
     degradedText(report),
     report.failedJob,
     !leadsFreeze && froze,
-    !leads && survived,
+    !leads && [...survived, unreplicatedText(report)],
   ];
 };

@@ -1,8 +1,8 @@
 /** The phrases that all heads of a report share. */
-import { capitalized } from '../../domain/diagnosis/wording.ts';
+import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
 import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { momentText } from '../../store/clock.ts';
 
@@ -29,6 +29,8 @@ export const who = (names: readonly string[], all?: number): string =>
 export const plannedText = (planned: PlannedDowntime, all?: number): string => {
   const { names, ms, action, done } = planned;
   const length = `${names.length === 1 ? '' : 'up to '}${formatDuration(ms)}`;
+  if (planned.held)
+    return `${who(names, all)} ${names.length > 1 ? 'were' : 'was'} down for ${length} after ${action || 'planned work'}.`;
   const reason = done ? ` after an administrator ${done}` : action && ` because of ${action}`;
   return `${who(names, all)} had ${length} of planned downtime${reason}${planned.isRepeated ? (names.length > 1 ? ', some more than once' : ', more than once') : ''}.`;
 };
@@ -45,7 +47,9 @@ export const stoppedText = (report: Report, isAlso: boolean): string | false => 
   const subject =
     isAlso && names.length > 1
       ? `Another ${who(names)} are`
-      : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}${isAlso ? '' : ` ${since}`}`;
+      : `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}${isAlso ? ' also' : ` ${since}`}`;
+  if (!isAlso && !done && action && stopped.back > 0)
+    return `${countOf(names.length + stopped.back, report.vms)} went down for ${action}, and ${names.length > 1 ? formatCount(names.length) : names[0]} ${is(names)} still down.`;
   if (isAlso ? stopped.isStuck : blocker) return `${subject} down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
@@ -55,20 +59,50 @@ export const stoppedText = (report: Report, isAlso: boolean): string | false => 
 export const sentence = (clause: string): string => clause && `${capitalized(clause)}.`;
 
 export const startingText = ({ starting }: Pick<Report, 'starting'>): string =>
-  starting.length > 0
-    ? `${listed(starting)} ${is(starting)} still starting after ${starting.length > 1 ? 'their failures' : 'its failure'}.`
+  starting.length > 0 ? `${listed(starting)} ${is(starting)} still starting up.` : '';
+
+export const delayText = (report: Report): string | null =>
+  report.delay && `After ${minuteOf(report, report.delay.from)}, ${report.delay.text}.`;
+
+/** Whether the head has introduced a fault, so that "still" can refer to it. */
+const isKnown = ({ harms }: Report, { event, isSite }: Report['openFaults'][number]): boolean =>
+  isSite ||
+  harms.some(
+    ({ causes, setbacks, circumstances }) =>
+      causes.includes(event) || circumstances?.includes(event) || setbacks?.some((it) => it.event === event),
+  );
+
+export const otherFaultsText = (report: Report): string => {
+  const others = report.openFaults
+    .filter((it) => !isKnown(report, it))
+    .slice(0, 3)
+    .sort((a, b) => a.at - b.at);
+  return others.length > 0
+    ? `Also, ${clauses(others.map(({ text, at }) => `${text} at ${minuteOf(report, at)}`))}; ${others.length > 1 ? 'these faults are' : 'that is'} not repaired.`
     : '';
+};
 
 /** What is still broken, and what one more failure would do. `hasAbsent`: a risk names the nodes that are missing. */
 export const riskTexts = (
-  { risk, openFaults, starting }: Report,
-  hasAbsent = Boolean(risk?.sentence && risk.why),
-): string[] => [
-  ...openFaults.slice(0, risk ? 2 : 3).map(({ state }) => sentence(state)),
-  hasAbsent ? '' : startingText({ starting }),
-  sentence(risk?.why ?? ''),
-  risk?.sentence ?? sentence(risk?.result ?? ''),
-];
+  report: Report,
+  hasAbsent = Boolean(report.risk?.sentence && report.risk.why),
+): string[] => {
+  const { risk, openFaults, starting, harms } = report;
+  return [
+    ...openFaults
+      .filter((it) => harms.length === 0 || isKnown(report, it))
+      .slice(0, 3)
+      .map(({ state }) => sentence(state)),
+    hasAbsent ? '' : startingText({ starting }),
+    sentence(risk?.why ?? ''),
+    risk?.sentence ?? sentence(risk?.result ?? ''),
+    harms.length > 0 ? otherFaultsText(report) : '',
+  ];
+};
 
 export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
   frozen.length === 0 ? [] : [`${who(frozen)} ${is(frozen)} frozen, waiting for storage.`, whyFrozen];
+
+export const unreplicatedText = ({ unreplicatedMs: ms }: Report): string | false =>
+  ms >= MINUTE &&
+  `For ${formatDuration(Math.round(ms / MINUTE) * MINUTE)}, nothing was replicated to the other site; replication has resumed.`;

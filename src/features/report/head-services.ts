@@ -30,7 +30,9 @@ export const worstService = ({ services: outages, harms, longestOutage, vms }: R
   const isAnyDown = harms.at(0)?.importance === 'stillDown';
   // Beside machines that are still down, the minute in which a service reconnected is no news.
   const isTold = ({ ms }: { ms: SimMs }) =>
-    ms < (longestOutage?.ms ?? 0) + (isAnyDown || ms > 20 * MINUTE ? 2 * MINUTE : 10 * SECOND);
+    ms <
+    (harms.length > 0 ? Math.max(...harms.map((it) => it.ms)) : (longestOutage?.ms ?? 0)) +
+      (isAnyDown || ms > 20 * MINUTE ? 2 * MINUTE : 10 * SECOND);
   return (
     outages.find((it) => it.isOpen && it.cause && (!isAnyDown || harms[0].names.length < vms)) ??
     outages.find((it) => it.isOpen && !isAnyDown) ??
@@ -74,12 +76,9 @@ export const servicesText = (report: Report): string | false => {
 
 export const degradedText = (report: Report): string | false => {
   if (!report.degraded) return false;
-  const { names, from, ms, isOpen, cause, notice } = report.degraded;
+  const { names, from, ms, isOpen, cause } = report.degraded;
   const time = isOpen
     ? `${names.length > 1 ? 'have' : 'has'} been degraded since ${minuteOf(report, from)}`
     : `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
-  return sentences(
-    sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`),
-    names.length === 1 && isOpen && notice,
-  );
+  return sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`);
 };

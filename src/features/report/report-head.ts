@@ -17,6 +17,9 @@ import {
   sentence,
   riskTexts,
   frozenText,
+  delayText,
+  otherFaultsText,
+  unreplicatedText,
 } from './head-phrases.ts';
 import { missedText, worstService, servicesText, degradedText } from './head-services.ts';
 
@@ -71,7 +74,7 @@ const joined = (harms: readonly Harm[]): readonly Joined[] => {
     b.names.length === 1 ||
     (!second.includes(first) && `${first}${second}`.length > LONGEST_CAUSES);
   if ((isApart || first !== second) && (isUnlike || a.isOpen || b.isOpen)) return harms;
-  if (isApart && (b.ms < a.ms || `${first}${second}`.length > 1.5 * LONGEST_CAUSES)) return harms;
+  if (isApart && `${first}${second}`.length > 1.5 * LONGEST_CAUSES) return harms;
   const cause =
     [first, second].find((it) => it.includes(first) && it.includes(second)) ?? `${first}, and then ${second}`;
   const names = [...new Set([...a.names, ...b.names])];
@@ -104,7 +107,7 @@ const furtherText = (harm: Harm, head: Harm, report: Report): string => {
     !head.cause ||
     (harm.at < head.at ? harm.at + harm.ms > head.at : head.at + head.ms > harm.at) ||
     report.harms.filter((it) => it.importance === 'outage' && it.event !== head.event).length > 1
-      ? `From ${minuteOf(report, harm.at)}`
+      ? `Starting at ${minuteOf(report, harm.from ?? harm.at)}`
       : harm.at < head.at
         ? 'Earlier'
         : 'Later';
@@ -147,17 +150,34 @@ const failureHead = (report: Report) => {
     .sort((a, b) => a.at - b.at);
   // A later fault that is not repaired keeps them down as much as the first.
   const lasting =
-    isDown &&
-    back === 0 &&
-    head.cause.length < LONGEST_CAUSES &&
-    !head.parts &&
-    setbacks.find((it) => it.isOfLongest && report.openFaults.some(({ event }) => event === it.event));
-  if (lasting) first[0] = { ...head, cause: `${head.cause}, and then ${lasting.text}` };
+    isDown && back === 0 && head.cause.length < LONGEST_CAUSES && !head.parts
+      ? setbacks
+          .filter(
+            (it) =>
+              it.isOfLongest &&
+              it.repairedAt === undefined &&
+              report.openFaults.some(({ event }) => event === it.event),
+          )
+          .slice(0, 1)
+      : [];
+  if (lasting.length > 0) first[0] = { ...head, cause: `${head.cause}, and then ${lasting[0].text}` };
+  const isDelayed = head.causes.includes(report.delay?.event ?? -1);
   const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
 
   const frozen = frozenText(report);
-  const isUnserved = head.importance === 'outage' && !leads && Boolean(worstService(report)?.needsRepair);
-  const isOvertaken = isUnserved || (head.importance === 'outage' && frozen.length > 0);
+  const service = worstService(report);
+  const isUnserved =
+    head.importance === 'outage' &&
+    !leads &&
+    Boolean(service && (service.needsRepair || (service.cause && service.ms > 2 * (longestOutage?.ms ?? 0))));
+  // Planned work that went wrong can cost far more than the failure.
+  const isOutweighed =
+    head.importance === 'outage' &&
+    !leads &&
+    planned &&
+    (planned.held || report.delay?.isPlanned) &&
+    planned.ms * planned.names.length > 2 * head.size;
+  const isOvertaken = isOutweighed || isUnserved || (head.importance === 'outage' && frozen.length > 0);
   // What is still down shares the headline with a far larger outage, and an outage with one that was about as bad.
   const larger = further.find(
     (it) =>
@@ -167,10 +187,10 @@ const failureHead = (report: Report) => {
           !isOvertaken &&
           !repair &&
           head.importance === 'outage' &&
-          (2 * it.size > head.size || it.ms > 2 * head.ms)) &&
+          (2 * it.size > head.size || it.ms > head.ms)) &&
       `${failure}${furtherText(it, head, report)}`.length < LONGEST_HEADLINE,
   );
-  const past = `From ${minuteOf(report, head.at)}, ${inSentence(head, report)}.`;
+  const past = `Starting at ${minuteOf(report, head.from ?? head.at)}, ${inSentence(head, report)}.`;
   const shares =
     leads &&
     head.names.length > 2 * (report.stopped?.names.length ?? 1) &&
@@ -182,6 +202,7 @@ const failureHead = (report: Report) => {
   return [
     ...(isOvertaken ? frozen : []),
     isUnserved && servicesText(report),
+    isOutweighed && [plannedText(planned, vms), planned.held],
     ...(leads ? [sentences(stopped[0], shares && past), stopped[1], servicesText(report)] : []),
     leads || isOvertaken
       ? !shares && past
@@ -196,6 +217,7 @@ const failureHead = (report: Report) => {
           cause &&
           `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
       ),
+    head.allCauses && `Several causes came together: ${head.allCauses}.`,
     head.earlier &&
       `${who(head.earlier.names)} had already been down since planned work at ${minuteOf(report, head.earlier.from)}.`,
     back > 0 &&
@@ -204,7 +226,7 @@ const failureHead = (report: Report) => {
     [
       ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
       ...setbacks
-        .filter((it) => it !== lasting)
+        .filter((it) => !lasting.includes(it))
         .slice(0, 2)
         .map(({ at, text, repairedAt }) => ({
           at,
@@ -213,27 +235,29 @@ const failureHead = (report: Report) => {
     ]
       .sort((a, b) => a.at - b.at)
       .map(({ text }) => text),
-    !isDown && report.delay,
+    isDelayed && delayText(report),
     isDown && (larger ?? !isAllDown) && stopped[0],
     isDown && missedText(report),
     isDown && shortened(blocker),
-    isDown && report.delay,
 
     isToldBack &&
-      `${head.names.length === 1 ? (repair ? head.names[0] : 'It') : repair || setbacks.length > 0 ? 'The machines' : 'They'} ${head.moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
+      `${head.names.length === 1 ? (repair ? head.names[0] : 'It') : repair || isDelayed || setbacks.length > 0 ? 'The machines' : 'They'} ${head.moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
 
     ...further.map((it) => it !== larger && furtherText(it, head, report)),
-    !report.stopped &&
-      head.names.length + back < peak.count &&
-      [...first, ...further].every(({ names }) => names.length + 1 < peak.count) &&
+    head.names.length + back + (isDown ? (report.stopped?.names.length ?? 0) : 0) < peak.count &&
+      (planned?.names.length ?? 0) < peak.count &&
+      (report.stopped ? report.stopped.names.length + report.stopped.back : 0) < peak.count &&
+      [...first, ...further].every(({ names }) => names.length + Number(peak.count < vms) < peak.count) &&
       `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
-    !leads && !worstService(report)?.isOpen && servicesText(report),
-    planned &&
-      (planned.ms > head.ms || (planned.names.length > 1 && 4 * planned.ms > head.ms)) &&
-      plannedText(planned),
-    ...(leads
-      ? []
-      : [...(isDown ? [] : stopped), !isUnserved && worstService(report)?.isOpen && servicesText(report)]),
+    !leads && !isUnserved && !service?.isOpen && servicesText(report),
+    !isOutweighed &&
+      planned &&
+      (planned.ms > head.ms || (!isDown && (planned.names.length > 1 || 4 * planned.ms > head.ms))) && [
+        `${planned.from < head.at ? 'Earlier' : 'Later'}, ${plannedText(planned)}`,
+        planned.held,
+      ],
+    !isDelayed && delayText(report),
+    ...(leads ? [] : [...(isDown ? [] : stopped), !isUnserved && service?.isOpen && servicesText(report)]),
 
     degradedText(report),
     report.failedJob,
@@ -247,12 +271,13 @@ const failureHead = (report: Report) => {
       (larger?.isAutomatic && head.isAutomatic && further.length === 1
         ? 'All machines came back automatically.'
         : 'No machine is down now.'),
-    isOver && riskTexts(report),
+    isOver && [...riskTexts(report), unreplicatedText(report)],
     !isOver && report.risk?.isOfData && sentence(report.risk.result),
     isDown &&
       report.openFaults.flatMap(({ state, isSite, event }) =>
-        isSite && !head.causes.includes(event) ? sentence(state) : [],
+        isSite && ![...head.causes, ...(head.circumstances ?? [])].includes(event) ? sentence(state) : [],
       ),
+    isDown && otherFaultsText(report),
   ];
 };
 
@@ -270,6 +295,11 @@ export const headOf = (report: Report): string[] => {
   );
   const text = sentence(site?.state ?? '');
   return lead.includes(text) && `${headline}${text}`.length < LONGEST_HEADLINE - 30
-    ? [sentences(headline, text), ...lead.filter((it) => it !== text)]
+    ? [
+        report.harms.length + report.services.length > 0
+          ? sentences(headline, text)
+          : sentences(text, headline),
+        ...lead.filter((it) => it !== text),
+      ]
     : [headline, ...lead];
 };

@@ -81,8 +81,8 @@ const costFigure = (
       value,
       caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
     };
-  if (!isGrowing && down.at(0)?.isUnpriced && down.every((it) => it.isUnpriced || 2 * it.ms < down[0].ms))
-    return { value, caption: `without ${down[0].name} (no price)` };
+  if (!isGrowing && down.some((it) => it.isUnpriced && (it.isOpen || 2 * it.ms > down[0].ms)))
+    return { value, caption: `no price is set for ${services}` };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {

@@ -52,7 +52,11 @@ export function Sheet(page: Page) {
             <ChronicleKey lanes={report.chronicle.lanes} />
           </div>
           <ChroniclePicture {...drawn} />
-          <ChronicleMarks {...drawn} reason={firstSentence(report.reason)} />
+          <ChronicleMarks
+            {...drawn}
+            reason={firstSentence(report.reason)}
+            isPlain={!text.headline.includes(report.harms.at(0)?.cause ?? '')}
+          />
         </section>
       )}
       <Lessons report={report} advice={advice} most={unprotected.length} />

@@ -4,8 +4,9 @@ import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import { machinesText, type Words, namesOf, absentText } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
-import type { Period, Reason } from '../../domain/outages/report.ts';
+import type { Period, Reason, Report } from '../../domain/outages/report.ts';
 import { same } from '../../domain/same.ts';
+import { rootOf } from '../../engine/answers/incident-list.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -23,16 +24,31 @@ const GAP_PER_MACHINE_MS = 10;
 const LARGE = { machines: 300, gapMs: 5_000 };
 /** In a power cut, it makes no difference whether a virtual machine is highly available. */
 const SITE_POWER = 'sitePower';
+const OFFLINE = 'offlineVolume';
 const PAUSED = ' paused';
 
 /** What one sample says about one virtual machine. Findings of the same `kind` differ only in their details. */
 type Finding = { kind: string; blocked: Blocked; diagnosis: Diagnosis };
 /** `finding` is the one of its kind that stood longest, for `longestMs`. */
-type Tally = { ms: SimMs; longestMs: SimMs; finding: Finding };
+type Tally = { from: SimMs; ms: SimMs; longestMs: SimMs; finding: Finding };
 
 type Down = Pick<VmOutage, 'vm' | 'from'>;
 const keyOf = ({ vm, from }: Down): string => `${vm} ${from}`;
 
+const TO_BE_STARTED = 'to be started, which an administrator could have done at once';
+/** What a machine can wait for, by the kind of its finding. */
+const DELAYS: Record<string, string> = {
+  memory: 'for a node with enough free memory',
+  wrongOwner: 'to be moved to another node, which an administrator could have done at once',
+  [OFFLINE]: 'for a volume to be brought online',
+  'idle paused': 'to be resumed, which an administrator could have done at once',
+  'idle failed': TO_BE_STARTED,
+  'idle failedWhileStopping': TO_BE_STARTED,
+  'idle hostDidNotFail': TO_BE_STARTED,
+  'idle hostStopped': TO_BE_STARTED,
+  'idle noAutoStart': TO_BE_STARTED,
+  'idle notClustered': TO_BE_STARTED,
+};
 const LONG_DELAY_MS = 1.5 * MINUTE;
 
 const reasonOf = ({ blocked: { blocker }, diagnosis }: Pick<Finding, 'blocked' | 'diagnosis'>): Reason => ({
@@ -44,6 +60,8 @@ const reasonOf = ({ blocked: { blocker }, diagnosis }: Pick<Finding, 'blocked' |
 
 const kindOf = (blocker: Blocker): string => {
   if (blocker.kind === 'idle') return `idle ${blocker.why}`;
+  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun' && blocker.obstacle.why === 'offline')
+    return OFFLINE;
   return blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind;
 };
 
@@ -178,32 +196,39 @@ export class Reasons {
     return longest ? textOf(longest, [vm], this.#words()) : '';
   }
 
-  /** A long wait of the first of these outages for memory or for an administrator, which no event shows. Empty if it continues. */
-  delayOf(outages: readonly VmOutage[]): string {
+  /** A long wait of the first of these outages for memory or for an administrator, which no event shows. */
+  delayOf(outages: readonly VmOutage[]): Report['delay'] {
     const [first] = outages;
     const present = first.to === null && this.#sample.findings.get(first.vm)?.kind;
-    const least = Math.max(LONG_DELAY_MS, ((first.to ?? this.#period.to) - first.from) / 4);
+    const least = Math.max(LONG_DELAY_MS, ((first.to ?? this.#period.to) - first.from) / 5);
     const tally = this.#tallied(keyOf(first)).find(
-      ({ ms, finding }) =>
-        ms > least &&
-        finding.kind !== present &&
-        (finding.kind === 'memory' || ['idle', 'wrongOwner'].includes(finding.blocked.blocker.kind)),
+      ({ ms, finding: { kind } }) => ms > least && kind !== present && Object.hasOwn(DELAYS, kind),
     );
-    if (!tally) return '';
-    const { ms, finding } = tally;
+    if (!tally) return null;
+    const {
+      from,
+      ms,
+      finding: { kind },
+    } = tally;
     const held = [
       ...new Set(
-        outages.flatMap((it) =>
-          (this.#tallies.get(keyOf(it))?.get(finding.kind)?.ms ?? 0) > 0.9 * ms ? it.vm : [],
-        ),
+        outages.flatMap((it) => ((this.#tallies.get(keyOf(it))?.get(kind)?.ms ?? 0) > 0.9 * ms ? it.vm : [])),
       ),
     ];
-    const [who, time] = [
-      machinesText(held, this.#words()),
-      `about ${formatDuration(Math.round(ms / MINUTE) * MINUTE)}`,
-    ];
-    if (finding.kind === 'memory') return `For ${time}, no available node had enough free memory for ${who}.`;
-    return `For ${time}, ${who} could have run again, but no administrator ${finding.kind === 'wrongOwner' ? 'moved' : finding.kind === 'idle paused' ? 'resumed' : 'started'} ${held.length > 1 ? 'them' : 'it'}.`;
+    return {
+      from,
+      event: rootOf(this.#world.history, first),
+      isPlanned: first.planned,
+      text: `${machinesText(held, this.#words())} waited about ${formatDuration(Math.round(ms / MINUTE) * MINUTE)} ${DELAYS[kind]}`,
+    };
+  }
+
+  /** The trouble that made up most of the first of these planned outages, if that took long. */
+  obstacleOf(outages: readonly Down[]): string {
+    const { ms, finding } = this.#tallied(keyOf(outages[0])).at(0) ?? {};
+    if (finding?.blocked.blocker.kind !== 'obstacle' || finding.kind in DELAYS || ms! < LONG_DELAY_MS)
+      return '';
+    return textOf(finding, finding.blocked.vms, this.#words());
   }
 
   /** The longest reason of the first of these outages, told for all that share it. Empty if that was no trouble, such as a boot. */
@@ -258,6 +283,8 @@ export class Reasons {
     );
     if (volumes.size > 1)
       return `${namesOf([...volumes], words)} are offline, because too few copies of their data are current.`;
+    if (blocker.kind === 'site' && blocker.why === 'cutOff')
+      return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
     const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
     if (blocker.kind === 'idle' && idle.length > 1)
       return `${machinesText(
@@ -328,7 +355,7 @@ export class Reasons {
       for (const key of [outage.vm, keyOf(outage)]) {
         const finding = this.#sample.findings.get(outage.vm)!;
         const own = this.#tallies.get(key) ?? new Map<string, Tally>();
-        const known = own.get(finding.kind) ?? { ms: 0, longestMs: 0, finding };
+        const known = own.get(finding.kind) ?? { from: this.#sample.at, ms: 0, longestMs: 0, finding };
         own.set(finding.kind, {
           ...known,
           ms: known.ms + ms,

@@ -75,7 +75,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
 
 /** What the datacenter now depends on. `warnings`: those that the fault causes. */
 const resultOf = (
-  { arrays, clusters, hosts, networks, servers, vms }: World,
+  { arrays, clusters, hosts, luns, networks, servers, vms }: World,
   fault: Fault,
   warnings: readonly Warning[],
 ): string => {
@@ -112,13 +112,13 @@ const resultOf = (
     Object.values(networks).some(({ purpose }) => purpose === 'guest')
   )
     return 'It is the management network; users connect over another one.';
+
   if (
-    fault.kind === 'driveFailure' &&
-    warnings.every((it) => it.kind === 'drivesOut' || (it.kind === 'pool' && it.why === 'rebuilding'))
+    fault.kind === 'lunFill' &&
+    luns[fault.lun]?.vms.length > 0 &&
+    luns[fault.lun].vms.every((vm) => !vms[vm].outage)
   )
-    return warnings.some(({ kind }) => kind === 'pool')
-      ? 'The pool is rebuilding the lost copies on other drives.'
-      : '';
+    return 'A machine that needs more space there will pause, or fail to start.';
   const waiting =
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&

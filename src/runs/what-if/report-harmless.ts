@@ -17,7 +17,7 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
   const ifEmpty = () =>
     Object.values(vms).some(({ lastHost }) => (host ? lastHost === host : hosts[lastHost]?.site === site))
       ? ''
-      : 'No machine was running there';
+      : 'No virtual machine was running there';
   switch (faultOf(fact)) {
     case 'nodePowerLoss':
     case 'blueScreen':
@@ -57,6 +57,8 @@ export class HarmlessFaults {
   readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
 
   #last: Fact | undefined;
+  /** The times in which an array could not replicate. */
+  readonly #gaps: { from: SimMs; to: SimMs | null }[] = [];
 
   constructor(world: World) {
     this.#world = world;
@@ -68,11 +70,25 @@ export class HarmlessFaults {
     for (const fault of faults) this.#notes.set(fault, whyHarmless(this.#world, fault));
     const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
     this.#last = last;
+    const gap = this.#gaps.at(-1);
+    const isCut = Object.values(this.#world.arrays).some(
+      ({ down, replication }) => !down && replication?.interrupted,
+    );
+    if (isCut && gap?.to !== null) this.#gaps.push({ from: now, to: null });
+    if (!isCut && gap?.to === null) gap.to = now;
     const open = this.#freezes.find(({ ms }) => ms === null);
     if (!last || (!open && now - last.at > FREEZES_WITHIN_MS)) return;
     const count = frozenIn(this.#world).size;
     if (open && count === 0) open.ms = now - open.from;
     if (!open && count > 0) this.#freezes.push({ fault: last, from: now, count, ms: null });
+  }
+
+  /** The longest time without replication between arrays, if replication has resumed. */
+  get unreplicatedMs(): SimMs {
+    const hasResumed = Object.values(this.#world.arrays).every(
+      ({ down, replication }) => !down && !replication?.interrupted,
+    );
+    return hasResumed ? Math.max(0, ...this.#gaps.map(({ from, to }) => (to ?? from) - from)) : 0;
   }
 
   /** A second sentence for their marks in the timeline. */

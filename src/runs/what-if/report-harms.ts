@@ -285,6 +285,9 @@ export const harmsOf = (
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
       isAutomatic,
+      from: Math.min(...outages.map(({ from }) => from)),
+      circumstances: [...older, ...explained.circumstances, ...explained.setbacks].map(({ id }) => id),
+      ...(whole.length > LONGEST_CAUSE && whole.length < 2 * LONGEST_CAUSE && { allCauses: whole }),
       ...(earlier.length > 0 && {
         earlier: { names: earlier.map(({ vm }) => nameOf(vm)), from: earlier[0].from },
       }),
@@ -346,7 +349,11 @@ export const harmsOf = (
     outages: [...first.outages, ...open.filter((it) => rootOf(world.history, it) !== first.event)],
     names: open.map(({ vm }) => nameOf(vm)),
     causes: roots,
-    back: new Set(recovered.map(({ vm }) => vm)).size,
+    // Beside an earlier fault, the count would leave out the machines that only that one took down.
+    back:
+      explain(first.outages[0]).circumstances.some(faultOf) || (obstacle && obstacle.id < first.event)
+        ? 0
+        : new Set(recovered.map(({ vm }) => vm)).size,
     ...(parts[0].names.length < open.length && {
       isOvertaking: hitsAll(first) && first.event === Math.max(...roots),
       parts: parts.map((it) => ({ names: it.names, cause: ownCause(world, it) })),

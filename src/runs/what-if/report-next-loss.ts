@@ -33,7 +33,12 @@ export const isCutItself = (it: Warning): boolean =>
 export const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
   ...(it.kind === 'witnessFailed' && {
-    text: it.repairs.length === 0 ? 'is not back online yet' : 'is offline',
+    text:
+      it.repairs.length === 0
+        ? 'is not back online yet'
+        : it.causes.some((fact) => faultOf(fact) === 'witnessDiskFail') && !it.isRepaired
+          ? 'has failed'
+          : 'is offline',
     ...(it.repairs.length === 0 &&
       it.retryAt !== null && {
         gist: 'is not back online yet',
@@ -111,11 +116,7 @@ export const nextLoss = (
   );
   // Room in another site is of no use until the storage has failed over.
   const sites = (neededByVms ?? limit.hosts).map((host) => world.hosts[host].site);
-  const { vms, ending, hasRoom, isMisplaced } = strandedBy(
-    world,
-    id,
-    isOfVotes ? [] : (neededByVms ?? limit.hosts),
-  );
+  const { vms, ending, isMisplaced } = strandedBy(world, id, isOfVotes ? [] : (neededByVms ?? limit.hosts));
   const told = warningsIn(world)
     .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
     .filter((it) => isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind)))
@@ -146,26 +147,32 @@ export const nextLoss = (
   const isNamed = vms.length === limit.down && vms.length <= 2;
   const counted = formatQuantity(
     limit.down,
-    Object.values(world.vms).some(({ outage }) => outage) ? 'other machine' : 'machine',
+    Object.values(world.vms).some(({ outage }) => outage) ? 'running machine' : 'machine',
   );
   const machines = hosts.length > 1 ? 'some machines' : isNamed ? listed(vms.map(nameIn(world))) : counted;
   const result = isOfVotes
     ? `${isAny ? 'the cluster' : name} will stop`
     : sentences(`${machines} will stay down`, ending);
   const isAtThreshold =
-    hasRoom &&
+    isMisplaced &&
     vms.every((vm) => nearThresholdUntil(world.groups[world.vms[vm].group!], world.clusters[id]) > world.now);
   const loss = `${which} fails, ${result}`;
   const title = `If ${loss}.`;
   return [
     {
       title,
-      risk: { result: `if ${loss}`, sentence: title, why },
+      risk: {
+        result: `if ${loss}`,
+        sentence: title,
+        why,
+        isPlanned:
+          told.length + evicted.length > 0 &&
+          told.every(({ kind, causes }) => kind !== 'witnessFailed' && !causes.some(faultOf)),
+      },
       detail: sentences(
         why && `${capitalized(why)}.`,
-        isAtThreshold
-          ? 'Recent failovers have used up the attempts that the failover threshold allows.'
-          : isMisplaced && 'The cluster would give up before it finds a node with enough memory.',
+        isMisplaced &&
+          `The cluster would try a node that is too full, and give up${isAtThreshold ? ', because recent failovers count against its limit' : ''}.`,
       ),
       told,
     },

@@ -20,6 +20,7 @@ import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts'
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
 
 const MOST_STEPS = 5;
+const SOON_MS = 10 * MINUTE;
 
 const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   // A long plan is mostly the starts of single machines.
@@ -59,7 +60,8 @@ const keptText = (world: World, down: readonly VmId[]): string => {
     return '';
   const isInMaintenance = hosts.some((host) => world.hosts[host].maintenance);
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
-  const which = down.length === 1 ? nameIn(world)(down[0]) : `the ${formatCount(down.length)} machines`;
+  const which =
+    down.length <= 3 ? listed(down.map(nameIn(world))) : `the ${formatCount(down.length)} stopped machines`;
   const lacksNetwork = Object.values(world.faults).some(
     ({ fault }) => fault.kind === 'networkDown' && world.networks[fault.network].purpose === 'guest',
   );
@@ -110,9 +112,13 @@ export const outlookFor = (
     const isKept = plan && down.every((vm) => plan.keptDown.includes(vm) && world.vms[vm].outage!.planned);
     return { outlook: isKept ? keptText(world, down) : '', needsOnlyStarts: false };
   }
-  const ends = plan.steps.length > 0 ? backAloneMs(world, down, plan.backAt + MINUTE) : [];
+  const ends =
+    plan.steps.length > 0
+      ? backAloneMs(world, down, Math.max(plan.backAt + MINUTE, world.now + SOON_MS))
+      : [];
   const alone = down.filter((_, i) => ends[i] < Infinity);
-  if (alone.length === down.length)
+  const isOptional = alone.length === down.length;
+  if (isOptional && Math.max(...ends) <= plan.backAt + MINUTE - world.now)
     return {
       outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(Math.max(...ends))}.`,
       needsOnlyStarts: plan.steps.every(({ fault }) => !fault),
@@ -135,20 +141,20 @@ export const outlookFor = (
   if (stages.length === 0)
     return {
       outlook: sentences(
-        Object.values(world.clusters).some(({ updateRun }) => updateRun) && failed.length === 0
-          ? `${who} will be back automatically ${within}, and the update continues.`
-          : plan.interrupted.length > plan.unnoticed.length
-            ? `${who} will be back automatically. More machines will be interrupted, and all will be back ${within}.`
-            : `${who} will be back automatically ${within}.`,
+        plan.interrupted.length > plan.unnoticed.length
+          ? `${who} will be back automatically. More machines will be interrupted, and all will be back ${within}.`
+          : `${who} will be back automatically ${within}.`,
         ofKept,
       ),
       needsOnlyStarts: false,
     };
   return {
     outlook: sentences(
-      alone.length > 0 &&
-        `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
-      `To recover${alone.length > 0 ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
+      isOptional
+        ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
+        : alone.length > 0 &&
+            `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
+      `To recover${isOptional ? ' sooner' : alone.length > 0 ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
       ...new Set(stages.map(({ risk }) => risk)),
       `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),

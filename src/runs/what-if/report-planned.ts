@@ -14,6 +14,7 @@ import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factsSince, factOf, chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import type { Reasons } from './reasons.ts';
 import type { Counted } from './report-harms.ts';
 
 const STOPS = [
@@ -37,7 +38,7 @@ const whyDown = (world: World, chain: readonly Fact[]): string => {
     ({ id, kind }) => kind === 'clusterDown' && chainOf(history, id)[0].id === chain[0].id,
   );
   if (stop && chain[0].ids.host)
-    return `${nameIn(world)(stop.ids.cluster!)} depended on ${nameIn(world)(chain[0].ids.host)}, and stopped with it.`;
+    return `${nameIn(world)(stop.ids.cluster!)} depended on ${nameIn(world)(chain[0].ids.host)}, and ${world.clusters[stop.ids.cluster!]?.component ? 'was stopped for a time' : 'stopped with it'}.`;
   return !chain[0].ids.vm && chain.some(({ kind }) => kind === 'migrationStarted')
     ? 'Quick migration interrupts each machine that it moves.'
     : '';
@@ -69,7 +70,12 @@ const causesText = (world: World, outages: readonly Counted[]): string => {
   return parts.length === 2 && parts.every(Boolean) ? `${clauses(parts)}.` : '';
 };
 
-const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null => {
+const told = (
+  world: World,
+  outages: readonly Counted[],
+  reasons: Reasons,
+  back = 0,
+): PlannedDowntime | null => {
   if (outages.length === 0) return null;
   const stop = outages.length === 1 && laterStop(world, outages[0]);
   const chain = stop ? [stop] : explanationIn(world)(outages[0]).chain;
@@ -82,7 +88,7 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
   );
   return {
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
-    from: stop ? stop.at : outages[0].from,
+    from: stop ? stop.at : Math.min(...outages.map(({ from }) => from)),
     ms: outages[0].ms,
     why: isOrder
       ? isParked &&
@@ -91,6 +97,8 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
         ? 'Its machines were saved instead of moved.'
         : whyDown(world, chain)
       : causesText(world, outages),
+    back,
+    held: outages[0].to === null ? '' : reasons.obstacleOf(outages),
     isStuck: outages.every(
       ({ vm, to }) =>
         to === null && diagnose(world).machines.some((it) => isTrouble(it) && it.vms.includes(vm)),
@@ -114,23 +122,35 @@ const told = (world: World, outages: readonly Counted[]): PlannedDowntime | null
 };
 
 /** `outages`: the longest first. */
-export const plannedIn = (world: World, outages: readonly Counted[]): Pick<Report, 'stopped' | 'planned'> => {
+export const plannedIn = (
+  world: World,
+  outages: readonly Counted[],
+  reasons: Reasons,
+): Pick<Report, 'stopped' | 'planned'> => {
   const all = outages.filter(({ planned }) => planned);
   const byCause = [...Map.groupBy(all, (it) => rootOf(world.history, it)).values()];
   const over = byCause
     .filter((own) => own.every(({ to }) => to !== null))
     .slice(0, 3)
-    .map((own) => told(world, own)!);
+    .map((own) => told(world, own, reasons)!);
   const names = [...new Set(over.flatMap((it) => it.names))];
-  const areMoves = over.length > 1 && over.every((it) => it.action && it.names.length > 1);
+  const areMoves = over.length > 1 && !over[0].held && over.every((it) => it.action && it.names.length > 1);
   return {
     stopped: told(
       world,
       all.filter(({ to }) => to === null),
+      reasons,
+      new Set(
+        byCause
+          .filter((own) => own.some(({ to }) => to === null))
+          .flat()
+          .flatMap(({ vm }) => (world.vms[vm]?.outage === null ? vm : [])),
+      ).size,
     ),
     planned: areMoves
       ? {
           ...over[0],
+          from: Math.min(...over.map(({ from }) => from)),
           names,
           action: listed([...new Set(over.toSorted((a, b) => a.from - b.from).map(({ action }) => action))]),
           isRepeated:

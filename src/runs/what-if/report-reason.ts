@@ -47,9 +47,14 @@ export const frozenFirst = ({ history }: World, outages: readonly Counted[]): st
 
 /** Without monitoring inside the guest, the outage lasts until an administrator notices it. */
 export const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
-  harm && !harm.isAutomatic && harm.ms > 3 * MINUTE && factOf(history, harm.event)?.data?.kind === 'appCrash'
-    ? 'The machine kept running, so nothing restarted it automatically.'
-    : '';
+  harm?.isAutomatic && factOf(history, harm.event)?.data?.kind === 'guestHang'
+    ? 'The cluster missed its heartbeats, and restarted it.'
+    : harm &&
+        !harm.isAutomatic &&
+        harm.ms > 3 * MINUTE &&
+        factOf(history, harm.event)?.data?.kind === 'appCrash'
+      ? 'The machine kept running, so nothing restarted it automatically.'
+      : '';
 
 /** `isBlocked`: the head tells what holds the machines now. */
 export const reasonFor = (outages: readonly Counted[], reasons: Reasons, isBlocked: boolean): string => {
@@ -61,4 +66,10 @@ export const unreachable = ({ history }: World, outages: readonly Counted[]): st
   outages.length > 1 &&
   outages.every(({ because, memory }) => !memory && factOf(history, because)?.kind === 'vmWithoutLink')
     ? 'The machines kept running, but users could not reach them.'
+    : '';
+
+/** Even a brief power cut costs minutes. */
+export const afterPowerCut = ({ history }: World, harm: Harm | undefined): string =>
+  harm?.repair && !harm.setbacks?.length && factOf(history, harm.event)?.data?.kind === 'sitePowerLoss'
+    ? 'Once power was back, first the hosts and then the guests had to boot.'
     : '';

@@ -33,7 +33,8 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
     ({ member, planned, from }) =>
       member &&
       !planned &&
-      (Object.hasOwn(servers, member) || (Object.hasOwn(guestClusters, member) && !lostNode(member, from))),
+      ((Object.hasOwn(servers, member) && !outages.some((it) => it.from === from && !it.planned)) ||
+        (Object.hasOwn(guestClusters, member) && !lostNode(member, from))),
   );
   const { stretches } = atOnce(expectedStretches(world, 0, now + 1));
   const recoveries = Map.groupBy(
@@ -72,13 +73,12 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     .filter(({ state, degradedMs }) => state === 'Degraded' && degradedMs > least)
     .sort((a, b) => b.degradedMs - a.degradedMs);
   if (all.length === 0) return null;
-  const [{ from, to, degradedMs: ms, cause, member, notice }] = all;
+  const [{ from, to, degradedMs: ms, cause, member }] = all;
   if (wasDown && outages.some(({ vm }) => vm === member)) return null;
   const names = all.flatMap((it) =>
     (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
   );
   return {
-    notice,
     names,
     from,
     ms,

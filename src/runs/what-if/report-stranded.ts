@@ -22,12 +22,12 @@ const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
   return it.kind === 'wrongOwner' || it.kind === 'idle' ? 'until an administrator steps in' : '';
 };
 
-/** `ending` can follow "will stay down", and is empty if their reasons differ. `hasRoom`: another node could run them. `isMisplaced`: they end up on one without room. */
+/** `ending` can follow "will stay down", and is empty if their reasons differ.  `isMisplaced`: they end up on a node without room. */
 export const strandedBy = (
   world: World,
   cluster: ClusterId,
   hosts: readonly HostId[],
-): { vms: VmId[]; ending: string; hasRoom: boolean; isMisplaced: boolean } => {
+): { vms: VmId[]; ending: string; isMisplaced: boolean } => {
   const isNew = (vm: VmId) => world.vms[vm]?.group && !world.vms[vm].outage;
   const blocked = hosts
     .flatMap((host) => diagnose(atOnce(afterLossOf(world, cluster, [host]))).machines)
@@ -37,15 +37,18 @@ export const strandedBy = (
       .filter((it) => it.cluster === cluster && it.power.kind === 'on')
       .map(({ site }) => site),
   );
-  const endings = [...new Set(blocked.map(({ blocker }) => endingOf(blocker, sites.size > 1)))];
+  const endings = [
+    ...new Set(
+      blocked.map(({ blocker }) =>
+        endingOf(blocker, sites.size > 1 && !Object.values(world.arrays).some(({ down }) => down)),
+      ),
+    ),
+  ];
   return {
     vms: blocked.flatMap(({ vms }) => vms.filter(isNew)),
     ending: endings.length === 1 ? endings[0] : '',
     isMisplaced:
       blocked.length > 0 &&
       blocked.every(({ blocker }) => blocker.kind === 'wrongOwner' && blocker.lacksMemory),
-    hasRoom:
-      blocked.length > 0 &&
-      blocked.every(({ blocker }) => blocker.kind === 'wrongOwner' || blocker.kind === 'idle'),
   };
 };

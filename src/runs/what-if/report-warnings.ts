@@ -5,11 +5,13 @@ import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
 import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 import { openFault } from './report-faults.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { allFacts, factOf } from '../../engine/kernel/history.ts';
@@ -89,7 +91,7 @@ const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; tex
 const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
   const lack = lackOf(world, outages);
   return lack
-    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'One fault there was enough for an outage.' }]
+    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault would cause another outage.' }]
     : [];
 };
 
@@ -105,9 +107,9 @@ const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
 const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy';
 
 /** A worse line says all that matters: that the cluster is stopped, or that the pool is at its last copy. */
-const isSideEffect = (it: Warning, all: readonly Warning[]): boolean =>
+const isSideEffect = (it: Warning, all: readonly Warning[], isStopped: (host: HostId) => boolean): boolean =>
   PASSING.has(it.kind) ||
-  (it.kind === 'paused' && it.now === 'away') ||
+  (it.kind === 'serviceRestarting' && isStopped(it.host)) ||
   (it.kind === 'joining' && !it.isClusterUp && !it.obstacle) ||
   (it.kind === 'pool' && it.why === 'degraded' && all.some(isAtLastCopy));
 
@@ -185,13 +187,24 @@ export const unprotectedIn = (
     .map((fact) => {
       const [line, outages] = [openFault(world, fact, present), byRoot.get(fact.id)];
       const lack = outages && lackOf(world, outages);
-      return { ...line, detail: line.detail || (lack ? `It ${lack.text}.` : ''), id: fact.id };
+      return {
+        ...line,
+        detail: line.detail || (lack ? `It ${lack.text}.` : ''),
+        id: fact.id,
+        at: fact.at,
+        text: causeOf([fact], titleIn(world))!.text,
+      };
     });
   const isTold = (warning: Warning) => (it: ActiveFault) =>
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
 
   const warnings = present.filter(
-    (warning) => !isSideEffect(warning, present) && !faults.some(isTold(warning)),
+    (warning) =>
+      !isSideEffect(
+        warning,
+        present,
+        (host) => world.clusters[world.hosts[host].cluster!]?.component === null,
+      ) && !faults.some(isTold(warning)),
   );
   const clusters = Object.values(world.clusters);
   const isWhole = ({ component, nodes }: Cluster) =>
@@ -291,7 +304,14 @@ export const unprotectedIn = (
     risk: worst?.risk ?? null,
     openFaults: Array.from(
       Map.groupBy([...untold.filter(isSite), ...untold], ({ state }) => state),
-      ([state, [first]]) => ({ state, detail: first.detail, isSite: isSite(first), event: first.id }),
+      ([state, [first]]) => ({
+        state,
+        detail: first.detail,
+        isSite: isSite(first),
+        event: first.id,
+        at: first.at,
+        text: first.text,
+      }),
     ),
   };
 };

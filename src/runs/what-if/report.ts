@@ -37,7 +37,15 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn, degradedIn, serverRepairsIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import { wonAlone, withoutWitness, frozenFirst, unnoticed, reasonFor, unreachable } from './report-reason.ts';
+import {
+  wonAlone,
+  withoutWitness,
+  afterPowerCut,
+  frozenFirst,
+  unnoticed,
+  reasonFor,
+  unreachable,
+} from './report-reason.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -174,7 +182,11 @@ const failedJobIn = ({ world, facts }: Watched): string => {
         'nodeNotEvacuated',
       ].includes(factOf(world.history, cause)?.kind ?? ''),
   );
-  return failure ? `${momentText(failure, world)}.` : '';
+  const updating = Object.values(world.clusters).find(({ updateRun }) => updateRun);
+  return sentences(
+    failure && `${momentText(failure, world)}.`,
+    updating && `The update of ${updating.name} is still running.`,
+  );
 };
 
 const whyFrozen = (world: World): string => {
@@ -218,7 +230,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
   ]);
-  const delay = noticed.length > 0 ? reasons.delayOf(noticed) : '';
+  const delay = noticed.length > 0 ? reasons.delayOf(noticed) : null;
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
     name: scenario.name,
@@ -230,7 +242,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     longestOutage: longestOf(world, noticed),
-    ...plannedIn(world, noticed),
+    ...plannedIn(world, noticed, reasons),
     repair: repairOf(run, harms.at(0)),
     blocker,
     delay,
@@ -240,7 +252,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
     ),
     wasWeakened: wasWeakened(facts, worst.at(0)),
-    peak: peakOf(failures),
+    peak: peakOf(noticed),
+    unreplicatedMs: run.harmless.unreplicatedMs,
     failedJob: failedJobIn(run),
     starting: startingIn(run),
     degraded: degradedIn(world, outages),
@@ -254,12 +267,13 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       wonAlone(run, harms.at(0)?.outages.at(0)) ||
       withoutWitness(world, harms.at(0)?.outages.at(0)) ||
       reasonFor(
-        delay || harms.at(0)?.setbacks?.some(({ isOfLongest }) => isOfLongest)
+        delay?.event === harms.at(0)?.event || harms.at(0)?.setbacks?.some(({ isOfLongest }) => isOfLongest)
           ? []
           : (harms.at(0)?.outages ?? []),
         reasons,
         Boolean(blocker || plan?.steps.length),
       ) ||
+      afterPowerCut(world, harms.at(0)) ||
       unnoticed(world, harms.at(0)) ||
       unreachable(world, harms.at(0)?.outages ?? []) ||
       frozenFirst(world, harms.at(0)?.outages ?? []),

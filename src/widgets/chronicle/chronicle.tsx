@@ -213,8 +213,14 @@ export function ChroniclePicture({
   );
 }
 
-/** With `onGo`, each time is a button. `reason` follows the cause of the headline. */
-export function ChronicleMarks({ chronicle, clock, onGo, reason }: Props & { reason?: string }) {
+/** With `onGo`, each time is a button. `reason` follows the cause of the worst failure, which is bold unless `isPlain`. */
+export function ChronicleMarks({
+  chronicle,
+  clock,
+  onGo,
+  reason,
+  isPlain,
+}: Props & { reason?: string; isPlain?: boolean }) {
   return (
     <ol className="chronicle-marks">
       {chronicle.marks.map(({ at, isFault, text, isCause }, i) => (
@@ -228,7 +234,7 @@ export function ChronicleMarks({ chronicle, clock, onGo, reason }: Props & { rea
             <time className="ui-muted">{clock(at)}</time>
           )}
           <span>
-            {isCause ? (
+            {isCause && !isPlain ? (
               <>
                 <b>
                   <Unbroken>{text}</Unbroken>.
@@ -236,7 +242,7 @@ export function ChronicleMarks({ chronicle, clock, onGo, reason }: Props & { rea
                 <Unbroken>{reason ?? ''}</Unbroken>
               </>
             ) : (
-              <Unbroken>{`${text}.`}</Unbroken>
+              <Unbroken>{isCause && reason ? `${text}. ${reason}` : `${text}.`}</Unbroken>
             )}
           </span>
         </li>

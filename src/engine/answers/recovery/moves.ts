@@ -55,7 +55,15 @@ const faultsInTurn = (world: ReadWorld) => {
     return cluster !== null && ['NFSM', 'NCM'].includes(world.clusters[cluster].quorumModel);
   };
   const losses = faults.filter(isOfShare);
-  return faults.map((it) => (isOfShare(it) ? losses.pop()! : it));
+  // A LUN can be repaired only on an array that is on.
+  const isEarly = ({ fault }: (typeof faults)[number], i: number) =>
+    'lun' in fault &&
+    faults
+      .slice(i)
+      .some((it) => it.fault.kind === 'arrayDown' && it.fault.array === world.luns[fault.lun!]?.array);
+  return [...faults.filter((it, i) => !isEarly(it, i)), ...faults.filter(isEarly)].map((it) =>
+    isOfShare(it) ? losses.pop()! : it,
+  );
 };
 
 /**

@@ -186,6 +186,16 @@ it('given one fix for the array and the site, then Risks shows its price once', 
   expect(aims[2].tile.note).toContain('; same fix');
 });
 
+it('given one fix for a switch and patching, then Risks shows its price once', () => {
+  const [open, ...others] = table.designs;
+  const outcomes = { ...open.outcomes, patching: { ...open.outcomes.patching!, downtimeMs: HOUR } };
+  const { aims } = targetPageOf(
+    recommend({ ...table, designs: [{ ...open, outcomes }, ...others] }, wishing(PRESETS.standard.targets)),
+  );
+  expect(aims[0].tile.note).toContain('; fix $');
+  expect(aims[1].tile.note).toBe('Target 5 min; same fix');
+});
+
 it('given two hosts, a domain controller and four machines, then staff time is their share of a salary', () => {
   expect(staffTimeIn(table.designs[0].bills.owned.lines)).toBeCloseTo(96_800 * (3 / 45 + 4 / 76));
 });

@@ -19,7 +19,7 @@ export const detailsOf = ({ arrays, luns, siteLinks, clusters }: World): string 
     Object.values(arrays).some(({ replication }) => replication?.kind === 'synchronous') &&
       'The arrays replicate synchronously; a new one includes the license.',
     Boolean(witness) &&
-      `The witness is ${{ disk: 'a disk of the array', share: `a share on any file server${link ? ' in a third place' : ''}`, cloud: 'in the cloud, for cents' }[witness!]}.`,
+      `The witness is ${{ disk: 'a disk of the array', share: `a share on any file server${link ? ' in a third place' : ''}`, cloud: 'in the cloud' }[witness!]}.`,
   );
 };
 

@@ -48,15 +48,6 @@ const aimOf = (outcome: Judged, result: Recommendation): Aim => {
   const part = PARTS.find((it) => it === outcome.shown?.failure.kind);
   const isOfWork = losesTooMuch && !isTooLong;
   const target = targetText(isOfWork ? result.targets!.lostWorkMinutes : allowed).toLowerCase();
-  // A price on two tiles would be added up.
-  const isShared =
-    offer &&
-    kind === 'site' &&
-    result.yours.cells.storage!.status === 'missed' &&
-    offerFor('storage', result)?.trial === offer.trial;
-  const fix = isShared
-    ? '; same fix'
-    : offer && (offer.price > 0 ? `; fix ${amountText(offer.price, result.currency)}` : '; has a fix');
   const tile: Tile = {
     ...NAMES[kind],
     ...(part && outcome.downtimeMs !== 0 && { title: TITLES[part] }),
@@ -66,11 +57,21 @@ const aimOf = (outcome: Judged, result: Recommendation): Aim => {
       : outcome.downtimeMs === 0
         ? 'No outage'
         : downtimeText(outcome),
-    note: allowed === null ? 'Accepted' : `Target ${target}${fix ?? ''}`,
+    note: allowed === null ? 'Accepted' : `Target ${target}`,
     place: null,
   };
   return { tile, outcome, offer };
 };
+
+/** A price on two tiles would be added up, so only the first one has it. */
+const withPrices = (aims: readonly Aim[], currency: string): Aim[] =>
+  aims.map((aim) => {
+    const { tile, offer } = aim;
+    if (!offer) return aim;
+    const price = offer.price > 0 ? `fix ${amountText(offer.price, currency)}` : 'has a fix';
+    const isFirst = aims.find((it) => it.offer?.trial === offer.trial) === aim;
+    return { ...aim, tile: { ...tile, note: `${tile.note}; ${isFirst ? price : 'same fix'}` } };
+  });
 
 const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   const { yours, fixed, currency } = result;
@@ -131,7 +132,10 @@ export const targetPageOf = (result: Recommendation): TargetPage => {
       ? sentences(fixingText(result, aims), choiceText(result))
       : 'Testing fixes and other designs…',
     isComplete: result.isComplete,
-    aims: aims.toSorted((a, b) => rank(a) - rank(b) || pricePerTarget(a.offer) - pricePerTarget(b.offer)),
+    aims: withPrices(
+      aims.toSorted((a, b) => rank(a) - rank(b) || pricePerTarget(a.offer) - pricePerTarget(b.offer)),
+      result.currency,
+    ),
     label: {
       state: length > 0 ? 'weak' : 'fine',
       figure: length > 0 ? `Misses ${length}` : 'Meets all',

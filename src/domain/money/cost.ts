@@ -1,4 +1,4 @@
-/** What downtime costs: lost work, the margin of lost sales, and fixed amounts per hour. See docs/cost.md. */
+/** What downtime costs: lost work, the margin of lost sales, and fixed amounts per hour. See docs/outage-cost.md. */
 import { CURVES, localMs } from '../load/curves.ts';
 import { DAY, HOUR, type SimMs } from '../units.ts';
 import { weeklyCurve } from './curve-hours.ts';

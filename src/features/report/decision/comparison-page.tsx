@@ -14,6 +14,7 @@ import { quotedText } from '../../../domain/targets/quote.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
 import { alsoTested, needsOnCall } from '../../../domain/targets/remaining.ts';
 import { replacingText, swapsHosts, rebuildsPool } from '../../../domain/targets/replacing.ts';
+import { isStillDue } from '../../../domain/targets/still-due.ts';
 import { easingText, verdictOf, type Verdict } from '../../../domain/targets/text.ts';
 import { upgradeIn } from '../../../domain/targets/upgrade.ts';
 import { trialText } from '../../../domain/weak-points/weak-point-text.ts';
@@ -100,6 +101,8 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
           decision.alreadyOwned
             ? 'Owned hardware costs only its upkeep, and must last the term.'
             : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
+          isStillDue(decision.yours.bill) &&
+            'Every design starts after the planned change, and includes its price.',
           decision.alreadyOwned &&
             !decision.yours.design.clusters &&
             upgradeIn(decision.yours.bill) === 0 &&

@@ -1,16 +1,19 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { itemRows } from '../../domain/targets/item-table.ts';
+import { openedFile } from '../../domain/targets/opened.ts';
 import { type Recommendation, recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { savedAtStart } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured } from '../weak-points/testing/measured.ts';
-import { tableIn } from './table.ts';
+import { jobOf } from './open.ts';
+import { tableIn, Comparison } from './table.ts';
 
-const proposalOf = async (seed: string, renewal?: number): Promise<Recommendation> => {
+const importOf = async (seed: string, renewal?: number) => {
   const draw = keyedInTurn(seed, 'proposal', 'test');
   const pick = <T>(...all: T[]): T => all[Math.floor(draw() * all.length)];
   const clusters = pick(['Main'], ['North', 'South']).map((name) => {
@@ -31,11 +34,14 @@ const proposalOf = async (seed: string, renewal?: number): Promise<Recommendatio
     renewalQuote: renewal ?? pick(0, 3_000, 40_000),
   };
   const { scenario } = await designOf(measured(clusters));
-  return recommend(tableIn({ ...scenario, money })!, {
+  return { ...scenario, money };
+};
+
+const proposalOf = async (seed: string, renewal?: number): Promise<Recommendation> =>
+  recommend(tableIn(await importOf(seed, renewal))!, {
     targets: PRESETS.standard.targets,
     alreadyOwned: true,
   });
-};
 
 const numberIn = (text: string): number => Number(text.replace('−', '-').replaceAll(/[$,]/g, ''));
 
@@ -54,6 +60,22 @@ describe.each(sampled(Array.from({ length: sampleSize(4, 40) }, (_, i) => `propo
           const sum = sumOf(rows, ({ cells: [price, units] }) => numberIn(price) * numberIn(units));
           expect(sum, `${design.id}, ${when}`).toBeCloseTo(bill[when], -1);
         }
+      }
+    });
+
+    it('then each design on Hyper-V opens at its price', async () => {
+      const job = { saved: savedAtStart(await importOf(seed)) };
+      for (const recommended of result.all.filter(({ key }) => key !== 'stay')) {
+        const {
+          design: { id, source },
+          bill,
+        } = recommended;
+        const file = source.kind !== 'open' && source.scenario;
+        const opened = file
+          ? { saved: savedAtStart(openedFile(file, { ...result, recommended })) }
+          : jobOf(job, source);
+        const { now, perYear } = Comparison.of(opened)!.table.designs[0].bills.owned;
+        expect(`${id} ${now} ${perYear}`).toBe(`${id} ${bill.now} ${bill.perYear}`);
       }
     });
 

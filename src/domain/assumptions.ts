@@ -31,7 +31,7 @@ export const ASSUMPTION_TOPICS = [
   'missing-machines',
   /** Some virtual machines that run in reality start turned off or smaller, because they did not fit. */
   'did-not-fit',
-  /** Storage that is simulated as volumes of a shared array, although it is of this kind. vSAN may become a pool. */
+  /** Storage that is simulated as volumes of a shared array, although it is of this kind. vSAN may become a pool, with `hasMB` raw in each host. */
   'vsan',
   'nfs',
   's2d',

@@ -22,7 +22,7 @@ const changeText = ({ added: { hosts, ramGB }, replaces }: ClusterRow): string =
     replaces > 0 && `replacing ${replaces}`,
     hosts > 0 && `${hosts} new`,
     hosts < 0 && `${-hosts} fewer`,
-    ramGB > 0 && `+${formatCount(ramGB)} GB in all`,
+    ramGB > 0 && `${formatCount(ramGB)} GB to buy`,
   ].filter(Boolean);
   return parts.length > 0 ? ` (${parts.join(', ')})` : '';
 };
@@ -101,3 +101,7 @@ export const clusterTable = (
     ],
   };
 };
+
+/** The column whose clusters a paper lists. That for the present hosts may show another design than the open one. */
+export const shownIn = ({ recommended, closest, columns, yours }: Recommendation): Column =>
+  recommended ?? closest ?? columns.find(({ key }) => key === yours.key) ?? yours;

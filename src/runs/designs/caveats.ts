@@ -262,7 +262,8 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
     stays &&
       design.pools.some(({ replicas }) => replicas) &&
       `We assume vSphere Replication every ${timeText(VSPHERE_REPLICATION_MS)}.`,
-    keepsLicenses && 'We assume that the hosts we keep are licensed already.',
+    (keepsLicenses || (way === 'same' && !buysWindows && clusters.some(({ added }) => added.hosts < 0))) &&
+      'We assume that the hosts we keep are licensed for all their guests.',
     (!isNew || joins) && !topics.has('hosts') && retiredText(design, baseline),
     way === 'stay' && shows('ha-off', 'monitoring-off') && 'VMware HA must be turned on.',
 

@@ -19,6 +19,7 @@ import type { Testbed } from '../weak-points/testbed.ts';
 import { isInService, oneNodeLess } from '../what-if/changes/one-node-less.ts';
 import { type Machine, machinesIn } from './machines.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
+import { spaceMB } from './sizing.ts';
 
 /** With these, an import does not know what a host takes with it, or what the others would have to carry. */
 const UNSIZED = new Set([
@@ -39,9 +40,25 @@ const isSized = ({ name }: ScenarioCluster, imported: Imported | undefined): boo
     ({ topic, cluster = name }) => cluster === name && UNSIZED.has(topic),
   );
 
-type Need = { machines: readonly Machine[]; cluster: ScenarioCluster; spares: number; leastGB: number };
+/** With room for growth, and the three copies that a pool of three or more nodes keeps. */
+export const rawMB = (machines: Parameters<typeof spaceMB>[0]): number => 3 * spaceMB(machines);
 
-const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: Need): boolean => {
+/** The raw capacity of each host, if the export tells that of vSAN. */
+export const vsanHostMB = (name: string | undefined, imported: Imported | undefined): number | undefined =>
+  imported?.assumptions.find(({ topic, cluster }) => topic === 'vsan' && cluster === name)?.hasMB;
+
+type Need = {
+  machines: readonly Machine[];
+  cluster: ScenarioCluster;
+  spares: number;
+  leastGB: number;
+  leastHosts: number;
+};
+
+const carries = (
+  hosts: readonly ScenarioHost[],
+  { machines, cluster, spares, leastHosts }: Need,
+): boolean => {
   const has = (amount: (host: ScenarioHost) => number) =>
     sumOf(hosts.toSorted((a, b) => amount(b) - amount(a)).slice(spares), amount);
   const sizes = machines.map(({ ramMB }) => vmMemoryMB(ramMB));
@@ -51,6 +68,7 @@ const carries = (hosts: readonly ScenarioHost[], { machines, cluster, spares }: 
     logicalCpus * (can(cluster.os, 'laterHardware') ? 2 / (cpu.threadsPerCore ?? 2) : 1);
   return (
     hosts.length > spares &&
+    hosts.length >= leastHosts &&
     Math.max(sum(sizes) + slackMB, sum(sizes) / MOST_FULL) <= has(({ ramMB }) => ramMB - HOST_RESERVE_MB) &&
     sumOf(machines, (it) => it.processors) <= MOST_BUSY * has((it) => it.logicalCpus) &&
     sumOf(machines, (it) => threadsFor(it.vcpus)) <= has(threadsOf)
@@ -102,9 +120,8 @@ export const fewerHosts = (
   { world, imported }: Pick<Testbed, 'world' | 'imported'>,
   { spares, leastGB }: { spares: 0 | 1; leastGB?: ReadonlyMap<string, number> },
 ): Change[] => {
-  const running = machinesIn(world, imported)
-    .flat()
-    .filter(({ ramMB }) => ramMB > 0);
+  const all = machinesIn(world, imported).flat();
+  const running = all.filter(({ ramMB }) => ramMB > 0);
   return file.clusters.flatMap((cluster) => {
     const isNode = (host?: string) =>
       host && world.clusters[world.hosts[host].cluster!]?.name === cluster.name;
@@ -117,6 +134,9 @@ export const fewerHosts = (
           cluster,
           spares: own.length > 0 ? spares : 0,
           leastGB: leastGB?.get(cluster.name) ?? 0,
+          leastHosts:
+            rawMB(all.filter(({ id }) => isNode(world.vms[id].lastHost))) /
+            (vsanHostMB(cluster.name, imported) ?? Infinity),
         })
       : [];
   });

@@ -1,5 +1,6 @@
 /** What a proposal says about the present hosts of an import: their memory, their support, and which of them leave. */
 import type { Evidence } from '../../domain/evidence.ts';
+import { coresOf } from '../../domain/money/core-licenses.ts';
 import type { Design } from '../../domain/money/designs.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { supportFor } from '../../domain/weak-points/support.ts';
@@ -7,7 +8,8 @@ import { formatCount, formatMB } from '../../format/format.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Baseline } from './baseline.ts';
-import { disksMB } from './machines.ts';
+import { rawMB, vsanHostMB } from './fewer-hosts.ts';
+import { disksMB, peakMB } from './machines.ts';
 
 const sizesIn = ({ pools }: Design) =>
   new Map(pools.flatMap(({ hosts }) => hosts.map(({ name, ramGB }) => [name!, ramGB])));
@@ -28,7 +30,11 @@ export const slotsText = (design: Design, { owned, imported }: Baseline): string
 
 export const retiredText = (design: Design, { owned, imported }: Baseline): string | false => {
   const used = sizesIn(design);
+  const had = sizesIn(owned);
   const retired = owned.pools.flatMap(({ hosts }) => hosts.filter(({ name }) => !used.has(name!)));
+  const buysLarger = design.pools
+    .flatMap(({ hosts }) => hosts)
+    .some((host) => !had.has(host.name!) && retired.every((it) => coresOf(it) < coresOf(host)));
   // The file does not keep the name of a node that a fix has retired.
   return (
     imported !== undefined &&
@@ -37,7 +43,7 @@ export const retiredText = (design: Design, { owned, imported }: Baseline): stri
     `We retire ${listed(
       retired.map(({ name }) => name!),
       6,
-    )}.`
+    )}${buysLarger ? ', with too few cores to stand in for a new host' : ''}.`
   );
 };
 
@@ -55,17 +61,21 @@ export const unsupportedIn = (
   )?.product;
 
 /** A node takes its drives with it, and no export lists those of vSAN. */
-export const drivesText = ({ pools }: Design, { vms }: World, { owned }: Baseline): string | false => {
+export const drivesText = (
+  { pools }: Design,
+  { vms }: World,
+  { owned, imported }: Baseline,
+): string | false => {
   const shrunk = pools.filter(
     ({ name, hosts, needsDatacenter }) =>
       needsDatacenter && owned.pools.some((it) => it.name === name && it.hosts.length > hosts.length),
   );
-  const usedMB = sumOf(
-    shrunk.flatMap((it) => it.workloads),
-    ({ id }) => disksMB(vms[id]),
+  const neededMB = rawMB(
+    shrunk.flatMap((it) => it.workloads).map(({ id }) => ({ diskMB: disksMB(vms[id]) + peakMB(vms[id]) })),
   );
+  const hasMB = sumOf(shrunk, ({ name, hosts }) => hosts.length * (vsanHostMB(name, imported) ?? Number.NaN));
   return (
-    usedMB > 0 &&
-    `The drives of the remaining hosts must hold ${formatMB(usedMB)} and its copies; those of the others can move.`
+    neededMB > 0 &&
+    `Three copies with room to grow take ${formatMB(neededMB)} of drives${hasMB ? `; the remaining hosts have ${formatMB(hasMB)}` : ' in the remaining hosts'}.`
   );
 };

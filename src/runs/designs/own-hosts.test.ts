@@ -110,3 +110,16 @@ it('given two nodes on an array, then its unknown support is no reason to give i
   );
   expect(decisionOf(result)!.detail).toContain('ESXi 7.0 is out of support.');
 });
+
+it.each([
+  [300, true],
+  [450, false],
+])(
+  'given 8 TB of vSAN on four hosts, and four machines of %i GB, then three hosts do: %s',
+  async (size, isEnough) => {
+    const cluster = { ...alike({ hosts: 4, each: 1, size: 4, cpu: 10, used: 10 }), isVsan: true };
+    const { scenario } = await designOf(measured([cluster]), { 'disk-size': size });
+    // 4 × 454 GB × 1.25 × 3 copies are more than the 6 TB of three hosts.
+    expect(tableIn(scenario)!.designs.some(({ keeps }) => keeps?.hosts === 3)).toBe(isEnough);
+  },
+);

@@ -1,5 +1,5 @@
 /** A row for each cluster of an import, with its hosts, its margin and its part of the price. */
-import { clusterTable, MOST_IN_FULL } from '../../../domain/targets/cluster-text.ts';
+import { clusterTable, MOST_IN_FULL, shownIn } from '../../../domain/targets/cluster-text.ts';
 import type { Column, Recommendation } from '../../../domain/targets/recommend.ts';
 import { Page } from './page.tsx';
 import { Figures } from './table.tsx';
@@ -16,7 +16,7 @@ export function Clusters({ decision, column, most, title = 'Cluster' }: Clusters
 }
 
 export function AllClusters({ decision }: Pick<ClustersProps, 'decision'>) {
-  const column = decision.recommended ?? decision.closest ?? decision.yours;
+  const column = shownIn(decision);
   const { length } = column.design.clusters ?? [];
   return (
     length > MOST_IN_FULL && (

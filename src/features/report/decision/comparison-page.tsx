@@ -9,6 +9,7 @@ import type { FigureName, Money } from '../../../domain/money/money.ts';
 
 import { assumedIn, conditionsOf } from '../../../domain/targets/assumed.ts';
 import { printedMs, targetText, timeText } from '../../../domain/targets/cell-text.ts';
+import { shownIn } from '../../../domain/targets/cluster-text.ts';
 import { pricedConditions, unitsText } from '../../../domain/targets/conditions.ts';
 import { quotedText } from '../../../domain/targets/quote.ts';
 import type { Recommendation } from '../../../domain/targets/recommend.ts';
@@ -196,9 +197,9 @@ export function ComparisonPage(props: ComparisonProps) {
       {!decision.recommended && (
         <Clusters
           decision={decision}
-          column={decision.closest ?? decision.yours}
+          column={shownIn(decision)}
           most={MOST_CLUSTERS}
-          title={(decision.closest ?? decision.yours).name}
+          title={shownIn(decision).name}
         />
       )}
       {others.length > 0 && (

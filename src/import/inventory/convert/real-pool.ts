@@ -110,8 +110,12 @@ export const realPoolOf = (part: Part, luns: readonly MadeLun[], name: string, {
     return null;
 
   if (luns[0].pool === 'vsan') {
-    // Its drives and mirrors are a proposal, not a guess at what is there.
-    notes.assume('vsan', { cluster });
+    // Its drives and mirrors are a proposal, not a guess at what is there. Only the raw capacity of a host is known.
+    const rawMB = sumOf([...new Set(luns.map(({ given }) => given))], (it) => it?.sizeMB ?? 0);
+    notes.assume('vsan', {
+      cluster,
+      ...(rawMB > 0 && { hasMB: Math.round(rawMB / hosts.length) }),
+    });
     notes.find(
       'vsan-pool',
       `${cluster}: ${drives.drives} flash drives in each node, ${LAYOUTS[volumes[0].resiliency].label.toLowerCase()}`,

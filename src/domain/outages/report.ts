@@ -118,6 +118,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** What holds most of the machines that are still down, and what prolonged the outages of the headline. Empty if the cause says so. */
   blocker: string;
   reason: string;
+  /** Says so if a node that was cut off has kept quorum. */
+  survivor: string;
   /** Why the longest outage took so long, if no event shows that. */
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
   /** What brings back the machines that are still down, and when. Can be empty. */
@@ -175,7 +177,15 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   unprotected: Remark[];
   /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. `sentence` is a `result` that needs a capital letter. */
   risk: { result: string; why: string; sentence?: string; isOfData?: true; isPlanned?: boolean } | null;
-  openFaults: { state: string; detail: string; isSite: boolean; event: FactId; at: SimMs; text: string }[];
+  openFaults: {
+    state: string;
+    detail: string;
+    isSite: boolean;
+    event: FactId;
+    at: SimMs;
+    text: string;
+    isMinor: boolean;
+  }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];
   /** False if the history led to another result than it did when it was written. */

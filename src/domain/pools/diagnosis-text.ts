@@ -60,9 +60,10 @@ export const explainPool = (it: PoolObstacle, words: Words): Explanation => {
         : `${volume} ${is} offline, because too few copies ${verbsFor(2, words).is} current: ${lacks}.`,
     next:
       sentences(
-        away.length > 0 && `Bring back the drives of ${namesOf(away, words)}.`,
+        // Of several servers, one may be enough, and the recovery plan knows which.
+        away.length === 1 && `Bring back the drives of ${namesOf(away, words)}.`,
         evicted.length > 0 && `Add ${namesOf(evicted, words)} to the cluster again.`,
-      ) || 'Wait for the storage jobs.',
+      ) || (away.length > 0 ? '' : 'Wait for the storage jobs.'),
   };
 };
 

@@ -43,6 +43,7 @@ const partOf = ({ ids, data }: Fact, world: World): string => {
   const part = PARTS[data!.kind as FaultKind];
   if (data!.kind === 'sitePowerLoss') return 'Power';
   if (data!.kind === 'networkDown' && !/net/i.test(String(data!.subject))) return `${data!.subject} network`;
+  if (data!.kind === 'lunFill') return `${data!.subject} space`;
   if (!part) return String(data!.subject);
   if (part === 'witness' && Object.keys(world.clusters).length === 1) return 'Witness';
   const whole = ids.host ?? ids.array;

@@ -165,6 +165,8 @@ export const circumstancesIn = (world: World) => {
     const host = factOf(world.history, because)?.ids.host;
     const missed = chain.find(({ kind }) => kind === 'diskNotFound');
     const full = chain.find(({ id, kind }) => id === because && kind === 'vmPausedCritical')?.ids.lun;
+    // Its side lost quorum, even if the cluster continued in the other site.
+    const outvoted = chain.find(({ kind }) => kind === 'quorumLost');
     const isUnlinked = endsUnreachable(chain);
     const isPart = ({ injected, healedBy, tookWitness = [] }: Span): boolean => {
       const wasInEffect = (at: FactId) => injected.id < at && at < healedBy;
@@ -175,6 +177,13 @@ export const circumstancesIn = (world: World) => {
       if (faultOf(injected) === 'lunFill' && injected.ids.lun === full && wasInEffect(because)) return true;
       if (isUnlinked && tookGuestLink(world, injected, host) && wasInEffect(because)) return true;
       if (missed && wasInEffect(missed.id) && hidDisk(world, injected, missed)) return true;
+      if (
+        outvoted &&
+        faultOf(injected) === 'siteLinkLoss' &&
+        wasInEffect(outvoted.id) &&
+        tookSite(world, injected, outvoted.ids.cluster)
+      )
+        return true;
       if (isStopped && wasInEffect(stop.id)) {
         const wasNeeded = ({ id, ids }: Fact) =>
           decision?.kind === 'quorumLost' && id < stop.id && ids.cluster === stop.ids.cluster;
@@ -182,7 +191,7 @@ export const circumstancesIn = (world: World) => {
       }
       return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
     };
-    const suspects = isConnection || isStopped || missed || full || isUnlinked ? spans : losses;
+    const suspects = isConnection || isStopped || missed || full || isUnlinked || outvoted ? spans : losses;
     const faults = suspects.filter(isPart).map(({ injected }) => injected);
     // A cluster takes some time to stop, so the fault behind that can be older than the outage, and be repaired already.
     const behindStop = (

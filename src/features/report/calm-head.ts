@@ -35,7 +35,8 @@ const survivedTexts = (report: Report, none: string): string[] => {
     return [`${none}, although ${past}.`, ...riskTexts(report)];
   if (site && !openFaults.at(0)?.isSite && (risk ?? openFaults.length > 0))
     return [`${none}, although ${site}.`, ...riskTexts(report)];
-  const leadsRisk = risk && !(risk.isPlanned && openFaults.length > 0) && !openFaults.at(0)?.isSite;
+  const leadsRisk =
+    risk && !(risk.isPlanned && openFaults.some(({ isMinor }) => !isMinor)) && !openFaults.at(0)?.isSite;
   const worst = leadsRisk ? risk.result : openFaults.at(0)?.state;
   const isBrief = leadsRisk && risk.why && `${risk.why}${risk.result}`.length <= LONGEST_CAUSES;
   if (worst)

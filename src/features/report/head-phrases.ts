@@ -78,7 +78,7 @@ export const otherFaultsText = (report: Report): string => {
     .slice(0, 3)
     .sort((a, b) => a.at - b.at);
   return others.length > 0
-    ? `Also, ${clauses(others.map(({ text, at }) => `${text} at ${minuteOf(report, at)}`))}; ${others.length > 1 ? 'these faults are' : 'that is'} not repaired.`
+    ? `Also, ${clauses(others.map(({ text, at }) => `${text} at ${minuteOf(report, at)}`))} (not repaired yet).`
     : '';
 };
 
@@ -93,10 +93,10 @@ export const riskTexts = (
       .filter((it) => harms.length === 0 || isKnown(report, it))
       .slice(0, 3)
       .map(({ state }) => sentence(state)),
+    harms.length > 0 ? otherFaultsText(report) : '',
     hasAbsent ? '' : startingText({ starting }),
     sentence(risk?.why ?? ''),
     risk?.sentence ?? sentence(risk?.result ?? ''),
-    harms.length > 0 ? otherFaultsText(report) : '',
   ];
 };
 

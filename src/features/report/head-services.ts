@@ -56,6 +56,8 @@ export const servicesText = (report: Report): string | false => {
   if (worst.isOpen && !worst.cause && open.length > names.length)
     return `Users are currently without ${named(open)}.`;
   const which = named(names);
+  if (worst.isOpen && worst.reconnects && worst.cause)
+    return `Users have been without ${which} since ${minuteOf(report, worst.from)}, when ${worst.cause}. That is repaired, and ${listed(names, 3)} ${is(names)} reconnecting.`;
   if (worst.isOpen && worst.reconnects) return `${capitalized(which)} ${is(names)} still reconnecting.`;
   const cause = worst.cause && ` because ${worst.cause}`;
   if (worst.isOpen)

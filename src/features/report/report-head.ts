@@ -69,6 +69,7 @@ const joined = (harms: readonly Harm[]): readonly Joined[] => {
   if (a.names.some((name) => b.names.includes(name))) return harms;
   const [first, second] = a.at <= b.at ? [a.cause, b.cause] : [b.cause, a.cause];
   const isUnlike = Math.max(a.ms, b.ms) > 2 * Math.min(a.ms, b.ms);
+  const isHitTwice = b.setbacks?.some(({ event }) => event === a.event);
   const isApart =
     a.names.length === 1 ||
     b.names.length === 1 ||
@@ -90,7 +91,8 @@ const joined = (harms: readonly Harm[]): readonly Joined[] => {
       repair: undefined,
       moved: a.moved === b.moved && a.moved,
       isEven: false,
-      ...(isApart && { shares: a.at <= b.at ? [a, b] : [b, a] }),
+      ...(isApart &&
+        (isHitTwice && b.ms <= a.ms ? { cause: a.cause } : { shares: a.at <= b.at ? [a, b] : [b, a] })),
       causes: [a.event, b.event],
     },
     ...harms.slice(harms.indexOf(b) + 1),
@@ -217,6 +219,7 @@ const failureHead = (report: Report) => {
           cause &&
           `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
       ),
+    head.causes.length === 1 && report.survivor,
     head.allCauses && `Several causes came together: ${head.allCauses}.`,
     head.earlier &&
       `${who(head.earlier.names)} had already been down since planned work at ${minuteOf(report, head.earlier.from)}.`,

@@ -377,9 +377,9 @@ it('given a host that loses power again while it boots, then it is drawn as brok
 });
 
 it('given a node that is cut off and wins the witness, then the report says why the other one lost its machines', () => {
-  expect(
-    pageOf('two-node', [fault(MINUTE, { kind: 'partition', host: 'host:1' })], HOUR).report.reason,
-  ).toMatch(/^NODE1 kept quorum, so NODE2 /);
+  expect(pageOf('two-node', [fault(MINUTE, { kind: 'partition', host: 'host:1' })], HOUR).text.lead).toMatch(
+    /^NODE1 kept quorum, so it was the machines on NODE2 /,
+  );
 });
 
 it('given a machine that pauses on a full LUN again after a migration, then the LUN is the cause', () => {

@@ -1,5 +1,6 @@
 /** Chooses what the page of a report has room for. The Markdown file has all of it. */
 import { firstSentence } from './head-phrases.ts';
+import { headOf } from './report-head.ts';
 import { adviceDetail, adviceRows } from './report-text.ts';
 import type { Page } from './report-parcels.ts';
 
@@ -42,7 +43,7 @@ const wordsAround = ({ report, text, advice }: Page): number => {
 export const withinLimit = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
   const unprotected = page.report.unprotected.slice(0, UNPROTECTED.most);
-  const lead = page.text.lead.split(/(?<=\.) /);
+  const lead = headOf(page.report).slice(1);
   const box = () => unprotected.flatMap(({ title, detail }) => [title, detail]);
   while (wordsIn(...lead, ...box()) > room) {
     const repeated = lead.findLastIndex((it) => box().includes(it));

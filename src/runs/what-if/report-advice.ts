@@ -128,7 +128,8 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
       0,
     ),
   );
-  if (saves(longest))
+  // An outage can vanish only because an earlier one left the machines elsewhere.
+  if (saves(longest) && (longest.right > 0 || kind !== 'shorterIsolation'))
     return {
       ...saved,
       measure: 'longest',

@@ -104,6 +104,8 @@ const resultOf = (
       Object.values(arrays).some(({ replication }) => replication?.interrupted))
   )
     return 'Nothing can be replicated across it.';
+  if ('lun' in fault && warnings.some(({ kind }) => kind === 'replica'))
+    return 'That has stopped the replication.';
   if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')
     return 'Cluster traffic depends on the remaining networks.';
   if (

@@ -231,12 +231,20 @@ export const harmsOf = (
       outages.length === Object.keys(world.vms).length
         ? hostsAwayAt(world, root, facts)
         : [];
+    // A second fault can be why many of them went down, although the first one began it all.
+    const sample = outages.slice(0, MOST_EXPLAINED);
+    const shared = [
+      ...Map.groupBy(
+        sample.flatMap((it) => explain(it).circumstances.filter(faultOf)),
+        (it) => it,
+      ),
+    ].flatMap(([fact, { length }]) => (3 * length > sample.length ? fact : []));
     const cause =
       outageCause(
         explained.chain,
         {
           ...explained,
-          circumstances: [...new Set([...older, ...explained.circumstances])].filter(
+          circumstances: [...new Set([...older, ...shared, ...explained.circumstances])].filter(
             (it) => !away.includes(it),
           ),
           setbacks: explained.setbacks.filter((it) => !away.includes(it)),
@@ -247,8 +255,10 @@ export const harmsOf = (
       ({ ids, data }) =>
         `${nameOf(ids.host!)} was ${data!.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
     );
-    const stop = explained.circumstances.find(({ kind }) => kind === 'clusterDown');
-    if (explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
+    const stop = explained.circumstances.find(
+      ({ kind, at }) => kind === 'clusterDown' && !root?.ids.vm && at - outages[0].from < 2 * MINUTE,
+    );
+    if (stop && root?.ids.host && explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
       states.push('the witness was offline');
     for (const { id, kind, ids } of stop && root?.ids.host ? facts : [])
       if (
@@ -286,7 +296,9 @@ export const harmsOf = (
       causes: [event],
       isAutomatic,
       from: Math.min(...outages.map(({ from }) => from)),
-      circumstances: [...older, ...explained.circumstances, ...explained.setbacks].map(({ id }) => id),
+      circumstances: [...older, ...shared, ...explained.circumstances, ...explained.setbacks].map(
+        ({ id }) => id,
+      ),
       ...(whole.length > LONGEST_CAUSE && whole.length < 2 * LONGEST_CAUSE && { allCauses: whole }),
       ...(earlier.length > 0 && {
         earlier: { names: earlier.map(({ vm }) => nameOf(vm)), from: earlier[0].from },

@@ -149,7 +149,14 @@ export const nextLoss = (
     limit.down,
     Object.values(world.vms).some(({ outage }) => outage) ? 'running machine' : 'machine',
   );
-  const machines = hosts.length > 1 ? 'some machines' : isNamed ? listed(vms.map(nameIn(world))) : counted;
+  const machines =
+    vms.length > 2 && vms.length === hosts.length * Object.keys(world.vms).length
+      ? `all ${formatQuantity(limit.down, 'machine')}`
+      : hosts.length > 1
+        ? 'some machines'
+        : isNamed
+          ? listed(vms.map(nameIn(world)))
+          : counted;
   const result = isOfVotes
     ? `${isAny ? 'the cluster' : name} will stop`
     : sentences(`${machines} will stay down`, ending);
@@ -171,6 +178,8 @@ export const nextLoss = (
       },
       detail: sentences(
         why && `${capitalized(why)}.`,
+        told.some((it) => it.kind === 'paused' || it.kind === 'drainFailed') &&
+          'A paused node takes no machines until it is resumed.',
         isMisplaced &&
           `The cluster would try a node that is too full, and give up${isAtThreshold ? ', because recent failovers count against its limit' : ''}.`,
       ),

@@ -65,7 +65,7 @@ const keptText = (world: World, down: readonly VmId[]): string => {
   const lacksNetwork = Object.values(world.faults).some(
     ({ fault }) => fault.kind === 'networkDown' && world.networks[fault.network].purpose === 'guest',
   );
-  return `To end the planned downtime, ${lacksNetwork ? 'repair the network, then ' : ''}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}.`;
+  return `To end the planned downtime, ${lacksNetwork ? 'repair the network, then ' : ''}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${new Set(hosts).size === 1 && down.some((vm) => world.vms[vm].lastHost !== hosts[0]) ? ` on ${nameIn(world)(hosts[0])}` : ''}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */

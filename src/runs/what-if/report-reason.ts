@@ -5,12 +5,12 @@ import type { Harm } from '../../domain/outages/report.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { factOf, chainOf } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { explanationIn } from '../../engine/answers/outage-list.ts';
+
 import { formatDuration } from '../../format/format.ts';
 import type { Reasons } from './reasons.ts';
 import type { Counted } from './report-harms.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { WITNESS_LOSSES, faultOf } from '../../domain/outages/outage-cause.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
 
 /** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
 export const wonAlone = (
@@ -25,15 +25,9 @@ export const wonAlone = (
       world.clusters[world.hosts[host!]?.cluster ?? 'cluster:0']?.nodes.length === 2) &&
     !facts.some(({ kind }) => kind === 'clusterDown');
   return hasWon && host && loser && host !== loser
-    ? `${nameIn(world)(host)} kept quorum, so ${nameIn(world)(loser)} could no longer run its machines.`
+    ? `${nameIn(world)(host)} kept quorum, so it was the machines on ${nameIn(world)(loser)} that went down.`
     : '';
 };
-
-/** A witness stays offline after its repair, so no fault tells why quorum was lost. */
-export const withoutWitness = (world: World, outage: Counted | undefined): string =>
-  outage && explanationIn(world)(outage).circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind))
-    ? 'The witness was not online, so the cluster lost quorum.'
-    : '';
 
 /** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
 export const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {

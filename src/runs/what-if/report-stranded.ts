@@ -7,12 +7,13 @@ import { afterLossOf } from '../../engine/answers/forecast/tolerance.ts';
 import type { World } from '../../engine/kernel/world.ts';
 
 const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
+  if (it.kind === 'noOwner' && it.owners.some(({ why }) => why === 'paused')) return '';
   if (
     it.kind === 'site' ||
     it.kind === 'noOwner' ||
     (it.kind === 'obstacle' && it.obstacle.kind === 'otherSite')
   )
-    return `because ${hasOtherSite ? 'the other site does not take over automatically' : 'no other node can take over'}`;
+    return hasOtherSite ? 'because the storage does not fail over to the other site automatically' : '';
   if (it.kind === 'obstacle')
     return it.obstacle.kind === 'memory'
       ? 'for lack of memory'

@@ -2,7 +2,7 @@
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
+import { aboutText, capitalized, namesOf, clauses } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
@@ -191,6 +191,7 @@ export const unprotectedIn = (
         ...line,
         detail: line.detail || (lack ? `It ${lack.text}.` : ''),
         id: fact.id,
+        isMinor: weightOf(fact) < 0,
         at: fact.at,
         text: causeOf([fact], titleIn(world))!.text,
       };
@@ -263,7 +264,14 @@ export const unprotectedIn = (
             risk: {
               result: line.risk!.result,
               isOfData: true as const,
-              why: `the copies on ${namesOf(it.hosts, words)} are not current`,
+              why: clauses([
+                ...present.flatMap((other) =>
+                  other.kind === 'shutDown' && it.hosts.includes(other.host)
+                    ? `${words.nameOf(other.host)} is shut down`
+                    : [],
+                ),
+                `the copies on ${namesOf(it.hosts, words)} are not current`,
+              ]),
             },
           }))
         : [],
@@ -271,7 +279,7 @@ export const unprotectedIn = (
     ...withoutReplica(world, behind.size),
     ...linesOf(stale, true).map((it) =>
       stale.length > 1 && behind.size > 1
-        ? { ...it, risk: { result: `the replicas of ${behind.size} machines need attention`, why: '' } }
+        ? { ...it, risk: { result: `the replicas of ${behind.size} machines are not current`, why: '' } }
         : it,
     ),
 
@@ -310,6 +318,7 @@ export const unprotectedIn = (
         isSite: isSite(first),
         event: first.id,
         at: first.at,
+        isMinor: first.isMinor,
         text: first.text,
       }),
     ),

@@ -37,15 +37,7 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn, degradedIn, serverRepairsIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import {
-  wonAlone,
-  withoutWitness,
-  afterPowerCut,
-  frozenFirst,
-  unnoticed,
-  reasonFor,
-  unreachable,
-} from './report-reason.ts';
+import { wonAlone, afterPowerCut, frozenFirst, unnoticed, reasonFor, unreachable } from './report-reason.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -263,9 +255,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
+    survivor: wonAlone(run, harms.at(0)?.outages.at(0)),
     reason:
-      wonAlone(run, harms.at(0)?.outages.at(0)) ||
-      withoutWitness(world, harms.at(0)?.outages.at(0)) ||
       reasonFor(
         delay?.event === harms.at(0)?.event || harms.at(0)?.setbacks?.some(({ isOfLongest }) => isOfLongest)
           ? []

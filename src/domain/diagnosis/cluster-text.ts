@@ -152,6 +152,9 @@ const countText = (cluster: Stopped, words: Words): string => {
 const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
   if (stop.nodesShort === null || (model === 'DO' && sides.length > 0)) return '';
   const booting = absent.filter(({ why }) => why === 'booting');
+  // R-206. Without a witness disk, it matters which node comes back, and the recovery plan names it.
+  if (stop.nodesShort === 1 && sides.length + booting.length === 0 && (model === 'NCM' || model === 'NFSM'))
+    return '';
   const more = sides.length > 0 || booting.length > 0 ? 'more node' : 'node';
   if (sides.length === 0 && booting.length > 0)
     return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides ${booting.length === 1 ? 'the one that is' : 'those that are'} booting.`;

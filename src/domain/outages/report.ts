@@ -134,7 +134,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   pastFaults: string[];
   pastSiteLosses: string[];
   /** The longest time without replication between arrays, if it is over. */
-  unreplicatedMs: SimMs;
+  unreplicated: { ms: SimMs; cause: string } | null;
   /** The hosts that are booting after a fault. */
   starting: string[];
   /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */

@@ -47,7 +47,9 @@ const survivedTexts = (report: Report, none: string): string[] => {
         leadsRisk ? { ...report, risk: null } : { ...report, openFaults: openFaults.slice(1) },
         Boolean(risk?.sentence && risk.why),
       ),
-      site ? sentence(site) : past && `Earlier, ${past}, without an outage.`,
+      site
+        ? sentence(site)
+        : past && (past === report.unreplicated?.cause ? '' : `Earlier, ${past}, without an outage.`),
       risk || openFaults.some(({ state }) => sentence(state) === unprotected[0].title)
         ? ''
         : sentences(unprotected[0].title, unprotected[0].detail),
@@ -98,11 +100,15 @@ export const calmHead = (report: Report) => {
     frozenText(report),
     hasFailed && !stopped && services,
     leadsFreeze && froze,
-    leads && [survived.at(0) ?? '', unreplicatedText(report), ...survived.slice(1)],
+    leads && [...survived, unreplicatedText(report)],
     stoppedText(report, false),
     shortened(blocker) || (stopped?.why ?? ''),
     stopped && services,
-    planned && [plannedText(planned, vms), planned.held || (planned.why !== stopped?.why && planned.why)],
+    planned &&
+      frozen.length === 0 && [
+        plannedText(planned, vms),
+        planned.held || (planned.why !== stopped?.why && planned.why),
+      ],
     delayText(report),
     !stopped && !hasFailed && services,
     degradedText(report),

@@ -32,7 +32,7 @@ export const plannedText = (planned: PlannedDowntime, all?: number): string => {
   if (planned.held)
     return `${who(names, all)} ${names.length > 1 ? 'were' : 'was'} down for ${length} after ${action || 'planned work'}.`;
   const reason = done ? ` after an administrator ${done}` : action && ` because of ${action}`;
-  return `${who(names, all)} had ${length} of planned downtime${reason}${planned.isRepeated ? (names.length > 1 ? ', some more than once' : ', more than once') : ''}.`;
+  return `${who(names, all)} had ${length} of planned downtime${reason}${planned.isRepeated ? (names.length > 1 ? ' (some more than once)' : ' (more than once)') : ''}.`;
 };
 
 /** In letters: what fits a headline. */
@@ -65,8 +65,9 @@ export const delayText = (report: Report): string | null =>
   report.delay && `After ${minuteOf(report, report.delay.from)}, ${report.delay.text}.`;
 
 /** Whether the head has introduced a fault, so that "still" can refer to it. */
-const isKnown = ({ harms }: Report, { event, isSite }: Report['openFaults'][number]): boolean =>
+const isKnown = ({ harms, services }: Report, { event, isSite, at }: Report['openFaults'][number]): boolean =>
   isSite ||
+  services.some(({ needsRepair, from }) => needsRepair && from === at) ||
   harms.some(
     ({ causes, setbacks, circumstances }) =>
       causes.includes(event) || circumstances?.includes(event) || setbacks?.some((it) => it.event === event),
@@ -103,6 +104,6 @@ export const riskTexts = (
 export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
   frozen.length === 0 ? [] : [`${who(frozen)} ${is(frozen)} frozen, waiting for storage.`, whyFrozen];
 
-export const unreplicatedText = ({ unreplicatedMs: ms }: Report): string | false =>
-  ms >= MINUTE &&
-  `For ${formatDuration(Math.round(ms / MINUTE) * MINUTE)}, nothing was replicated to the other site; replication has resumed.`;
+export const unreplicatedText = ({ unreplicated: gap }: Report): string | null =>
+  gap &&
+  `After ${gap.cause}, nothing was replicated between the sites for ${formatDuration(Math.round(gap.ms / MINUTE) * MINUTE)}; replication has resumed.`;

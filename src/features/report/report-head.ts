@@ -2,7 +2,7 @@
 import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { calmHead } from './calm-head.ts';
 import {
@@ -107,6 +107,8 @@ const furtherText = (harm: Harm, head: Harm, report: Report): string => {
   if (harm.isOpen && head.causes.includes(harm.event)) return '';
   const when =
     !head.cause ||
+    head.repair !== undefined ||
+    report.repair !== null ||
     (harm.at < head.at ? harm.at + harm.ms > head.at : head.at + head.ms > harm.at) ||
     report.harms.filter((it) => it.importance === 'outage' && it.event !== head.event).length > 1
       ? `Starting at ${minuteOf(report, harm.from ?? harm.at)}`
@@ -118,12 +120,96 @@ const furtherText = (harm: Harm, head: Harm, report: Report): string => {
   return `${when}, ${inSentence(isAgain ? { ...harm, cause: 'the same kind of failure' } : harm, report)}${blow && harm.cause ? `, and then ${blow.text}` : ''}.`;
 };
 
+/** The causes for which the headline has no room. */
+const causesTexts = (head: Harm, report: Report) => {
+  const { back = 0 } = head;
+  return [
+    (head.parts ?? [])
+      .slice(toldParts(head))
+      .map(
+        ({ names, cause }) =>
+          cause &&
+          `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
+      ),
+    head.causes.length === 1 && report.survivor,
+    head.allCauses && `Several causes came together: ${head.allCauses}.`,
+    head.earlier &&
+      `${who(head.earlier.names)} had already been down since planned work at ${minuteOf(report, head.earlier.from)}.`,
+    back > 0 &&
+      head.causes.length > 1 &&
+      `${formatQuantity(back, 'other machine is', 'other machines are')} already back.`,
+  ];
+};
+
+type Dated = { at: SimMs; text: string | false | null };
+
+/** A reader takes the order of sentences for that of their events. */
+const inOrder = (all: readonly Dated[]): string[] =>
+  all.toSorted((a, b) => a.at - b.at).flatMap(({ text }) => text || []);
+
+/** Puts an effect behind a cause of the same instant. */
+const AFTER_CAUSE_MS = 1;
+
+const courseTexts = (
+  repair: Harm['repair'] | false,
+  setbacks: NonNullable<Harm['setbacks']>,
+  report: Report,
+): string[] =>
+  inOrder([
+    ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
+    ...setbacks
+      .slice(0, 2)
+      .map(({ at, text, repairedAt }) => ({
+        at,
+        text: `At ${minuteOf(report, at)}, during the outage, ${text}${repairedAt ? ` (repaired after ${formatDuration(repairedAt - at)})` : ''}.`,
+      })),
+  ]);
+
+/** Planned downtime that is small beside a failure is left to the timeline. */
+const plannedBeside = ({ ms, names, importance }: Harm, report: Report): Dated[] => {
+  const { planned } = report;
+  if (!planned) return [];
+  const isLarger = planned.ms > ms || planned.names.length > names.length;
+  return isLarger || (importance !== 'stillDown' && (planned.names.length > 1 || 4 * planned.ms > ms))
+    ? [
+        {
+          at: planned.from,
+          text: sentences(
+            `Starting at ${minuteOf(report, planned.from)}, ${plannedText(planned)}`,
+            planned.held,
+          ),
+        },
+      ]
+    : [];
+};
+
+/** Outages can add up to more machines than any sentence has counted. */
+const peakBeyond = (told: readonly Harm[], report: Report): Dated[] => {
+  const { peak, vms, planned, stopped } = report;
+  const [{ names, back = 0, importance }] = told;
+  const counted = Math.max(
+    ...told.map((it) => it.names.length),
+    names.length + back + (importance === 'stillDown' ? (stopped?.names.length ?? 0) : 0),
+    planned?.names.length ?? 0,
+    stopped ? stopped.names.length + stopped.back : 0,
+  );
+  const isAll = peak.count === vms;
+  return (isAll ? counted < vms : !planned && !stopped && counted + 1 < peak.count)
+    ? [
+        {
+          at: peak.at + AFTER_CAUSE_MS,
+          text: `Together, ${isAll ? 'all ' : ''}${formatCount(peak.count)} machines were down at ${minuteOf(report, peak.at)}.`,
+        },
+      ]
+    : [];
+};
+
 /** In letters: three lines. */
 const LONGEST_HEADLINE = 165;
 
 /** Lost work shares the headline with what is still down. */
 const failureHead = (report: Report) => {
-  const { harms, vms, planned, blocker, longestOutage, peak } = report;
+  const { harms, vms, planned, blocker, longestOutage } = report;
   const told = [...joined(harms)];
   const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
   const [head] = first;
@@ -212,58 +298,43 @@ const failureHead = (report: Report) => {
           failure,
           larger ? furtherText(larger, head, report) : isAllDown && 'All others are down for planned work.',
         ),
-    (head.parts ?? [])
-      .slice(toldParts(head))
-      .map(
-        ({ names, cause }) =>
-          cause &&
-          `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
-      ),
-    head.causes.length === 1 && report.survivor,
-    head.allCauses && `Several causes came together: ${head.allCauses}.`,
-    head.earlier &&
-      `${who(head.earlier.names)} had already been down since planned work at ${minuteOf(report, head.earlier.from)}.`,
-    back > 0 &&
-      head.causes.length > 1 &&
-      `${formatQuantity(back, 'other machine is', 'other machines are')} already back.`,
-    [
-      ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
-      ...setbacks
-        .filter((it) => !lasting.includes(it))
-        .slice(0, 2)
-        .map(({ at, text, repairedAt }) => ({
-          at,
-          text: `At ${minuteOf(report, at)}, during the outage, ${text}${repairedAt ? ` (repaired after ${formatDuration(repairedAt - at)})` : ''}.`,
-        })),
-    ]
-      .sort((a, b) => a.at - b.at)
-      .map(({ text }) => text),
-    isDelayed && delayText(report),
+    ...causesTexts(head, report),
+    courseTexts(
+      repair,
+      setbacks.filter((it) => !lasting.includes(it)),
+      report,
+    ),
+    isDelayed && !(isDown && blocker) && delayText(report),
     isDown && (larger ?? !isAllDown) && stopped[0],
     isDown && missedText(report),
     isDown && shortened(blocker),
 
     isToldBack &&
-      `${head.names.length === 1 ? (repair ? head.names[0] : 'It') : repair || isDelayed || setbacks.length > 0 ? 'The machines' : 'They'} ${head.moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
+      `${head.names.length === 1 ? head.names[0] : 'The machines'} ${head.moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
 
-    ...further.map((it) => it !== larger && furtherText(it, head, report)),
-    head.names.length + back + (isDown ? (report.stopped?.names.length ?? 0) : 0) < peak.count &&
-      (planned?.names.length ?? 0) < peak.count &&
-      (report.stopped ? report.stopped.names.length + report.stopped.back : 0) < peak.count &&
-      [...first, ...further].every(({ names }) => names.length + Number(peak.count < vms) < peak.count) &&
-      `At ${minuteOf(report, peak.at)}, ${peak.count === vms ? 'all ' : ''}${formatCount(peak.count)} machines were down at once.`,
-    !leads && !isUnserved && !service?.isOpen && servicesText(report),
-    !isOutweighed &&
-      planned &&
-      (planned.ms > head.ms || (!isDown && (planned.names.length > 1 || 4 * planned.ms > head.ms))) && [
-        `${planned.from < head.at ? 'Earlier' : 'Later'}, ${plannedText(planned)}`,
-        planned.held,
-      ],
-    !isDelayed && delayText(report),
+    inOrder([
+      ...further
+        .filter((it) => it !== larger)
+        .map((it) => ({ at: it.at, text: furtherText(it, head, report) })),
+      ...(isOutweighed ? [] : plannedBeside(head, report)),
+      ...peakBeyond([head, ...further], report),
+      ...(report.delay && !isDelayed
+        ? [{ at: report.delay.from + AFTER_CAUSE_MS, text: delayText(report) }]
+        : []),
+      ...(service && !leads && !isUnserved && !service.isOpen
+        ? [
+            {
+              at: Math.abs(service.from - head.at) <= MINUTE ? -1 : service.from + AFTER_CAUSE_MS,
+              text: servicesText(report),
+            },
+          ]
+        : []),
+    ]),
     ...(leads ? [] : [...(isDown ? [] : stopped), !isUnserved && service?.isOpen && servicesText(report)]),
 
     degradedText(report),
     report.failedJob,
+    isOver && unreplicatedText(report),
     !isOvertaken &&
       frozen.length > 0 &&
       `${isDown && report.frozen.length > 1 ? 'Another ' : ''}${frozen[0]}`,
@@ -274,7 +345,7 @@ const failureHead = (report: Report) => {
       (larger?.isAutomatic && head.isAutomatic && further.length === 1
         ? 'All machines came back automatically.'
         : 'No machine is down now.'),
-    isOver && [...riskTexts(report), unreplicatedText(report)],
+    isOver && riskTexts(report),
     !isOver && report.risk?.isOfData && sentence(report.risk.result),
     isDown &&
       report.openFaults.flatMap(({ state, isSite, event }) =>

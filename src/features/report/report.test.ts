@@ -110,7 +110,7 @@ it('given a cut link between two sites, then the stopped copy is still unprotect
   const page = pageOf('two-sites', [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' })], HOUR);
   expect(page.report.unprotected.slice(0, 2)).toContainEqual({
     title: 'The WAN link is still cut.',
-    detail: 'Nothing can be replicated across it.',
+    detail: 'Nothing can be replicated across it. HV-B1 and HV-B2 are out of the cluster.',
   });
 });
 
@@ -267,7 +267,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'vmware-beside-hyper-v',
     [fault(50 * SECOND, { kind: 'dcDown', server: 'server:1' }), POWER_LOSS],
     80 * SECOND,
-    /Mail\) since 08:00 because .* DC1 .* To restore .* start the directory service on DC1/,
+    /Mail\) since 08:00 because DC1 .* To restore .* start the directory service on DC1/,
   ],
   [
     'a switch that fails during a quick migration',

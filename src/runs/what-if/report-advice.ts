@@ -115,12 +115,16 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   if (!saves(total, over.left.length) || failed > 0) return null;
   const isPlanned = over.left.every(({ planned }) => planned);
   const counted = both(over, (all) => all.filter(({ planned }) => isPlanned || !planned));
+  // The wait for a host is only the end of an outage that began inside the guest.
+  const isOfGuest = (run: Run, it: VmOutage) =>
+    ['appCrash', 'guestHang', 'guestBugcheck'].includes(faultBehind(run, it));
+  if (kind === 'shorterIsolation') counted.left = counted.left.filter((it) => !isOfGuest(runs.left, it));
+  if (counted.left.length === 0) return null;
   const worst = counted.left.reduce((most, it) => (lengthOf(it) > lengthOf(most) ? it : most));
   // An earlier or later incident is not what became of this one.
   // Nor is a crash of another guest at the same time.
   const isOther = (it: VmOutage) =>
-    ['appCrash', 'guestHang', 'guestBugcheck'].includes(faultBehind(runs.right, it)) &&
-    faultBehind(runs.right, it) !== faultBehind(runs.left, worst);
+    isOfGuest(runs.right, it) && faultBehind(runs.right, it) !== faultBehind(runs.left, worst);
   const longest = both({ ...counted, right: counted.right.filter((it) => !isOther(it)) }, (all) =>
     all.reduce(
       (most, it) =>

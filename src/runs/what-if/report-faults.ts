@@ -2,12 +2,13 @@
 import { linkPhrase, networkPhrase } from '../../domain/clusters/network-phrase.ts';
 import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
-import { capitalized } from '../../domain/diagnosis/wording.ts';
+import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { Remark } from '../../domain/outages/report.ts';
+import { listed } from '../../domain/text/listed.ts';
 import { can } from '../../domain/versions.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
@@ -98,12 +99,24 @@ const resultOf = (
         ? 'Users cannot reach the machines on this host.'
         : 'It runs no machine now, and users could not reach one there.'
       : 'It has no other link to that network.';
-  if (
-    fault.kind === 'siteLinkLoss' &&
-    (Object.values(vms).some(({ replica }) => replica) ||
-      Object.values(arrays).some(({ replication }) => replication?.interrupted))
-  )
-    return 'Nothing can be replicated across it.';
+  if (fault.kind === 'siteLinkLoss') {
+    const out = [
+      ...new Set(
+        warnings.flatMap((it) =>
+          (it.kind === 'joining' || it.kind === 'isolated') && clusters[hosts[it.host].cluster!].component
+            ? hosts[it.host].name
+            : [],
+        ),
+      ),
+    ];
+    const replicates =
+      Object.values(vms).some(({ replica }) => replica) ||
+      Object.values(arrays).some(({ replication }) => replication?.interrupted);
+    return sentences(
+      replicates && 'Nothing can be replicated across it.',
+      out.length > 0 && `${listed(out, 3)} ${out.length > 1 ? 'are' : 'is'} out of the cluster.`,
+    );
+  }
   if ('lun' in fault && warnings.some(({ kind }) => kind === 'replica'))
     return 'That has stopped the replication.';
   if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')

@@ -58,7 +58,7 @@ export class HarmlessFaults {
 
   #last: Fact | undefined;
   /** The times in which an array could not replicate. */
-  readonly #gaps: { from: SimMs; to: SimMs | null }[] = [];
+  readonly #gaps: { fault: Fact; from: SimMs; to: SimMs | null }[] = [];
 
   constructor(world: World) {
     this.#world = world;
@@ -74,7 +74,7 @@ export class HarmlessFaults {
     const isCut = Object.values(this.#world.arrays).some(
       ({ down, replication }) => !down && replication?.interrupted,
     );
-    if (isCut && gap?.to !== null) this.#gaps.push({ from: now, to: null });
+    if (last && isCut && gap?.to !== null) this.#gaps.push({ fault: last, from: now, to: null });
     if (!isCut && gap?.to === null) gap.to = now;
     const open = this.#freezes.find(({ ms }) => ms === null);
     if (!last || (!open && now - last.at > FREEZES_WITHIN_MS)) return;
@@ -84,11 +84,17 @@ export class HarmlessFaults {
   }
 
   /** The longest time without replication between arrays, if replication has resumed. */
-  get unreplicatedMs(): SimMs {
+  longestGap(): Report['unreplicated'] {
     const hasResumed = Object.values(this.#world.arrays).every(
       ({ down, replication }) => !down && !replication?.interrupted,
     );
-    return hasResumed ? Math.max(0, ...this.#gaps.map(({ from, to }) => (to ?? from) - from)) : 0;
+    const gap = this.#gaps
+      .map(({ fault, from, to }) => ({ fault, ms: (to ?? from) - from }))
+      .sort((a, b) => b.ms - a.ms)
+      .at(0);
+    return hasResumed && gap && gap.ms >= MINUTE
+      ? { ms: gap.ms, cause: causeOf([gap.fault], titleIn(this.#world))!.text }
+      : null;
   }
 
   /** A second sentence for their marks in the timeline. */

@@ -181,7 +181,7 @@ export const nextLoss = (
         told.some((it) => it.kind === 'paused' || it.kind === 'drainFailed') &&
           'A paused node takes no machines until it is resumed.',
         isMisplaced &&
-          `The cluster would try a node that is too full, and give up${isAtThreshold ? ', because recent failovers count against its limit' : ''}.`,
+          `There is room, but the cluster would give up before it finds it${isAtThreshold ? ', because recent failovers count against its limit' : ''}.`,
       ),
       told,
     },

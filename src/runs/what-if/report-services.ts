@@ -1,7 +1,9 @@
 /** The times in which users were without a service, for the head of a report. */
 import { repairText } from '../../domain/diagnosis/plan-text.ts';
 import { lowered, clauses } from '../../domain/diagnosis/wording.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { wholeOutages } from '../../domain/outages/recent.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
@@ -12,6 +14,7 @@ import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { serviceOutages } from '../../engine/business/services/outages.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { expectedStretches } from '../../engine/business/services/states.ts';
 import type { Counted } from './report-harms.ts';
@@ -36,6 +39,15 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
       ((Object.hasOwn(servers, member) && !outages.some((it) => it.from === from && !it.planned)) ||
         (Object.hasOwn(guestClusters, member) && !lostNode(member, from))),
   );
+  // "Directory is down because the directory service is" would explain nothing.
+  const causeText = (outage: (typeof withoutVm)[number] | undefined): string => {
+    const fault =
+      outage &&
+      allFacts(world.history).find(
+        (it) => faultOf(it) && it.at === outage.from && it.ids.server === outage.member,
+      );
+    return fault ? causeOf([fault], nameIn(world))!.text : (outage?.cause ?? '');
+  };
   const { stretches } = atOnce(expectedStretches(world, 0, now + 1));
   const recoveries = Map.groupBy(
     stretches.filter(({ recovering }) => recovering),
@@ -54,9 +66,9 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
           needsRepair:
             to === null &&
             withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
-          cause:
-            withoutVm.find((it) => it.name === name && it.from <= from && from < (it.to ?? Infinity))
-              ?.cause ?? '',
+          cause: causeText(
+            withoutVm.find((it) => it.name === name && it.from <= from && from < (it.to ?? Infinity)),
+          ),
         }),
       ),
     )

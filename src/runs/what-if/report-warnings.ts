@@ -106,10 +106,11 @@ const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
 
 const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy';
 
-/** A worse line says all that matters: that the cluster is stopped, or that the pool is at its last copy. */
-const isSideEffect = (it: Warning, all: readonly Warning[], isStopped: (host: HostId) => boolean): boolean =>
+/** A worse line says all that matters: that the cluster or the machine is stopped, or that the pool is at its last copy. */
+const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boolean =>
   PASSING.has(it.kind) ||
-  (it.kind === 'serviceRestarting' && isStopped(it.host)) ||
+  (it.kind === 'replica' && it.why === 'interrupted' && it.vms.every((vm) => world.vms[vm].outage)) ||
+  (it.kind === 'serviceRestarting' && world.clusters[world.hosts[it.host].cluster!]?.component === null) ||
   (it.kind === 'joining' && !it.isClusterUp && !it.obstacle) ||
   (it.kind === 'pool' && it.why === 'degraded' && all.some(isAtLastCopy));
 
@@ -200,12 +201,7 @@ export const unprotectedIn = (
     warning.causes.some(({ id }) => id === it.because) && repeats(warning, it.fault.kind);
 
   const warnings = present.filter(
-    (warning) =>
-      !isSideEffect(
-        warning,
-        present,
-        (host) => world.clusters[world.hosts[host].cluster!]?.component === null,
-      ) && !faults.some(isTold(warning)),
+    (warning) => !isSideEffect(warning, present, world) && !faults.some(isTold(warning)),
   );
   const clusters = Object.values(world.clusters);
   const isWhole = ({ component, nodes }: Cluster) =>
@@ -285,7 +281,7 @@ export const unprotectedIn = (
 
     ...risks,
     ...Object.values(world.arrays).flatMap(({ name, replication, down }) =>
-      !down && replication?.interrupted
+      !down && replication?.interrupted && !faults.some(({ fault }) => fault.kind === 'siteLinkLoss')
         ? riskLine(`${name} cannot replicate to ${words.nameOf(replication.to)}`)
         : [],
     ),

@@ -245,7 +245,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ),
     wasWeakened: wasWeakened(facts, worst.at(0)),
     peak: peakOf(noticed),
-    unreplicatedMs: run.harmless.unreplicatedMs,
+    unreplicated: run.harmless.longestGap(),
     failedJob: failedJobIn(run),
     starting: startingIn(run),
     degraded: degradedIn(world, outages),

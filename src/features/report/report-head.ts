@@ -1,16 +1,11 @@
 /** The headline of a report, and the sentences below it. */
-import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
-import { lossText } from '../../domain/replication/loss.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
+import { MINUTE } from '../../domain/units.ts';
 import { calmHead } from './calm-head.ts';
 import {
   minuteOf,
-  is,
   shortened,
-  countOf,
-  who,
   plannedText,
   LONGEST_CAUSES,
   stoppedText,
@@ -22,187 +17,8 @@ import {
   unreplicatedText,
 } from './head-phrases.ts';
 import { missedText, worstService, servicesText, degradedText } from './head-services.ts';
-
-/** How many causes of the machines that are still down fit the headline. */
-const toldParts = ({ parts = [], isOvertaking }: Harm): number =>
-  !isOvertaking &&
-  parts.length === 2 &&
-  parts[1].cause &&
-  `${parts[0].cause}${parts[1].cause}`.length <= LONGEST_CAUSES + 20
-    ? 2
-    : 1;
-
-const partText = ({ names, cause }: Pick<Harm, 'names' | 'cause'>): string =>
-  `${names.length > 1 ? formatCount(names.length) : names[0]} after ${cause}`;
-
-/** `shares`: the outages that it consists of, if each keeps its own count. */
-type Joined = Harm & { shares?: Harm[] };
-
-const harmText = (harm: Joined, all?: number): string => {
-  const { importance, names, ms, cause, missingDisks, isOpen, back = 0 } = harm;
-  const subject = who(names, all);
-  const after = harm.shares ? `: ${clauses(harm.shares.map(partText))}` : cause && ` after ${cause}`;
-  if (harm.parts?.length === names.length && harm.parts.every((it) => it.cause === harm.parts![0].cause))
-    return `${subject} are still down, each after ${harm.parts[0].cause}`;
-  if (harm.parts && !harm.isOvertaking) {
-    const parts = harm.parts.slice(0, toldParts(harm)).map(partText);
-    return `${subject} are still down${cause && (parts.length > 1 ? `: ${clauses(parts)}` : `, including ${parts[0]}`)}`;
-  }
-  if (importance === 'stillDown' && back > 0 && harm.causes.length === 1)
-    return `${countOf(names.length + back, all)} went down${after}, and ${names.length === 1 ? names[0] : formatCount(names.length)} ${is(names)} still down`;
-  if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
-  if (importance === 'workLost')
-    return missingDisks && names.length > 1
-      ? `${subject} lost ${ms > 0 ? `${lossText({ workLostMs: ms }, names.length)} and ` : ''}${formatQuantity(missingDisks.length, 'whole disk')}`
-      : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
-  if (isOpen) return `${subject} went down${after}`;
-  return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${after}`;
-};
-
-const overlap = (a: Harm, b: Harm): boolean =>
-  Math.abs(a.at - b.at) <= Math.max(MINUTE, (a.at < b.at ? a : b).ms);
-
-/** Two faults whose outages overlap are one cause, unless a machine had both, or they lasted for very different times. */
-const joined = (harms: readonly Harm[]): readonly Joined[] => {
-  const [a, b] = harms.filter(({ importance }) => importance === 'outage');
-  if (!b || !overlap(a, b)) return harms;
-  if (a.names.some((name) => b.names.includes(name))) return harms;
-  const [first, second] = a.at <= b.at ? [a.cause, b.cause] : [b.cause, a.cause];
-  const isUnlike = Math.max(a.ms, b.ms) > 2 * Math.min(a.ms, b.ms);
-  const isHitTwice = b.setbacks?.some(({ event }) => event === a.event);
-  const isApart =
-    a.names.length === 1 ||
-    b.names.length === 1 ||
-    (!second.includes(first) && `${first}${second}`.length > LONGEST_CAUSES);
-  if ((isApart || first !== second) && (isUnlike || a.isOpen || b.isOpen)) return harms;
-  if (isApart && `${first}${second}`.length > 1.5 * LONGEST_CAUSES) return harms;
-  const cause =
-    [first, second].find((it) => it.includes(first) && it.includes(second)) ?? `${first}, and then ${second}`;
-  const names = [...new Set([...a.names, ...b.names])];
-  return [
-    ...harms.slice(0, harms.indexOf(a)),
-    {
-      ...a,
-      cause,
-      names,
-      ms: Math.max(a.ms, b.ms),
-      isOpen: a.isOpen || b.isOpen,
-      isAutomatic: a.isAutomatic && b.isAutomatic,
-      repair: undefined,
-      moved: a.moved === b.moved && a.moved,
-      isEven: false,
-      ...(isApart &&
-        (isHitTwice && b.ms <= a.ms ? { cause: a.cause } : { shares: a.at <= b.at ? [a, b] : [b, a] })),
-      causes: [a.event, b.event],
-    },
-    ...harms.slice(harms.indexOf(b) + 1),
-  ];
-};
-
-const inSentence = (harm: Harm, { vms }: Report): string =>
-  `${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}`;
-
-/** A harm below the headline, which may have named its cause. */
-const furtherText = (harm: Harm, head: Harm, report: Report): string => {
-  if (harm.isOpen && head.causes.includes(harm.event)) return '';
-  const when =
-    !head.cause ||
-    head.repair !== undefined ||
-    report.repair !== null ||
-    (harm.at < head.at ? harm.at + harm.ms > head.at : head.at + head.ms > harm.at) ||
-    report.harms.filter((it) => it.importance === 'outage' && it.event !== head.event).length > 1
-      ? `Starting at ${minuteOf(report, harm.from ?? harm.at)}`
-      : harm.at < head.at
-        ? 'Earlier'
-        : 'Later';
-  const blow = harm.setbacks?.find(({ isOfLongest }) => isOfLongest);
-  const isAgain = harm.cause && harm.cause === head.cause;
-  return `${when}, ${inSentence(isAgain ? { ...harm, cause: 'the same kind of failure' } : harm, report)}${blow && harm.cause ? `, and then ${blow.text}` : ''}.`;
-};
-
-/** The causes for which the headline has no room. */
-const causesTexts = (head: Harm, report: Report) => {
-  const { back = 0 } = head;
-  return [
-    (head.parts ?? [])
-      .slice(toldParts(head))
-      .map(
-        ({ names, cause }) =>
-          cause &&
-          `${names.length > 1 ? `${formatCount(names.length)} of them` : names[0]} ${head.isOvertaking ? 'had already gone' : 'went'} down after ${cause}.`,
-      ),
-    head.causes.length === 1 && report.survivor,
-    head.allCauses && `Several causes came together: ${head.allCauses}.`,
-    head.earlier &&
-      `${who(head.earlier.names)} had already been down since planned work at ${minuteOf(report, head.earlier.from)}.`,
-    back > 0 &&
-      head.causes.length > 1 &&
-      `${formatQuantity(back, 'other machine is', 'other machines are')} already back.`,
-  ];
-};
-
-type Dated = { at: SimMs; text: string | false | null };
-
-/** A reader takes the order of sentences for that of their events. */
-const inOrder = (all: readonly Dated[]): string[] =>
-  all.toSorted((a, b) => a.at - b.at).flatMap(({ text }) => text || []);
-
-/** Puts an effect behind a cause of the same instant. */
-const AFTER_CAUSE_MS = 1;
-
-const courseTexts = (
-  repair: Harm['repair'] | false,
-  setbacks: NonNullable<Harm['setbacks']>,
-  report: Report,
-): string[] =>
-  inOrder([
-    ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
-    ...setbacks
-      .slice(0, 2)
-      .map(({ at, text, repairedAt }) => ({
-        at,
-        text: `At ${minuteOf(report, at)}, during the outage, ${text}${repairedAt ? ` (repaired after ${formatDuration(repairedAt - at)})` : ''}.`,
-      })),
-  ]);
-
-/** Planned downtime that is small beside a failure is left to the timeline. */
-const plannedBeside = ({ ms, names, importance }: Harm, report: Report): Dated[] => {
-  const { planned } = report;
-  if (!planned) return [];
-  const isLarger = planned.ms > ms || planned.names.length > names.length;
-  return isLarger || (importance !== 'stillDown' && (planned.names.length > 1 || 4 * planned.ms > ms))
-    ? [
-        {
-          at: planned.from,
-          text: sentences(
-            `Starting at ${minuteOf(report, planned.from)}, ${plannedText(planned)}`,
-            planned.held,
-          ),
-        },
-      ]
-    : [];
-};
-
-/** Outages can add up to more machines than any sentence has counted. */
-const peakBeyond = (told: readonly Harm[], report: Report): Dated[] => {
-  const { peak, vms, planned, stopped } = report;
-  const [{ names, back = 0, importance }] = told;
-  const counted = Math.max(
-    ...told.map((it) => it.names.length),
-    names.length + back + (importance === 'stillDown' ? (stopped?.names.length ?? 0) : 0),
-    planned?.names.length ?? 0,
-    stopped ? stopped.names.length + stopped.back : 0,
-  );
-  const isAll = peak.count === vms;
-  return (isAll ? counted < vms : !planned && !stopped && counted + 1 < peak.count)
-    ? [
-        {
-          at: peak.at + AFTER_CAUSE_MS,
-          text: `Together, ${isAll ? 'all ' : ''}${formatCount(peak.count)} machines were down at ${minuteOf(report, peak.at)}.`,
-        },
-      ]
-    : [];
-};
+import { harmText, joined, inSentence, furtherText, causesTexts } from './harm-text.ts';
+import { inOrder, AFTER_CAUSE_MS, courseTexts, plannedBeside, peakBeyond } from './head-course.ts';
 
 /** In letters: three lines. */
 const LONGEST_HEADLINE = 165;

@@ -1,34 +1,33 @@
 /** Follows the diagnosis while a history is run again, to tell afterwards what kept each virtual machine down. */
-import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
-import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, type Words, namesOf, absentText } from '../../domain/diagnosis/wording.ts';
+import { isTrouble } from '../../domain/diagnosis.ts';
+import { machinesText, type Words, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import type { Period, Reason, Report } from '../../domain/outages/report.ts';
-import { same } from '../../domain/same.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
-import { diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
-import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { factsSince } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { Replay, Run, Work, VmOutage } from './replay.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import {
+  SITE_POWER,
+  OFFLINE,
+  type Finding,
+  reasonOf,
+  findingsIn,
+  faultsBehind,
+  isDoing,
+  textOf,
+} from './findings.ts';
+import { holdingText } from './report-blocker.ts';
 
 /** A sample looks at every machine that is down, so the more there are, the more time may pass between two samples. */
 const GAP_PER_MACHINE_MS = 10;
 /** In a large datacenter even a sample of a few machines is costly, because it looks at their whole cluster. */
 const LARGE = { machines: 300, gapMs: 5_000 };
-/** In a power cut, it makes no difference whether a virtual machine is highly available. */
-const SITE_POWER = 'sitePower';
-const OFFLINE = 'offlineVolume';
-const PAUSED = ' paused';
-
-/** What one sample says about one virtual machine. Findings of the same `kind` differ only in their details. */
-type Finding = { kind: string; blocked: Blocked; diagnosis: Diagnosis };
 /** `finding` is the one of its kind that stood longest, for `longestMs`. */
 type Tally = { from: SimMs; ms: SimMs; longestMs: SimMs; finding: Finding };
 
@@ -50,72 +49,6 @@ const DELAYS: Record<string, string> = {
   'idle notClustered': TO_BE_STARTED,
 };
 const LONG_DELAY_MS = 1.5 * MINUTE;
-
-const reasonOf = ({ blocked: { blocker }, diagnosis }: Pick<Finding, 'blocked' | 'diagnosis'>): Reason => ({
-  blocker,
-  cluster: diagnosis.clusters.find(
-    ({ cluster }) => blocker.kind === 'clusterStopped' && cluster === blocker.cluster,
-  ),
-});
-
-const kindOf = (blocker: Blocker): string => {
-  if (blocker.kind === 'idle') return `idle ${blocker.why}`;
-  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun' && blocker.obstacle.why === 'offline')
-    return OFFLINE;
-  return blocker.kind === 'obstacle' ? blocker.obstacle.kind : blocker.kind;
-};
-
-const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Finding> => {
-  const findings = new Map<VmId, Finding>();
-  if (vms.size === 0) return findings;
-  const diagnosis = diagnoseAmong(world, { clusters: troubledClusters(world), vms, luns: [] });
-  // Only a warning tells a quarantined node from an isolated one.
-  if (diagnosis.clusters.some(({ absent }) => absent.some(({ why }) => why === 'quarantined')))
-    diagnosis.warnings = warningsIn(world);
-  const isDark = Object.values(world.faults).some(({ fault }) => fault.kind === 'sitePowerLoss');
-  for (const blocked of diagnosis.machines) {
-    const { blocker, cluster } = reasonOf({ blocked, diagnosis });
-    const kind = cluster?.stop?.lacks ?? kindOf(blocker);
-    // Paused-Critical ends after its timeout, even if the obstacle stays.
-    const stage =
-      blocker.kind === 'obstacle' && (blocker.isPaused ?? blocker.offAt !== undefined) ? PAUSED : '';
-    const finding = { kind: isDark && isTrouble(blocked) ? SITE_POWER : kind + stage, blocked, diagnosis };
-    for (const vm of blocked.vms) findings.set(vm, finding);
-  }
-  return findings;
-};
-
-/** These findings only repeat the faults beside them. */
-const SELF_EVIDENT: Partial<Record<string, readonly FaultKind[]>> = {
-  [SITE_POWER]: ['sitePowerLoss'],
-  power: ['nodePowerLoss', 'siteLoss'],
-  time: [],
-  site: ['siteLoss'],
-  noOwner: ['siteLoss'],
-  array: ['arrayDown'],
-  lun: ['lunLost'],
-  noPath: ['hostStorageLoss', 'storagePathLoss'],
-  noLink: ['nicFailure'],
-  networkDown: ['networkDown'],
-  guestHung: ['guestHang'],
-  applicationStopped: ['appCrash'],
-};
-
-const faultsBehind = ({ kind }: Finding) => SELF_EVIDENT[kind.replace(PAUSED, '')];
-
-const isDoing = (finding: Finding | undefined, doing: 'starting' | 'moving'): boolean =>
-  finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
-
-/** The console tells what the nodes see, but what keeps a machine down is that they wait. */
-const isUndetected = (it: Blocker): boolean =>
-  it.kind === 'deciding' && it.step === 'heartbeats' && it.host !== null;
-
-const textOf = ({ kind, blocked, diagnosis }: Finding, vms: VmId[], words: Words): string => {
-  if (kind === SITE_POWER) return 'The datacenter had no power.';
-
-  if (isUndetected(blocked.blocker)) return 'The cluster had not yet detected the failure.';
-  return explainMachines({ ...blocked, vms }, diagnosis, words).reason;
-};
 
 export class Reasons {
   readonly #replay: Replay;
@@ -254,71 +187,7 @@ export class Reasons {
 
   /** The trouble that holds most of these machines at the end. `told`: the open faults that are told as their cause. */
   holding(vms: readonly VmId[], told: readonly FaultKind[]): string {
-    const groups = [...Map.groupBy(vms, (vm) => this.#sample.findings.get(vm))].filter(
-      ([it]) => it && isTrouble(it.blocked),
-    );
-    const [finding] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
-    if (!finding || faultsBehind(finding)?.some((kind) => told.includes(kind))) return '';
-    if (finding.kind === SITE_POWER) return 'The datacenter has no power.';
-
-    const [{ blocker }, words] = [finding.blocked, wordsIn(this.#world)];
-    if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
-    const { cluster } = reasonOf(finding);
-    if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
-      return `${words.nameOf(cluster.cluster)} has no quorum: its nodes have lost contact, and no side has enough votes.`;
-    if (
-      finding.kind === 'votes' &&
-      cluster?.stop?.witness &&
-      cluster.absent.length > 0 &&
-      cluster.sides.length > 0
-    )
-      return `${words.nameOf(cluster.cluster)} has no quorum: ${absentText(cluster.absent, words)}, and the vote of the witness is missing.`;
-    const volumes = new Set(
-      groups.flatMap(([it]) => {
-        const other = it!.blocked.blocker;
-        return other.kind === 'obstacle' && other.obstacle.kind === 'pool' && other.obstacle.why === 'copies'
-          ? other.obstacle.lun
-          : [];
-      }),
-    );
-    if (volumes.size > 1)
-      return `${namesOf([...volumes], words)} are offline, because too few copies of their data are current.`;
-    if (blocker.kind === 'site' && blocker.why === 'cutOff')
-      return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
-    const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
-    if (blocker.kind === 'idle' && idle.length > 1)
-      return `${machinesText(
-        idle.flatMap(([, own]) => own),
-        words,
-      )} could run now, but have not been started.`;
-    const short = groups.filter(([it]) => it!.kind === 'memory');
-    if (finding.kind === 'memory' && short.length > 1)
-      return `No available node has enough free memory for ${machinesText(
-        short.flatMap(([, own]) => own),
-        words,
-      )}.`;
-    // The wait does not explain the machines of other hosts.
-    if (blocker.kind === 'unmonitored' && groups.some(([it]) => it!.blocked.blocker.kind === 'obstacle'))
-      return '';
-    if (blocker.kind === 'unmonitored') {
-      const hosts = groups.flatMap(([it]) =>
-        it!.blocked.blocker.kind === 'unmonitored' ? it!.blocked.blocker.host : [],
-      );
-      return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of restarting the machines at once.`;
-    }
-    // The diagnosis has an entry for each host.
-    const alike = groups.flatMap(([it, own]) => {
-      const other = it!.blocked.blocker;
-      return it === finding ||
-        (it!.kind === finding.kind &&
-          blocker.kind === 'obstacle' &&
-          other.kind === 'obstacle' &&
-          ['lun', 'array', 'pool'].includes(blocker.obstacle.kind) &&
-          same(blocker.obstacle, other.obstacle))
-        ? own
-        : [];
-    });
-    return explainMachines({ ...finding.blocked, vms: alike }, finding.diagnosis, words).reason;
+    return holdingText(this.#sample.findings, vms, { told, words: wordsIn(this.#world) });
   }
 
   #words(): Words {

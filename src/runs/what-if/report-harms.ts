@@ -6,13 +6,7 @@ import { worstFirst } from '../../domain/importance.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import {
-  causesClause,
-  faultOf,
-  outageCause,
-  FAULTS_OF_VOTES,
-  WITNESS_LOSSES,
-} from '../../domain/outages/outage-cause.ts';
+import { causesClause, faultOf, outageCause, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
 import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
@@ -26,6 +20,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
+import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -88,68 +83,6 @@ const ownCause = (world: World, { names, event, cause }: Found): string => {
   if (!own || own.text !== cause || own.name !== names[0]) return cause;
   if (own.fault === 'appCrash') return 'its application crashed';
   return own.subject ? `it${own.one[1]}` : cause;
-};
-
-/** The repair of a fault, if all its outages lasted until then. */
-const repairBefore = (
-  outages: readonly Counted[],
-  root: Fact | null | undefined,
-  facts: readonly Fact[],
-): Fact | undefined => {
-  const repair =
-    root &&
-    facts.find(
-      (it) =>
-        it.id > root.id &&
-        it.kind === 'faultHealed' &&
-        it.data!.kind === root.data?.kind &&
-        it.data!.subject === root.data?.subject,
-    );
-  return repair && isTold(repair) && outages.every(({ to }) => to !== null && to >= repair.at)
-    ? repair
-    : undefined;
-};
-
-/** A cluster that started again before any repair owes that to a node that had booted. */
-const quorumBack = (
-  world: World,
-  circumstances: readonly Fact[],
-  facts: readonly Fact[],
-  repair: Fact | undefined,
-): Harm['repair'] => {
-  const stop = circumstances.find(({ kind }) => kind === 'clusterDown');
-  const start =
-    stop &&
-    facts.find((it) => it.id > stop.id && it.kind === 'clusterFormed' && it.ids.cluster === stop.ids.cluster);
-  if (!start || (repair && (repair.id < start.id || !(String(repair.data!.kind) in FAULTS_OF_VOTES))))
-    return undefined;
-  const boots = facts.filter(({ kind, at }) => kind === 'hostBooted' && Math.abs(start.at - at) < MINUTE);
-  const when = boots.length === 1 ? `, with ${nameIn(world)(boots[0].ids.host!)} back,` : '';
-  return { at: start.at, text: `The cluster had stopped, and started again${when}` };
-};
-
-const takeover = (world: World, { vm, from, to }: Counted, facts: readonly Fact[]): Harm['repair'] => {
-  const fact = facts.find(
-    ({ kind, at, ids }) =>
-      from <= at &&
-      at <= (to ?? 0) &&
-      (kind === 'copyMadeWritable' || (kind === 'replicaFailedOver' && ids.vm === vm)),
-  );
-  return (
-    fact && {
-      at: fact.at,
-      text: fact.ids.vm
-        ? 'An administrator failed over to the replicas'
-        : `The storage was failed over to its copy on ${nameIn(world)(fact.ids.array!)}`,
-    }
-  );
-};
-
-const hasMoved = ({ history }: World, { vm, because, endedBy }: Counted): boolean => {
-  const [from, to] = [because, endedBy ?? 0].map(
-    (id) => chainOf(history, id).findLast(({ ids }) => ids.vm === vm && ids.host)?.ids.host,
-  );
-  return from !== undefined && to !== undefined && from !== to;
 };
 
 /** The restarts and shutdowns that had taken other nodes away when a host or a witness failed. */

@@ -1,0 +1,76 @@
+/** What ended the outages of one cause. */
+import type { Fact } from '../../domain/facts.ts';
+import { FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
+import type { Harm } from '../../domain/outages/report.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { isTold } from '../../engine/answers/moments.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { chainOf } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { VmOutage } from './replay.ts';
+
+/** The repair of a fault, if all its outages lasted until then. */
+export const repairBefore = (
+  outages: readonly VmOutage[],
+  root: Fact | null | undefined,
+  facts: readonly Fact[],
+): Fact | undefined => {
+  const repair =
+    root &&
+    facts.find(
+      (it) =>
+        it.id > root.id &&
+        it.kind === 'faultHealed' &&
+        it.data!.kind === root.data?.kind &&
+        it.data!.subject === root.data?.subject,
+    );
+  return repair && isTold(repair) && outages.every(({ to }) => to !== null && to >= repair.at)
+    ? repair
+    : undefined;
+};
+
+/** A cluster that started again before any repair owes that to a node that had booted. */
+export const quorumBack = (
+  world: World,
+  circumstances: readonly Fact[],
+  facts: readonly Fact[],
+  repair: Fact | undefined,
+): Harm['repair'] => {
+  const stop = circumstances.find(({ kind }) => kind === 'clusterDown');
+  const start =
+    stop &&
+    facts.find((it) => it.id > stop.id && it.kind === 'clusterFormed' && it.ids.cluster === stop.ids.cluster);
+  if (!start || (repair && (repair.id < start.id || !(String(repair.data!.kind) in FAULTS_OF_VOTES))))
+    return undefined;
+  const boots = facts.filter(({ kind, at }) => kind === 'hostBooted' && Math.abs(start.at - at) < MINUTE);
+  const when = boots.length === 1 ? `, with ${nameIn(world)(boots[0].ids.host!)} back,` : '';
+  return { at: start.at, text: `The cluster had stopped, and started again${when}` };
+};
+
+export const takeover = (
+  world: World,
+  { vm, from, to }: VmOutage,
+  facts: readonly Fact[],
+): Harm['repair'] => {
+  const fact = facts.find(
+    ({ kind, at, ids }) =>
+      from <= at &&
+      at <= (to ?? 0) &&
+      (kind === 'copyMadeWritable' || (kind === 'replicaFailedOver' && ids.vm === vm)),
+  );
+  return (
+    fact && {
+      at: fact.at,
+      text: fact.ids.vm
+        ? 'An administrator failed over to the replicas'
+        : `The storage was failed over to its copy on ${nameIn(world)(fact.ids.array!)}`,
+    }
+  );
+};
+
+export const hasMoved = ({ history }: World, { vm, because, endedBy }: VmOutage): boolean => {
+  const [from, to] = [because, endedBy ?? 0].map(
+    (id) => chainOf(history, id).findLast(({ ids }) => ids.vm === vm && ids.host)?.ids.host,
+  );
+  return from !== undefined && to !== undefined && from !== to;
+};

@@ -118,7 +118,13 @@ const goOn = (ctx: Ctx, vm: Vm): void => {
     case 'vmStateKept':
       return fail(ctx, migration, 'the target failed while the state was being restored');
     case 'groupTakenOver':
-      return fail(ctx, migration, 'its owner node failed during the move');
+      return fail(
+        ctx,
+        migration,
+        ctx.world.hosts[migration.to].power.kind === 'on'
+          ? 'its owner node failed during the move'
+          : 'the target failed',
+      );
     case 'groupNotStarted':
       return fail(ctx, migration, 'its group is not set to start automatically');
     default:

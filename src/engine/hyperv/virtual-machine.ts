@@ -270,9 +270,9 @@ export const replug = (ctx: Ctx, host: HostId, cause: FactId): void => {
     vm.connected = connected;
 
     vm.lastFact = tellPlug(ctx, vm, host, cause);
-    // A machine that is being saved or shut down does not miss its link, so its downtime stays planned.
+    // A machine that is being saved or shut down does not miss its link, so its downtime stays planned. Nor does a repair spoil a plan.
     if (served || (vm.phase.kind !== 'saving' && vm.phase.kind !== 'stopping'))
-      noteService(ctx, vm, served, vm.lastFact, false);
+      noteService(ctx, vm, served, vm.lastFact, connected);
   }
 };
 

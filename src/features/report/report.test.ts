@@ -116,9 +116,10 @@ it('given a cut link between two sites, then the stopped copy is still unprotect
 
 const ARRAY_LOSS = fault(MINUTE, { kind: 'arrayDown', array: 'array:1' });
 const SITE_LOSS = fault(MINUTE, { kind: 'siteLoss', site: 'site:1' });
-const GUEST_NETWORK = Object.values(createEngine(productDatacenter('reference')).world.networks).find(
-  ({ purpose }) => purpose === 'guest',
-)!.id;
+const guestNetworkOf = (sample: string) =>
+  Object.values(createEngine(productDatacenter(sample)).world.networks).find(
+    ({ purpose }) => purpose === 'guest',
+  )!.id;
 const REPAIR: JournalEntry = { at: 20 * MINUTE, name: 'healEverything', args: {} };
 
 it.each<[string, string, JournalEntry[], number, RegExp]>([
@@ -274,7 +275,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [
       { at: 50 * SECOND, name: 'quickMigrate', args: { vm: 'vm:1', to: 'host:3' } },
-      fault(MINUTE, { kind: 'networkDown', network: GUEST_NETWORK }),
+      fault(MINUTE, { kind: 'networkDown', network: guestNetworkOf('reference') }),
     ],
     HOUR,
     /^All 16 machines are still down after the VM traffic network went down\./,
@@ -309,6 +310,96 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     [fault(0, { kind: 'witnessDiskFail', cluster: 'cluster:1' }), POWER_LOSS, { ...REPAIR, at: 2 * MINUTE }],
     HOUR,
     /^(?!.*automatically).* was repaired at 08:02/,
+  ],
+  [
+    'machines that nobody started after a repair',
+    'reference',
+    [ARRAY_LOSS, REPAIR],
+    2 * HOUR,
+    /repaired at 08:20\. After 08:20, 16 virtual machines waited about 42 min to be started/,
+  ],
+  [
+    'a further loss that memory would not cover',
+    'fuel-company',
+    [POWER_LOSS],
+    HOUR,
+    /will stay down for lack of memory/,
+  ],
+  [
+    'a further loss in a pool',
+    'hyperconverged',
+    [POWER_LOSS, fault(20 * MINUTE, { kind: 'nodePowerLoss', host: 'host:3' })],
+    HOUR,
+    /last copy of some data/,
+  ],
+  [
+    'a link between sites that is back',
+    'two-sites',
+    [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' }), REPAIR],
+    HOUR,
+    /After the WAN link was cut, nothing was replicated between the sites for 19 min/,
+  ],
+  [
+    'a later fault without an outage',
+    'three-nodes',
+    [POWER_LOSS, fault(30 * MINUTE, { kind: 'storagePathLoss', host: 'host:1', path: 'active' })],
+    HOUR,
+    /Also, HVNODE01 lost a storage path at 08:30/,
+  ],
+  [
+    'a lost LUN on an array that is off',
+    'reference',
+    [fault(0, { kind: 'lunLost', lun: 'lun:2' }), ARRAY_LOSS],
+    HOUR,
+    /To recover, turn on MD3000i.* present /,
+  ],
+  [
+    'a shutdown that left machines to a host without storage',
+    'four-in-two-sites',
+    [
+      fault(MINUTE, { kind: 'hostStorageLoss', host: 'host:2' }),
+      { at: 10 * MINUTE, name: 'shutDownHost', args: { host: 'host:1' } },
+      { ...REPAIR, at: HOUR },
+    ],
+    2 * HOUR,
+    /^All 12 machines were down .* after the shutdown of HV-A1\. HV-A2 had no working path/,
+  ],
+  [
+    'a link that returns during a planned move',
+    'cloud-witness',
+    [
+      fault(0, {
+        kind: 'nicFailure',
+        host: 'host:2',
+        network: guestNetworkOf('cloud-witness'),
+        adapter: 'all',
+      }),
+      { at: 20 * MINUTE - 10 * SECOND, name: 'restartHost', args: { host: 'host:1' } },
+      REPAIR,
+    ],
+    HOUR,
+    /8 machines had .* planned downtime because of the restart/,
+  ],
+  [
+    'a crash and a cut link that together cost a site its quorum',
+    'four-in-two-sites',
+    [
+      fault(MINUTE, { kind: 'blueScreen', host: 'host:1' }),
+      fault(70 * SECOND, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' }),
+      { ...REPAIR, at: 170 * SECOND },
+    ],
+    3 * MINUTE,
+    /^All 12 .* stop error, and the WAN link was cut/,
+  ],
+  [
+    'an eviction during an evacuation',
+    'two-node',
+    [
+      { at: MINUTE, name: 'evacuateNode', args: { host: 'host:1' } },
+      { at: 70 * SECOND, name: 'evictNode', args: { host: 'host:1' } },
+    ],
+    HOUR,
+    /ended early: the node was evicted/,
   ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],

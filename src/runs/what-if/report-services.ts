@@ -67,7 +67,12 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
             to === null &&
             withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
           cause: causeText(
-            withoutVm.find((it) => it.name === name && it.from <= from && from < (it.to ?? Infinity)),
+            withoutVm.find(
+              (it) =>
+                it.name === name &&
+                (it.from === from || (it.from < from && !outages.some((vm) => vm.from === from))) &&
+                from < (it.to ?? Infinity),
+            ),
           ),
         }),
       ),

@@ -201,6 +201,22 @@ const ofTimeline = ({
   ];
 };
 
+/** No repair is a cause, the peak is in the events, and a wait lies within an outage. */
+const ofCourse = ({ told: { peak, delay, to }, facts, rows, world }: Case): string[] => {
+  const downAt = (at: SimMs) =>
+    rows.filter(({ gaps }) => gaps.some((it) => it.from <= at && at < (it.to ?? to + 1))).length;
+  const repairs = new Set(facts.flatMap(({ id, kind }) => (kind === 'vmConnected' ? id : [])));
+  return [
+    ...differs('peak of the outages', peak.count, Math.min(peak.count, downAt(peak.at))),
+    ...(delay && downAt(delay.from) === 0 ? ['wait in the report: no machine was down'] : []),
+    ...differs(
+      'repair as a cause',
+      world.outages.past.filter(({ because }) => repairs.has(because)),
+      [],
+    ),
+  ];
+};
+
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
   facts.flatMap(({ kind, at, ids, data }) => {
@@ -239,9 +255,16 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
     !isKept &&
     new RegExp(`.{0,60}(?<![\\w-]|LUN |volume )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
   return [
-    ...[ofPresent, ofMachines, ofWorstOutage, ofWorstLoss, ofOrder, ofTimeline, ofMigrations].flatMap(
-      (check) => check(one),
-    ),
+    ...[
+      ofPresent,
+      ofMachines,
+      ofWorstOutage,
+      ofWorstLoss,
+      ofOrder,
+      ofCourse,
+      ofTimeline,
+      ofMigrations,
+    ].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),
   ];
 };

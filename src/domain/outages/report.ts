@@ -120,7 +120,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   reason: string;
   /** Says so if a node that was cut off has kept quorum. */
   survivor: string;
-  /** Why the longest outage took so long, if no event shows that. */
+  /** Why one of the longest outages took so long, if no event shows that. */
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
   /** What brings back the machines that are still down, and when. Can be empty. */
   outlook: string;

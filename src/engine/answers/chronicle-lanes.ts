@@ -84,7 +84,7 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
           site.length > 0 &&
           site.every(({ power }) => power.kind === 'booting');
         const backAt = stopsHost ? (bootOf(fault, facts)?.at ?? (isOut ? world.now : undefined)) : undefined;
-        const to = active.has(fault.id) ? null : (backAt ?? repair?.at);
+        const to = active.has(fault.id) ? null : isBooting ? world.now : (backAt ?? repair?.at);
         return to === undefined
           ? []
           : [{ from: fault.at, to, kind: 'broken', isStarting: isBooting || (isOut && to === world.now) }];
@@ -156,7 +156,7 @@ const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] => {
       from: at,
       to: Math.min(now, next),
       kind,
-      share: kind === 'broken' || kind === 'degraded' ? 1 : down,
+      share: kind === 'broken' ? 1 : kind === 'degraded' ? Math.min(1, counts.degraded / members) : down,
     }));
   });
   return BAR_KINDS.flatMap((kind) => bars.filter((it) => it.kind === kind));

@@ -90,6 +90,7 @@ export const furtherText = (harm: Harm, head: Harm, report: Report): string => {
   if (harm.isOpen && head.causes.includes(harm.event)) return '';
   const when =
     !head.cause ||
+    report.planned !== null ||
     head.repair !== undefined ||
     report.repair !== null ||
     (harm.at < head.at ? harm.at + harm.ms > head.at : head.at + head.ms > harm.at) ||

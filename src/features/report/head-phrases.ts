@@ -2,7 +2,7 @@
 import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
 import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { momentText } from '../../store/clock.ts';
 
@@ -62,7 +62,7 @@ export const startingText = ({ starting }: Pick<Report, 'starting'>): string =>
   starting.length > 0 ? `${listed(starting)} ${is(starting)} still starting up.` : '';
 
 export const delayText = (report: Report): string | null =>
-  report.delay && `After ${minuteOf(report, report.delay.from)}, ${report.delay.text}.`;
+  report.delay && `From ${minuteOf(report, report.delay.from)} on, ${report.delay.text}.`;
 
 /** Whether the head has introduced a fault, so that "still" can refer to it. */
 const isKnown = ({ harms, services }: Report, { event, isSite, at }: Report['openFaults'][number]): boolean =>
@@ -79,7 +79,7 @@ export const otherFaultsText = (report: Report): string => {
     .slice(0, 3)
     .sort((a, b) => a.at - b.at);
   return others.length > 0
-    ? `Also, ${clauses(others.map(({ text, at }) => `${text} at ${minuteOf(report, at)}`))} (not repaired yet).`
+    ? `Also, ${clauses(others.map(({ text, at }) => `${text} at ${minuteOf(report, at)}`))} (${['not', 'neither', 'none'][others.length - 1]} repaired yet).`
     : '';
 };
 
@@ -106,4 +106,4 @@ export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
 
 export const unreplicatedText = ({ unreplicated: gap }: Report): string | null =>
   gap &&
-  `After ${gap.cause}, nothing was replicated between the sites for ${formatDuration(Math.round(gap.ms / MINUTE) * MINUTE)}; replication has resumed.`;
+  `After ${gap.cause}, nothing was replicated between the sites for ${formatDuration(gap.ms)}; replication has resumed.`;

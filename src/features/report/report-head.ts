@@ -50,6 +50,11 @@ const failureHead = (report: Report) => {
         report.services.some(({ isOpen }) => isOpen)));
   const further = told
     .filter((it) => furtherText(it, head, report) && setbacks.every(({ event }) => event !== it.event))
+    .filter(
+      (it, _, all) =>
+        it.names.length > 1 ||
+        !all.some((other) => other.ms >= it.ms && it.setbacks?.some(({ event }) => event === other.event)),
+    )
     .slice(0, report.chronicle.marks.length > 6 ? 1 : 2)
     .sort((a, b) => a.at - b.at);
   // A later fault that is not repaired keeps them down as much as the first.
@@ -146,7 +151,12 @@ const failureHead = (report: Report) => {
           ]
         : []),
     ]),
-    ...(leads ? [] : [...(isDown ? [] : stopped), !isUnserved && service?.isOpen && servicesText(report)]),
+    ...(leads
+      ? []
+      : [
+          ...(isDown || !stopped[0] ? [] : [`Separately, ${stopped[0]}`, stopped[1]]),
+          !isUnserved && service?.isOpen && servicesText(report),
+        ]),
 
     degradedText(report),
     report.failedJob,

@@ -316,7 +316,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [ARRAY_LOSS, REPAIR],
     2 * HOUR,
-    /repaired at 08:20\. After 08:20, 16 virtual machines waited about 42 min to be started/,
+    /repaired at 08:20\. From 08:20 on, 16 virtual machines waited about 42 min to be started/,
   ],
   [
     'a further loss that memory would not cover',
@@ -400,6 +400,17 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     ],
     HOUR,
     /ended early: the node was evicted/,
+  ],
+  [
+    'a switch that fails while the hosts boot',
+    'reference',
+    [
+      fault(65 * SECOND, { kind: 'sitePowerLoss' }),
+      { ...REPAIR, at: 2 * MINUTE },
+      fault(3 * MINUTE, { kind: 'networkDown', network: guestNetworkOf('reference') }),
+    ],
+    HOUR,
+    /^All 16 .* lost power, and then the VM traffic network went down\./,
   ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],

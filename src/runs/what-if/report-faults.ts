@@ -97,13 +97,14 @@ const resultOf = (
     return networks[fault.network].purpose === 'guest'
       ? hosts[fault.host].vms.length > 0
         ? 'Users cannot reach the machines on this host.'
-        : 'It runs no machine now, and users could not reach one there.'
+        : 'The host is empty; a machine that moves there will be unreachable.'
       : 'It has no other link to that network.';
   if (fault.kind === 'siteLinkLoss') {
     const out = [
       ...new Set(
         warnings.flatMap((it) =>
-          (it.kind === 'joining' || it.kind === 'isolated') && clusters[hosts[it.host].cluster!].component
+          (it.kind === 'joining' || it.kind === 'isolated' || it.kind === 'serviceRestarting') &&
+          clusters[hosts[it.host].cluster!].component
             ? hosts[it.host].name
             : [],
         ),

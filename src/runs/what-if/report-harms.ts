@@ -159,6 +159,15 @@ export const harmsOf = (
       group.importance === 'stillDown' && outages.length === open.length && obstacle && obstacle.id < event
         ? [obstacle]
         : [];
+    // A later one is what keeps them down, even if it stopped none of them.
+    const newer =
+      group.importance === 'stillDown' &&
+      outages.length === open.length &&
+      obstacle &&
+      obstacle.id > event &&
+      !explained.circumstances.includes(obstacle)
+        ? [obstacle]
+        : [];
     const away =
       explained.circumstances.some(({ kind }) => kind === 'clusterDown') ||
       outages.length === Object.keys(world.vms).length
@@ -244,22 +253,25 @@ export const harmsOf = (
         takeover(world, outages[0], facts) ??
         quorumBack(world, explained.circumstances, facts, repair) ??
         (repair && { at: repair.at, text: momentText(repair, world) }),
-      setbacks: [...new Set(outages.slice(0, MOST_EXPLAINED).flatMap((it) => explain(it).setbacks))].flatMap(
-        (it) =>
-          it.id > event &&
-          (faultOf(it) ?? (outages[0].memory && explained.setbacks.includes(it))) &&
-          (group.importance !== 'stillDown' ||
-            !isActive(event) ||
-            isActive(it.id) ||
-            (root?.ids.array && it.ids.host))
-            ? {
-                event: it.id,
-                at: it.at,
-                text: causesClause([[it]], titleIn(world)),
-                repairedAt: repairBefore([], it, facts)?.at,
-                isOfLongest: explained.setbacks.includes(it),
-              }
-            : [],
+      setbacks: [
+        ...new Set(
+          [...newer, ...sample.flatMap((it) => explain(it).setbacks)].filter((it) => !shared.includes(it)),
+        ),
+      ].flatMap((it) =>
+        it.id > event &&
+        (faultOf(it) ?? (outages[0].memory && explained.setbacks.includes(it))) &&
+        (group.importance !== 'stillDown' ||
+          !isActive(event) ||
+          isActive(it.id) ||
+          (root?.ids.array && it.ids.host))
+          ? {
+              event: it.id,
+              at: it.at,
+              text: causesClause([[it]], titleIn(world)),
+              repairedAt: repairBefore([], it, facts)?.at,
+              isOfLongest: [...newer, ...explained.setbacks].includes(it),
+            }
+          : [],
       ),
     };
   };

@@ -178,9 +178,12 @@ export const nextLoss = (
       },
       detail: sentences(
         why && `${capitalized(why)}.`,
-        told.some((it) => it.kind === 'paused' || it.kind === 'drainFailed') &&
+        !ending &&
+          told.some((it) => it.kind === 'paused' || it.kind === 'drainFailed') &&
           'A paused node takes no machines until it is resumed.',
+        // A node that is starting has no room yet.
         isMisplaced &&
+          told.length === 0 &&
           `There is room, but the cluster would give up before it finds it${isAtThreshold ? ', because recent failovers count against its limit' : ''}.`,
       ),
       told,

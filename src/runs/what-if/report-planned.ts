@@ -94,7 +94,7 @@ const told = (
       ? isParked &&
         chain[0].data!.command === jobLabel('startMaintenanceMode') &&
         !chain.some(({ kind }) => kind === 'migrationStarted')
-        ? 'Its machines were saved instead of moved.'
+        ? 'The machines on that host were saved instead of moved.'
         : whyDown(world, chain)
       : causesText(world, outages),
     back,

@@ -49,6 +49,8 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
       );
     case 'witnessFailed':
       return kind === 'witnessDiskFail' || kind === 'witnessShareDown' || kind === 'lunLost';
+    case 'serviceRestarting':
+      return kind === 'siteLinkLoss';
     case 'joining':
     case 'isolated':
       return kind === 'siteLinkLoss' || (kind === 'partition' && isCutItself(warning));

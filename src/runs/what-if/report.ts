@@ -2,6 +2,7 @@
 import { explainObstacle } from '../../domain/diagnosis/obstacle-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
+import { rootOf } from '../../engine/answers/incident-list.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
@@ -210,7 +211,9 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     Object.values(world.faults).flatMap(({ because, fault }) =>
       harms.some(
         ({ causes, isOpen, setbacks }) =>
-          isOpen && (causes.includes(because) || setbacks?.some(({ event }) => event === because)),
+          isOpen &&
+          (causes.includes(because) ||
+            (fault.kind !== 'networkDown' && setbacks?.some(({ event }) => event === because))),
       )
         ? fault.kind
         : [],
@@ -222,7 +225,11 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
   ]);
-  const delay = noticed.length > 0 ? reasons.delayOf(noticed) : null;
+  const delay =
+    [...Map.groupBy(noticed, (it) => rootOf(world.history, it)).values()]
+      .slice(0, 2)
+      .flatMap((own) => reasons.delayOf(own) ?? [])
+      .at(0) ?? null;
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   return {
     name: scenario.name,

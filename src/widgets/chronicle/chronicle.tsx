@@ -33,7 +33,7 @@ const spread = (places: readonly number[], room: number): number[] => {
 function Shape({ from, to, kind, share }: Bar) {
   const across = { x: percent(from), width: percent(Math.max(to - from, 0.5)) };
   const isPart = kind === 'failure' && share < 1;
-  const height = isPart ? 2 + 12 * share : HEIGHTS[kind];
+  const height = isPart ? 2 + 12 * share : HEIGHTS[kind] * (kind === 'degraded' ? Math.max(0.2, share) : 1);
   return (
     <>
       {isPart && <rect className="chronicle-whole" {...across} height={16} />}

@@ -39,7 +39,7 @@ export type MachineDowntime = {
 
 /**
  * One of the worst facts, about the virtual machines in `names`. `ms` is their longest outage, or the most work that one lost.
- * `cause` can follow "after", and is empty if there are too many. `event` began it, at `at`.
+ * `cause` can follow "after", and is empty for lost work, or if its events are no longer stored. `event` began it, at `at`.
  */
 export type Harm = Weighed &
   Pick<CopyFlaws, 'missingDisks'> & {
@@ -54,7 +54,7 @@ export type Harm = Weighed &
     allCauses?: string;
     /** The events that `cause` tells. */
     causes: FactId[];
-    /** The earlier faults that it tells too. */
+    /** The other events that contributed, including later ones. */
     circumstances?: FactId[];
     isOpen: boolean;
     /** It ended without an action or a repair. */
@@ -65,7 +65,7 @@ export type Harm = Weighed &
     earlier?: { names: string[]; from: SimMs };
     /** All were down for the same time. */
     isEven?: boolean;
-    /** The repair of its fault, if that ended it. */
+    /** The repair, failover or start of the cluster that ended it. */
     repair?: Pick<Moment, 'at' | 'text'> | undefined;
     /** The other faults and actions that hit its machines while they were down, with a clause for each. */
     setbacks?: {

@@ -121,7 +121,7 @@ const goOn = (ctx: Ctx, vm: Vm): void => {
       return fail(
         ctx,
         migration,
-        ctx.world.hosts[migration.to].power.kind === 'on'
+        ctx.world.hosts[migration.to]?.power.kind === 'on'
           ? 'its owner node failed during the move'
           : 'the target failed',
       );

@@ -25,7 +25,11 @@ export const harmText = (harm: Joined, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, isOpen, back = 0 } = harm;
   const subject = who(names, all);
   const after = harm.shares ? `: ${clauses(harm.shares.map(partText))}` : cause && ` after ${cause}`;
-  if (harm.parts?.length === names.length && harm.parts.every((it) => it.cause === harm.parts![0].cause))
+  if (
+    cause &&
+    harm.parts?.length === names.length &&
+    harm.parts.every((it) => it.cause === harm.parts![0].cause)
+  )
     return `${subject} are still down, each after ${harm.parts[0].cause}`;
   if (harm.parts && !harm.isOvertaking) {
     const parts = harm.parts.slice(0, toldParts(harm)).map(partText);

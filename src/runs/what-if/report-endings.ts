@@ -42,7 +42,12 @@ export const quorumBack = (
     facts.find((it) => it.id > stop.id && it.kind === 'clusterFormed' && it.ids.cluster === stop.ids.cluster);
   if (!start || (repair && (repair.id < start.id || !(String(repair.data!.kind) in FAULTS_OF_VOTES))))
     return undefined;
-  const boots = facts.filter(({ kind, at }) => kind === 'hostBooted' && Math.abs(start.at - at) < MINUTE);
+  const boots = facts.filter(
+    ({ kind, at, ids }) =>
+      kind === 'hostBooted' &&
+      world.hosts[ids.host!]?.cluster === start.ids.cluster &&
+      Math.abs(start.at - at) < MINUTE,
+  );
   const when = boots.length === 1 ? `, with ${nameIn(world)(boots[0].ids.host!)} back,` : '';
   return { at: start.at, text: `The cluster had stopped, and started again${when}` };
 };
@@ -56,7 +61,13 @@ export const takeover = (
     ({ kind, at, ids }) =>
       from <= at &&
       at <= (to ?? 0) &&
-      (kind === 'copyMadeWritable' || (kind === 'replicaFailedOver' && ids.vm === vm)),
+      ((kind === 'copyMadeWritable' &&
+        world.vms[vm]?.luns.some(
+          (lun) =>
+            world.luns[lun].array === ids.array ||
+            world.arrays[world.luns[lun].array].replication?.to === ids.array,
+        )) ||
+        (kind === 'replicaFailedOver' && ids.vm === vm)),
   );
   return (
     fact && {

@@ -243,7 +243,10 @@ export const harmsOf = (
       ),
       ...(whole.length > LONGEST_CAUSE && whole.length < 2 * LONGEST_CAUSE && { allCauses: whole }),
       ...(earlier.length > 0 && {
-        earlier: { names: earlier.map(({ vm }) => nameOf(vm)), from: earlier[0].from },
+        earlier: {
+          names: earlier.map(({ vm }) => nameOf(vm)),
+          from: Math.min(...earlier.map(({ from }) => from)),
+        },
       }),
       moved:
         outages.every((it) => hasMoved(world, it)) &&

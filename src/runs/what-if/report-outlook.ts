@@ -96,8 +96,10 @@ const backAloneMs = (world: World, down: readonly VmId[], until: SimMs): SimMs[]
   const copy = withSeed(world, world.seed);
   copy.runUntil(until);
   return down.map((id) => {
+    const { from } = world.vms[id].outage!;
     const vm = copy.world.vms[id];
-    return vm?.outage === null ? vm.pastOutages[0].to! - world.now : Infinity;
+    if (vm?.outage?.planned === false) return Infinity;
+    return (vm?.pastOutages.find((it) => it.from === from)?.to ?? Infinity) - world.now;
   });
 };
 

@@ -83,6 +83,11 @@ const told = (
     chain.at(0)?.kind === 'ordered' &&
     !chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)) &&
     outages.every((it) => rootOf(world.history, it) === rootOf(world.history, outages[0]));
+  const troubled = new Set(
+    diagnose(world)
+      .machines.filter(isTrouble)
+      .flatMap(({ vms }) => vms),
+  );
   const isParked = outages.every(
     ({ vm, to }) => to === null && world.vms[vm].phase.kind === 'saved' && world.vms[vm].migration === null,
   );
@@ -99,10 +104,7 @@ const told = (
       : causesText(world, outages),
     back,
     held: outages[0].to === null ? '' : reasons.obstacleOf(outages),
-    isStuck: outages.every(
-      ({ vm, to }) =>
-        to === null && diagnose(world).machines.some((it) => isTrouble(it) && it.vms.includes(vm)),
-    ),
+    isStuck: outages.every(({ vm, to }) => to === null && troubled.has(vm)),
     isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:
       (isOrder &&

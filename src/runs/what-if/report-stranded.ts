@@ -23,7 +23,7 @@ const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
   return it.kind === 'wrongOwner' || it.kind === 'idle' ? 'until an administrator steps in' : '';
 };
 
-/** `ending` can follow "will stay down", and is empty if their reasons differ.  `isMisplaced`: they end up on a node without room. */
+/** `ending` can follow "will stay down", and is empty if their reasons differ. `isMisplaced`: they end up on a node without room. */
 export const strandedBy = (
   world: World,
   cluster: ClusterId,

@@ -11,7 +11,7 @@ import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { machinesIn, stoppedIn } from './machines.ts';
+import { machinesIn, stoppedIn, disksMB, peakMB } from './machines.ts';
 import { ownedPart } from './owned.ts';
 import { spaceMB } from './sizing.ts';
 
@@ -31,6 +31,8 @@ export type Baseline = {
   vmware: ReadonlySet<string>;
   /** The cluster of each machine of an import, by their names. */
   clusterOf: ReadonlyMap<string, string>;
+  /** The space that the machines of each cluster need, with room to grow. */
+  spaceOf: ReadonlyMap<string | undefined, number>;
   /** How many machines are off on purpose. */
   stopped: number;
 };
@@ -133,6 +135,12 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
     imported,
     vmware,
     clusterOf,
+    spaceOf: new Map(
+      open.pools.map(({ name, workloads }) => [
+        name,
+        spaceMB(workloads.map(({ id }) => ({ diskMB: disksMB(world.vms[id]) + peakMB(world.vms[id]) }))),
+      ]),
+    ),
     stopped: stoppedIn(world, imported).size,
   };
 };

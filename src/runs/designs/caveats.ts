@@ -17,6 +17,7 @@ import { formatCount, formatMB, formatPercent, formatQuantity } from '../../form
 import { sumOf } from '../../format/numbers.ts';
 import { arrayText, usesOwnedArray } from './array-upkeep.ts';
 import { assumes, type Baseline } from './baseline.ts';
+import { poolCapacityText } from './vsan-drives.ts';
 import { buysHosts, vmwareCores, type Way } from './ways.ts';
 import { MOST_FULL } from '../../domain/hosts/proposed-memory.ts';
 import { formsFirstCluster, retiredText, slotsText, drivesText } from './kept-hosts.ts';
@@ -233,7 +234,9 @@ export const caveatsFor = (proposed: Proposed, way: Way, baseline: Baseline): st
       !proposed.joins &&
       usesOwnedArray(owned, baseline) &&
       'Our present array is given up.',
-    !isNew && topics.has('vsan') && drivesText(design, world, baseline),
+    !isNew &&
+      topics.has('vsan') &&
+      ((!stays && poolCapacityText(design, baseline)) || drivesText(design, world, baseline)),
     ...regroupedTexts(proposed, stays, baseline),
     ...(isNew ? [] : unpricedIn(proposed, way, baseline)),
     imported && !stays && (isNew || !shows('product')) && versionText(world, buysWindows),

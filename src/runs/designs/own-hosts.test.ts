@@ -123,3 +123,20 @@ it.each([
     expect(tableIn(scenario)!.designs.some(({ keeps }) => keeps?.hosts === 3)).toBe(isEnough);
   },
 );
+
+it.each([
+  [300, 0],
+  [450, 4],
+  [1_500, 8],
+])(
+  'given 8 TB of vSAN on four hosts, and four machines of %i GB, then moving buys %i drives, and staying none',
+  async (size, drives) => {
+    const cluster = { ...alike({ hosts: 4, each: 1, size: 4, cpu: 10, used: 10 }), isVsan: true };
+    const { scenario } = await designOf(measured([cluster]), { 'disk-size': size });
+    // 4 × 454 GB × 1.25 × 3 copies and a reserve of 2 TB are 8.7 TB. With 1,500 GB it is 24 TB.
+    const [moving, staying] = tableIn(scenario)!.designs.map(
+      ({ bills }) => bills.owned.lines.find(({ key }) => key === 'storage')?.now ?? 0,
+    );
+    expect([moving, staying]).toEqual([1_000 * drives, 0]);
+  },
+);

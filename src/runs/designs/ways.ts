@@ -9,6 +9,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { keptIn } from './fewer-hosts.ts';
 import { formsFirstCluster } from './kept-hosts.ts';
+import { withPoolDrives } from './vsan-drives.ts';
 
 /** New hosts or the same ones on Hyper-V, and the same ones or new ones on VMware. */
 export type Way = 'new' | 'same' | 'stay' | 'refresh';
@@ -88,7 +89,13 @@ export const onSameHosts: Lines = (design, owned, baseline) => {
     },
     pricing,
   );
-  return lines.map((line, i) => (line.key === 'licenses' || line.key === 'setup' ? moved[i] : line));
+  return lines.map((line, i) =>
+    line.key === 'licenses' || line.key === 'setup'
+      ? moved[i]
+      : line.key === 'storage'
+        ? withPoolDrives(line, design, baseline)
+        : line,
+  );
 };
 
 /** Our assumption: without a conversion, a machine moves to new hosts with this share of the work. */

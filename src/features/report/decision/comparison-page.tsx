@@ -103,7 +103,10 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
             ? 'Owned hardware costs only its upkeep, and must last the term.'
             : `Every design is bought new, even “${ourName(decision.yours, decision)}”.`,
           isStillDue(decision.yours.bill) &&
-            'Every design starts after the planned change, and includes its price.',
+            'Every design starts after the planned change, and includes its price. The paper of the earlier datacenter has its parts and conditions.',
+          decision.alreadyOwned &&
+            decision.yours.design.keeps &&
+            'The hosts that we retire count as gone in every design.',
           decision.alreadyOwned &&
             !decision.yours.design.clusters &&
             upgradeIn(decision.yours.bill) === 0 &&

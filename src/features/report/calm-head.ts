@@ -94,6 +94,7 @@ export const calmHead = (report: Report) => {
   const leads =
     !stopped &&
     !isQuiet &&
+    !planned?.held &&
     (report.services.length === 0 ||
       (isBroken && (planned?.ms ?? 0) < BRIEF_MS && 2 * (planned?.names.length ?? 0) <= vms));
   return [

@@ -125,6 +125,11 @@ export const outlookFor = (
       outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(Math.max(...ends))}.`,
       needsOnlyStarts: plan.steps.every(({ fault }) => !fault),
     };
+  const hasRest =
+    alone.length > 0 &&
+    !plan.steps.some(({ args, fault }) =>
+      [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
+    );
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
@@ -154,9 +159,9 @@ export const outlookFor = (
     outlook: sentences(
       isOptional
         ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
-        : alone.length > 0 &&
+        : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
-      `To recover${isOptional ? ' sooner' : alone.length > 0 ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
+      `To recover${isOptional ? ' sooner' : hasRest ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
       ...new Set(stages.map(({ risk }) => risk)),
       `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),

@@ -87,12 +87,18 @@ test('given a service worker that comes and goes, when orders are given, then al
 
   await test.step('its script is replaced', async () => {
     await page.evaluate(async () => {
-      const replaced = new Promise((done) =>
-        navigator.serviceWorker.addEventListener('controllerchange', done, { once: true }),
-      );
       await navigator.serviceWorker.register('./api-worker.js?another=script', { scope: './' });
-      await replaced;
     });
+    // A request during the handover wakes the old worker, and Chromium then lets the new one wait until that has stopped.
+    const scriptInControl = async () => {
+      const { isWaiting, script } = await page.evaluate(async () => ({
+        isWaiting: Boolean((await navigator.serviceWorker.getRegistration())?.waiting),
+        script: navigator.serviceWorker.controller?.scriptURL,
+      }));
+      if (isWaiting) await browser.send('ServiceWorker.stopAllWorkers');
+      return script;
+    };
+    await expect.poll(scriptInControl, { intervals: [2_000] }).toContain('another=script');
     await pauseAndResume(lab, 'VM-WEB01');
   });
 

@@ -22,7 +22,7 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     'saved results have no other mark of a night',
     String.raw`/^On call, night (\d{1,10})$/`,
   ],
-  'features/report/head-phrases.ts': [
+  'domain/diagnosis/wording.ts': [
     'typography: one page has room for the first sentence of a reason',
     String.raw`/(?<=\.) /`,
   ],

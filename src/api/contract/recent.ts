@@ -37,6 +37,10 @@ const chronicle = z.object({
       isOpen: z.boolean(),
     }),
   ),
+  away: z.array(z.object({ name: z.string(), bars: z.array(bar), result: z.string() })).meta({
+    description:
+      'The hosts that an administrator had shut down, paused, evicted or put into maintenance mode',
+  }),
   marks: z.array(z.object({ at: simMs, isFault: z.boolean(), text: z.string() })),
   ticks: z.array(simMs).meta({ description: 'The times of less important events' }),
 }) satisfies z.ZodType<Chronicle>;

@@ -22,7 +22,7 @@ const CLAUSES: Record<FaultKind, string> = {
   patchDrift: '{host} received updates that the other nodes do not have',
   nicFailure: '{host} lost an adapter on {network}',
   networkDown: '{network} went down',
-  partition: '{host} [was|were] cut off from the other nodes',
+  partition: '{host} [was|were] cut off from the rest of the cluster',
   split: '{subject} lost contact with the other nodes',
   trunkLoss: 'the trunk between the switches was cut',
   pairLoss: '{subject} lost contact with each other',

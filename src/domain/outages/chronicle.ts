@@ -18,11 +18,17 @@ export type ChronicleLane = {
   isOpen: boolean;
 };
 
-/** `text` is a sentence without a period. `isCause`: the headline of a report is about it. */
-export type Moment = { at: SimMs; isFault: boolean; text: string; isCause?: boolean };
+/** `text` is a sentence without a period. `isCause`: the headline of a report is about it. `note`: whole sentences on what it did. */
+export type Moment = { at: SimMs; isFault: boolean; text: string; isCause?: boolean; note?: string };
 
-/** `stretches`: the times that are drawn. `marks` have numbers, and all other events are `ticks`. */
-export type Chronicle = { stretches: TimeAxis[]; lanes: ChronicleLane[]; marks: Moment[]; ticks: SimMs[] };
+/** `stretches`: the times that are drawn. `marks` have numbers, and all other events are `ticks`. `away`: the hosts that were taken out of service. */
+export type Chronicle = {
+  stretches: TimeAxis[];
+  lanes: ChronicleLane[];
+  away: Pick<ChronicleLane, 'name' | 'bars' | 'result'>[];
+  marks: Moment[];
+  ticks: SimMs[];
+};
 
 /** Planned downtime up to this length is the pause of a live migration, which users do not notice. */
 export const LONGEST_PAUSE_MS = 2 * SECOND;

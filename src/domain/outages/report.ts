@@ -48,10 +48,11 @@ export type Harm = Weighed &
     ms: SimMs;
     cause: string;
     event: FactId;
-    /** When the first machine went down. */
-    from?: SimMs;
-    /** All its causes, if `cause` has room for only one. */
-    allCauses?: string;
+
+    /** Sentences on the causes for which `cause` has no room. */
+    background?: string;
+    /** The shortest outage, if it is far below `ms`. */
+    shortestMs?: SimMs;
     /** The events that `cause` tells. */
     causes: FactId[];
     /** The other events that contributed, including later ones. */
@@ -61,8 +62,9 @@ export type Harm = Weighed &
     isAutomatic: boolean;
     /** How its machines came back, if all did so on other hosts. */
     moved?: false | 'restarted' | 'running';
-    /** Those that planned work had stopped before the fault. */
-    earlier?: { names: string[]; from: SimMs };
+
+    /** All its machines are running without a link. */
+    isUnreachable?: boolean;
     /** All were down for the same time. */
     isEven?: boolean;
     /** The repair, failover or start of the cluster that ended it. */
@@ -77,11 +79,20 @@ export type Harm = Weighed &
     }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;
-    /** If they are down for different causes: the machines of each, the most first. */
-    parts?: { names: string[]; cause: string }[];
-    /** The first of these came last, and would have taken all of them down. */
-    isOvertaking?: boolean;
   };
+
+/**
+ * Outages of several causes that ran into each other, so that no count or time belongs to one cause alone. `events` has
+ * their roots. `down`: the machines that are not back. `causes` are in order, as clauses. `before`: the single machines that were
+ * down already when the first of these hit them too.
+ */
+export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size'> & {
+  events: FactId[];
+  down: string[];
+  shortestMs: SimMs;
+  causes: { event: FactId; at: SimMs; text: string }[];
+  before: { name: string; at: SimMs; text: string }[];
+};
 
 /** `action` caused it, and is a noun. `done` can follow "an administrator". Both can be empty. */
 export type PlannedDowntime = {
@@ -109,15 +120,15 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   vms: number;
   /** The worst first: what is still down, the lost work, and the three failures with the most downtime. */
   harms: Harm[];
+  tangles: Tangle[];
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
   /** The planned downtime that continues, and the longest other one. */
   stopped: PlannedDowntime | null;
   planned: PlannedDowntime | null;
   /** The repair of the fault whose machines are still down. */
   repair: Pick<Moment, 'at' | 'text'> | null;
-  /** What holds most of the machines that are still down, and what prolonged the outages of the headline. Empty if the cause says so. */
+  /** What holds most of the machines that are still down. Empty if the cause says so. */
   blocker: string;
-  reason: string;
   /** Says so if a node that was cut off has kept quorum. */
   survivor: string;
   /** Why one of the longest outages took so long, if no event shows that. */
@@ -128,13 +139,11 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   needsOnlyStarts: boolean;
   /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
   wasWeakened: boolean;
-  /** The most machines that were down together, planned or not. */
-  peak: { count: number; at: SimMs };
+
   /** The faults that are over, as clauses. */
   pastFaults: string[];
   pastSiteLosses: string[];
-  /** The longest time without replication between arrays, if it is over. */
-  unreplicated: { ms: SimMs; cause: string } | null;
+
   /** The hosts that are booting after a fault. */
   starting: string[];
   /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */
@@ -166,6 +175,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The machines whose I/O is paused at the end, with the reason and what will happen. */
   frozen: string[];
   whyFrozen: string;
+  /** The fault that had already frozen machines when that of the headline came. */
+  frozenBefore: { count: number; at: SimMs; cause: string } | null;
   /** The worst pause of I/O that ended without an outage. */
   freeze: { count: number; ms: SimMs; cause: string } | null;
   chronicle: Chronicle;
@@ -175,16 +186,19 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** For the head, as clauses: what one more failure would do and why, and the other open faults, the worst first. `sentence` is a `result` that needs a capital letter. */
-  risk: { result: string; why: string; sentence?: string; isOfData?: true; isPlanned?: boolean } | null;
+  /** For the head, as a clause: the worst danger to the data. `isOfData`: their last copy is in use. */
+  risk: { result: string; why?: string; isOfData?: true } | null;
+  /** What the loss of one more node would do, and why, as clauses. `why` can be empty. */
+  nextLoss: { result: string; why: string } | null;
+  /** The worst first. `text` tells how one began, and `state` how it stands. `isReason`: it is behind `nextLoss`. */
   openFaults: {
     state: string;
-    detail: string;
-    isSite: boolean;
+    text: string;
     event: FactId;
     at: SimMs;
-    text: string;
+    isSite: boolean;
     isMinor: boolean;
+    isReason: boolean;
   }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

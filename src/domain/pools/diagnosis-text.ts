@@ -1,7 +1,14 @@
 /** What a diagnosis says about a storage pool. */
-import { formatDuration } from '../../format/format.ts';
 import { withDetail, type Predicate } from '../diagnosis/predicate.ts';
-import { clauses, namesOf, sentences, verbsFor, type Explanation, type Words } from '../diagnosis/wording.ts';
+import {
+  clauses,
+  namesOf,
+  sentences,
+  verbsFor,
+  type Explanation,
+  type Words,
+  aboutText,
+} from '../diagnosis/wording.ts';
 import type { ArrayId, HostId, LunId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 
@@ -80,7 +87,7 @@ export const poolLine = (
       ? { text }
       : withDetail(
           text,
-          `${it.spare > 0 ? 'postpone the maintenance of other servers' : 'do not restart another server'} for ${formatDuration(Math.max(0, until - words.now))}`,
+          `${it.spare > 0 ? 'postpone the maintenance of other servers' : 'do not restart another server'} for ${aboutText(Math.max(0, until - words.now))}`,
         );
   const lines: Record<typeof it.why, [name: string, Predicate]> = {
     noQuorum: [pool, withDetail('has no quorum', 'its volumes are offline')],

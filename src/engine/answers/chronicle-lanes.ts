@@ -2,22 +2,29 @@
 import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { BAR_KINDS, LONGEST_PAUSE_MS, type Bar, type ChronicleLane } from '../../domain/outages/chronicle.ts';
+import {
+  BAR_KINDS,
+  LONGEST_PAUSE_MS,
+  type Bar,
+  type ChronicleLane,
+  type Chronicle,
+} from '../../domain/outages/chronicle.ts';
 import { wholeOutages, downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
-import { sumOf } from '../../format/numbers.ts';
+import { sumOf, clamp } from '../../format/numbers.ts';
 import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
+import { absencesIn } from './absences.ts';
 
 type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; isStarting?: boolean };
 /** `outages` differ from `spans` if one outage is drawn in several parts. */
 type Row = { name: string; members: number; spans: Span[]; outages?: Span[] };
 export type Homes = ReadonlyMap<VmId, HostId>;
 
-const MOST = { broken: 4, services: 7, machines: 4 };
+const MOST = { broken: 4, services: 7, machines: 4, away: 3, all: 15 };
 const OTHERS = { Broken: 'other parts', Services: 'other services', Machines: 'other machines' };
 
 const lasts = ({ to, kind }: Span): boolean => to === null && (kind === 'failure' || kind === 'broken');
@@ -52,7 +59,9 @@ const partOf = ({ ids, data }: Fact, world: World): string => {
 
 /** A host is out until it has booted, which is minutes after its power is back. */
 const bootOf = ({ id, ids }: Fact, facts: readonly Fact[]): Fact | undefined =>
-  facts.find((it) => it.id > id && it.kind === 'hostBooted' && it.ids.host === ids.host);
+  facts.find(
+    (it) => it.id > id && (it.kind === 'hostBooted' || it.kind === 'hostStarted') && it.ids.host === ids.host,
+  );
 
 /** A fault that needs no repair has only a mark, unless it stops a host. */
 const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
@@ -118,11 +127,11 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
       if (it.planned && hasFailures) return 'with planned stops';
       const root = chainOf(world.history, it.because).at(0);
       if (rank === 0 && !it.planned && root?.ids.vm === it.vm) return it.vm;
-      // Without their array, machines go from node to node, so the first host says nothing about them.
-      const isOfArray = level === 'id' && root?.data?.kind === 'arrayDown';
-      const esx = (level !== 'id' || isOfArray) && host && world.hosts[host]?.esx?.cluster;
+      // These faults hit a whole cluster, so the host says nothing about a machine.
+      const isOfAll = level === 'id' && ['arrayDown', 'sitePowerLoss'].includes(String(root?.data?.kind));
+      const esx = (level !== 'id' || isOfAll) && host && world.hosts[host]?.esx?.cluster;
       if (esx) return `in ${esx}`;
-      const place = host && (world.hosts[host]?.[isOfArray ? 'cluster' : level] ?? host);
+      const place = host && (world.hosts[host]?.[isOfAll ? 'cluster' : level] ?? host);
       return place ? `${place === host ? 'on' : 'in'} ${nameOf(place)}` : 'added later';
     }),
   );
@@ -171,7 +180,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
         : '';
 
   const down = outages.filter(({ to }) => to === null).length;
-  if (down > 0) return down < members ? `${formatCount(down)} down` : 'Still down';
+  if (down > 0) return down < members ? `${formatCount(down)} still down` : 'Still down';
 
   return outages.length === 0
     ? spans.some(({ to }) => to === null)
@@ -220,18 +229,55 @@ type Sources = {
   outages: readonly AnyOutage[];
   services: readonly RecentDowntime[];
   homes: Homes;
+  /** How many events are told beside the lanes, on a page of limited size. */
+  events: number;
 };
 
-export const lanesOf = (world: World, { facts, outages, services, homes }: Sources): ChronicleLane[] => {
+export const lanesOf = (
+  world: World,
+  { facts, outages, services, homes, events }: Sources,
+): ChronicleLane[] => {
   const broken = lanesIn('Broken', brokenRows(world, facts), MOST.broken, world.now);
-  const machines = lanesIn('Machines', machineRows(world, outages, homes), MOST.machines, world.now);
+  // Beside anything else, the second of a live migration only distracts.
+  const drawn =
+    broken.length === 0 && outages.every(isPause) ? outages : outages.filter((it) => !isPause(it));
+  const machines = lanesIn('Machines', machineRows(world, drawn, homes), MOST.machines, world.now);
   const rows = services.map(({ of, spans: all }) => {
     const spans = all.filter(
-      ({ from, to }) =>
-        (to ?? Infinity) - from > LONGEST_PAUSE_MS ||
+      ({ from, to, kind }) =>
+        (to ?? (kind === 'planned' ? world.now : Infinity)) - from > LONGEST_PAUSE_MS ||
         all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to)),
     );
     return { name: of, members: 1, spans, outages: wholeOutages(spans) };
   });
-  return [...broken, ...lanesIn('Services', rows, MOST.services, world.now), ...machines];
+  const room = clamp(MOST.all - 1 - events - broken.length - machines.length, MOST.machines, MOST.services);
+  return [...broken, ...lanesIn('Services', rows, room, world.now), ...machines];
+};
+
+const AWAY = {
+  evicted: 'Evicted',
+  off: 'Not running',
+  maintenance: 'Maintenance',
+  paused: 'Paused',
+} as const;
+
+/** They get the room that the `others` have left. If that is too little for one lane each, all share one. */
+export const awayLanesOf = (world: World, facts: readonly Fact[], others: number): Chronicle['away'] => {
+  const [all, room] = [absencesIn(world, facts), Math.min(MOST.away, MOST.all - others)];
+  const byHost = [...Map.groupBy(all, ({ host }) => nameIn(world)(host))];
+  const rows = byHost.length <= room ? byHost : [[`${formatCount(byHost.length)} hosts`, all] as const];
+  return rows.slice(0, room).map(([name, own]) => {
+    const open = own.filter(({ end }) => !end);
+    const spans = own.map(({ why, begin, end }): Span => ({
+      from: (why === 'maintenance' && chainOf(world.history, begin.id).at(0)?.at) || begin.at,
+      to: end?.at ?? null,
+      kind: 'planned',
+    }));
+    const state = Object.entries(AWAY).find(([why]) => open.some((it) => it.why === why))?.[1] ?? '';
+    return {
+      name,
+      bars: barsOf({ name, members: 1, spans }, world.now),
+      result: state && own === all ? `${new Set(open.map(({ host }) => host)).size} still out` : state,
+    };
+  });
 };

@@ -15,23 +15,24 @@ import { sumOf } from '../../format/numbers.ts';
 import { openOutages, type AnyOutage } from '../business/incidents.ts';
 import { allFacts, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
-import { lanesOf, type Homes } from './chronicle-lanes.ts';
+import { lanesOf, type Homes, awayLanesOf } from './chronicle-lanes.ts';
 import { rootOf } from './incident-list.ts';
 import { isAction, isTold, sharedText } from './moments.ts';
 import { serviceDowntime } from './recent.ts';
 import { onFrozen } from '../kernel/frozen.ts';
 import { jobLabel } from '../../domain/actions.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
 
 const MOST_MARKS = 10;
 /** In percent of the width: about two pixels on paper. */
 const FINEST = 0.4;
 
-/** `causes`: the events that the head of a report is about, that of its headline first. `notes`: a second sentence for some marks, where there is room. */
+/** `causes`: the events that the head of a report is about, that of its headline first. `noteOn`: what the events of a mark did. */
 type Past = {
   facts: readonly Fact[];
   outages: readonly AnyOutage[];
   causes: readonly FactId[];
-  notes?: ReadonlyMap<FactId, string>;
+  noteOn?: (events: readonly Fact[]) => string;
 };
 
 /** Ids follow the order of the file. */
@@ -67,7 +68,7 @@ const repeatsIn = (facts: readonly Fact[]): Fact[][] => {
   return groups;
 };
 
-const marksOf = (world: World, { facts, outages, causes, notes }: Past): Moment[] => {
+const marksOf = (world: World, { facts, outages, causes, noteOn }: Past): Moment[] => {
   const weights = weightsOf(world, outages);
   // The result of an action, such as a failover to a replica, says more than its request in the same instant.
   const requests = new Set<FactId>();
@@ -90,12 +91,8 @@ const marksOf = (world: World, { facts, outages, causes, notes }: Past): Moment[
     .map(({ group }) => ({
       at: group[0].at,
       isFault: !isAction(group[0]),
-      text: [
-        sharedText(group, world),
-        group.length === 1 && facts.length <= MOST_MARKS / 2 && notes?.get(group[0].id),
-      ]
-        .filter(Boolean)
-        .join('. '),
+      text: sharedText(group, world),
+      ...(noteOn && { note: noteOn(group) }),
       ...(group.some(({ id }) => id === causes[0]) && { isCause: true }),
     }));
 };
@@ -115,6 +112,11 @@ const coarse = (bars: readonly Bar[], placeOf: (at: SimMs) => number): Bar[] => 
   return joined;
 };
 
+/** Without any power, clusters and pools stop as a matter of course. */
+const isObvious = ({ history }: World, { id, kind }: Fact): boolean =>
+  (kind === 'clusterDown' || kind === 'poolQuorumLost') &&
+  chainOf(history, id).at(0)?.data?.kind === 'sitePowerLoss';
+
 const remembered = (world: World): Past => ({
   facts: allFacts(world.history),
   outages: [...world.outages.past, ...openOutages(world)],
@@ -123,18 +125,27 @@ const remembered = (world: World): Past => ({
 
 export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced<Chronicle> {
   const services = yield* serviceDowntime(world);
-  const lanes = lanesOf(world, { ...past, services, homes: homesIn(scenario) });
+  const lanes = lanesOf(world, {
+    ...past,
+    services,
+    homes: homesIn(scenario),
+    events: past.noteOn ? past.facts.filter(isTold).length : 0,
+  });
   yield;
   const roots = new Set(past.outages.flatMap((it) => (it.planned ? [] : rootOf(world.history, it))));
   const facts = past.facts.filter(
     (fact) =>
-      (isTold(fact) && fact.data?.command !== jobLabel('configureVm')) ||
+      (isTold(fact) && !isObvious(world, fact) && fact.data?.command !== jobLabel('configureVm')) ||
       roots.has(fact.id) ||
       past.causes.includes(fact.id),
   );
   const bars = lanes.flatMap((lane) => lane.bars);
+  const away = awayLanesOf(world, past.facts, lanes.length);
   const stretches = stretchesAround(
-    [...facts.map(({ at }) => at), ...bars.flatMap(({ from, to }) => [from, to])],
+    [
+      ...facts.map(({ at }) => at),
+      ...[...bars, ...away.flatMap((lane) => lane.bars)].flatMap(({ from, to }) => [from, to]),
+    ],
     world.now,
     (at) =>
       bars.some(
@@ -143,11 +154,16 @@ export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced
       ),
   );
   const { placeOf } = scaleOf(stretches);
-  const marks = marksOf(world, { ...past, facts });
+  const isTroubled = facts.some(faultOf);
+  const marks = marksOf(world, {
+    ...past,
+    facts: facts.filter((it) => !isTroubled || roots.has(it.id) || it.data?.command !== jobLabel('backUpVm')),
+  });
   const others = facts.filter(({ at }) => marks.every((mark) => mark.at !== at));
   return {
     stretches,
     lanes: lanes.map((lane) => ({ ...lane, bars: coarse(lane.bars, placeOf) })),
+    away: away.map((lane) => ({ ...lane, bars: coarse(lane.bars, placeOf) })),
     marks,
     ticks: [...new Map(others.map(({ at }) => [Math.round(placeOf(at) / FINEST), at])).values()],
   };

@@ -15,6 +15,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import { titleIn } from './titles.ts';
 import { lossText } from '../../domain/replication/loss.ts';
+import { changesAbsence } from './absences.ts';
 
 const FAILURES = new Set<FactName>([
   'faultInjected',
@@ -37,8 +38,8 @@ const ACTIONS = new Set<FactName>([
 
 const hasMark = ({ kind }: Fact): boolean => FAILURES.has(kind) || ACTIONS.has(kind);
 
-/** What a chronicle needs. The boot of a host ends its bar. */
-export const isNotable = (fact: Fact): boolean => hasMark(fact) || fact.kind === 'hostBooted';
+/** What a chronicle needs. The boot of a host also ends the bar of its fault. */
+export const isNotable = (fact: Fact): boolean => hasMark(fact) || changesAbsence(fact);
 
 /** A fault that ends with a cause was not repaired: a hung guest, for example, lost power with its host. */
 export const isTold = (fact: Fact): boolean =>

@@ -15,6 +15,7 @@ import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { takesGround } from './outage-setbacks.ts';
 import { poolCircumstancesIn } from './pool-circumstances.ts';
+import { witnessKind } from '../../domain/clusters/quorum.ts';
 
 /** `tookWitness`: the events with which it cost a cluster its witness, as the loss of a network or an array can. */
 type Span = { injected: Fact; healedBy: FactId; tookWitness?: Fact[] };
@@ -122,6 +123,24 @@ const tookVote = (world: World, fact: Fact, stop: Fact, decision: Fact | null | 
   return counts && (cluster ?? world.hosts[host!]?.cluster) === stop.ids.cluster;
 };
 
+/** Whether a fault cut a remaining node off from a witness that another node held, so that no event tells of its loss. */
+const hidWitness = (
+  { clusters, hosts, networks }: World,
+  fact: Fact,
+  root: Fact,
+  { ids, data }: Fact,
+): boolean => {
+  const { host, network } = fact.ids;
+  const cluster = clusters[ids.cluster!];
+  if (!cluster?.witness || !host || host === root.ids.host || hosts[host]?.cluster !== cluster.id)
+    return false;
+  // One node was left, and the witness would have been enough.
+  if (data!.votes !== 1 || data!.need !== 2) return false;
+  return witnessKind(cluster.quorumModel) === 'disk'
+    ? faultOf(fact) === 'hostStorageLoss'
+    : faultOf(fact) === 'nicFailure' && networks[network!].purpose === 'parent';
+};
+
 const clusterOf = ({ vms, groups, removed }: World, vm: VmId): ClusterId | undefined => {
   if (!Object.hasOwn(vms, vm)) return removed[vm]?.cluster;
   const { group } = vms[vm];
@@ -188,6 +207,7 @@ export const circumstancesIn = (world: World) => {
         const wasNeeded = ({ id, ids }: Fact) =>
           decision?.kind === 'quorumLost' && id < stop.id && ids.cluster === stop.ids.cluster;
         if (tookWitness.some(wasNeeded) || tookVote(world, injected, stop, decision)) return true;
+        if (decision?.kind === 'quorumLost' && hidWitness(world, injected, root, decision)) return true;
       }
       return isConnection && wasInEffect(because) && tookSpare(world, injected, root, host);
     };

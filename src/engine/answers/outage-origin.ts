@@ -14,12 +14,12 @@ const isOfMachine = ({ kind, ids }: Fact): boolean =>
 
 /**
  * Returns the chain of the event with which a virtual machine was stopped or moved on purpose. A job that had to wait for a
- * regroup goes on with the causes of that regroup, so its own action takes their place.
+ * regroup, or whose last move a fault has ended, goes on with the causes of that, so its own action takes their place.
  */
 export const plannedChain = ({ history, jobs }: World, id: FactId): Fact[] => {
   const chain = chainOf(history, id);
   const waited = chain.findLastIndex(
-    ({ kind }) => kind === 'regroupStarted' || FACTS[kind].area === 'quorum',
+    ({ kind }) => kind === 'migrationFailed' || kind === 'regroupStarted' || FACTS[kind].area === 'quorum',
   );
   if (waited < 0 || chain[0].kind === 'ordered' || chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)))
     return chain;

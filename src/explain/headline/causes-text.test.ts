@@ -20,7 +20,7 @@ it.each<[FaultKind, string]>([
   ['witnessShareDown', 'CLUSTER1 and CLUSTER2 lost their file share witnesses'],
   ['duplicateIP', 'CLUSTER1 and CLUSTER2 lost their IP addresses to other computers'],
   ['virtualNetworkMissing', 'HOST1 and HOST2 lost their virtual networks'],
-  ['partition', 'HOST1 and HOST2 were cut off from the other nodes'],
+  ['partition', 'HOST1 and HOST2 were cut off from the rest of the cluster'],
 ])('given %s twice, then the headline and Why? have the same plural', (kind, expected) => {
   const facts = [injected(kind, 1), injected(kind, 2)];
   expect(causesSentence(facts.map((fact) => causeOf([fact], nameOf)!))).toBe(`${expected}.`);

@@ -56,7 +56,7 @@ describe('the headline', () => {
     inject(lab.engine, { kind: 'partition', host: hostNamed(lab.engine, 'HVNODE03') });
     lab.after(20_000);
     expect(told(lab)).toMatch(
-      /^HVNODE03 was cut off from the other nodes\. .* HVCLUSTER01 kept quorum and now has 4 of 5 votes\./,
+      /^HVNODE03 was cut off from the rest of the cluster\. .* HVCLUSTER01 kept quorum and now has 4 of 5 votes\./,
     );
   });
 

@@ -100,14 +100,14 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   patchDrift: harmless('{host} has updates that the other nodes do not have'),
   nicFailure: harmless('{host} has no link to the {network} network', 'Needs Attention'),
   networkDown: harmless('The {network} network is down: no host has a link to it', 'Needs Attention'),
-  partition: nodeLost('{host} was cut off from the other nodes', SEPARATE_NETWORKS, {
-    problem: '{host} is cut off from the other nodes',
+  partition: nodeLost('{host} was cut off from the rest of the cluster', SEPARATE_NETWORKS, {
+    problem: '{host} is cut off from the rest of the cluster',
   }),
   split: nodeLost('{host} lost contact with the other nodes', SEPARATE_NETWORKS, {
-    problem: '{host} is cut off from the other nodes',
+    problem: '{host} is cut off from the rest of the cluster',
   }),
   trunkLoss: nodeLost('trunk between the switches was cut', 'second trunk', {
-    problem: '{host} is cut off from the other nodes',
+    problem: '{host} is cut off from the rest of the cluster',
   }),
   pairLoss: nodeLost('{host} and {other} lost contact with each other', SEPARATE_NETWORKS, {
     problem: '{host} and {other} cannot reach each other',

@@ -29,7 +29,7 @@ export function OutageTimeline() {
     <section className="outages-timeline" aria-label="What happened">
       <ChroniclePicture {...drawn} shownAt={shownAt} />
       <div>
-        <ChronicleKey lanes={chronicle.lanes} />
+        <ChronicleKey chronicle={chronicle} />
         <ChronicleMarks {...drawn} />
       </div>
     </section>

@@ -14,6 +14,8 @@ const noteOf = (
   { currency, perHour, hasOthers, isGrowing }: PeriodCost,
   incident: Incident | null,
 ): string => {
+  // Beside a planned downtime, the amount would be taken for the price of that alone.
+  if (hasOthers && incident?.planned) return 'several outages';
   if (perHour > 0) return `${isGrowing ? '' : 'earlier; '}now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
   return hasOthers

@@ -4,7 +4,7 @@ import type { Report } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
-import { minuteOf, is, sentence } from './head-phrases.ts';
+import { minuteOf, is, sentence, shortened, stoppedText } from './head-phrases.ts';
 
 const MOST_SERVICES = 4;
 
@@ -18,11 +18,10 @@ const named = (services: readonly string[]): string => {
 const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
   services.flatMap(({ name, isOpen, cause }) => (isOpen && !cause ? name : []));
 
-/** If all machines are down, so are their services. */
-export const missedText = ({ services, harms, vms }: Report): string | false => {
+export const missedText = ({ services }: Report): string | false => {
   const open = missedIn({ services });
 
-  return open.length > 0 && harms[0].names.length < vms && `Users are currently without ${named(open)}.`;
+  return open.length > 0 && `Users are currently without ${named(open)}.`;
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
@@ -53,8 +52,14 @@ export const servicesText = (report: Report): string | false => {
       : [],
   );
   const open = missedIn(report);
+  const reconnecting = report.services.flatMap(({ name, isOpen, reconnects }) =>
+    isOpen && reconnects ? name : [],
+  );
   if (worst.isOpen && !worst.cause && open.length > names.length)
-    return `Users are currently without ${named(open)}.`;
+    return sentences(
+      `Users are currently without ${named(open)}.`,
+      reconnecting.length > 0 && `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting.`,
+    );
   const which = named(names);
   if (worst.isOpen && worst.reconnects && worst.cause)
     return `Users have been without ${which} since ${minuteOf(report, worst.from)}, when ${worst.cause}. That is repaired, and ${listed(names, 3)} ${is(names)} reconnecting.`;
@@ -82,5 +87,35 @@ export const degradedText = (report: Report): string | false => {
   const time = isOpen
     ? `${names.length > 1 ? 'have' : 'has'} been degraded since ${minuteOf(report, from)}`
     : `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
-  return sentence(`${named(names)} ${time}${cause && ` because ${cause}`}`);
+  return sentence(
+    `${names.length > 1 ? listed(names, 3) : named(names)} ${time}${cause && ` because ${cause}`}`,
+  );
+};
+
+/** Planned downtime that continues: the headline, why, and what users lack. */
+export const stoppedTexts = (report: Report) => [
+  stoppedText(report),
+  shortened(report.blocker) || report.stopped?.why,
+  report.services.some(({ isOpen }) => isOpen)
+    ? servicesText(report)
+    : report.degraded?.isOpen && degradedText(report),
+];
+
+/** Why services were down for longer than the machines of an outage. */
+export const reconnectText = ({ services }: Report, from: SimMs, ms: SimMs): string => {
+  const own = services.filter(
+    (it) =>
+      it.reconnects &&
+      !it.isOpen &&
+      !it.cause &&
+      from <= it.from &&
+      it.from < from + ms &&
+      it.ms > ms + 10 * SECOND &&
+      it.ms < ms + 1.5 * MINUTE,
+  );
+  if (own.length === 0) return '';
+  return `${listed(
+    own.map(({ name }) => name),
+    3,
+  )} had to reconnect, and ${own.length > 1 ? 'were down for up to' : 'was down for'} ${formatDuration(own[0].ms)}.`;
 };

@@ -35,7 +35,7 @@ export const markdownOf = (
   const sections = {
     'What happened': table(
       ['Time', 'Event'],
-      report.moments.map((it) => [clock(it.at), it.text]),
+      report.moments.map((it) => [clock(it.at), it.note ? `${it.text}. ${it.note}` : it.text]),
     ),
     'What users noticed': table(
       ['Service', 'From', 'Time in each state', 'Cause', 'Effect'],

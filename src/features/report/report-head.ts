@@ -1,205 +1,245 @@
-/** The headline of a report, and the sentences below it. */
-import { sentences } from '../../domain/diagnosis/wording.ts';
-import type { Harm, Report } from '../../domain/outages/report.ts';
+/**
+ * The headline of a report, and the few sentences below it: why or how it ended, the worst other outage, and where things
+ * stand. Whatever else an event did stands beside that event in the timeline.
+ */
 import { MINUTE } from '../../domain/units.ts';
 import { calmHead } from './calm-head.ts';
 import {
-  minuteOf,
-  shortened,
-  plannedText,
-  LONGEST_CAUSES,
-  stoppedText,
-  sentence,
-  riskTexts,
-  frozenText,
+  worstService,
+  missedText,
+  stoppedTexts,
+  servicesText,
+  reconnectText,
+  degradedText,
+} from './head-services.ts';
+import {
   delayText,
-  otherFaultsText,
-  unreplicatedText,
+  sentence,
+  plannedText,
+  stoppedText,
+  minuteOf,
+  frozenText,
+  shortened,
+  countOf,
 } from './head-phrases.ts';
-import { missedText, worstService, servicesText, degradedText } from './head-services.ts';
-import { harmText, joined, inSentence, furtherText, causesTexts } from './harm-text.ts';
-import { inOrder, AFTER_CAUSE_MS, courseTexts, plannedBeside, peakBeyond } from './head-course.ts';
+import { otherText, harmText, downText, joined, twinsText } from './harm-text.ts';
+import { protectionText, lostSiteText, separateFaultsText } from './head-protection.ts';
+import { sentences, clauses } from '../../domain/diagnosis/wording.ts';
+import type { Report, Harm, PlannedDowntime } from '../../domain/outages/report.ts';
 
 /** In letters: three lines. */
 const LONGEST_HEADLINE = 165;
 
-/** Lost work shares the headline with what is still down. */
-const failureHead = (report: Report) => {
-  const { harms, vms, planned, blocker, longestOutage } = report;
-  const told = [...joined(harms)];
-  const first = told.splice(0, told.at(1)?.importance === 'workLost' ? 2 : 1);
-  const [head] = first;
-  const { back = 0 } = head;
-  const repair = report.repair ?? (!head.isOpen && head.repair);
-  const isSmall = ({ names }: Harm) => 3 * names.length < head.names.length;
-  const setbacks = (head.setbacks ?? []).filter(
-    ({ event }) =>
-      !head.causes.includes(event) &&
-      harms.every((it) => (isSmall(it) && !it.isOpen) || !it.causes.includes(event)),
-  );
-  const isDown = head.importance === 'stillDown';
-  const stopped = [
-    stoppedText(report, isDown),
-    !isDown && (shortened(blocker) || (report.stopped?.why ?? '')),
-  ];
-  // Planned downtime is what is still down if it is stuck, or has outlasted every failure and keeps users from working.
-  const leads =
-    head.importance === 'outage' &&
-    (blocker !== '' ||
-      ((longestOutage?.isOpen || (report.stopped?.names.length ?? 0) >= head.names.length) &&
-        report.services.some(({ isOpen }) => isOpen)));
-  const further = told
-    .filter((it) => furtherText(it, head, report) && setbacks.every(({ event }) => event !== it.event))
-    .filter(
-      (it, _, all) =>
-        it.names.length > 1 ||
-        !all.some((other) => other.ms >= it.ms && it.setbacks?.some(({ event }) => event === other.event)),
-    )
-    .slice(0, report.chronicle.marks.length > 6 ? 1 : 2)
-    .sort((a, b) => a.at - b.at);
-  // A later fault that is not repaired keeps them down as much as the first.
+/** The largest of the other outages, and one that took longer than any told so far. */
+const othersIn = (others: readonly Harm[], worst: Pick<Harm, 'at' | 'ms'>, report: Report): string[] =>
+  others
+    .filter((it, i) => i === 0 || it.ms > Math.max(worst.ms, others[0].ms) || 2 * it.size > others[0].size)
+    .sort((a, b) => a.at - b.at)
+    .map((it, i) => otherText(it, i === 0 ? worst : null, report));
+
+/** What happened during the longest outage of a harm, in order. */
+const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
+  [
+    ...(harm.setbacks ?? [])
+      .filter(
+        ({ isOfLongest, event }) =>
+          !harm.causes.includes(event) && (isOfLongest || report.harms.every((it) => it.event !== event)),
+      )
+      .slice(0, 2)
+      .map(({ at, text }) => ({ at, text: `At ${minuteOf(report, at)}, during the outage, ${text}.` })),
+    ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
+  ]
+    .sort((a, b) => a.at - b.at)
+    .map(({ text }) => text);
+
+const whyTexts = (harm: Harm, report: Report) => [
+  harm.causes.length === 1 && report.survivor,
+  harm.background,
+  harm.causes.length === 1 &&
+    report.frozenBefore &&
+    `${report.frozenBefore.count === 1 ? 'One machine' : countOf(report.frozenBefore.count, report.vms)} had already been frozen since ${minuteOf(report, report.frozenBefore.at)}, when ${report.frozenBefore.cause}.`,
+];
+
+/** Lost work shares the headline with what is still down, and so does a far larger outage. */
+const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
+  const { risk, openFaults, frozen } = report;
+  const loss = rest.find(({ importance }) => importance === 'workLost');
+  const others = rest.filter((it) => it !== loss && (!it.isOpen || it.importance === 'stillDown'));
+  // Once the first fault is repaired, a later one is what keeps them down.
   const lasting =
-    isDown && back === 0 && head.cause.length < LONGEST_CAUSES && !head.parts
-      ? setbacks
-          .filter(
-            (it) =>
-              it.isOfLongest &&
-              it.repairedAt === undefined &&
-              report.openFaults.some(({ event }) => event === it.event),
-          )
-          .slice(0, 1)
-      : [];
-  if (lasting.length > 0) first[0] = { ...head, cause: `${head.cause}, and then ${lasting[0].text}` };
-  const isDelayed = head.causes.includes(report.delay?.event ?? -1);
-  const failure = `${first.map((it, i) => harmText(it, i === 0 ? vms : undefined)).join(', and ')}.`;
+    report.repair &&
+    head.setbacks?.find(
+      ({ isOfLongest, event }) => isOfLongest && openFaults.some((it) => it.event === event),
+    );
+  const down = `${downText(lasting ? { ...head, cause: `${head.cause}, and then ${lasting.text}` } : head, report)}${loss ? `, and ${harmText(loss)}` : ''}.`;
+  const texts = othersIn(others, head, report);
+  const isShared =
+    texts.length === 1 &&
+    others[0].names.length > head.names.length &&
+    others[0].size > head.ms * head.names.length &&
+    `${down}${texts[0]}`.length < LONGEST_HEADLINE;
+  const site = openFaults.find(({ isSite, event }) => isSite && others.some((it) => it.event === event));
+  const told = [
+    sentences(down, isShared && texts[0]),
 
-  const frozen = frozenText(report);
-  const service = worstService(report);
-  const isUnserved =
-    head.importance === 'outage' &&
-    !leads &&
-    Boolean(service && (service.needsRepair || (service.cause && service.ms > 2 * (longestOutage?.ms ?? 0))));
-  // Planned work that went wrong can cost far more than the failure.
-  const isOutweighed =
-    head.importance === 'outage' &&
-    !leads &&
-    planned &&
-    (planned.held || report.delay?.isPlanned) &&
-    planned.ms * planned.names.length > 2 * head.size;
-  const isOvertaken = isOutweighed || isUnserved || (head.importance === 'outage' && frozen.length > 0);
-  // What is still down shares the headline with a far larger outage, and an outage with one that was about as bad.
-  const larger = further.find(
-    (it) =>
-      (isDown
-        ? it.names.length > head.names.length && it.size > 2 * head.ms * head.names.length
-        : !leads &&
-          !isOvertaken &&
-          !repair &&
-          head.importance === 'outage' &&
-          (2 * it.size > head.size || it.ms > head.ms)) &&
-      `${failure}${furtherText(it, head, report)}`.length < LONGEST_HEADLINE,
-  );
-  const past = `Starting at ${minuteOf(report, head.from ?? head.at)}, ${inSentence(head, report)}.`;
-  const shares =
-    leads &&
-    head.names.length > 2 * (report.stopped?.names.length ?? 1) &&
-    `${stopped[0]}${past}`.length < LONGEST_HEADLINE;
-  const isAllDown =
-    isDown && head.names.length + (report.stopped?.names.length ?? 0) === vms && head.names.length < vms - 1;
-  const isOver = !isDown && frozen.length === 0;
-  const isToldBack = !leads && !larger && head.isAutomatic;
-  return [
-    ...(isOvertaken ? frozen : []),
-    isUnserved && servicesText(report),
-    isOutweighed && [plannedText(planned, vms), planned.held],
-    ...(leads ? [sentences(stopped[0], shares && past), stopped[1], servicesText(report)] : []),
-    leads || isOvertaken
-      ? !shares && past
-      : sentences(
-          failure,
-          larger ? furtherText(larger, head, report) : isAllDown && 'All others are down for planned work.',
-        ),
-    ...causesTexts(head, report),
-    courseTexts(
-      repair,
-      setbacks.filter((it) => !lasting.includes(it)),
-      report,
-    ),
-    isDelayed && !(isDown && blocker) && delayText(report),
-    isDown && (larger ?? !isAllDown) && stopped[0],
-    isDown && missedText(report),
-    isDown && shortened(blocker),
-
-    isToldBack &&
-      `${head.names.length === 1 ? head.names[0] : 'The machines'} ${head.moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${head.moved === 'running' ? ' by moving off the host, without a restart' : ''}.`,
-
-    inOrder([
-      ...further
-        .filter((it) => it !== larger)
-        .map((it) => ({ at: it.at, text: furtherText(it, head, report) })),
-      ...(isOutweighed ? [] : plannedBeside(head, report)),
-      ...peakBeyond([head, ...further], report),
-      ...(report.delay && !isDelayed
-        ? [{ at: report.delay.from + AFTER_CAUSE_MS, text: delayText(report) }]
-        : []),
-      ...(service && !leads && !isUnserved && !service.isOpen
-        ? [
-            {
-              at: Math.abs(service.from - head.at) <= MINUTE ? -1 : service.from + AFTER_CAUSE_MS,
-              text: servicesText(report),
-            },
-          ]
-        : []),
-    ]),
-    ...(leads
-      ? []
-      : [
-          ...(isDown || !stopped[0] ? [] : [`Separately, ${stopped[0]}`, stopped[1]]),
-          !isUnserved && service?.isOpen && servicesText(report),
-        ]),
-
-    degradedText(report),
-    report.failedJob,
-    isOver && unreplicatedText(report),
-    !isOvertaken &&
-      frozen.length > 0 &&
-      `${isDown && report.frozen.length > 1 ? 'Another ' : ''}${frozen[0]}`,
-    isOver &&
-      !(isToldBack && further.length === 0) &&
+    ...whyTexts(head, report),
+    ...courseOf(head, report.repair, report),
+    shortened(report.blocker) || (head.causes.includes(report.delay?.event ?? -1) && delayText(report)),
+    head.isUnreachable &&
+      !report.blocker &&
+      frozen.length === 0 &&
       !report.stopped &&
-      !report.services.some(({ isOpen }) => isOpen) &&
-      (larger?.isAutomatic && head.isAutomatic && further.length === 1
-        ? 'All machines came back automatically.'
-        : 'No machine is down now.'),
-    isOver && riskTexts(report),
-    !isOver && report.risk?.isOfData && sentence(report.risk.result),
-    isDown &&
-      report.openFaults.flatMap(({ state, isSite, event }) =>
-        isSite && ![...head.causes, ...(head.circumstances ?? [])].includes(event) ? sentence(state) : [],
-      ),
-    isDown && otherFaultsText(report),
+      'The machines are running, but users cannot reach them.',
+    Boolean(head.back) && report.stopped && `Separately, ${stoppedText({ ...report, blocker: '' })}`,
+    head.names.length + (report.stopped?.names.length ?? 0) < report.vms && missedText(report),
+    worstService(report)?.cause && servicesText(report),
+    frozen.length > 0 && `${frozen.length > 1 ? 'Another ' : ''}${frozenText(report)[0]}`,
+    ...(isShared ? [] : texts),
+    site && sentence(site.state),
+    lostSiteText(report),
+    risk?.isOfData && sentence(risk.result),
+  ].filter(Boolean);
+  return [...told, told.length < 4 && separateFaultsText(report)];
+};
+
+/** What matters more than an outage that is over, with its time. */
+const worseThan = (head: Harm, report: Report) => {
+  const { frozen, stopped, planned, blocker, longestOutage, services, to } = report;
+  const service = worstService(report);
+  if (frozen.length > 0) return { at: to, ms: 0, texts: frozenText(report) };
+  // Planned downtime is what is still down if it is stuck, or has outlasted every failure and keeps users from working.
+  if (
+    stopped &&
+    (blocker ||
+      (stopped.names.length > 1 && stopped.ms * stopped.names.length > head.size) ||
+      ((longestOutage?.isOpen || stopped.names.length >= head.names.length) &&
+        services.some(({ isOpen }) => isOpen)))
+  )
+    return { at: stopped.from, ms: stopped.ms, texts: stoppedTexts(report) };
+  if (service && (service.needsRepair || (service.cause && service.ms > 2 * (longestOutage?.ms ?? 0))))
+    return { at: service.from, ms: service.ms, texts: [servicesText(report), stoppedText(report)] };
+  // Planned work that went wrong can cost far more than the failure.
+  if (
+    planned &&
+    (planned.held ||
+      report.delay?.isPlanned ||
+      (planned.ms > 2 * head.ms && planned.names.length > head.names.length)) &&
+    planned.ms * planned.names.length > 2 * head.size
+  )
+    return {
+      at: planned.from,
+      ms: planned.ms,
+      texts: [
+        plannedText(planned, report.vms),
+        planned.held || (delayText(report) ?? planned.why),
+        stoppedText(report),
+      ],
+    };
+  return null;
+};
+
+const returnText = ({ names, moved, repair }: Harm): string =>
+  `${names.length === 1 ? names[0] : 'The machines'} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}`;
+
+/** Where things stand. `back` says that the machines are back. */
+const presentTexts = (report: Report, back: string) => {
+  const isUnserved = report.services.some(({ isOpen }) => isOpen);
+  if (!report.stopped && !isUnserved && report.frozen.length === 0) return [protectionText(report, back)];
+  return [
+    report.stopped && `Separately, ${stoppedText(report)}`,
+    frozenText(report).at(0),
+    isUnserved && servicesText(report),
+    protectionText(report),
+  ];
+};
+
+const isLarger = (planned: PlannedDowntime, harm: Harm): boolean =>
+  planned.ms > harm.ms || planned.names.length > harm.names.length;
+
+const pastHead = (report: Report, harms: readonly Harm[]) => {
+  const [[head, ...others], { planned, vms }] = [harms, report];
+  const worse = head.importance === 'outage' && worseThan(head, report);
+  if (worse) {
+    const [[first, ...rest], texts] = [worse.texts, othersIn(harms.slice(0, 2), worse, report)];
+    // A failure shares the headline with planned downtime of fewer machines.
+    const isShared =
+      texts.length === 1 &&
+      head.names.length > 2 * (report.stopped?.names.length ?? Infinity) &&
+      `${first}${texts[0]}`.length < LONGEST_HEADLINE + 20;
+    return [
+      sentences(first, isShared && texts[0]),
+      ...rest,
+      ...(isShared ? [] : texts),
+      planned &&
+        planned.from !== worse.at &&
+        isLarger(planned, head) &&
+        `Separately, ${plannedText(planned)}`,
+      lostSiteText(report),
+      protectionText(report),
+    ];
+  }
+  // The figure below the headline would contradict it if a similar outage was a little longer.
+  const twin =
+    head.importance === 'outage'
+      ? others.find(
+          (it) =>
+            it.ms > head.ms &&
+            it.ms < 2 * head.ms &&
+            it.causes.length + head.causes.length === 2 &&
+            `${it.cause}${head.cause}`.length < 120 &&
+            Math.min(it.names.length, head.names.length) > 1,
+        )
+      : undefined;
+  const service = worstService(report);
+  const isDelayed = head.causes.includes(report.delay?.event ?? -1);
+  const isServiceApart =
+    service &&
+    !service.isOpen &&
+    (service.cause || service.ms > (report.longestOutage?.ms ?? 0) + 1.5 * MINUTE);
+  const besides = [
+    ...(head.importance === 'workLost'
+      ? others.slice(0, 1).map((it) => `${harmText(it, vms)}.`)
+      : othersIn(
+          others.filter((it) => it !== twin),
+          head,
+          report,
+        )),
+    planned && isLarger(planned, head) && `Separately, ${plannedText(planned)}`,
+    !isDelayed && delayText(report),
+    report.pastSiteLosses.length > 0 && `Separately, ${clauses(report.pastSiteLosses)}.`,
+    isServiceApart && servicesText(report),
+  ].filter(Boolean);
+  const isAlone = besides.length === 0 && !twin && head.isAutomatic;
+  return [
+    sentences(`${twin ? twinsText([head, twin], vms) : harmText(head, vms)}.`, lostSiteText(report)),
+    ...(twin ? [] : [...whyTexts(head, report), ...courseOf(head, head.repair, report)]),
+    isDelayed && delayText(report),
+    head.isAutomatic && (report.stopped ?? service?.isOpen) && `${returnText(head)}.`,
+    head.importance === 'outage' && reconnectText(report, (twin ?? head).at, (twin ?? head).ms),
+    ...besides,
+    ...presentTexts(
+      report,
+      isAlone
+        ? returnText(head)
+        : harms.every(({ isAutomatic }) => isAutomatic) && !planned && !service?.cause
+          ? 'All machines came back automatically'
+          : 'No machine is down now',
+    ),
+    report.degraded?.isOpen && report.degraded.cause && degradedText(report),
   ];
 };
 
 /** The sentences of the head, the worst first. */
 export const headOf = (report: Report): string[] => {
-  const [headline, ...lead] = [
-    ...(report.harms.length > 0 ? failureHead(report) : calmHead(report)),
+  const harms = joined(report);
+  const texts =
+    harms.length === 0
+      ? calmHead(report)
+      : harms[0].importance === 'stillDown'
+        ? downHead(report, harms)
+        : pastHead(report, harms);
+  return [
+    ...texts,
     !report.isFaithful && 'This version replays the history differently than it first ran.',
-  ]
-    .flat()
-    .flatMap((it) => it || []);
-  // The loss of a site is no aside, even if it took nothing down.
-  const site = report.openFaults.find(
-    ({ isSite, event }) => isSite && !report.harms.at(0)?.causes.includes(event),
-  );
-  const text = sentence(site?.state ?? '');
-  return lead.includes(text) && `${headline}${text}`.length < LONGEST_HEADLINE - 30
-    ? [
-        report.harms.length + report.services.length > 0
-          ? sentences(headline, text)
-          : sentences(text, headline),
-        ...lead.filter((it) => it !== text),
-      ]
-    : [headline, ...lead];
+  ].flatMap((it) => it || []);
 };

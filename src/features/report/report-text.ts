@@ -37,7 +37,7 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
     value: (isOpen ? formatElapsed : formatDuration)(ms),
-    caption: `${who(names)}, ${planned && !(isOpen && report.blocker && report.harms.at(0)?.importance !== 'stillDown') ? 'planned, ' : ''}${isOpen ? 'since' : 'from'} ${minuteOf(report, from)}`,
+    caption: `${who(names)}, ${planned && !(isOpen && report.blocker && report.harms.at(0)?.importance !== 'stillDown') ? 'planned, ' : ''}${isOpen ? 'since' : report.harms.at(0)?.importance === 'stillDown' ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };
@@ -67,22 +67,23 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage, withoutService, machines, harms, planned, stopped }: Report,
+  { services: down, chronicle, longestOutage, withoutService, machines, harms }: Report,
   { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
 ) => {
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
-  if (unpriced.length > 0 && total === 0) return { value: 'No price', caption: `is set for ${services}` };
+  if (unpriced.length > 0 && total === 0)
+    return { value: 'Not known', caption: `no price is set for ${services}` };
   if (withoutService > 0 && total === 0)
-    return { value: 'No price', caption: `${formatQuantity(withoutService, 'machine')} without a service` };
+    return { value: 'Not known', caption: `${formatQuantity(withoutService, 'machine')} without a service` };
   const value = countedText(total, currency, isComplete);
   if (withoutService > machines.length / 4)
     return {
       value,
       caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
     };
-  if (!isGrowing && down.some((it) => it.isUnpriced && (it.isOpen || 2 * it.ms > down[0].ms)))
-    return { value, caption: `no price is set for ${services}` };
+  if (down.some((it) => it.isUnpriced && (it.isOpen || 2 * it.ms > down[0].ms)))
+    return { value, caption: `${isGrowing ? 'so far, ' : ''}excluding ${services}` };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {
@@ -97,7 +98,10 @@ const costFigure = (
     caption: isGrowing
       ? `so far, now ${amountText(perHour, currency)} an hour`
       : isShown
-        ? harms.length > 0 && (planned ?? stopped)
+        ? harms.length > 0 &&
+          chronicle.lanes.some(
+            ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
+          )
           ? 'including planned downtime'
           : 'in working time and sales'
         : longestOutage && down.length === 0
@@ -151,7 +155,9 @@ export const adviceRows = (
           ? `Back after ${formatDuration(backAfterMs)}`
           : 'No downtime'
         : measure === 'stayDown'
-          ? `${formatQuantity(value, 'stays', 'stay')} down`
+          ? value === 1
+            ? 'Stays down'
+            : `${formatCount(value)} stay down`
           : measure === 'total'
             ? `${formatCount(Math.ceil(value / MINUTE))} machine-minutes`
             : formatDuration(value),

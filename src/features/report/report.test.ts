@@ -56,7 +56,7 @@ it('given an application that stays down and a larger outage that is over, then 
     61 * MINUTE,
   );
   expect(text.headline).toMatch(
-    /^\S+ is still down after its application crashed\. Earlier, 4 .* HVNODE02 lost power/,
+    /^\S+ is still down after its application crashed\. In an earlier outage, 4 .* HVNODE02 lost power/,
   );
 });
 
@@ -128,7 +128,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS, fault(2 * MINUTE, { kind: 'sitePowerLoss' })],
     HOUR,
-    /^All 8 machines are still down after the whole datacenter lost power\. 4 of them had already gone down after HVNODE02 lost power\. To recover/,
+    /^All 8 machines are still down after HVNODE02 lost power, and then the whole datacenter lost power\./,
   ],
   [
     'a repair that brought no machine back',
@@ -149,21 +149,21 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /failed over and came back automatically\. HVNODE02 has no power\. If HVNODE01 fails/,
+    /failed over and came back automatically\. HVNODE02 has no power, so the next host failure can stop/,
   ],
   [
     'one slow machine of four',
     'reference',
     [fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:1' })],
     4 * MINUTE,
-    /^4 of 16 machines went down after HVNODE01 lost power, and VM-EX01 is still down\./,
+    /^4 of 16 machines had an outage after HVNODE01 lost power, and VM-EX01 is still down\./,
   ],
   [
     'a saved machine',
     'reference',
     [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }],
     HOUR,
-    /^\S+ is still down because an administrator saved its state at 08:01\..* To end the planned downtime, start /,
+    /^\S+ is down because an administrator saved its state at 08:01\..* To end the planned downtime, start /,
   ],
   [
     'an evacuation',
@@ -181,14 +181,14 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(41 * MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
     ],
     HOUR,
-    /^All 16 .* the update of HVCLUSTER01 restarted a node, .* witness, and HV-A1 lost power\./,
+    /^All 16 .* HV-A1 lost power while HV-A2 was restarting for updates and the witness was offline\./,
   ],
   [
     'a lost site of the witness, then another',
     'two-sites',
     [fault(0, { kind: 'siteLoss', site: 'site:3' }), { ...SITE_LOSS, at: 7 * MINUTE }],
     HOUR,
-    /after Site C and Site A were lost/,
+    /after Site A was lost while Site C was already down/,
   ],
   [
     'a cut that stops an update',
@@ -212,7 +212,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [{ at: MINUTE, name: 'evictNode', args: { host: 'host:2' } }],
     HOUR,
-    /HVNODE02 has been evicted\. If HVNODE01 fails/,
+    /HVNODE02 has been evicted, so the next host failure can stop/,
   ],
   [
     'a lost path',
@@ -247,21 +247,21 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(MINUTE, { kind: 'driveFailure', host: 'host:3' }),
     ],
     HOUR,
-    /^\S+ is still down/,
+    /^\S+ is down because/,
   ],
   [
     'a site of replicas that has just been lost',
     'replica',
     [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' })],
     2 * MINUTE,
-    /^No machine had an outage, but Site B was lost and is still down\. No replica is available for 5 /,
+    /^No machine had an outage, but Site B is still down\. No replica is available for 5 /,
   ],
   [
     'an older fault that keeps machines from failing over',
     'two-sites',
     [fault(0, { kind: 'partition', host: 'host:1' }), { ...POWER_LOSS, at: 20 * MINUTE }],
     HOUR,
-    /^All 16 .* after HV-A1 was cut off from the other nodes, and HV-A2 lost power/,
+    /^All 16 .* after HV-A2 lost power while HV-A1 was cut off/,
   ],
   [
     'a domain controller that fails just before a host',
@@ -292,7 +292,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-node',
     [fault(MINUTE, { kind: 'partition', host: 'host:1' })],
     HOUR,
-    /NODE1 .* runs the cluster alone.* NODE2 cannot rejoin/,
+    /NODE2 cannot rejoin.* NODE1 .* runs the cluster alone/,
   ],
   [
     'the loss of the last node',
@@ -337,14 +337,14 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-sites',
     [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' }), REPAIR],
     HOUR,
-    /After the WAN link was cut, nothing was replicated between the sites for 19 min/,
+    /The WAN link was cut\. Nothing was replicated for 19 min/,
   ],
   [
     'a later fault without an outage',
     'three-nodes',
     [POWER_LOSS, fault(30 * MINUTE, { kind: 'storagePathLoss', host: 'host:1', path: 'active' })],
     HOUR,
-    /Also, HVNODE01 lost a storage path at 08:30/,
+    /Not repaired yet: HVNODE01 lost a storage path at 08:30/,
   ],
   [
     'a lost LUN on an array that is off',
@@ -412,6 +412,41 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     HOUR,
     /^All 16 .* lost power, and then the VM traffic network went down\./,
   ],
+  [
+    'a restart that ended long before',
+    'cloud-witness',
+    [
+      { at: 0, name: 'restartHost', args: { host: 'host:1' } },
+      fault(20 * MINUTE, { kind: 'blueScreen', host: 'host:2' }),
+      fault(1210 * SECOND, { kind: 'nodePowerLoss', host: 'host:1' }),
+    ],
+    22 * MINUTE,
+    /^(?!.*was restarting)All 8 /,
+  ],
+  [
+    'a survivor without a way to the witness',
+    'cloud-witness',
+    [
+      fault(0, { kind: 'nicFailure', host: 'host:2', network: 'network:1', adapter: 'all' }),
+      fault(100 * SECOND, { kind: 'nodePowerLoss', host: 'host:1' }),
+    ],
+    HOUR,
+    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* without HVNODE01 and its witness/,
+  ],
+  [
+    'an array that fails during a failover',
+    'three-nodes',
+    [POWER_LOSS, { ...ARRAY_LOSS, at: 3 * MINUTE }, REPAIR],
+    HOUR,
+    /^All 12 [^.]* HVNODE02 lost power, and then [^.]*FLASH01 went down\./,
+  ],
+  [
+    'an update that has only begun',
+    'fuel-company',
+    [{ at: 0, name: 'updateCluster', args: { cluster: 'cluster:1', ...USUAL_UPDATE } }],
+    10 * SECOND,
+    /^(?!.*all will be back).* will interrupt more machines/,
+  ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],
   ['a lost array with a copy', 'four-in-two-sites', [ARRAY_LOSS], HOUR, /site failover to Site B /],
@@ -429,9 +464,11 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     HOUR,
     /^8 of 12 /,
   ],
-])('given %s, then the head says so', (_, sample, actions, to, expected) => {
+])('given %s, then the page says so', (_, sample, actions, to, expected) => {
   const { text, report: told } = pageOf(sample, actions, to);
-  expect(`${text.headline} ${text.lead} ${told.outlook}`).toMatch(expected);
+  const events = told.chronicle.marks.map((it) => `${it.text}. ${it.note}`);
+  const warnings = told.unprotected.map(({ title, detail }) => `${title} ${detail}`);
+  expect([text.headline, text.lead, told.outlook, ...events, ...warnings].join(' ')).toMatch(expected);
 });
 
 it('given a failure of a service that runs into planned downtime, then its lane has the whole outage', () => {
@@ -457,9 +494,24 @@ it('given an evacuation and then the loss of its target, then one lane has all m
     ],
     HOUR,
   ).report.chronicle;
-  expect(lanes.flatMap(({ group, name }) => (group === 'Machines' ? name : []))).toEqual([
-    '8 on HVNODE02',
-    '4 moved live',
+  expect(lanes.flatMap(({ group, name }) => (group === 'Machines' ? name : []))).toEqual(['8 on HVNODE02']);
+});
+
+it('given a node that is paused twice and resumed once, then its lane has both times', () => {
+  const steps = (['pauseNode', 'resumeNode', 'pauseNode'] as const).map((name, i): JournalEntry => ({
+    at: (i + 1) * MINUTE,
+    name,
+    args: { host: 'host:2' },
+  }));
+  expect(pageOf('reference', steps, 5 * MINUTE).report.chronicle.away).toMatchObject([
+    {
+      name: 'HVNODE02',
+      result: 'Paused',
+      bars: [
+        { from: MINUTE, to: 2 * MINUTE },
+        { from: 3 * MINUTE, to: 5 * MINUTE },
+      ],
+    },
   ]);
 });
 
@@ -541,5 +593,5 @@ it.each([
 
 it('given an outage of machines that belong to no service, then its cost is not $0', () => {
   const { figures } = pageOf('cloud-witness', [POWER_LOSS], 10 * MINUTE, { services: [] }).text;
-  expect(figures.at(-1)).toMatchObject({ value: 'No price', caption: '4 machines without a service' });
+  expect(figures.at(-1)).toMatchObject({ value: 'Not known', caption: '4 machines without a service' });
 });

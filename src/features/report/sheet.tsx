@@ -6,14 +6,16 @@ import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../widgets/ch
 import type { Page } from './report-parcels.ts';
 import { adviceDetail, adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
 import { useOnePage } from './use-one-page.ts';
-import { firstSentence } from './head-phrases.ts';
 import '../../ui/print.css';
 import { withinLimit } from './word-limit.ts';
 
 export function Sheet(page: Page) {
   const { report, text, advice, link } = page;
-  const { lead, unprotected } = withinLimit(page);
-  const drawn = { chronicle: report.chronicle, clock: (at: number) => momentText(report.startsAt, at, 0) };
+  const { lead, unprotected, marks } = withinLimit(page);
+  const drawn = {
+    chronicle: { ...report.chronicle, marks },
+    clock: (at: number) => momentText(report.startsAt, at, 0),
+  };
   return (
     <article ref={useOnePage()} className="report-sheet ui-printed" aria-label="Incident report">
       <header>
@@ -49,12 +51,12 @@ export function Sheet(page: Page) {
         <section>
           <div className="report-over">
             <h4>What happened</h4>
-            <ChronicleKey lanes={report.chronicle.lanes} />
+            <ChronicleKey chronicle={report.chronicle} />
           </div>
           <ChroniclePicture {...drawn} />
           <ChronicleMarks
             {...drawn}
-            reason={firstSentence(report.reason)}
+
             isPlain={!text.headline.includes(report.harms.at(0)?.cause ?? '')}
           />
         </section>

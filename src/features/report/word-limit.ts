@@ -1,5 +1,4 @@
 /** Chooses what the page of a report has room for. The Markdown file has all of it. */
-import { firstSentence } from './head-phrases.ts';
 import { headOf } from './report-head.ts';
 import { adviceDetail, adviceRows } from './report-text.ts';
 import type { Page } from './report-parcels.ts';
@@ -13,10 +12,11 @@ const wordsIn = (...texts: readonly string[]): number => texts.join(' ').match(/
 
 /** A mark has its number twice, and its time in the list and perhaps on the axis. */
 const wordsAround = ({ report, text, advice }: Page): number => {
-  const { lanes, marks, stretches } = report.chronicle;
+  const { lanes, away, marks, stretches } = report.chronicle;
   return (
     FIXED_WORDS +
     3 * marks.length +
+    (away.length > 0 ? 4 : 0) +
     Math.min(marks.length + 2, 6) +
     3 * (stretches.length - 1) +
     wordsIn(
@@ -24,9 +24,9 @@ const wordsAround = ({ report, text, advice }: Page): number => {
       text.period,
       text.headline,
       report.outlook,
-      firstSentence(report.reason),
+
       ...text.figures.flatMap(({ label, value, caption }) => [label, value, caption]),
-      ...lanes.flatMap(({ name, result }) => [name, result]),
+      ...[...lanes, ...away].flatMap(({ name, result }) => [name, result]),
       ...marks.map((it) => it.text),
       ...(advice
         ? [
@@ -39,17 +39,22 @@ const wordsAround = ({ report, text, advice }: Page): number => {
   );
 };
 
-/** Both lists have the worst first. Sentences of the lead that the box repeats are the first to go. */
+/** The last warnings are the first to go, then the notes of the events, and only then the end of the lead. */
 export const withinLimit = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
   const unprotected = page.report.unprotected.slice(0, UNPROTECTED.most);
   const lead = headOf(page.report).slice(1);
-  const box = () => unprotected.flatMap(({ title, detail }) => [title, detail]);
-  while (wordsIn(...lead, ...box()) > room) {
-    const repeated = lead.findLastIndex((it) => box().includes(it));
-    if (repeated >= 0) lead.splice(repeated, 1);
-    else if (unprotected.length > UNPROTECTED.least) unprotected.pop();
+  const marks = page.report.chronicle.marks.map((it) => ({ ...it, note: it.note ?? '' }));
+  const texts = () => [
+    ...lead,
+    ...marks.map(({ note }) => note),
+    ...unprotected.flatMap(({ title, detail }) => [title, detail]),
+  ];
+  while (wordsIn(...texts()) > room) {
+    const noted = marks.findLast(({ note, isCause }) => note && !isCause) ?? marks.find(({ note }) => note);
+    if (unprotected.length > UNPROTECTED.least) unprotected.pop();
+    else if (noted) noted.note = '';
     else if (lead.pop() === undefined) break;
   }
-  return { lead: lead.join(' '), unprotected };
+  return { lead: lead.join(' '), unprotected, marks };
 };

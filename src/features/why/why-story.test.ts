@@ -103,7 +103,7 @@ it('given a shutdown that waits for a regroup and then costs quorum, then the ca
   hit('partition', 'HVNODE01', 10 * SECOND);
   act('shutDownHost', 'HVNODE03', 7 * MINUTE);
   expect(causes('VM-TANK01').at(-1)).toBe('The shutdown of HVNODE03');
-  expect(causes('VM-CARD02').at(-1)).toBe('HVNODE01 was cut off from the other nodes');
+  expect(causes('VM-CARD02').at(-1)).toBe('HVNODE01 was cut off from the rest of the cluster');
   for (const vm of ['VM-EXMB01', 'VM-DC01', 'VM-EXCAS01'])
     for (const host of ['HVNODE01', 'HVNODE02', 'HVNODE03']) expect(causes(vm)[0]).toContain(host);
 });

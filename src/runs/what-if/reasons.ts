@@ -132,10 +132,12 @@ export class Reasons {
   /** A long wait of the first of these outages for memory or for an administrator, which no event shows. */
   delayOf(outages: readonly VmOutage[]): Report['delay'] {
     const [first] = outages;
-    const present = first.to === null && this.#sample.findings.get(first.vm)?.kind;
+    const now = first.to === null ? this.#sample.findings.get(first.vm) : undefined;
+    // What holds it now matters more than what it waited for before.
+    if (now && isTrouble(now.blocked)) return null;
     const least = Math.max(LONG_DELAY_MS, ((first.to ?? this.#period.to) - first.from) / 5);
     const tally = this.#tallied(keyOf(first)).find(
-      ({ ms, finding: { kind } }) => ms > least && kind !== present && Object.hasOwn(DELAYS, kind),
+      ({ ms, finding: { kind } }) => ms > least && Object.hasOwn(DELAYS, kind),
     );
     if (!tally) return null;
     const {
@@ -168,7 +170,12 @@ export class Reasons {
   sharedBy(outages: readonly Down[]): string {
     const vms = outages.map(({ vm }) => vm);
     const finding = this.#ranked(keyOf(outages[0])).at(0);
-    if (!finding || faultsBehind(finding) || finding.kind === 'network' || !isTrouble(finding.blocked))
+    if (
+      !finding ||
+      faultsBehind(finding) ||
+      ['network', 'votes'].includes(finding.kind) ||
+      !isTrouble(finding.blocked)
+    )
       return '';
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
     const isAfterPowerCut = this.#tallies.get(keyOf(outages[0]))!.has(SITE_POWER);
@@ -180,14 +187,14 @@ export class Reasons {
           return blocker?.kind === 'unmonitored' ? blocker.host : [];
         }),
       );
-      return `The cluster waited for ${namesOf([...hosts], this.#words())} to come back, instead of restarting ${hosts.size > 1 ? 'their' : 'its'} machines at once.`;
+      return `The cluster waited for ${namesOf([...hosts], this.#words())} to come back, instead of failing over at once.`;
     }
     return textOf(finding, held, this.#words());
   }
 
   /** The trouble that holds most of these machines at the end. `told`: the open faults that are told as their cause. */
-  holding(vms: readonly VmId[], told: readonly FaultKind[]): string {
-    return holdingText(this.#sample.findings, vms, { told, words: wordsIn(this.#world) });
+  holding(vms: readonly VmId[], told: readonly FaultKind[], needsSteps: boolean): string {
+    return holdingText(this.#sample.findings, vms, { told, needsSteps, words: wordsIn(this.#world) });
   }
 
   #words(): Words {

@@ -10,16 +10,19 @@ import { SITE_POWER, type Finding, reasonOf, faultsBehind, isUndetected } from '
 export const holdingText = (
   findings: ReadonlyMap<VmId, Finding>,
   vms: readonly VmId[],
-  { told, words }: { told: readonly FaultKind[]; words: Words },
+  { told, needsSteps, words }: { needsSteps: boolean; told: readonly FaultKind[]; words: Words },
 ): string => {
   const groups = [...Map.groupBy(vms, (vm) => findings.get(vm))].filter(
     ([it]) => it && isTrouble(it.blocked),
   );
   const [finding] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
   if (!finding || faultsBehind(finding)?.some((kind) => told.includes(kind))) return '';
+  // The wait for a boot would read as if the outage ended with it.
+  if (finding.kind === 'time' && needsSteps) return '';
   if (finding.kind === SITE_POWER) return 'The datacenter has no power.';
 
   const { blocker } = finding.blocked;
+  if (blocker.kind === 'deciding' && groups.length > 1) return '';
   if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
   const { cluster } = reasonOf(finding);
   if (finding.kind === 'network' && cluster && cluster.sides.length > 1)

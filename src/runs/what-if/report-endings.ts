@@ -2,12 +2,12 @@
 import type { Fact } from '../../domain/facts.ts';
 import { FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import type { Harm } from '../../domain/outages/report.ts';
-import { MINUTE } from '../../domain/units.ts';
 import { isTold } from '../../engine/answers/moments.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { VmOutage } from './replay.ts';
+import { MINUTE } from '../../domain/units.ts';
 
 /** The repair of a fault, if all its outages lasted until then. */
 export const repairBefore = (
@@ -31,7 +31,6 @@ export const repairBefore = (
 
 /** A cluster that started again before any repair owes that to a node that had booted. */
 export const quorumBack = (
-  world: World,
   circumstances: readonly Fact[],
   facts: readonly Fact[],
   repair: Fact | undefined,
@@ -40,16 +39,17 @@ export const quorumBack = (
   const start =
     stop &&
     facts.find((it) => it.id > stop.id && it.kind === 'clusterFormed' && it.ids.cluster === stop.ids.cluster);
-  if (!start || (repair && (repair.id < start.id || !(String(repair.data!.kind) in FAULTS_OF_VOTES))))
-    return undefined;
-  const boots = facts.filter(
-    ({ kind, at, ids }) =>
-      kind === 'hostBooted' &&
-      world.hosts[ids.host!]?.cluster === start.ids.cluster &&
-      Math.abs(start.at - at) < MINUTE,
+  // A host needs minutes to boot after its repair.
+  const isOnlyRepair = !facts.some(
+    (it) => it.kind === 'faultHealed' && it !== repair && it.id > (stop?.id ?? 0) && it.id < (start?.id ?? 0),
   );
-  const when = boots.length === 1 ? `, with ${nameIn(world)(boots[0].ids.host!)} back,` : '';
-  return { at: start.at, text: `The cluster had stopped, and started again${when}` };
+  const bootMs = repair?.data!.kind === 'nodePowerLoss' && isOnlyRepair ? 3 * MINUTE : 0;
+  if (
+    !start ||
+    (repair && (repair.at + bootMs <= start.at || !(String(repair.data!.kind) in FAULTS_OF_VOTES)))
+  )
+    return undefined;
+  return { at: start.at, text: 'The cluster stopped, and regained quorum' };
 };
 
 export const takeover = (

@@ -28,7 +28,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'sitePowerLoss':
       return 'the datacenter still has no power';
     case 'siteLoss':
-      return `${nameOf(fault.site)} was lost and is still down`;
+      return `${nameOf(fault.site)} is still down`;
     case 'siteLinkLoss':
       return `${linkPhrase(nameOf(fault.siteLink))} is still cut`;
     case 'networkDown':
@@ -97,7 +97,7 @@ const resultOf = (
     return networks[fault.network].purpose === 'guest'
       ? hosts[fault.host].vms.length > 0
         ? 'Users cannot reach the machines on this host.'
-        : 'The host is empty; a machine that moves there will be unreachable.'
+        : 'Any machine that runs there will be unreachable.'
       : 'It has no other link to that network.';
   if (fault.kind === 'siteLinkLoss') {
     const out = [

@@ -5,9 +5,14 @@ import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
-import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { causesClause, faultOf, outageCause, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
-import type { Harm, Report } from '../../domain/outages/report.ts';
+import {
+  causesClause,
+  faultOf,
+  outageCause,
+  WITNESS_LOSSES,
+  FAULTS_OF_VOTES,
+} from '../../domain/outages/outage-cause.ts';
+import type { Harm } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
 import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
@@ -21,6 +26,10 @@ import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
+import { absencesIn } from '../../engine/answers/absences.ts';
+import { areUnreachable } from './report-reason.ts';
+import { listed } from '../../domain/text/listed.ts';
+import type { HostId } from '../../domain/ids.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -28,11 +37,8 @@ const LONGEST_CAUSE = 110;
 /** Machines that take longer may have waited for an action. */
 const LONGEST_FAILOVER_MS = 8 * MINUTE;
 
-const STOPS_HOST: ReadonlySet<unknown> = new Set([jobLabel('restartHost'), jobLabel('shutDownHost')]);
-
 const MOST_CAUSES = 3;
 const MOST_EXPLAINED = 32;
-const HITS_ALL: ReadonlySet<unknown> = new Set(['sitePowerLoss', 'siteLoss', 'arrayDown', 'networkDown']);
 
 export type Counted = VmOutage & { ms: SimMs };
 
@@ -85,22 +91,45 @@ const ownCause = (world: World, { names, event, cause }: Found): string => {
   return own.subject ? `it${own.one[1]}` : cause;
 };
 
-/** The restarts and shutdowns that had taken other nodes away when a host or a witness failed. */
-const hostsAwayAt = ({ hosts }: World, root: Fact | null | undefined, facts: readonly Fact[]): Fact[] => {
+/** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
+const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
+  const { hosts, history } = world;
   const cluster = root && faultOf(root) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
+  if (!cluster) return [];
+  return absencesIn(world, facts)
+    .filter(({ why, begin, end }) => why === 'off' && begin.id < root.id && root.id < (end?.id ?? Infinity))
+    .filter(({ host }) => host !== root.ids.host && hosts[host].cluster === cluster)
+    .map(({ host, begin }) => ({ host, order: chainOf(history, begin.id).at(0) }));
+};
+
+/** The other nodes that had their power back, but had not booted, when `root` stopped their cluster. */
+const bootingAt = ({ hosts }: World, root: Fact, stop: Fact, facts: readonly Fact[]): HostId[] => {
   const last = new Map(
     facts
       .filter(
-        ({ id, kind, data }) =>
-          cluster &&
-          id < root.id &&
-          (kind === 'hostBooted' || (kind === 'ordered' && STOPS_HOST.has(data!.command))),
+        ({ id, kind }) => id < root.id && ['hostPoweredOn', 'hostPowerLost', 'hostBooted'].includes(kind),
       )
-      .map((it) => [it.ids.host!, it]),
+      .map(({ ids, kind }) => [ids.host!, kind]),
   );
-  return [...last].flatMap(([host, it]) =>
-    it.kind === 'ordered' && host !== root!.ids.host && hosts[host]?.cluster === cluster ? it : [],
+  return [...last].flatMap(([host, kind]) =>
+    kind === 'hostPoweredOn' && host !== root.ids.host && hosts[host]?.cluster === stop.ids.cluster
+      ? host
+      : [],
   );
+};
+
+/** A much older fault is told as the state in which `root` found things. Two events in a row would read as one incident. */
+const standingAt = (world: World, fault: Fact, root: Fact, facts: readonly Fact[]): string => {
+  if (root.at - fault.at < 3 * MINUTE) return '';
+  const [kind, nameOf, { host, site }] = [faultOf(fault), nameIn(world), fault.ids];
+  const isRepaired = (repairBefore([], fault, facts)?.id ?? Infinity) < root.id;
+  if (kind && FAULTS_OF_VOTES[kind] === 'witness') return 'the witness was offline';
+  if (host && host === root.ids.host) return '';
+  if (kind === 'nodePowerLoss')
+    return `${nameOf(host!)} was ${isRepaired ? 'recovering from a power loss' : 'already off'}`;
+  if (isRepaired) return '';
+  if (kind === 'partition') return `${nameOf(host!)} was cut off`;
+  return kind === 'siteLoss' ? `${nameOf(site!)} was already down` : '';
 };
 
 /** `obstacle`: the fault that the recovery plan repairs first. */
@@ -139,6 +168,11 @@ export const harmsOf = (
 
     const hasOneEnd = end !== undefined && ends.every((it) => it === end);
     const isAutomatic =
+      (root &&
+        ['guestHang', 'nicFailure'].includes(faultOf(root) ?? '') &&
+        hasOneEnd &&
+        end === root &&
+        explained.setbacks.length === 0) ||
       (outages.every(({ to }) => to !== null && to < helpAt) &&
         !(root?.ids.vm && explained.setbacks.length > 0)) ||
       (hasOneEnd &&
@@ -181,25 +215,43 @@ export const harmsOf = (
         (it) => it,
       ),
     ].flatMap(([fact, { length }]) => (3 * length > sample.length ? fact : []));
+    const contributing = [
+      ...new Set([
+        ...older,
+        ...shared,
+        ...explained.circumstances,
+        ...explained.setbacks.filter((it) => it.id < event && faultOf(it)),
+      ]),
+    ];
+    const standing = new Map(contributing.map((it) => [it, root ? standingAt(world, it, root, facts) : '']));
     const cause =
       outageCause(
         explained.chain,
         {
           ...explained,
-          circumstances: [...new Set([...older, ...shared, ...explained.circumstances])].filter(
-            (it) => !away.includes(it),
+          circumstances: contributing.filter(
+            (it) => !standing.get(it) && away.every(({ order }) => order !== it),
           ),
-          setbacks: explained.setbacks.filter((it) => !away.includes(it)),
+          setbacks: explained.setbacks.filter(
+            (it) => !standing.get(it) && away.every(({ order }) => order !== it),
+          ),
         },
         titleIn(world),
       )?.clause ?? '';
     const states = away.map(
-      ({ ids, data }) =>
-        `${nameOf(ids.host!)} was ${data!.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
+      ({ host, order }) =>
+        `${nameOf(host)} was ${order && isUpdate(order) ? 'restarting for updates' : order?.data?.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
     );
+    states.push(...[...standing.values()].filter(Boolean));
     const stop = explained.circumstances.find(
       ({ kind, at }) => kind === 'clusterDown' && !root?.ids.vm && at - outages[0].from < 2 * MINUTE,
     );
+    if (stop && root)
+      states.push(
+        ...bootingAt(world, root, stop, facts)
+          .filter((host) => contributing.every(({ ids }) => ids.host !== host))
+          .map((host) => `${nameOf(host)} was still booting`),
+      );
     if (stop && root?.ids.host && explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
       states.push('the witness was offline');
     for (const { id, kind, ids } of stop && root?.ids.host ? facts : [])
@@ -210,24 +262,10 @@ export const harmsOf = (
         !world.hosts[ids.host!]?.cluster
       )
         states.push(`${nameOf(ids.host!)} was evicted`);
-    const earlier = outages.filter(({ from }) => root && from < root.at - MINUTE);
-    const whole = sentences(cause, states.length > 0 && `while ${states.join(' and ')}`);
-    // A machine that was still restarting after another failure was hit too.
-    const caught =
-      group.importance === 'outage' &&
-      HITS_ALL.has(root?.data?.kind) &&
-      outages.every(({ to }) => to !== null)
-        ? failures.filter(
-            (it) =>
-              it.from < root!.at &&
-              root!.at < (it.to ?? 0) &&
-              it.to! - root!.at <= outages[0].ms &&
-              explain(it).setbacks.includes(root!),
-          )
-        : [];
+    const whole = sentences(cause, states.length > 0 && `while ${listed([...new Set(states)])}`);
     return {
       ...group,
-      names: [...new Set([...outages, ...caught].map(({ vm }) => vm))].map(nameOf),
+      names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
       at: factOf(world.history, event)?.at ?? outages[0].from,
       ms: outages[0].ms,
       cause:
@@ -237,24 +275,20 @@ export const harmsOf = (
       isOpen: outages.some(({ to }) => to === null),
       causes: [event],
       isAutomatic,
-      from: Math.min(...outages.map(({ from }) => from)),
+
       circumstances: [...older, ...shared, ...explained.circumstances, ...explained.setbacks].map(
         ({ id }) => id,
       ),
-      ...(whole.length > LONGEST_CAUSE && whole.length < 2 * LONGEST_CAUSE && { allCauses: whole }),
-      ...(earlier.length > 0 && {
-        earlier: {
-          names: earlier.map(({ vm }) => nameOf(vm)),
-          from: Math.min(...earlier.map(({ from }) => from)),
-        },
-      }),
+      ...(whole.length > LONGEST_CAUSE &&
+        whole.length < 2 * LONGEST_CAUSE && { background: `Several causes came together: ${whole}.` }),
       moved:
         outages.every((it) => hasMoved(world, it)) &&
         (outages.some(({ memory }) => memory) ? 'restarted' : 'running'),
+      isUnreachable: outages.length > 1 && areUnreachable(world, outages),
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair:
         takeover(world, outages[0], facts) ??
-        quorumBack(world, explained.circumstances, facts, repair) ??
+        quorumBack(explained.circumstances, facts, repair) ??
         (repair && { at: repair.at, text: momentText(repair, world) }),
       setbacks: [
         ...new Set(
@@ -279,13 +313,7 @@ export const harmsOf = (
     };
   };
 
-  const hitsAll = ({ event }: Pick<Found, 'event'>) =>
-    Object.values(world.vms).every(({ outage }) => outage) &&
-    HITS_ALL.has(factOf(world.history, event)?.data?.kind);
-  const causes = byCause(open).sort(
-    (a, b) =>
-      Number(hitsAll(b)) - Number(hitsAll(a)) || b.outages.length - a.outages.length || b.event - a.event,
-  );
+  const causes = byCause(open).sort((a, b) => b.outages.length - a.outages.length || b.event - a.event);
   const roots = causes.map(({ event }) => event);
   const recovered = failures.filter(
     (it) =>
@@ -293,18 +321,10 @@ export const harmsOf = (
       Object.hasOwn(world.vms, it.vm) &&
       !world.vms[it.vm].outage,
   );
-  const groups = causes.slice(0, MOST_CAUSES).map((it) => told({ ...it, importance: 'stillDown' }));
-  const hasTold = ({ outages: [first], event }: Found, earlier: Found) => {
-    const { circumstances, setbacks } = explain(first);
-    return earlier.event < event && [...circumstances, ...setbacks].some(({ id }) => id === earlier.event);
-  };
-  const parts = Array.from(
-    Map.groupBy(groups, (it) => (groups.find((other) => hasTold(other, it)) ?? it).cause),
-    ([cause, own]) => ({ ...own[0], cause, names: own.flatMap(({ names }) => names) }),
-  );
-  const stillDown = groups.slice(0, 1).map((first) => ({
+  const groups = causes.slice(0, 1).map((it) => told({ ...it, importance: 'stillDown' }));
+  const stillDown = groups.map((first) => ({
     ...first,
-    cause: parts[0].cause,
+
     size: open.length,
     outages: [...first.outages, ...open.filter((it) => rootOf(world.history, it) !== first.event)],
     names: open.map(({ vm }) => nameOf(vm)),
@@ -314,29 +334,12 @@ export const harmsOf = (
       explain(first.outages[0]).circumstances.some(faultOf) || (obstacle && obstacle.id < first.event)
         ? 0
         : new Set(recovered.map(({ vm }) => vm)).size,
-    ...(parts[0].names.length < open.length && {
-      isOvertaking: hitsAll(first) && first.event === Math.max(...roots),
-      parts: parts.map((it) => ({ names: it.names, cause: ownCause(world, it) })),
-    }),
   }));
   return worstFirst([
     ...stillDown,
     ...ofLosses(world, losses),
     ...byCause(failures).slice(0, MOST_CAUSES).map(told),
   ]).map((it) => ({ ...it, cause: ownCause(world, it) }));
-};
-
-export const peakOf = (outages: readonly Counted[]): Report['peak'] => {
-  const steps = outages.flatMap(({ from, to }) => [
-    { at: from, by: 1 },
-    ...(to === null ? [] : [{ at: to, by: -1 }]),
-  ]);
-  let [count, peak] = [0, { count: 0, at: 0 }];
-  for (const [i, { at, by }] of steps.sort((a, b) => a.at - b.at).entries()) {
-    count += by;
-    if (count > peak.count && (steps.at(i + 1)?.at ?? Infinity) - at > LONGEST_PAUSE_MS) peak = { count, at };
-  }
-  return peak;
 };
 
 export const wasWeakened = (facts: readonly Fact[], outage: Counted | undefined): boolean => {

@@ -1,6 +1,5 @@
 /** What the loss of one more node would do at the end of a report, and why. */
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
-import { isTrouble } from '../../domain/diagnosis.ts';
 import { warningLine } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized, clauses, type Words, sentences, aboutText } from '../../domain/diagnosis/wording.ts';
@@ -19,9 +18,10 @@ import { atOnce } from '../../domain/slices.ts';
 import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { strandedBy } from './report-stranded.ts';
+import { reachesWitness } from '../../engine/cluster/quorum/witness-reach.ts';
 
-/** `risk` is set if one more failure would do lasting harm. */
-export type Line = Remark & { risk?: Report['risk'] };
+/** `risk` and `loss` are what the head can say about it. */
+export type Line = Remark & { risk?: Report['risk']; loss?: Report['nextLoss'] };
 
 /** These end within minutes and without help. */
 export const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restarting', 'shuttingDown']);
@@ -52,6 +52,8 @@ export const lineOf = (it: Warning, words: Words) => ({
       gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
       text: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
     }),
+  ...(it.kind === 'serviceRestarting' &&
+    isCutItself(it) && { text: 'is cut off', gist: 'is cut off', ofSeveral: 'are cut off' }),
   ...(it.kind === 'joining' &&
     it.obstacle === 'cutOff' &&
     (isCutItself(it)
@@ -81,7 +83,7 @@ const isMissing = (world: World, it: Warning, cluster: ClusterId, isOfVotes: boo
   if (!('host' in it) || world.hosts[it.host].cluster !== cluster || (isOfVotes && OF_ROOM.has(it.kind)))
     return false;
   if (it.kind === 'paused' && it.now === 'away') return false;
-  if (it.kind === 'updating') return world.hosts[it.host].power.kind !== 'on' || !isOfVotes;
+  if (it.kind === 'updating') return true;
   return it.kind === 'storagePaths' ? it.up === 0 : it.kind !== 'drivesOut';
 };
 
@@ -92,6 +94,14 @@ const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boo
     members.every((node) => world.hosts[world.nodes[node].host].power.kind === 'on') &&
     sides.filter(({ nodes }) => nodes.some((node) => members.includes(node))).length < 2
   );
+};
+
+/** The steps that need no repair. */
+const remedyFor = (it: Warning, world: World): string => {
+  if (it.kind === 'witnessFailed') return it.repairs.length === 0 ? 'Bring the witness online.' : '';
+  return it.kind === 'paused' || it.kind === 'drainFailed'
+    ? `${nameIn(world)(it.host)} takes no machines until it is resumed.`
+    : '';
 };
 
 /** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
@@ -107,7 +117,8 @@ export const nextLoss = (
   const { limit, needed, neededByVms } = tolerance;
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
   if (!isCalm && !isOfVotes)
-    return diagnose(world).machines.some(isTrouble) || members!.length === nodes.length
+    return Object.values(world.vms).every(({ outage }) => outage) ||
+      !warningsIn(world).some((it) => it.kind !== 'noLink' && isMissing(world, it, id, false))
       ? []
       : [{ title: `${name} has no node to spare.`, detail: '', told: [] }];
   // A host that has booted stays out for as long as the nodes cannot reach each other.
@@ -119,16 +130,31 @@ export const nextLoss = (
   const { vms, ending, isMisplaced } = strandedBy(world, id, isOfVotes ? [] : (neededByVms ?? limit.hosts));
   const told = warningsIn(world)
     .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
-    .filter((it) => isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind)))
+    .filter(
+      (it) =>
+        isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind) && it.causes.some(faultOf)),
+    )
     .slice(0, 3);
   const alike = Map.groupBy(
     told.map((it) => lineOf(it, wordsIn(world))),
     (it) => it.ofSeveral ?? it,
   );
   const evicted = allFacts(world.history).flatMap(({ kind, ids }) =>
-    kind === 'nodeEvicted' && ids.cluster === id && world.hosts[ids.host!]?.cluster !== id ? ids.host! : [],
+    kind === 'nodeEvicted' &&
+    ids.cluster === id &&
+    world.hosts[ids.host!]?.cluster !== id &&
+    (isOfVotes || sites.includes(world.hosts[ids.host!]?.site))
+      ? ids.host!
+      : [],
   );
+  // The cluster notices a lost witness only at its next check.
+  const lacksWitness =
+    isOfVotes &&
+    told.length === 0 &&
+    Boolean(world.clusters[id].witness) &&
+    members!.every((node) => !reachesWitness(world, id, node));
   const reasons = [
+    ...(lacksWitness ? ['the witness cannot be reached'] : []),
     ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} has been evicted`),
     ...Array.from(
       alike.values(),
@@ -138,6 +164,7 @@ export const nextLoss = (
   ];
   const why = clauses(reasons);
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
+  const carriers = (neededByVms ?? []).map(nameIn(world)).filter((it) => !hosts.includes(it));
   const isAny = hosts.length > 1 && hosts.length === members!.length;
   const which = isAny
     ? `${members!.length < nodes.length ? 'one more' : 'a'} node of ${name}`
@@ -150,8 +177,9 @@ export const nextLoss = (
     Object.values(world.vms).some(({ outage }) => outage) ? 'running machine' : 'machine',
   );
   const machines =
-    vms.length > 2 && vms.length === hosts.length * Object.keys(world.vms).length
-      ? `all ${formatQuantity(limit.down, 'machine')}`
+    vms.length > 2 &&
+    vms.length === hosts.length * Object.values(world.vms).filter(({ outage }) => !outage).length
+      ? `all ${counted}`
       : hosts.length > 1
         ? 'some machines'
         : isNamed
@@ -168,19 +196,17 @@ export const nextLoss = (
   return [
     {
       title,
-      risk: {
-        result: `if ${loss}`,
-        sentence: title,
+      loss: {
+        result: `the next host failure can ${isOfVotes ? `stop ${name}` : `leave ${machines} down`}`,
         why,
-        isPlanned:
-          told.length + evicted.length > 0 &&
-          told.every(({ kind, causes }) => kind !== 'witnessFailed' && !causes.some(faultOf)),
       },
       detail: sentences(
         why && `${capitalized(why)}.`,
-        !ending &&
-          told.some((it) => it.kind === 'paused' || it.kind === 'drainFailed') &&
-          'A paused node takes no machines until it is resumed.',
+        ...told.filter(() => members!.length > 1).map((it) => remedyFor(it, world)),
+        isCalm &&
+          isOfVotes &&
+          carriers.length === 1 &&
+          `If ${carriers[0]} fails, its machines will stay down.`,
         // A node that is starting has no room yet.
         isMisplaced &&
           told.length === 0 &&

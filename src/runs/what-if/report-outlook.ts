@@ -1,5 +1,5 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
-import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { replicaWayText, siteWayText, stagesOf, repairText } from '../../domain/diagnosis/plan-text.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 
 import { nameIn } from '../../engine/checks/names.ts';
@@ -7,7 +7,7 @@ import { withSeed } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
-import { aboutText, leftText, sentences } from '../../domain/diagnosis/wording.ts';
+import { aboutText, leftText, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
@@ -61,17 +61,28 @@ const keptText = (world: World, down: readonly VmId[]): string => {
   const isInMaintenance = hosts.some((host) => world.hosts[host].maintenance);
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
   const which =
-    down.length <= 3 ? listed(down.map(nameIn(world))) : `the ${formatCount(down.length)} stopped machines`;
-  const lacksNetwork = Object.values(world.faults).some(
-    ({ fault }) => fault.kind === 'networkDown' && world.networks[fault.network].purpose === 'guest',
+    down.length <= 3
+      ? listed(down.map(nameIn(world)))
+      : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
+  const repairs = Object.values(world.faults).flatMap(({ fault }) =>
+    (fault.kind === 'networkDown' || (fault.kind === 'nicFailure' && hosts.includes(fault.host))) &&
+    world.networks[fault.network].purpose === 'guest'
+      ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}, then `
+      : [],
   );
-  return `To end the planned downtime, ${lacksNetwork ? 'repair the network, then ' : ''}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${new Set(hosts).size === 1 && down.some((vm) => world.vms[vm].lastHost !== hosts[0]) ? ` on ${nameIn(world)(hosts[0])}` : ''}.`;
+  return `To end the planned downtime, ${repairs.join('')}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${new Set(hosts).size === 1 && down.some((vm) => world.vms[vm].lastHost !== hosts[0]) ? `, which ${nameIn(world)(hosts[0])} now owns` : ''}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
 const otherWay = (world: World, plan: RecoveryPlan): string => {
   const [site, words] = [atOnce(siteWayIn(world, plan)), wordsIn(world)];
-  if (site) return siteWayText({ ...site, isQuicker: false }, plan.at, words);
+  if (site) {
+    const left = plan.back.filter((vm) => !site.back.includes(vm));
+    return sentences(
+      siteWayText({ ...site, isQuicker: false }, plan.at, words),
+      left.length > 0 && `${listed(left.map(words.nameOf), 3)} would stay down.`,
+    );
+  }
   const replicas = atOnce(replicaWayIn(world, plan));
   return replicas
     ? sentences(
@@ -87,7 +98,7 @@ const deadlineText = (world: World): string => {
     ({ blocker }) => (blocker.kind === 'obstacle' && blocker.offAt) || [],
   );
   return ends.length > 0
-    ? `If storage is not back within ${leftText(Math.min(...ends) - world.now)}, the paused machines will be turned off.`
+    ? `If storage is not back within ${leftText(Math.min(...ends) - world.now)}, the machines that wait for it will be turned off.`
     : '';
 };
 
@@ -103,6 +114,26 @@ const backAloneMs = (world: World, down: readonly VmId[], until: SimMs): SimMs[]
   });
 };
 
+/** VirtualCenter starts a machine on another host if its own cannot run it. */
+const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
+  const vms = steps.flatMap((step) =>
+    step.name === 'startVm' && step.at === at ? world.vms[step.args.vm] : [],
+  );
+  const moved = vms.filter((vm) => {
+    const host = world.hosts[vm.lastHost];
+    return (
+      host.esx?.cluster &&
+      (host.power.kind !== 'on' || (steps.every(({ fault }) => !fault) && obstacleOn(world, vm, host.id)))
+    );
+  });
+  return moved.length > 0
+    ? `${listed(
+        moved.map(({ name }) => name),
+        3,
+      )} will start on another host.`
+    : '';
+};
+
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
@@ -111,7 +142,7 @@ export const outlookFor = (
   const returning = new Set(plan?.back);
   const back = down.filter((vm) => returning.has(vm));
   if (!plan || back.length === 0) {
-    const isKept = plan && down.every((vm) => plan.keptDown.includes(vm) && world.vms[vm].outage!.planned);
+    const isKept = plan && down.every((vm) => plan.keptDown.includes(vm));
     return { outlook: isKept ? keptText(world, down) : '', needsOnlyStarts: false };
   }
   const ends =
@@ -127,6 +158,7 @@ export const outlookFor = (
     };
   const hasRest =
     alone.length > 0 &&
+    plan.steps.every(({ name }) => name !== 'moveGroup') &&
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
@@ -134,7 +166,7 @@ export const outlookFor = (
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
     back.length === down.length
-      ? 'The'
+      ? `The ${formatCount(down.length)}`
       : back.join() === failed.join()
         ? 'The failed'
         : `${formatCount(back.length)} of the`;
@@ -149,7 +181,7 @@ export const outlookFor = (
     return {
       outlook: sentences(
         plan.interrupted.length > plan.unnoticed.length
-          ? `${who} will be back automatically. More machines will be interrupted, and all will be back ${within}.`
+          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. The work in progress will interrupt more machines.`
           : `${who} will be back automatically ${within}.`,
         ofKept,
       ),
@@ -162,6 +194,7 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       `To recover${isOptional ? ' sooner' : hasRest ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
+      elsewhereText(world, plan),
       ...new Set(stages.map(({ risk }) => risk)),
       `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),

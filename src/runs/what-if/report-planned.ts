@@ -9,13 +9,13 @@ import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
 
 import { listed } from '../../domain/text/listed.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { factsSince, factOf, chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Reasons } from './reasons.ts';
 import type { Counted } from './report-harms.ts';
+import { eventOf } from './report-tangles.ts';
 
 const STOPS = [
   ['shutDownVm', 'shut it down'],
@@ -47,7 +47,7 @@ const whyDown = (world: World, chain: readonly Fact[]): string => {
 /** For machines that different actions have stopped. */
 const causesText = (world: World, outages: readonly Counted[]): string => {
   const parts = Array.from(
-    Map.groupBy(outages, (it) => rootOf(world.history, it)),
+    Map.groupBy(outages, (it) => eventOf(world, it)),
     ([id, own]) => {
       const order = factOf(world.history, id);
       const done = STOPS.find(([kind]) => jobLabel(kind) === order?.data?.command)?.[1];
@@ -61,9 +61,7 @@ const causesText = (world: World, outages: readonly Counted[]): string => {
     outages.every(
       (it) =>
         laterStop(world, it) ||
-        STOPS.some(
-          ([kind]) => jobLabel(kind) === factOf(world.history, rootOf(world.history, it))?.data?.command,
-        ),
+        STOPS.some(([kind]) => jobLabel(kind) === factOf(world.history, eventOf(world, it))?.data?.command),
     )
   )
     return 'An administrator stopped them.';
@@ -82,7 +80,7 @@ const told = (
   const isOrder =
     chain.at(0)?.kind === 'ordered' &&
     !chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)) &&
-    outages.every((it) => rootOf(world.history, it) === rootOf(world.history, outages[0]));
+    outages.every((it) => eventOf(world, it) === eventOf(world, outages[0]));
   const troubled = new Set(
     diagnose(world)
       .machines.filter(isTrouble)
@@ -130,7 +128,7 @@ export const plannedIn = (
   reasons: Reasons,
 ): Pick<Report, 'stopped' | 'planned'> => {
   const all = outages.filter(({ planned }) => planned);
-  const byCause = [...Map.groupBy(all, (it) => rootOf(world.history, it)).values()];
+  const byCause = [...Map.groupBy(all, (it) => eventOf(world, it)).values()];
   const over = byCause
     .filter((own) => own.every(({ to }) => to !== null))
     .slice(0, 3)

@@ -11,6 +11,7 @@ import type { Reasons } from './reasons.ts';
 import type { Counted } from './report-harms.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { firstSentence } from '../../domain/diagnosis/wording.ts';
 
 /** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
 export const wonAlone = (
@@ -30,7 +31,7 @@ export const wonAlone = (
 };
 
 /** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
-export const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
+const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
   const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
   if (!root || !['arrayDown', 'lunLost', 'hostStorageLoss'].includes(faultOf(root) ?? '')) return '';
   const ms = Math.min(...outages.map(({ from }) => from)) - root.at;
@@ -40,7 +41,7 @@ export const frozenFirst = ({ history }: World, outages: readonly Counted[]): st
 };
 
 /** Without monitoring inside the guest, the outage lasts until an administrator notices it. */
-export const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
+const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
   harm?.isAutomatic && factOf(history, harm.event)?.data?.kind === 'guestHang'
     ? 'The cluster missed its heartbeats, and restarted it.'
     : harm &&
@@ -48,22 +49,44 @@ export const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
         harm.ms > 3 * MINUTE &&
         factOf(history, harm.event)?.data?.kind === 'appCrash'
       ? 'The machine kept running, so nothing restarted it automatically.'
-      : '';
+      : harm &&
+          harm.ms > 5 * MINUTE &&
+          factOf(history, harm.event)?.data?.kind === 'guestHang' &&
+          !harm.setbacks?.length
+        ? 'Nothing monitored the guest, so it was not restarted automatically.'
+        : '';
 
-/** `isBlocked`: the head tells what holds the machines now. */
-export const reasonFor = (outages: readonly Counted[], reasons: Reasons, isBlocked: boolean): string => {
-  const first = outages.at(0);
-  return first && (first.to !== null || (!isBlocked && first.ms > MINUTE)) ? reasons.sharedBy(outages) : '';
-};
+export const areUnreachable = ({ history }: World, outages: readonly Counted[]): boolean =>
+  outages.every(({ because, memory }) => !memory && factOf(history, because)?.kind === 'vmWithoutLink');
 
-export const unreachable = ({ history }: World, outages: readonly Counted[]): string =>
-  outages.length > 1 &&
-  outages.every(({ because, memory }) => !memory && factOf(history, because)?.kind === 'vmWithoutLink')
+const unreachable = (world: World, outages: readonly Counted[]): string =>
+  outages.length > 1 && outages[0].to !== null && areUnreachable(world, outages)
     ? 'The machines kept running, but users could not reach them.'
     : '';
 
 /** Even a brief power cut costs minutes. */
-export const afterPowerCut = ({ history }: World, harm: Harm | undefined): string =>
+const afterPowerCut = ({ history }: World, harm: Harm | undefined): string =>
   harm?.repair && !harm.setbacks?.length && factOf(history, harm.event)?.data?.kind === 'sitePowerLoss'
     ? 'Once power was back, first the hosts and then the guests had to boot.'
     : '';
+
+/** `isBlocked`: the head tells what holds the machines now. `isDelayed`: it tells what they waited for. */
+export const reasonFor = (
+  { world, reasons }: { world: World; reasons: Reasons },
+  harm: Harm & { outages: readonly Counted[] },
+  { isBlocked, isDelayed }: { isBlocked: boolean; isDelayed: boolean },
+): string => {
+  const { outages, setbacks } = harm;
+  const first = isDelayed || setbacks?.some(({ isOfLongest }) => isOfLongest) ? undefined : outages.at(0);
+  const longest =
+    first &&
+    (first.to !== null || (!isBlocked && first.ms > MINUTE)) &&
+    firstSentence(reasons.sharedBy(outages));
+  return (
+    longest ||
+    afterPowerCut(world, harm) ||
+    unnoticed(world, harm) ||
+    unreachable(world, outages) ||
+    frozenFirst(world, outages)
+  );
+};

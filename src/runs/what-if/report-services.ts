@@ -55,27 +55,28 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
   );
   return atOnce(serviceDowntime(world))
     .flatMap(({ of: name, spans }) =>
-      wholeOutages(spans.filter(({ from, to }) => (to ?? Infinity) - from > LONGEST_PAUSE_MS)).map(
-        ({ from, to }) => ({
-          name,
-          from,
-          ms: (to ?? now) - from,
-          isOpen: to === null,
-          reconnects: (recoveries.get(name) ?? []).some((it) => (to === null ? it.to > now : it.to === to)),
-          isUnpriced: unpriced.has(name),
-          needsRepair:
-            to === null &&
-            withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
-          cause: causeText(
-            withoutVm.find(
-              (it) =>
-                it.name === name &&
-                (it.from === from || (it.from < from && !outages.some((vm) => vm.from === from))) &&
-                from < (it.to ?? Infinity),
-            ),
+      wholeOutages(
+        spans.filter(
+          ({ from, to, kind }) => (to ?? (kind === 'planned' ? now : Infinity)) - from > LONGEST_PAUSE_MS,
+        ),
+      ).map(({ from, to }) => ({
+        name,
+        from,
+        ms: (to ?? now) - from,
+        isOpen: to === null,
+        reconnects: (recoveries.get(name) ?? []).some((it) => (to === null ? it.to > now : it.to === to)),
+        isUnpriced: unpriced.has(name),
+        needsRepair:
+          to === null && withoutVm.some((it) => it.name === name && it.to === null && broken.has(it.member)),
+        cause: causeText(
+          withoutVm.find(
+            (it) =>
+              it.name === name &&
+              (it.from === from || (it.from < from && !outages.some((vm) => vm.from === from))) &&
+              from < (it.to ?? Infinity),
           ),
-        }),
-      ),
+        ),
+      })),
     )
     .sort((a, b) => b.ms - a.ms);
 };

@@ -2,16 +2,14 @@
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { aboutText, capitalized, namesOf, clauses } from '../../domain/diagnosis/wording.ts';
+import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
-import { titleIn } from '../../engine/answers/titles.ts';
 import { openFault } from './report-faults.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { allFacts, factOf } from '../../engine/kernel/history.ts';
@@ -21,15 +19,17 @@ import { faultOf } from '../../domain/outages/outage-cause.ts';
 import type { Remark, Report } from '../../domain/outages/report.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
-import { formatQuantity } from '../../format/format.ts';
+import { formatQuantity, formatCount } from '../../format/format.ts';
 import type { VmOutage } from './replay.ts';
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next-loss.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
   detail: '',
-  risk: { result, why: '' },
+  risk: { result },
 });
 
 /** Warnings that only describe what a fault did to each host. */
@@ -50,7 +50,6 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
     case 'witnessFailed':
       return kind === 'witnessDiskFail' || kind === 'witnessShareDown' || kind === 'lunLost';
     case 'serviceRestarting':
-      return kind === 'siteLinkLoss';
     case 'joining':
     case 'isolated':
       return kind === 'siteLinkLoss' || (kind === 'partition' && isCutItself(warning));
@@ -105,6 +104,15 @@ const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
   'driveFailure',
   'dcDown',
 ]);
+
+const isRepeated = ({ history }: World, fault: Fact): boolean =>
+  allFacts(history).some(
+    ({ id, kind, data }) =>
+      id < fault.id &&
+      kind === 'faultHealed' &&
+      data!.kind === fault.data!.kind &&
+      data!.subject === fault.data!.subject,
+  );
 
 const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy';
 
@@ -162,11 +170,20 @@ const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
   ];
 };
 
+/** Machines do not move back by themselves, so a host that has returned can stand empty. */
+const crowded = ({ hosts, vms }: World): Remark[] => {
+  const { length } = Object.keys(vms);
+  const host = Object.values(hosts).find((it) => it.cluster && length > 2 && it.vms.length === length);
+  return host && host.vms.every((vm) => !vms[vm].outage)
+    ? [{ title: `All ${formatCount(length)} machines now run on ${host.name}.`, detail: '' }]
+    : [];
+};
+
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
 export const unprotectedIn = (
   world: World,
   failures: readonly VmOutage[],
-): Pick<Report, 'unprotected' | 'risk' | 'openFaults'> => {
+): Pick<Report, 'unprotected' | 'risk' | 'nextLoss' | 'openFaults'> => {
   const [faults, words, present] = [Object.values(world.faults), wordsIn(world), warningsIn(world)];
   const byRoot = Map.groupBy(failures, (it) => rootOf(world.history, it));
   const isCalm = failures.every(({ to }) => to !== null) && !diagnose(world).machines.some(isTrouble);
@@ -178,7 +195,7 @@ export const unprotectedIn = (
       ? Number.MAX_SAFE_INTEGER
       : (byRoot.get(id)?.length ?? 0) +
         (openRoots.has(id) ? failures.length : 0) +
-        (data?.kind === 'arrayDown' ? 0.25 : 0) +
+        (['arrayDown', 'siteLoss', 'controllerFailover'].includes(String(data?.kind)) ? 0.25 : 0) +
         (data?.kind === 'lunFill' && !world.luns[ids.lun!]?.vms.length
           ? -0.5
           : OF_PARTS.has(data?.kind)
@@ -196,7 +213,7 @@ export const unprotectedIn = (
         id: fact.id,
         isMinor: weightOf(fact) < 0,
         at: fact.at,
-        text: causeOf([fact], titleIn(world))!.text,
+        text: `${causeOf([fact], titleIn(world))!.text}${isRepeated(world, fact) ? ' again' : ''}`,
       };
     });
   const isTold = (warning: Warning) => (it: ActiveFault) =>
@@ -216,7 +233,7 @@ export const unprotectedIn = (
         ...(gist && detail
           ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
           : { title: `${capitalized(name)} ${text}.`, detail: '' }),
-        ...(isRisk && { risk: { result: `${name} ${gist ?? text}`, why: '' } }),
+        ...(isRisk && { risk: { result: `${name} ${gist ?? text}` } }),
       }));
   const risks = clusters
     .toSorted((a, b) => isWhole(a) - isWhole(b))
@@ -262,14 +279,7 @@ export const unprotectedIn = (
             risk: {
               result: line.risk!.result,
               isOfData: true as const,
-              why: clauses([
-                ...present.flatMap((other) =>
-                  other.kind === 'shutDown' && it.hosts.includes(other.host)
-                    ? `${words.nameOf(other.host)} is shut down`
-                    : [],
-                ),
-                `the copies on ${namesOf(it.hosts, words)} are not current`,
-              ]),
+              why: `the copies on ${namesOf(it.hosts, words)} are not current`,
             },
           }))
         : [],
@@ -277,11 +287,11 @@ export const unprotectedIn = (
     ...withoutReplica(world, behind.size),
     ...linesOf(stale, true).map((it) =>
       stale.length > 1 && behind.size > 1
-        ? { ...it, risk: { result: `the replicas of ${behind.size} machines are not current`, why: '' } }
+        ? { ...it, risk: { result: `the replicas of ${behind.size} machines are not current` } }
         : it,
     ),
 
-    ...risks,
+    ...risks.filter(({ loss }) => loss?.why !== '' || !ofCopies.some(isAtLastCopy)),
     ...Object.values(world.arrays).flatMap(({ name, replication, down }) =>
       !down && replication?.interrupted && !faults.some(({ fault }) => fault.kind === 'siteLinkLoss')
         ? riskLine(`${name} cannot replicate to ${words.nameOf(replication.to)}`)
@@ -299,25 +309,30 @@ export const unprotectedIn = (
         : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
+    ...(risks.length === 0 ? crowded(world) : []),
     ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];
   const worst = all.find(({ risk }) => risk);
-  const untold = worst?.risk!.why && 'told' in worst ? unexplained : open;
+
   const distinct = Map.groupBy(all, ({ title }) => title).values();
 
   return {
     unprotected: Array.from(distinct, ([{ title, detail }]) => ({ title, detail })),
     risk: worst?.risk ?? null,
+    nextLoss: risks.find(({ loss }) => loss)?.loss ?? null,
     openFaults: Array.from(
-      Map.groupBy([...untold.filter(isSite), ...untold], ({ state }) => state),
+      Map.groupBy([...open.filter(isSite), ...open], ({ state }) => state),
       ([state, [first]]) => ({
         state,
-        detail: first.detail,
+
         isSite: isSite(first),
         event: first.id,
         at: first.at,
-        isMinor: first.isMinor,
         text: first.text,
+        isMinor: first.isMinor,
+        isReason: risks
+          .slice(0, 1)
+          .some(({ told }) => told.some(({ causes }) => causes.some(({ id }) => id === first.id))),
       }),
     ),
   };

@@ -19,8 +19,8 @@ import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import { plansOf, type History } from './history.ts';
 import { Reasons } from './reasons.ts';
 import { Replay, type Plan, type Run, type Work } from './replay.ts';
-import { HarmlessFaults } from './report-harmless.ts';
-import { harmsOf, peakOf, wasWeakened, type Counted } from './report-harms.ts';
+import { SideEffects } from './report-side-effects.ts';
+import { harmsOf, wasWeakened, type Counted } from './report-harms.ts';
 import { destroyedIn, lossOf, noteLoss, type Loss } from './report-losses.ts';
 import { Names } from './report-names.ts';
 import { outlookFor } from './report-outlook.ts';
@@ -38,11 +38,13 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn, degradedIn, serverRepairsIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import { wonAlone, afterPowerCut, frozenFirst, unnoticed, reasonFor, unreachable } from './report-reason.ts';
+import { wonAlone, reasonFor } from './report-reason.ts';
+import { notesIn } from './report-notes.ts';
+import { eventOf, tanglesIn } from './report-tangles.ts';
 
 const LONGEST_EXPLAINED = 16;
 
-type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons; harmless: HarmlessFaults };
+type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons; sideEffects: SideEffects };
 
 function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   const replay = new Replay(plan);
@@ -50,20 +52,20 @@ function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   const [reasons, names] = [new Reasons(replay, { from: 0, to }), new Names(world, today)];
   const work = reasons.run();
   const [notable, losses]: [Fact[], Loss[]] = [[], []];
-  const harmless = new HarmlessFaults(world);
+  const sideEffects = new SideEffects(world);
   for (;;) {
     const first = world.nextFact;
     const next = work.next();
     if (next.done) {
       reasons.rename(names.apply(notable));
       const facts = [...new Set([...notable, ...allFacts(world.history)])].sort((a, b) => a.id - b.id);
-      return { ...next.value, facts, losses: [...losses, ...destroyedIn(world)], reasons, harmless };
+      return { ...next.value, facts, losses: [...losses, ...destroyedIn(world)], reasons, sideEffects };
     }
     const facts = factsSince(world.history, first);
     names.follow(facts);
     notable.push(...facts.filter(isNotable));
     for (const fact of facts) noteLoss(losses, fact, world);
-    harmless.follow(facts);
+    sideEffects.follow(facts);
     yield next.value;
   }
 }
@@ -139,15 +141,17 @@ const pastFaultsIn = (world: World, faults: readonly Fact[]): string[] => {
   return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
 };
 
-const pastSiteLossesIn = ({ world, facts }: Watched): string[] =>
+const pastSiteLossesIn = ({ world, facts }: Watched, harms: readonly Harm[]): string[] =>
   Array.from(
     Map.groupBy(
       facts.filter(({ data }) => data?.kind === 'siteLoss'),
       ({ ids }) => ids.site!,
     ),
     ([site, own]) =>
-      own.length > 1 && own.at(-1)!.kind === 'faultHealed'
-        ? `${nameIn(world)(site)} was down for ${formatDuration(own.at(-1)!.at - own.at(-2)!.at)}`
+      own.length > 1 &&
+      own.at(-1)!.kind === 'faultHealed' &&
+      !harms.some(({ causes, circumstances = [] }) => [...causes, ...circumstances].includes(own.at(-2)!.id))
+        ? `${nameIn(world)(site)} had no power for ${formatDuration(own.at(-1)!.at - own.at(-2)!.at)}`
         : '',
   ).filter(Boolean);
 
@@ -158,9 +162,11 @@ const startingIn = ({ world, facts }: Watched): string[] =>
       facts.findLast(
         ({ kind, ids, data }) =>
           (ids.host === id || (site && ids.site === site)) &&
-          (kind === 'hostBooted' || ['nodePowerLoss', 'blueScreen', 'siteLoss'].includes(String(data?.kind))),
+          (kind === 'hostBooted' ||
+            kind === 'hostStarted' ||
+            ['nodePowerLoss', 'blueScreen', 'siteLoss'].includes(String(data?.kind))),
       );
-    return last && last.kind !== 'hostBooted' ? name : [];
+    return last && last.kind !== 'hostBooted' && last.kind !== 'hostStarted' ? name : [];
   });
 
 const failedJobIn = ({ world, facts }: Watched): string => {
@@ -199,10 +205,13 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     .map((it) => ({ ...it, ms: (it.to ?? to) - it.from }))
     .sort((a, b) => b.ms - a.ms);
   const failures = outages.filter(({ planned }) => !planned);
-  const noticed = outages.filter((it) => !it.planned || it.to === null || it.ms > LONGEST_PAUSE_MS);
+  const isMovingLive = ({ vm }: Counted) => Boolean(world.migrations[world.vms[vm].migration!]?.live);
+  const noticed = outages.filter(
+    (it) => !it.planned || (it.to === null && !isMovingLive(it)) || it.ms > LONGEST_PAUSE_MS,
+  );
 
   const machines = machinesOf(run, outages);
-  const down = outages.flatMap(({ vm, to: end }) => (end === null ? vm : []));
+  const down = noticed.flatMap(({ vm, to: end }) => (end === null ? vm : []));
   const plan = down.length > 0 ? atOnce(planRecovery(world)) : null;
   const harms = harmsOf(world, failures, { ...run, obstacle: firstRepairOf(world, plan) });
 
@@ -218,6 +227,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
         ? fault.kind
         : [],
     ),
+    Boolean(plan?.steps.length),
   );
   const services = servicesDownIn(world, outages);
   const { outlook, needsOnlyStarts } = outlookFor(world, down, plan);
@@ -231,6 +241,16 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       .flatMap((own) => reasons.delayOf(own) ?? [])
       .at(0) ?? null;
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
+  const head = harms.at(0);
+  const tangles = tanglesIn(world, noticed);
+  const tangled = new Set(tangles.flatMap(({ events }) => events));
+  const reason =
+    head &&
+    reasonFor(run, head, {
+      isDelayed: delay?.event === head.event,
+      isBlocked: Boolean(blocker || plan?.steps.length),
+    });
+  const noteOn = notesIn({ ...run, tangles }, noticed, new Map(reason ? [[head.event, reason]] : []));
   return {
     name: scenario.name,
     startsAt: scenario.startsAt,
@@ -240,55 +260,50 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       Object.values(world.vms).filter((vm) => !(vm.testOf && isNeverStarted(vm))).length +
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
+    tangles,
     longestOutage: longestOf(world, noticed),
-    ...plannedIn(world, noticed, reasons),
+    ...plannedIn(
+      world,
+      noticed.filter((it) => !tangled.has(eventOf(world, it))),
+      reasons,
+    ),
     repair: repairOf(run, harms.at(0)),
     blocker,
     delay,
     needsOnlyStarts,
     outlook: sentences(
-      outlook,
       !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
+      outlook,
     ),
     wasWeakened: wasWeakened(facts, worst.at(0)),
-    peak: peakOf(noticed),
-    unreplicated: run.harmless.longestGap(),
+
     failedJob: failedJobIn(run),
     starting: startingIn(run),
     degraded: degradedIn(world, outages),
     pastFaults: pastFaultsIn(world, facts.filter(faultOf)),
-    pastSiteLosses: pastSiteLossesIn(run),
+    pastSiteLosses: pastSiteLossesIn(run, harms),
     services,
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
     survivor: wonAlone(run, harms.at(0)?.outages.at(0)),
-    reason:
-      reasonFor(
-        delay?.event === harms.at(0)?.event || harms.at(0)?.setbacks?.some(({ isOfLongest }) => isOfLongest)
-          ? []
-          : (harms.at(0)?.outages ?? []),
-        reasons,
-        Boolean(blocker || plan?.steps.length),
-      ) ||
-      afterPowerCut(world, harms.at(0)) ||
-      unnoticed(world, harms.at(0)) ||
-      unreachable(world, harms.at(0)?.outages ?? []) ||
-      frozenFirst(world, harms.at(0)?.outages ?? []),
     whyFrozen: whyFrozen(world),
-    freeze: run.harmless.worstFreeze(failures),
+    frozenBefore: head?.circumstances?.some((id) => id < head.event)
+      ? null
+      : run.sideEffects.frozenBefore(factOf(world.history, head?.event ?? 0)),
+    freeze: run.sideEffects.worstFreeze(failures),
     frozen: [...frozenIn(world)].map(nameIn(world)),
     chronicle: atOnce(
       chronicle(world, scenario, {
         facts,
-        outages,
+        outages: outages.filter((it) => it.to !== null || noticed.includes(it)),
         causes: harms.map(({ event }) => event),
-        notes: run.harmless.notes(failures),
+        noteOn,
       }),
     ),
     moments: facts
       .filter(isTold)
-      .map((it) => ({ at: it.at, isFault: !isAction(it), text: momentText(it, world) })),
+      .map((it) => ({ at: it.at, isFault: !isAction(it), text: momentText(it, world), note: noteOn([it]) })),
     machines,
     ...unprotectedIn(world, failures),
     longest: worst.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {

@@ -9,6 +9,7 @@ import { Unbroken } from '../../ui/controls/unbroken.tsx';
 import { useWidth } from '../../ui/layout/use-width.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import './chronicle.css';
+import { sumOf } from '../../format/numbers.ts';
 
 type Props = { chronicle: Chronicle; clock: ClockText; onGo?: (at: SimMs) => void };
 
@@ -48,6 +49,12 @@ function Shape({ from, to, kind, share }: Bar) {
   );
 }
 
+const rowsOf = ({ lanes, away }: Chronicle) => [
+  ...lanes.filter(({ group }) => group === 'Broken'),
+  ...away.map((lane) => ({ ...lane, group: 'Hosts out of service', isOpen: false })),
+  ...lanes.filter(({ group }) => group !== 'Broken'),
+];
+
 const KEY = [
   ['Down', 'failure', 1],
   ['Some down', 'failure', 0.25],
@@ -56,8 +63,8 @@ const KEY = [
 ] as const;
 
 /** It lists only what is drawn. */
-export function ChronicleKey({ lanes }: Pick<Chronicle, 'lanes'>) {
-  const bars = lanes.flatMap((lane) => lane.bars);
+export function ChronicleKey({ chronicle }: Pick<Props, 'chronicle'>) {
+  const bars = rowsOf(chronicle).flatMap((lane) => lane.bars);
   const drawn = KEY.filter(([, kind, share]) =>
     bars.some((it) => it.kind === kind && (kind !== 'failure' || it.share < 1 === share < 1)),
   );
@@ -91,16 +98,9 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
     .every(({ from, to }) => placeOf(to) - placeOf(from) > roomOf('00 min skipped'));
   const skips = stretches.slice(1).map(({ from }, i) => ({
     place: placeOf((from + stretches[i].to) / 2),
-    length: formatDuration(Math.round((from - stretches[i].to) / MINUTE) * MINUTE),
+    ms: from - stretches[i].to,
   }));
-  const labels = hasRoom
-    ? skips
-    : [
-        {
-          place: 50,
-          length: skips.map(({ length }) => length).join(' + '),
-        },
-      ];
+  const labels = hasRoom ? skips : [{ place: 50, ms: sumOf(skips, ({ ms }) => ms) }];
   return (
     <svg className="chronicle-axis" height={skips.length > 0 ? 40 : 22}>
       {times.map(({ place, text }) => (
@@ -114,8 +114,13 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
           <path d="M-6 5l5-12M1 5l5-12" />
         </svg>
       ))}
-      {labels.map(({ place, length }) => (
-        <text key={place} className="chronicle-skipped" x={percent(place)} y="36">{`${length} skipped`}</text>
+      {labels.map(({ place, ms }) => (
+        <text
+          key={place}
+          className="chronicle-skipped"
+          x={percent(place)}
+          y="36"
+        >{`${formatDuration(Math.round(ms / MINUTE) * MINUTE)} skipped${hasRoom ? '' : ' in all'}`}</text>
       ))}
     </svg>
   );
@@ -128,7 +133,7 @@ export function ChroniclePicture({
   onGo,
   shownAt,
 }: Props & { shownAt?: SimMs | undefined }) {
-  const { stretches, lanes, marks, ticks } = chronicle;
+  const [{ stretches, marks, ticks }, lanes] = [chronicle, rowsOf(chronicle)];
   const [width, ref] = useWidth(450);
   const { placeOf, instantAt } = scaleOf(stretches);
   const x = (at: SimMs) => percent(placeOf(at));
@@ -140,7 +145,12 @@ export function ChroniclePicture({
     const box = currentTarget.getBoundingClientRect();
     onGo?.(instantAt((100 * (clientX - box.left)) / box.width));
   };
-  const results = lanes.map(({ name, result }) => `${name}: ${result || 'Repaired'}`).join('. ');
+  const results = lanes
+    .map(
+      ({ name, result, group }) =>
+        `${name}: ${result || (group === 'Broken' ? 'Repaired' : 'Back in service')}`,
+    )
+    .join('. ');
   return (
     <div
       className="chronicle"
@@ -176,7 +186,8 @@ export function ChroniclePicture({
               <div className="chronicle-lane">
                 <b>{group}</b>
                 <span className="ui-muted">
-                  {i === lanes.findIndex((it) => it.group !== 'Broken') && 'Worst outage'}
+                  {i === lanes.findIndex((it) => it.group === 'Services' || it.group === 'Machines') &&
+                    'Worst outage'}
                 </span>
               </div>
             )}
@@ -213,17 +224,11 @@ export function ChroniclePicture({
   );
 }
 
-/** With `onGo`, each time is a button. `reason` follows the cause of the worst failure, which is bold unless `isPlain`. */
-export function ChronicleMarks({
-  chronicle,
-  clock,
-  onGo,
-  reason,
-  isPlain,
-}: Props & { reason?: string; isPlain?: boolean }) {
+/** With `onGo`, each time is a button. The cause of the worst failure is bold unless `isPlain`. */
+export function ChronicleMarks({ chronicle, clock, onGo, isPlain }: Props & { isPlain?: boolean }) {
   return (
     <ol className="chronicle-marks">
-      {chronicle.marks.map(({ at, isFault, text, isCause }, i) => (
+      {chronicle.marks.map(({ at, isFault, text, isCause, note }, i) => (
         <li key={i}>
           <i data-fault={isFault}>{i + 1}</i>
           {onGo ? (
@@ -235,15 +240,13 @@ export function ChronicleMarks({
           )}
           <span>
             {isCause && !isPlain ? (
-              <>
-                <b>
-                  <Unbroken>{text}</Unbroken>.
-                </b>{' '}
-                <Unbroken>{reason ?? ''}</Unbroken>
-              </>
+              <b>
+                <Unbroken>{`${text}.`}</Unbroken>
+              </b>
             ) : (
-              <Unbroken>{isCause && reason ? `${text}. ${reason}` : `${text}.`}</Unbroken>
+              <Unbroken>{`${text}.`}</Unbroken>
             )}
+            {note && <Unbroken>{` ${note}`}</Unbroken>}
           </span>
         </li>
       ))}

@@ -17,6 +17,7 @@ import { outagesInFacts } from '../../../runs/what-if/testing/trace-downtime.ts'
 import { answer } from '../../../engine/answers/queries.ts';
 import { reportText, type ReportText } from '../../../features/report/report-text.ts';
 import { formatDuration, formatElapsed } from '../../../format/format.ts';
+import { joined } from '../../../features/report/harm-text.ts';
 
 const watched = ({ scenario, journal }: History, to: SimMs) => {
   const engine = createEngine(scenario);
@@ -172,10 +173,10 @@ const ofOrder = ({ told: { harms, chronicle, to }, world, facts }: Case): string
   ];
 };
 
-/** Each gap is drawn, none begins in a time that is skipped, and a fault that is in effect is shown and told. */
+/** Each gap beyond a pause is drawn, none begins in a time that is skipped, and a fault that is in effect is shown and told. */
 const ofTimeline = ({
   told: {
-    chronicle: { lanes, marks, stretches },
+    chronicle: { lanes, away, marks, stretches },
     unprotected,
   },
   rows,
@@ -188,7 +189,10 @@ const ofTimeline = ({
   return [
     ...differs(
       'outage that is not drawn',
-      rows.flatMap(({ gaps }) => gaps).filter(({ from, to }) => !isDrawn(from) || !isDrawn(to ?? world.now)),
+      rows
+        .flatMap(({ gaps }) => gaps)
+        .filter(({ from, to }) => (to ?? world.now) - from > 2 * SECOND)
+        .filter(({ from, to }) => !isDrawn(from) || !isDrawn(to ?? world.now)),
       [],
     ),
     ...differs(
@@ -197,17 +201,18 @@ const ofTimeline = ({
       isBroken,
     ),
     ...(isBroken && unprotected.length === 0 ? ['warning in the report: a fault is in effect'] : []),
-    ...(lanes.length > 15 || marks.length > 10 ? ['size of the timeline: it does not fit the page'] : []),
+    ...(lanes.length + away.length > 15 || marks.length > 10
+      ? ['size of the timeline: it does not fit the page']
+      : []),
   ];
 };
 
-/** No repair is a cause, the peak is in the events, and a wait lies within an outage. */
-const ofCourse = ({ told: { peak, delay, to }, facts, rows, world }: Case): string[] => {
+/** No repair is a cause, and a wait lies within an outage. */
+const ofCourse = ({ told: { delay, to }, facts, rows, world }: Case): string[] => {
   const downAt = (at: SimMs) =>
     rows.filter(({ gaps }) => gaps.some((it) => it.from <= at && at < (it.to ?? to + 1))).length;
   const repairs = new Set(facts.flatMap(({ id, kind }) => (kind === 'vmConnected' ? id : [])));
   return [
-    ...differs('peak of the outages', peak.count, Math.min(peak.count, downAt(peak.at))),
     ...(delay && downAt(delay.from) === 0 ? ['wait in the report: no machine was down'] : []),
     ...differs(
       'repair as a cause',
@@ -215,6 +220,31 @@ const ofCourse = ({ told: { peak, delay, to }, facts, rows, world }: Case): stri
       [],
     ),
   ];
+};
+
+/** A tangle has an outage of each of its machines, and says of none that is available that it is down. */
+const ofTangles = ({ told: { tangles, to }, rows, nameOf }: Case): string[] =>
+  tangles.flatMap(({ names, down, at }) => {
+    const downAfter = (instant: SimMs) =>
+      rows.flatMap(({ id, gaps }) => ((gaps.at(-1)!.to ?? Infinity) >= instant ? nameOf(id) : []));
+    const [hit, open] = [downAfter(at), downAfter(to + 1)];
+    return differs(
+      'machines of a tangle',
+      [names, down],
+      [names.filter((it) => hit.includes(it)), down.filter((it) => open.includes(it))],
+    );
+  });
+
+/** The first harm of the head has every machine that is still down after a failure, whatever its cause. */
+const ofHeadline = ({ told, world, nameOf }: Case): string[] => {
+  const names = joined(told).at(0)?.names ?? [];
+  return differs(
+    'machine that the headline omits',
+    Object.values(world.vms).flatMap(({ id, outage }) =>
+      outage?.planned === false && !names.includes(nameOf(id)) ? nameOf(id) : [],
+    ),
+    [],
+  );
 };
 
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
@@ -244,7 +274,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
     told.moments,
     told.machines,
     told.chronicle.marks,
-    told.reason,
+
     told.unprotected,
     text,
   ]);
@@ -261,6 +291,8 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofWorstOutage,
       ofWorstLoss,
       ofOrder,
+      ofTangles,
+      ofHeadline,
       ofCourse,
       ofTimeline,
       ofMigrations,

@@ -1,15 +1,18 @@
-/** Follows the faults of a replay, to tell afterward what those did that took no virtual machine down. */
+/** Follows the faults of a replay, to tell afterward what they did that no outage shows. */
 import type { Fact } from '../../domain/facts.ts';
-import type { FactId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import { frozenIn, diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { VmOutage } from './replay.ts';
+import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { formatQuantity, formatDuration } from '../../format/format.ts';
 
 /** `world` is as it was in the instant of the fault. */
 const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string => {
@@ -27,7 +30,9 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
     case 'hostStorageLoss':
       return ifEmpty();
     case 'lunLost':
-      return luns[lun!]?.vms.length === 0 && Object.values(vms).every(({ guestCluster }) => !guestCluster)
+      return luns[lun!]?.vms.length === 0 &&
+        !luns[lun!].witness &&
+        Object.values(vms).every(({ guestCluster }) => !guestCluster)
         ? 'No machine was running from it'
         : '';
     case 'nicFailure':
@@ -36,11 +41,23 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
       return networks[network!].purpose === 'parent' &&
         Object.values(networks).some(({ purpose }) => purpose === 'guest') &&
         host
-        ? 'Users do not depend on that network'
+        ? 'That is the management network'
         : '';
     default:
       return '';
   }
+};
+
+/** `world` is as it was when the cluster stopped. Nothing is said if its running nodes were apart, or none was left. */
+const missingVotes = (world: World, { ids }: Fact): string => {
+  const { clusters } = diagnoseAmong(world, { clusters: troubledClusters(world), vms: new Set(), luns: [] });
+  const found = clusters.find(({ cluster }) => cluster === ids.cluster);
+  if (!found?.stop || found.sides.length !== 1 || found.total === 1) return '';
+  const hosts = found.absent.flatMap(({ host }) =>
+    world.hosts[host].power.kind === 'on' ? [] : world.hosts[host].name,
+  );
+  const names = [...hosts, ...(found.stop.witness ? ['its witness'] : [])];
+  return names.length > 1 ? `It was without ${listed(names)}.` : '';
 };
 
 /** A cluster can take a while to stop after a fault. */
@@ -50,9 +67,10 @@ const isHarmless = ({ at }: Fact, failures: readonly VmOutage[]): boolean =>
 /** Hosts notice the loss of a path within this time. Looking for longer would slow down a large report. */
 const FREEZES_WITHIN_MS = 10_000;
 
-export class HarmlessFaults {
+export class SideEffects {
   readonly #world: World;
   readonly #notes = new Map<Fact, string>();
+  readonly #stops = new Map<Fact, string>();
   /** `ms` is null while machines are frozen. */
   readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
 
@@ -67,6 +85,8 @@ export class HarmlessFaults {
   /** Call it after each instant, with its events. */
   follow(facts: readonly Fact[]): void {
     const faults = facts.filter(faultOf);
+    for (const fact of facts)
+      if (fact.kind === 'clusterDown') this.#stops.set(fact, missingVotes(this.#world, fact));
     for (const fault of faults) this.#notes.set(fault, whyHarmless(this.#world, fault));
     const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
     this.#last = last;
@@ -83,25 +103,34 @@ export class HarmlessFaults {
     if (!open && count > 0) this.#freezes.push({ fault: last, from: now, count, ms: null });
   }
 
-  /** The longest time without replication between arrays, if replication has resumed. */
-  longestGap(): Report['unreplicated'] {
+  /** Sentences on one event, or nothing. */
+  noteOn(event: Fact, failures: readonly VmOutage[]): string {
+    const freeze = this.#freezes.find(({ fault, ms }) => fault === event && (ms ?? 0) > LONGEST_PAUSE_MS);
+    const gap = this.#gaps.find(({ fault, from, to }) => fault === event && (to ?? from) - from >= MINUTE);
     const hasResumed = Object.values(this.#world.arrays).every(
       ({ down, replication }) => !down && !replication?.interrupted,
     );
-    const gap = this.#gaps
-      .map(({ fault, from, to }) => ({ fault, ms: (to ?? from) - from }))
-      .sort((a, b) => b.ms - a.ms)
-      .at(0);
-    return hasResumed && gap && gap.ms >= MINUTE
-      ? { ms: gap.ms, cause: causeOf([gap.fault], titleIn(this.#world))!.text }
-      : null;
+    const why = freeze
+      ? `${formatQuantity(freeze.count, 'machine')} froze for ${formatDuration(freeze.ms!)}`
+      : this.#notes.get(event);
+    return sentences(
+      this.#stops.get(event),
+      why && isHarmless(event, failures) && `${why}.`,
+      gap && hasResumed && `Nothing was replicated for ${formatDuration(gap.to! - gap.from)}.`,
+    );
   }
 
-  /** A second sentence for their marks in the timeline. */
-  notes(failures: readonly VmOutage[]): Map<FactId, string> {
-    return new Map(
-      [...this.#notes].filter(([fault]) => isHarmless(fault, failures)).map(([{ id }, note]) => [id, note]),
-    );
+  /** A freeze that another fault had begun, and that lasted until this event. */
+  frozenBefore(event: Fact | null | undefined): Report['frozenBefore'] {
+    const found =
+      event &&
+      this.#freezes.find(
+        ({ fault, from, ms }) =>
+          fault.id < event.id && from < event.at && event.at <= from + (ms ?? Infinity),
+      );
+    return found
+      ? { count: found.count, at: found.from, cause: causeOf([found.fault], titleIn(this.#world))!.text }
+      : null;
   }
 
   worstFreeze(failures: readonly VmOutage[]): Report['freeze'] {

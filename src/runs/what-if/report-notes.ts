@@ -1,0 +1,77 @@
+/** What each event of a report did. It stands beside its event, where no reader can take it for the effect of another. */
+import { chainOf } from '../../engine/kernel/history.ts';
+import type { SideEffects } from './report-side-effects.ts';
+import type { FactId } from '../../domain/ids.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
+import { faultOf, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import type { Fact } from '../../domain/facts.ts';
+import type { Counted } from './report-harms.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { areUnreachable } from './report-reason.ts';
+import type { Tangle } from '../../domain/outages/report.ts';
+import { type SimMs, MINUTE } from '../../domain/units.ts';
+import { eventOf } from './report-tangles.ts';
+
+type Sources = { world: World; facts: readonly Fact[]; sideEffects: SideEffects; tangles: readonly Tangle[] };
+
+const downtimeText = (world: World, own: readonly Counted[]): string => {
+  const vms = new Set(own.map(({ vm }) => vm));
+  const who = vms.size === 1 ? nameIn(world)(own[0].vm) : `${formatCount(vms.size)} machines`;
+  if (own.every(({ planned }) => planned))
+    return `That ${own.some(({ to }) => to === null) ? 'stopped' : 'interrupted'} ${who}.`;
+  return `That ${areUnreachable(world, own) ? 'cut off' : 'took down'} ${who}.`;
+};
+
+/** In a tangle, only the count at a time is certain: the most that were down before the next cause, if that is more than before. */
+const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]): string => {
+  const until = Math.min(event.at + 5 * MINUTE, causes.find(({ at }) => at > event.at)?.at ?? Infinity);
+  const countAt = (at: SimMs) => outages.filter(({ from, to }) => from <= at && at < (to ?? Infinity)).length;
+  const starts = new Set(outages.flatMap(({ from }) => (event.at <= from && from < until ? from : [])));
+  const most = Math.max(0, ...Array.from(starts, countAt));
+  return most > Math.max(1, countAt(event.at - 1)) ? `Then ${formatCount(most)} machines were down.` : '';
+};
+
+/** A witness also goes with its network or its site. */
+const tookWitness = ({ world, facts }: Sources, event: Fact): boolean =>
+  ['networkDown', 'siteLoss'].includes(faultOf(event) ?? '') &&
+  facts.some(({ id, kind }) => WITNESS_LOSSES.has(kind) && chainOf(world.history, id).at(0)?.id === event.id);
+
+const rejoinText = ({ world, facts }: Sources, event: Fact): string => {
+  if (faultOf(event) !== 'clusterServiceKill') return '';
+  const joined = facts.find(
+    ({ id, kind, ids }) =>
+      id > event.id && kind === 'nodeJoined' && ids.node === world.hosts[event.ids.host!]?.node,
+  );
+  return joined ? `The node rejoined after ${formatDuration(joined.at - event.at)}.` : '';
+};
+
+/** Returns a function that tells it for the events of one mark. `explained`: why the outages of some events took so long. */
+export const notesIn = (
+  sources: Sources,
+  outages: readonly Counted[],
+  explained: ReadonlyMap<FactId, string>,
+) => {
+  const { world, sideEffects } = sources;
+  const byRoot = Map.groupBy(outages, (it) => eventOf(world, it));
+  const failures = outages.filter(({ planned }) => !planned);
+  return (events: readonly Fact[]): string => {
+    const own = events.flatMap(({ id }) => byRoot.get(id) ?? []);
+    // The headline has the only outage, and the event of a machine has named that one.
+    const isNews = byRoot.size > 1 && own.some(({ vm }) => events.every(({ ids }) => ids.vm !== vm));
+    const [event] = events;
+    const tangle = sources.tangles.find((it) => events.some(({ id }) => it.events.includes(id)));
+    return sentences(
+      tangle ? peakText(event, tangle, outages) : isNews && downtimeText(world, own),
+      events.map(({ id }) => explained.get(id)).find(Boolean),
+      ...(events.length > 1
+        ? []
+        : [
+            sideEffects.noteOn(event, failures),
+            tookWitness(sources, event) && 'That took the witness offline.',
+            rejoinText(sources, event),
+          ]),
+    );
+  };
+};

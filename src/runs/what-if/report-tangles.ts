@@ -1,0 +1,129 @@
+/** Finds the outages of different causes that ran into each other. A report tells them as one. */
+import { rootOf } from '../../engine/answers/incident-list.ts';
+import { factOf } from '../../engine/kernel/history.ts';
+import type { Tangle } from '../../domain/outages/report.ts';
+import { type SimMs, MINUTE } from '../../domain/units.ts';
+import { plannedChain, originsIn } from '../../engine/answers/outage-origin.ts';
+import type { Fact } from '../../domain/facts.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { Counted } from './report-harms.ts';
+import { causesClause, faultOf } from '../../domain/outages/outage-cause.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
+import type { FactId } from '../../domain/ids.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { explanationIn } from '../../engine/answers/outage-list.ts';
+import { sumOf } from '../../format/numbers.ts';
+import { actionNoun } from '../../domain/outages/action-text.ts';
+
+/** Explaining an outage is costly, and those of one cause are much alike. */
+const MOST_EXPLAINED = 16;
+/** Beyond these causes of the longest outages, only the failures that last are looked at. */
+const MOST_GROUPS = 40;
+
+/** The outages of one root. `origins`: the actions that had stopped some before. `others`: all else that had a part in them. */
+type Group = {
+  root: Fact;
+  outages: Counted[];
+  from: SimMs;
+  to: SimMs;
+  isPlanned: boolean;
+  origins: Fact[];
+  others: Fact[];
+};
+
+/** The event with which an outage is told. */
+export const eventOf = (world: World, outage: Counted): FactId =>
+  outage.planned ? (plannedChain(world, outage.because).at(0)?.id ?? 0) : rootOf(world.history, outage);
+
+const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
+  const [explain, originOf] = [explanationIn(world), originsIn(world)];
+  return [...Map.groupBy(all, (it) => eventOf(world, it))]
+    .filter(([, own], i) => i < MOST_GROUPS || own.some(({ to, planned }) => to === null && !planned))
+    .flatMap(([event, outages]) => {
+      const [root, sample] = [factOf(world.history, event), outages.slice(0, MOST_EXPLAINED)];
+      if (!root) return [];
+      return {
+        root,
+        outages,
+        from: Math.min(...outages.map(({ from }) => from)),
+        to: Math.max(...outages.map(({ to }) => to ?? Infinity)),
+        isPlanned: outages.every(({ planned }) => planned),
+        origins: sample.flatMap((it) => originOf(it).slice(0, 1)),
+        others: sample
+          .map((it) => explain(it))
+          .flatMap(({ circumstances, setbacks }) => [...circumstances.filter(faultOf), ...setbacks]),
+      };
+    });
+};
+
+const isHitBy = ({ origins, others }: Group, { root }: Group): boolean =>
+  [...origins, ...others].some(({ id }) => id === root.id);
+
+const areTangled = (a: Group, b: Group): boolean => {
+  if (a.origins.includes(b.root) || b.origins.includes(a.root)) return true;
+  if (a.to <= b.from || b.to <= a.from || (a.isPlanned && b.isPlanned)) return false;
+  if (isHitBy(a, b) || isHitBy(b, a)) return true;
+  if (a.isPlanned || b.isPlanned)
+    return (
+      !a.root.ids.vm &&
+      !b.root.ids.vm &&
+      (Math.abs(a.from - b.from) < 5 * MINUTE ||
+        (a.to === Infinity &&
+          [...a.outages, ...b.outages].some(({ to, planned }) => planned && to !== null))) &&
+      (a.to === Infinity) === (b.to === Infinity)
+    );
+  return Math.min(a.to, b.to) === Infinity || Math.min(a.outages.length, b.outages.length) > 1;
+};
+
+const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
+  const [nameOf, outages] = [nameIn(world), groups.flatMap((it) => it.outages)];
+  const textOf = (fact: Fact) =>
+    fact.kind === 'ordered' && !actionNoun(fact)
+      ? `an administrator chose "${fact.data!.command}" for ${fact.data!.subject}`
+      : causesClause([[fact]], titleIn(world));
+  const size = sumOf(outages, ({ ms }) => ms);
+  const large = groups.filter((it) => it.outages.length > 1 && !it.isPlanned);
+  const start = Math.min(...large.map(({ root }) => root.at));
+  const before = groups.filter(
+    (it) =>
+      it.outages.length === 1 &&
+      it.root.at < start &&
+      large.some(
+        (other) =>
+          isHitBy(it, other) && (other.to === Infinity || (it.to < Infinity && 2 * (start - it.from) < size)),
+      ),
+  );
+  const rest = groups.filter((it) => !before.includes(it));
+  const causes = [...new Set(rest.flatMap(({ root, origins, others }) => [root, ...origins, ...others]))]
+    .filter((it) => before.every(({ root }) => root !== it))
+    .sort((a, b) => a.id - b.id);
+  const at = Math.min(...rest.map(({ from }) => from));
+  const lengths = Array.from(Map.groupBy(outages, ({ vm }) => vm).values(), (own) =>
+    Math.max(...own.map(({ from, ms }) => from + ms - Math.max(from, at))),
+  );
+  return {
+    events: [...new Set(groups.flatMap(({ root, origins }) => [root, ...origins]))].map(({ id }) => id),
+    names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
+    down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
+    at,
+    size,
+    ms: Math.max(...lengths),
+    shortestMs: Math.min(...lengths),
+    causes: causes.map((it) => ({ event: it.id, at: it.at, text: textOf(it) })),
+    before: before.map(({ root, from, outages: [{ vm }] }) => ({
+      name: nameOf(vm),
+      at: from,
+      text: textOf(root),
+    })),
+  };
+};
+
+/** `outages`: the longest first. */
+export const tanglesIn = (world: World, outages: readonly Counted[]): Tangle[] => {
+  let sets: Group[][] = [];
+  for (const group of groupsOf(world, outages)) {
+    const met = sets.filter((set) => set.some((it) => areTangled(it, group)));
+    sets = [...sets.filter((set) => !met.includes(set)), [...met.flat(), group]];
+  }
+  return sets.filter((set) => set.length > 1 || set[0].origins.length > 0).map((set) => tangleOf(world, set));
+};

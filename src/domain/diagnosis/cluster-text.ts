@@ -140,7 +140,9 @@ const ofNetwork = (cluster: Stopped, words: Words): Explanation => {
 const countText = (cluster: Stopped, words: Words): string => {
   const { sides, model, stop, absent } = cluster;
   const [name, v] = [words.nameOf(cluster.cluster), verbsFor(1, words)];
-  const why = absent.length > 0 ? `: ${absentText(absent, words)}` : '';
+  // A node without a vote is no reason for a lack of votes.
+  const missed = absent.filter(({ host }) => sides.length === 0 || (stop.voters?.includes(host) ?? true));
+  const why = missed.length > 0 ? `: ${absentText(missed, words)}` : '';
   if (model === 'DO' && stop.witness !== null)
     return `${name} ${v.cannot} run without its witness disk, and ${WITNESS[stop.witness](v, 'that disk')}.${sides.length === 0 ? ` Also, ${absentText(absent, words)}.` : ''}`;
   if (sides.length === 0) return `No node of ${name} ${v.is} running${why}.`;
@@ -156,7 +158,7 @@ const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
   if (stop.nodesShort === 1 && sides.length + booting.length === 0 && (model === 'NCM' || model === 'NFSM'))
     return '';
   const more = sides.length > 0 || booting.length > 0 ? 'more node' : 'node';
-  if (sides.length === 0 && booting.length > 0)
+  if (booting.length > 0)
     return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides ${booting.length === 1 ? 'the one that is' : 'those that are'} booting.`;
   return stop.nodesShort === 1
     ? 'Bringing one node back is enough for quorum.'

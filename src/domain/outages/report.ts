@@ -87,6 +87,8 @@ export type Harm = Weighed &
  * down already when the first of these hit them too.
  */
 export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size'> & {
+  /** They only came together, and each cause has machines of its own. */
+  isLoose: boolean;
   events: FactId[];
   down: string[];
   shortestMs: SimMs;

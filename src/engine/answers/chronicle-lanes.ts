@@ -182,6 +182,8 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
   const down = outages.filter(({ to }) => to === null).length;
   if (down > 0) return down < members ? `${formatCount(down)} still down` : 'Still down';
 
+  const degraded = spans.filter(({ to }) => to === null).length;
+  if (members > 1 && degraded > 0) return `${formatCount(degraded)} degraded`;
   return outages.length === 0
     ? spans.some(({ to }) => to === null)
       ? 'Degraded'

@@ -40,7 +40,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
   const { cost, isOutdated } = useIncidentCost();
   const clock = useClockText();
   const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
-  const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total + cost.perHour === 0 ? incident : null);
+  const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total === 0 && !cost.isGrowing ? incident : null);
   if (!cost) return <PendingFigure />;
   const hasLoss = cost.total + cost.perHour > 0;
   return (

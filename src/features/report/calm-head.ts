@@ -7,6 +7,7 @@ import {
   stoppedText,
   countOf,
   sentence,
+  who,
 } from './head-phrases.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { worstService, stoppedTexts, servicesText, degradedText, reconnectText } from './head-services.ts';
@@ -35,6 +36,7 @@ const survivedTexts = (report: Report): string[] => {
     return [
       `${none}, but ${nextLoss.result}.`,
       `That is because ${nextLoss.why}.`,
+      report.starting.length > 0 && pastFaults.length === 1 ? `Earlier, ${pastFaults[0]}.` : '',
       separateFaultsText(
         report,
         openFaults.filter(({ isReason }) => !isReason),
@@ -55,7 +57,16 @@ const survivedTexts = (report: Report): string[] => {
     `${none}${past && `, although ${isLong ? `${pastFaults.length} faults occurred` : past}`}.`,
     isLong && pastFaults.length <= 3 ? sentence(past) : '',
     protectionText(report) ||
-      (worst ? sentences(worst.title, worst.detail) : past && 'Nothing is left to repair.'),
+      (worst
+        ? sentences(
+            past && `${pastFaults.length > 1 ? 'Those faults are' : 'That fault is'} over.`,
+            worst.title,
+            worst.detail,
+          )
+        : past && 'Nothing is left to repair.'),
+    !past && !planned && report.machines.length > 0
+      ? `Live migration moved ${who(report.machines.map(({ name }) => name))} without downtime.`
+      : '',
   ];
 };
 

@@ -33,9 +33,9 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
   const texts = causes.map(({ text }) => text);
   const chain =
     texts.length === 2
-      ? `${texts[0]}, and then ${texts[0] === texts[1] ? 'did so again' : texts[1]}`
+      ? `${texts[0]}, and ${tangle.isLoose ? 'separately' : 'then'} ${texts[0] === texts[1] ? 'did so again' : texts[1]}`
       : clauses(texts);
-  const fits = texts.length === 1 || chain.length <= LONGEST_CAUSES + 25;
+  const fits = texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25;
   const own = report.harms.filter(({ event }) => events.includes(event));
   const isOpen = down.length > 0;
   return {
@@ -47,7 +47,7 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
     isOpen,
     names: isOpen ? down : names,
     back: names.length - down.length,
-    cause: fits ? chain : `a chain of ${causes.length} events`,
+    cause: fits ? chain : `a series of ${causes.length} events`,
     causes: [...events, ...causes.map(({ event }) => event)],
     background: sentences(
       !fits &&
@@ -86,7 +86,7 @@ export const otherText = (harm: Harm, worst: { at: SimMs; ms: SimMs } | null, { 
     : harm.at + harm.ms <= worst.at
       ? 'an earlier'
       : worst.at + worst.ms > harm.at
-        ? 'an overlapping'
+        ? 'another'
         : 'a later';
   const blow = harm.cause && harm.setbacks?.find(({ isOfLongest }) => isOfLongest);
   return `In ${when} outage, ${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}${blow ? `, and then ${blow.text}` : ''}.`;

@@ -59,4 +59,9 @@ export const delayText = (report: Report): string | null =>
   report.delay && `From ${minuteOf(report, report.delay.from)} on, ${report.delay.text}.`;
 
 export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
-  frozen.length === 0 ? [] : [`${who(frozen)} ${is(frozen)} frozen, waiting for storage.`, whyFrozen];
+  frozen.length === 0
+    ? []
+    : [
+        `${frozen.length === 2 ? listed(frozen) : who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
+        whyFrozen,
+      ];

@@ -27,8 +27,8 @@ export const separateFaultsText = (report: Report, faults = report.openFaults): 
   const all = faults.filter((it) => !it.isSite && !isKnown(report, it)).sort((a, b) => a.at - b.at);
   if (all.length === 0 || report.frozen.length > 0) return '';
   return all.length > 2
-    ? `Another ${all.length} faults are not repaired.`
-    : `Not repaired yet: ${clauses(all.map((it) => dated(report, it)))}.`;
+    ? `In all, ${report.openFaults.length} faults are not repaired.`
+    : `${all.length < report.openFaults.length ? 'Also not repaired' : 'Not repaired yet'}: ${clauses(all.map((it) => dated(report, it)))}.`;
 };
 
 /** Each has its reason in its own sentence, so that the sentence before it is not taken for that. */
@@ -49,7 +49,9 @@ export const protectionText = (report: Report, good = ''): string => {
   );
   const state =
     clauses(known.slice(0, 2).map((it) => it.state)) ||
-    (starting.length > 0 && !hasReason ? `${listed(starting)} ${is(starting)} still starting up` : '');
+    (starting.length > 0 && !hasReason && report.pastFaults.length === 1
+      ? `${listed(starting)} ${is(starting)} still starting up`
+      : '');
   return sentences(
     good ? `${good}${state && `, but ${state}`}.` : sentence(state),
     ...riskTexts(report),

@@ -21,7 +21,14 @@ const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
 export const missedText = ({ services }: Report): string | false => {
   const open = missedIn({ services });
 
-  return open.length > 0 && `Users are currently without ${named(open)}.`;
+  const reconnecting = services.flatMap(({ name, isOpen, reconnects }) => (isOpen && reconnects ? name : []));
+  return (
+    open.length > 0 &&
+    sentences(
+      `Users are currently without ${named(open)}.`,
+      reconnecting.length > 0 && `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting.`,
+    )
+  );
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
@@ -52,14 +59,8 @@ export const servicesText = (report: Report): string | false => {
       : [],
   );
   const open = missedIn(report);
-  const reconnecting = report.services.flatMap(({ name, isOpen, reconnects }) =>
-    isOpen && reconnects ? name : [],
-  );
-  if (worst.isOpen && !worst.cause && open.length > names.length)
-    return sentences(
-      `Users are currently without ${named(open)}.`,
-      reconnecting.length > 0 && `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting.`,
-    );
+
+  if (worst.isOpen && !worst.cause && open.length > names.length) return missedText(report);
   const which = named(names);
   if (worst.isOpen && worst.reconnects && worst.cause)
     return `Users have been without ${which} since ${minuteOf(report, worst.from)}, when ${worst.cause}. That is repaired, and ${listed(names, 3)} ${is(names)} reconnecting.`;

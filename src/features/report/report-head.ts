@@ -26,6 +26,7 @@ import { otherText, harmText, downText, joined, twinsText } from './harm-text.ts
 import { protectionText, lostSiteText, separateFaultsText } from './head-protection.ts';
 import { sentences, clauses } from '../../domain/diagnosis/wording.ts';
 import type { Report, Harm, PlannedDowntime } from '../../domain/outages/report.ts';
+import { formatCount } from '../../format/format.ts';
 
 /** In letters: three lines. */
 const LONGEST_HEADLINE = 165;
@@ -41,10 +42,7 @@ const othersIn = (others: readonly Harm[], worst: Pick<Harm, 'at' | 'ms'>, repor
 const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
   [
     ...(harm.setbacks ?? [])
-      .filter(
-        ({ isOfLongest, event }) =>
-          !harm.causes.includes(event) && (isOfLongest || report.harms.every((it) => it.event !== event)),
-      )
+      .filter(({ event }) => !harm.causes.includes(event) && report.harms.every((it) => it.event !== event))
       .slice(0, 2)
       .map(({ at, text }) => ({ at, text: `At ${minuteOf(report, at)}, during the outage, ${text}.` })),
     ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
@@ -93,13 +91,13 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
     Boolean(head.back) && report.stopped && `Separately, ${stoppedText({ ...report, blocker: '' })}`,
     head.names.length + (report.stopped?.names.length ?? 0) < report.vms && missedText(report),
     worstService(report)?.cause && servicesText(report),
-    frozen.length > 0 && `${frozen.length > 1 ? 'Another ' : ''}${frozenText(report)[0]}`,
+    frozen.length > 0 && `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report)[0]}`,
     ...(isShared ? [] : texts),
     site && sentence(site.state),
     lostSiteText(report),
     risk?.isOfData && sentence(risk.result),
   ].filter(Boolean);
-  return [...told, told.length < 4 && separateFaultsText(report)];
+  return [...told, told.length === 1 && missedText(report), told.length < 4 && separateFaultsText(report)];
 };
 
 /** What matters more than an outage that is over, with its time. */
@@ -111,6 +109,7 @@ const worseThan = (head: Harm, report: Report) => {
   if (
     stopped &&
     (blocker ||
+      stopped.back > 2 * head.names.length ||
       (stopped.names.length > 1 && stopped.ms * stopped.names.length > head.size) ||
       ((longestOutage?.isOpen || stopped.names.length >= head.names.length) &&
         services.some(({ isOpen }) => isOpen)))
@@ -138,19 +137,14 @@ const worseThan = (head: Harm, report: Report) => {
   return null;
 };
 
-const returnText = ({ names, moved, repair }: Harm): string =>
-  `${names.length === 1 ? names[0] : 'The machines'} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}`;
+const returnText = ({ names, moved, repair }: Harm, subject = 'The machines'): string =>
+  `${names.length === 1 ? names[0] : subject} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}`;
 
 /** Where things stand. `back` says that the machines are back. */
 const presentTexts = (report: Report, back: string) => {
   const isUnserved = report.services.some(({ isOpen }) => isOpen);
   if (!report.stopped && !isUnserved && report.frozen.length === 0) return [protectionText(report, back)];
-  return [
-    report.stopped && `Separately, ${stoppedText(report)}`,
-    frozenText(report).at(0),
-    isUnserved && servicesText(report),
-    protectionText(report),
-  ];
+  return [frozenText(report).at(0), isUnserved && servicesText(report), protectionText(report)];
 };
 
 const isLarger = (planned: PlannedDowntime, harm: Harm): boolean =>
@@ -164,8 +158,9 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
     // A failure shares the headline with planned downtime of fewer machines.
     const isShared =
       texts.length === 1 &&
-      head.names.length > 2 * (report.stopped?.names.length ?? Infinity) &&
-      `${first}${texts[0]}`.length < LONGEST_HEADLINE + 20;
+      report.stopped?.back === 0 &&
+      head.names.length > 2 * report.stopped.names.length &&
+      `${first}${texts[0]}`.length < LONGEST_HEADLINE + 10;
     return [
       sentences(first, isShared && texts[0]),
       ...rest,
@@ -206,17 +201,26 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
         )),
     planned && isLarger(planned, head) && `Separately, ${plannedText(planned)}`,
     !isDelayed && delayText(report),
-    report.pastSiteLosses.length > 0 && `Separately, ${clauses(report.pastSiteLosses)}.`,
+
     isServiceApart && servicesText(report),
   ].filter(Boolean);
+  const failure = `${twin ? twinsText([head, twin], vms) : harmText(head, vms)}.`;
+  const stopped = report.stopped ? `Separately, ${stoppedText(report)}` : '';
+  // The headline must not sound finished while users lack a service.
+  const second =
+    lostSiteText(report) ||
+    (service?.isOpen && `${failure}${stopped}`.length < LONGEST_HEADLINE + 10 ? stopped : '');
   const isAlone = besides.length === 0 && !twin && head.isAutomatic;
   return [
-    sentences(`${twin ? twinsText([head, twin], vms) : harmText(head, vms)}.`, lostSiteText(report)),
+    sentences(failure, second),
     ...(twin ? [] : [...whyTexts(head, report), ...courseOf(head, head.repair, report)]),
     isDelayed && delayText(report),
-    head.isAutomatic && (report.stopped ?? service?.isOpen) && `${returnText(head)}.`,
+    head.isAutomatic &&
+      (report.stopped ?? service?.isOpen) &&
+      `${returnText(head, `The ${formatCount(head.names.length)} machines of that failure`)}.`,
     head.importance === 'outage' && reconnectText(report, (twin ?? head).at, (twin ?? head).ms),
     ...besides,
+    second !== stopped && stopped,
     ...presentTexts(
       report,
       isAlone
@@ -225,6 +229,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
           ? 'All machines came back automatically'
           : 'No machine is down now',
     ),
+    report.pastSiteLosses.length > 0 && `Separately, ${clauses(report.pastSiteLosses)}.`,
     report.degraded?.isOpen && report.degraded.cause && degradedText(report),
   ];
 };

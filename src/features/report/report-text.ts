@@ -23,10 +23,10 @@ const DATE = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UT
 const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   if (!report.longestOutage)
     return {
-      value: 'None',
+      value: report.frozen.length > 0 ? 'None yet' : 'None',
       caption:
         report.frozen.length > 0
-          ? `yet; ${formatQuantity(report.frozen.length, 'machine')} frozen`
+          ? `${formatQuantity(report.frozen.length, 'machine is', 'machines are')} frozen`
           : report.freeze
             ? `only a freeze of ${formatDuration(report.freeze.ms)}`
             : report.machines.length > 0
@@ -82,8 +82,8 @@ const costFigure = (
       value,
       caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
     };
-  if (down.some((it) => it.isUnpriced && (it.isOpen || 2 * it.ms > down[0].ms)))
-    return { value, caption: `${isGrowing ? 'so far, ' : ''}excluding ${services}` };
+  if (unpriced.length > 0)
+    return { value: countedText(total, currency, false), caption: `no price is set for ${services}` };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {

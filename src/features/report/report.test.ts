@@ -344,7 +344,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'three-nodes',
     [POWER_LOSS, fault(30 * MINUTE, { kind: 'storagePathLoss', host: 'host:1', path: 'active' })],
     HOUR,
-    /Not repaired yet: HVNODE01 lost a storage path at 08:30/,
+    /Also not repaired: HVNODE01 lost a storage path at 08:30/,
   ],
   [
     'a lost LUN on an array that is off',

@@ -120,7 +120,7 @@ const bootingAt = ({ hosts }: World, root: Fact, stop: Fact, facts: readonly Fac
 
 /** A much older fault is told as the state in which `root` found things. Two events in a row would read as one incident. */
 const standingAt = (world: World, fault: Fact, root: Fact, facts: readonly Fact[]): string => {
-  if (root.at - fault.at < 3 * MINUTE) return '';
+  if (root.at - fault.at < 1.5 * MINUTE) return '';
   const [kind, nameOf, { host, site }] = [faultOf(fault), nameIn(world), fault.ids];
   const isRepaired = (repairBefore([], fault, facts)?.id ?? Infinity) < root.id;
   if (kind && FAULTS_OF_VOTES[kind] === 'witness') return 'the witness was offline';

@@ -19,6 +19,8 @@ import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { strandedBy } from './report-stranded.ts';
 import { reachesWitness } from '../../engine/cluster/quorum/witness-reach.ts';
+import { votersOf } from '../../domain/clusters/votes.ts';
+import { withSeed } from '../../engine/engine.ts';
 
 /** `risk` and `loss` are what the head can say about it. */
 export type Line = Remark & { risk?: Report['risk']; loss?: Report['nextLoss'] };
@@ -52,6 +54,7 @@ export const lineOf = (it: Warning, words: Words) => ({
       gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
       text: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
     }),
+  ...(it.kind === 'serviceRestarting' && { ofSeveral: 'are out of the cluster' }),
   ...(it.kind === 'serviceRestarting' &&
     isCutItself(it) && { text: 'is cut off', gist: 'is cut off', ofSeveral: 'are cut off' }),
   ...(it.kind === 'joining' &&
@@ -100,12 +103,12 @@ const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boo
 const remedyFor = (it: Warning, world: World): string => {
   if (it.kind === 'witnessFailed') return it.repairs.length === 0 ? 'Bring the witness online.' : '';
   return it.kind === 'paused' || it.kind === 'drainFailed'
-    ? `${nameIn(world)(it.host)} takes no machines until it is resumed.`
+    ? `Resume ${nameIn(world)(it.host)} so that it can take machines.`
     : '';
 };
 
 /** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
-export const nextLoss = (
+const lossIn = (
   world: World,
   { id, name, component, nodes }: Cluster,
   isCalm: boolean,
@@ -164,6 +167,7 @@ export const nextLoss = (
   ];
   const why = clauses(reasons);
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
+  const voteless = members!.filter((node) => !votersOf(world.clusters[id]).includes(node));
   const carriers = (neededByVms ?? []).map(nameIn(world)).filter((it) => !hosts.includes(it));
   const isAny = hosts.length > 1 && hosts.length === members!.length;
   const which = isAny
@@ -203,6 +207,14 @@ export const nextLoss = (
       detail: sentences(
         why && `${capitalized(why)}.`,
         ...told.filter(() => members!.length > 1).map((it) => remedyFor(it, world)),
+        isOfVotes &&
+          voteless.length === 1 &&
+          members!.length === 2 &&
+          `Dynamic quorum has taken the vote of ${nameIn(world)(voteless[0])}.`,
+        !isOfVotes &&
+          !ending &&
+          members!.some((node) => !sites.includes(world.hosts[world.nodes[node].host].site)) &&
+          'The other site would not take over automatically.',
         isCalm &&
           isOfVotes &&
           carriers.length === 1 &&
@@ -215,4 +227,31 @@ export const nextLoss = (
       told,
     },
   ];
+};
+
+/** By then a cluster has removed a lost member. */
+const SETTLES_MS = 30_000;
+
+/** A cluster that is still deciding is played until it has, unless machines are down, which may be back by then. */
+export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): ReturnType<typeof lossIn> => {
+  const { id, component } = cluster;
+  if (!isCalm || !component || isSettled(world, id, world.components[component].members))
+    return lossIn(world, cluster, isCalm);
+  const copy = withSeed(world, world.seed);
+  copy.runUntil(world.now + SETTLES_MS);
+  const later = copy.world.clusters[id];
+  return later.component
+    ? lossIn(
+        copy.world,
+        later,
+        Object.values(copy.world.vms).every(({ outage }) => outage?.planned !== false),
+      )
+    : [
+        {
+          title: `${later.name} is about to stop.`,
+          detail: '',
+          risk: { result: `${later.name} is about to stop` },
+          told: [],
+        },
+      ];
 };

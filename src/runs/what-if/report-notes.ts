@@ -9,7 +9,7 @@ import type { Fact } from '../../domain/facts.ts';
 import type { Counted } from './report-harms.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { areUnreachable } from './report-reason.ts';
+import { areUnreachable, wonAlone } from './report-reason.ts';
 import type { Tangle } from '../../domain/outages/report.ts';
 import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { eventOf } from './report-tangles.ts';
@@ -30,7 +30,11 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
   const countAt = (at: SimMs) => outages.filter(({ from, to }) => from <= at && at < (to ?? Infinity)).length;
   const starts = new Set(outages.flatMap(({ from }) => (event.at <= from && from < until ? from : [])));
   const most = Math.max(0, ...Array.from(starts, countAt));
-  return most > Math.max(1, countAt(event.at - 1)) ? `Then ${formatCount(most)} machines were down.` : '';
+  return most > Math.max(1, countAt(event.at - 1))
+    ? countAt(event.at - 1) > 0
+      ? `The outage grew to ${formatCount(most)} machines.`
+      : `Then ${formatCount(most)} machines went down.`
+    : '';
 };
 
 /** A witness also goes with its network or its site. */
@@ -61,15 +65,25 @@ export const notesIn = (
     // The headline has the only outage, and the event of a machine has named that one.
     const isNews = byRoot.size > 1 && own.some(({ vm }) => events.every(({ ids }) => ids.vm !== vm));
     const [event] = events;
-    const tangle = sources.tangles.find((it) => events.some(({ id }) => it.events.includes(id)));
+    const tangle = sources.tangles.find(
+      (it) => !it.isLoose && events.some(({ id }) => it.events.includes(id)),
+    );
     return sentences(
-      tangle ? peakText(event, tangle, outages) : isNews && downtimeText(world, own),
-      events.map(({ id }) => explained.get(id)).find(Boolean),
+      tangle
+        ? !event.ids.vm &&
+            peakText(
+              event,
+              tangle,
+              outages.filter((it) => tangle.events.includes(eventOf(world, it))),
+            )
+        : isNews && downtimeText(world, own),
+      events.map(({ id }) => explained.get(id)).find(Boolean) ??
+        (byRoot.size > 1 && wonAlone(sources, own.at(0))),
       ...(events.length > 1
         ? []
         : [
+            tookWitness(sources, event) && 'The witness went offline.',
             sideEffects.noteOn(event, failures),
-            tookWitness(sources, event) && 'That took the witness offline.',
             rejoinText(sources, event),
           ]),
     );

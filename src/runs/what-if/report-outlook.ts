@@ -8,7 +8,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
 import { aboutText, leftText, sentences, lowered } from '../../domain/diagnosis/wording.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { VmId, HostId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -18,6 +18,9 @@ import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
+import { jobLabel } from '../../domain/actions.ts';
 
 const MOST_STEPS = 5;
 const SOON_MS = 10 * MINUTE;
@@ -40,7 +43,17 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
-/** Empty if a start alone would not help. */
+const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
+  if (fault.kind === 'lunLost') return world.vms[vm].luns.includes(fault.lun);
+  if (fault.kind === 'hostStorageLoss')
+    return fault.host === host && Boolean(obstacleOn(world, world.vms[vm], host));
+  return (
+    (fault.kind === 'networkDown' || (fault.kind === 'nicFailure' && fault.host === host)) &&
+    world.networks[fault.network].purpose === 'guest'
+  );
+};
+
+/** Empty if these steps would not help. */
 const keptText = (world: World, down: readonly VmId[]): string => {
   const hosts = down.map((id) => {
     const { group, lastHost } = world.vms[id];
@@ -52,9 +65,16 @@ const keptText = (world: World, down: readonly VmId[]): string => {
   );
   if (off.length > 0)
     return `To end the planned downtime, turn on ${listed(off.map(nameIn(world)), 3)}, then start ${listed(down.map(nameIn(world)), 3)}.`;
+  const repairs = Object.values(world.faults).flatMap(({ fault }) =>
+    down.some((vm, i) => isInWay(world, fault, vm, hosts[i]))
+      ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}, then `
+      : [],
+  );
   if (
     hosts.some(
-      (host, i) => world.hosts[host].power.kind !== 'on' || obstacleOn(world, world.vms[down[i]], host),
+      (host, i) =>
+        world.hosts[host].power.kind !== 'on' ||
+        (repairs.length === 0 && obstacleOn(world, world.vms[down[i]], host)),
     )
   )
     return '';
@@ -64,12 +84,7 @@ const keptText = (world: World, down: readonly VmId[]): string => {
     down.length <= 3
       ? listed(down.map(nameIn(world)))
       : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
-  const repairs = Object.values(world.faults).flatMap(({ fault }) =>
-    (fault.kind === 'networkDown' || (fault.kind === 'nicFailure' && hosts.includes(fault.host))) &&
-    world.networks[fault.network].purpose === 'guest'
-      ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}, then `
-      : [],
-  );
+
   return `To end the planned downtime, ${repairs.join('')}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${new Set(hosts).size === 1 && down.some((vm) => world.vms[vm].lastHost !== hosts[0]) ? `, which ${nameIn(world)(hosts[0])} now owns` : ''}.`;
 };
 
@@ -134,6 +149,15 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
     : '';
 };
 
+const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean => {
+  const starts = new Map(
+    allFacts(history).flatMap(({ kind, data, ids, at }) =>
+      kind === 'ordered' && data!.command === jobLabel('startVm') ? [[ids.vm, at] as const] : [],
+    ),
+  );
+  return down.every((vm) => (starts.get(vm) ?? -1) >= vms[vm].outage!.from);
+};
+
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
@@ -158,6 +182,7 @@ export const outlookFor = (
     };
   const hasRest =
     alone.length > 0 &&
+    down.every((vm) => !world.vms[vm].outage!.planned) &&
     plan.steps.every(({ name }) => name !== 'moveGroup') &&
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
@@ -182,7 +207,9 @@ export const outlookFor = (
       outlook: sentences(
         plan.interrupted.length > plan.unnoticed.length
           ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. The work in progress will interrupt more machines.`
-          : `${who} will be back automatically ${within}.`,
+          : wereStarted(world, back)
+            ? `${who} ${back.length > 1 ? 'have' : 'has'} been started, and will be back ${within}.`
+            : `${who} will be back automatically ${within}.`,
         ofKept,
       ),
       needsOnlyStarts: false,
@@ -196,7 +223,7 @@ export const outlookFor = (
       `To recover${isOptional ? ' sooner' : hasRest ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
       elsewhereText(world, plan),
       ...new Set(stages.map(({ risk }) => risk)),
-      `${down.length === 1 ? 'The machine' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
+      `${down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

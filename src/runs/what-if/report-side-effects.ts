@@ -13,6 +13,7 @@ import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
+import { chainOf } from '../../engine/kernel/history.ts';
 
 /** `world` is as it was in the instant of the fault. */
 const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string => {
@@ -48,8 +49,10 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
   }
 };
 
-/** `world` is as it was when the cluster stopped. Nothing is said if its running nodes were apart, or none was left. */
-const missingVotes = (world: World, { ids }: Fact): string => {
+/** `world` is as it was when the cluster stopped. Nothing is said if its running nodes were apart or struck themselves, or none was left. */
+const missingVotes = (world: World, { id, ids }: Fact): string => {
+  const last = chainOf(world.history, id).at(0)?.ids.host;
+  if (last && world.hosts[last].power.kind === 'on') return '';
   const { clusters } = diagnoseAmong(world, { clusters: troubledClusters(world), vms: new Set(), luns: [] });
   const found = clusters.find(({ cluster }) => cluster === ids.cluster);
   if (!found?.stop || found.sides.length !== 1 || found.total === 1) return '';

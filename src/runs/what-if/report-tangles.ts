@@ -59,14 +59,18 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
 const isHitBy = ({ origins, others }: Group, { root }: Group): boolean =>
   [...origins, ...others].some(({ id }) => id === root.id);
 
+/** One machine had been down for long when the other cause came, and is back. */
+const isOld = (it: Group, other: Group): boolean =>
+  it.outages.length === 1 && it.to < Infinity && other.root.at - it.from > 5 * MINUTE;
+
 const areTangled = (a: Group, b: Group): boolean => {
   if (a.origins.includes(b.root) || b.origins.includes(a.root)) return true;
   if (a.to <= b.from || b.to <= a.from || (a.isPlanned && b.isPlanned)) return false;
+  if (isOld(a, b) || isOld(b, a)) return false;
   if (isHitBy(a, b) || isHitBy(b, a)) return true;
   if (a.isPlanned || b.isPlanned)
     return (
-      !a.root.ids.vm &&
-      !b.root.ids.vm &&
+      Math.min(a.outages.length, b.outages.length) > 1 &&
       (Math.abs(a.from - b.from) < 5 * MINUTE ||
         (a.to === Infinity &&
           [...a.outages, ...b.outages].some(({ to, planned }) => planned && to !== null))) &&
@@ -75,12 +79,15 @@ const areTangled = (a: Group, b: Group): boolean => {
   return Math.min(a.to, b.to) === Infinity || Math.min(a.outages.length, b.outages.length) > 1;
 };
 
+const clauseOf = (world: World, fact: Fact): string => {
+  if (fact.kind !== 'ordered') return causesClause([[fact]], titleIn(world));
+  const noun = actionNoun(fact);
+  return noun ? `${noun} began` : `an administrator chose "${fact.data!.command}" for ${fact.data!.subject}`;
+};
+
 const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
   const [nameOf, outages] = [nameIn(world), groups.flatMap((it) => it.outages)];
-  const textOf = (fact: Fact) =>
-    fact.kind === 'ordered' && !actionNoun(fact)
-      ? `an administrator chose "${fact.data!.command}" for ${fact.data!.subject}`
-      : causesClause([[fact]], titleIn(world));
+
   const size = sumOf(outages, ({ ms }) => ms);
   const large = groups.filter((it) => it.outages.length > 1 && !it.isPlanned);
   const start = Math.min(...large.map(({ root }) => root.at));
@@ -88,32 +95,37 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     (it) =>
       it.outages.length === 1 &&
       it.root.at < start &&
-      large.some(
-        (other) =>
-          isHitBy(it, other) && (other.to === Infinity || (it.to < Infinity && 2 * (start - it.from) < size)),
-      ),
+      large.some((other) => isHitBy(it, other) && (other.to === Infinity || it.to < Infinity)),
   );
   const rest = groups.filter((it) => !before.includes(it));
   const causes = [...new Set(rest.flatMap(({ root, origins, others }) => [root, ...origins, ...others]))]
     .filter((it) => before.every(({ root }) => root !== it))
     .sort((a, b) => a.id - b.id);
   const at = Math.min(...rest.map(({ from }) => from));
-  const lengths = Array.from(Map.groupBy(outages, ({ vm }) => vm).values(), (own) =>
-    Math.max(...own.map(({ from, ms }) => from + ms - Math.max(from, at))),
+  const lengths = Array.from(
+    Map.groupBy(
+      rest.flatMap((it) => it.outages),
+      ({ vm }) => vm,
+    ).values(),
+    (own) => Math.max(...own.map(({ ms }) => ms)),
   );
   return {
     events: [...new Set(groups.flatMap(({ root, origins }) => [root, ...origins]))].map(({ id }) => id),
+    isLoose:
+      groups.every(
+        (it) => it.origins.length === 0 && groups.every((other) => other === it || !isHitBy(it, other)),
+      ) && large.length < 2,
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,
     size,
     ms: Math.max(...lengths),
     shortestMs: Math.min(...lengths),
-    causes: causes.map((it) => ({ event: it.id, at: it.at, text: textOf(it) })),
+    causes: causes.map((it) => ({ event: it.id, at: it.at, text: clauseOf(world, it) })),
     before: before.map(({ root, from, outages: [{ vm }] }) => ({
       name: nameOf(vm),
       at: from,
-      text: textOf(root),
+      text: clauseOf(world, root),
     })),
   };
 };

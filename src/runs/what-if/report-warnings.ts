@@ -2,7 +2,7 @@
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
+import { aboutText, capitalized, namesOf, sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
@@ -25,6 +25,7 @@ import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts'
 import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next-loss.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
+import { actionText } from '../../domain/diagnosis/plan-text.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -105,6 +106,13 @@ const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
   'dcDown',
 ]);
 
+/** These warnings outlast the repair of their fault. */
+const stepFor = (it: Warning, words: Words): string => {
+  if (!it.action || it.repairs.length > 0) return '';
+  if (it.action.name === 'resyncVmReplication') return 'Start a resynchronization.';
+  return it.action.name === 'onlineGroup' ? `${actionText(it.action, words)}.` : '';
+};
+
 const isRepeated = ({ history }: World, fault: Fact): boolean =>
   allFacts(history).some(
     ({ id, kind, data }) =>
@@ -149,10 +157,11 @@ const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] =
     return own.length > 0 && own.every(({ down }) => down);
   };
   const count = Object.values(vms).filter(
-    ({ replica, outage }) =>
-      !outage && replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(replica.host)),
+    ({ replica }) => replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(replica.host)),
   ).length;
-  return count > behind ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)] : [];
+  return count > 0 && count >= behind
+    ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)]
+    : [];
 };
 
 const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
@@ -169,6 +178,19 @@ const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
     },
   ];
 };
+
+/** The cluster knows nothing of maintenance mode (R-314), and fails over to such a host. */
+const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
+  Object.values(hosts).flatMap((host) => {
+    const { length } = host.vms.filter((vm) => !vms[vm].outage);
+    const isEmptying = () => Object.values(jobs).some((it) => it.host === host.id && it.state === 'running');
+    return host.maintenance && length > 0 && !isEmptying()
+      ? {
+          title: `${host.name} is in maintenance mode.`,
+          detail: `It runs ${formatQuantity(length, 'machine')} nevertheless, so do not turn it off.`,
+        }
+      : [];
+  });
 
 /** Machines do not move back by themselves, so a host that has returned can stand empty. */
 const crowded = ({ hosts, vms }: World): Remark[] => {
@@ -227,11 +249,11 @@ export const unprotectedIn = (
     Number(component !== null && world.components[component].members.length === nodes.length);
   const linesOf = (some: Warning[], isRisk = false) =>
     some
-      .map((it) => lineOf(it, words))
+      .map((it) => ({ ...lineOf(it, words), step: stepFor(it, words) }))
       .sort(worstFirst)
-      .map(({ name, text, gist, detail }): Line => ({
+      .map(({ name, text, gist, detail, step }): Line => ({
         ...(gist && detail
-          ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
+          ? { title: `${capitalized(name)} ${gist}:`, detail: sentences(`${detail}.`, step) }
           : { title: `${capitalized(name)} ${text}.`, detail: '' }),
         ...(isRisk && { risk: { result: `${name} ${gist ?? text}` } }),
       }));
@@ -299,6 +321,7 @@ export const unprotectedIn = (
     ),
     ...linesOf(ofCopies),
     ...withoutSpareEsx(world),
+    ...busyInMaintenance(world),
     ...unexplained,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(

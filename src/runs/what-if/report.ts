@@ -41,6 +41,7 @@ import { servicesIn } from '../../engine/business/services/defined.ts';
 import { wonAlone, reasonFor } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn } from './report-tangles.ts';
+import { isTrouble } from '../../domain/diagnosis.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -114,13 +115,15 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
 };
 
 const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['repair'] => {
-  const fault = harm?.importance === 'stillDown' && factOf(world.history, harm.event);
-  if (!fault || fault.kind !== 'faultInjected') return null;
-  const last = facts.findLast(
-    ({ data }) => data?.kind === fault.data!.kind && data.subject === fault.data!.subject,
-  );
-  if (last?.kind !== 'faultHealed' || !isTold(last)) return null;
-  return { at: last.at, text: momentText(last, world) };
+  if (harm?.importance !== 'stillDown') return null;
+  const repair = [harm.event, ...(harm.circumstances ?? []).filter((id) => id < harm.event)]
+    .flatMap((id) => factOf(world.history, id) ?? [])
+    .filter(faultOf)
+    .map((fault) =>
+      facts.findLast(({ data }) => data?.kind === fault.data!.kind && data.subject === fault.data!.subject)!,
+    )
+    .find((last) => last.kind === 'faultHealed' && isTold(last) && last.id > harm.event);
+  return repair ? { at: repair.at, text: momentText(repair, world) } : null;
 };
 
 /** A controller only makes the recovery faster. */
@@ -151,7 +154,7 @@ const pastSiteLossesIn = ({ world, facts }: Watched, harms: readonly Harm[]): st
       own.length > 1 &&
       own.at(-1)!.kind === 'faultHealed' &&
       !harms.some(({ causes, circumstances = [] }) => [...causes, ...circumstances].includes(own.at(-2)!.id))
-        ? `${nameIn(world)(site)} had no power for ${formatDuration(own.at(-1)!.at - own.at(-2)!.at)}`
+        ? `${nameIn(world)(site)} had no power for ${formatDuration(sumOf(own, ({ kind, at }) => (kind === 'faultHealed' ? at : -at)))}${own.length > 2 ? ' in all' : ''}`
         : '',
   ).filter(Boolean);
 
@@ -194,6 +197,16 @@ const whyFrozen = (world: World): string => {
   const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
   const { vms, blocker } = stalled[0];
   return sentences(reason, ...new Set([next, explainObstacle(vms, blocker, wordsIn(world)).next]));
+};
+
+/** Planned downtime from which a machine cannot return is drawn as a failure, like that of its services. */
+const asDrawn = (world: World, outages: readonly Counted[]): Counted[] => {
+  const stuck = new Set(
+    diagnose(world)
+      .machines.filter(isTrouble)
+      .flatMap(({ vms }) => vms),
+  );
+  return outages.map((it) => (it.to === null && stuck.has(it.vm) ? { ...it, planned: false } : it));
 };
 
 export function* report(history: History, names: VmNames = {}): Work<Report> {
@@ -296,7 +309,10 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     chronicle: atOnce(
       chronicle(world, scenario, {
         facts,
-        outages: outages.filter((it) => it.to !== null || noticed.includes(it)),
+        outages: asDrawn(
+          world,
+          outages.filter((it) => it.to !== null || noticed.includes(it)),
+        ),
         causes: harms.map(({ event }) => event),
         noteOn,
       }),

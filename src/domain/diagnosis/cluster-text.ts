@@ -101,7 +101,7 @@ const MOST_VOTERS = 5;
 const votersText = ({ stop: { voters } }: Stopped, words: Words): string => {
   if (voters === undefined) return '';
   const who = voters.length > MOST_VOTERS ? `${voters.length} of them` : namesOf(voters, words);
-  return `Among the nodes, only ${who} ${verbsFor(voters.length, words).has} a current vote.`;
+  return `Of its nodes, only ${who} ${verbsFor(voters.length, words).is} counted for quorum.`;
 };
 
 const ofNetwork = (cluster: Stopped, words: Words): Explanation => {

@@ -89,6 +89,8 @@ export type Harm = Weighed &
 export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size'> & {
   /** They only came together, and each cause has machines of its own. */
   isLoose: boolean;
+  /** One clause for all causes, if they are the same fault on different hosts. */
+  shared: string;
   events: FactId[];
   down: string[];
   shortestMs: SimMs;

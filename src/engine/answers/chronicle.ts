@@ -148,7 +148,7 @@ export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced
     ],
     world.now,
     (at) =>
-      bars.some(
+      [...bars, ...away.flatMap((lane) => lane.bars).filter(({ to }) => to < world.now)].some(
         ({ kind, from, to }) =>
           kind !== 'degraded' && (kind !== 'broken' || to < world.now) && from <= at && at < to,
       ),

@@ -139,7 +139,7 @@ const isOutlasted = stableValue((state) => {
   return plannedLast(state).some(({ outage, pastOutages: [last] }) =>
     incident.to === null
       ? outage !== null && outage.from < incident.from
-      : !outage && last.from > incident.to && last.to! - last.from > incident.wait.ms,
+      : !outage && last.to! > incident.from && last.to! - last.from > incident.wait.ms,
   );
 });
 
@@ -177,7 +177,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure
-      name={isEarlier ? 'Earlier downtime' : 'Longest downtime'}
+      name={isPart && !planned ? 'Unplanned downtime' : isEarlier ? 'Earlier downtime' : 'Longest downtime'}
       value={text}
       tip={`Until ${clock(to)}`}
     >

@@ -104,5 +104,10 @@ export const calmHead = (report: Report) => {
     `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}.`;
   if (froze && !isBroken && !planned)
     return [froze, protectionText(report, 'They then continued where they had paused')];
-  return [...survivedTexts(report), interrupted, degradedText(report), report.failedJob];
+  return [
+    ...survivedTexts(report),
+    planned && `Along the way, ${plannedText(planned)}`,
+    degradedText(report),
+    report.failedJob,
+  ];
 };

@@ -15,7 +15,7 @@ export const harmText = (harm: Harm, all?: number): string => {
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
   if (importance === 'stillDown' && back > 0)
-    return `${countOf(names.length + back, all)} had an outage${after}${cause.length > LONGEST_CAUSES / 2 ? '. Of these,' : ', and'} ${fewOf(names)} ${is(names)} still down`;
+    return `${countOf(names.length + back, all)} had an outage${after}${cause.length > LONGEST_CAUSES / 2 ? ';' : ', and'} ${fewOf(names)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
@@ -31,10 +31,12 @@ export const harmText = (harm: Harm, all?: number): string => {
 const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
   const { names, down, causes, before, at, ms, shortestMs, size, events } = tangle;
   const texts = causes.map(({ text }) => text);
+
   const chain =
-    texts.length === 2
+    tangle.shared ||
+    (texts.length === 2
       ? `${texts[0]}, and ${tangle.isLoose ? 'separately' : 'then'} ${texts[0] === texts[1] ? 'did so again' : texts[1]}`
-      : clauses(texts);
+      : clauses(texts));
   const fits = texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25;
   const own = report.harms.filter(({ event }) => events.includes(event));
   const isOpen = down.length > 0;

@@ -217,7 +217,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
     isDelayed && delayText(report),
     head.isAutomatic &&
       (report.stopped ?? service?.isOpen) &&
-      `${returnText(head, `The ${formatCount(head.names.length)} machines of that failure`)}.`,
+      `${returnText(head, `The ${formatCount(head.names.length)} machines`)}.`,
     head.importance === 'outage' && reconnectText(report, (twin ?? head).at, (twin ?? head).ms),
     ...besides,
     second !== stopped && stopped,

@@ -47,6 +47,13 @@ export const holdingText = (
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
   const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
+  if (
+    blocker.kind === 'idle' &&
+    blocker.why === 'failed' &&
+    vms.length > 2 &&
+    idle[0][1].length === vms.length
+  )
+    return 'The machines could run now, but the cluster has left them in the Failed state.';
   if (blocker.kind === 'idle' && idle.length > 1)
     return `${machinesText(
       idle.flatMap(([, own]) => own),

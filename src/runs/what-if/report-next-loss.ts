@@ -54,7 +54,12 @@ export const lineOf = (it: Warning, words: Words) => ({
       gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
       text: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
     }),
-  ...(it.kind === 'serviceRestarting' && { ofSeveral: 'are out of the cluster' }),
+  ...(it.kind === 'booting' && { text: 'has not finished booting', ofSeveral: 'have not finished booting' }),
+  ...(it.kind === 'serviceRestarting' && {
+    text: 'is out of the cluster',
+    gist: 'is out of the cluster',
+    ofSeveral: 'are out of the cluster',
+  }),
   ...(it.kind === 'serviceRestarting' &&
     isCutItself(it) && { text: 'is cut off', gist: 'is cut off', ofSeveral: 'are cut off' }),
   ...(it.kind === 'joining' &&
@@ -232,10 +237,10 @@ const lossIn = (
 /** By then a cluster has removed a lost member. */
 const SETTLES_MS = 30_000;
 
-/** A cluster that is still deciding is played until it has, unless machines are down, which may be back by then. */
+/** A cluster that is still deciding is played until it has. */
 export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): ReturnType<typeof lossIn> => {
   const { id, component } = cluster;
-  if (!isCalm || !component || isSettled(world, id, world.components[component].members))
+  if (!component || isSettled(world, id, world.components[component].members))
     return lossIn(world, cluster, isCalm);
   const copy = withSeed(world, world.seed);
   copy.runUntil(world.now + SETTLES_MS);
@@ -244,7 +249,7 @@ export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): Retur
     ? lossIn(
         copy.world,
         later,
-        Object.values(copy.world.vms).every(({ outage }) => outage?.planned !== false),
+        isCalm && Object.values(copy.world.vms).every(({ outage }) => outage?.planned !== false),
       )
     : [
         {

@@ -14,9 +14,11 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 
 /** `world` is as it was in the instant of the fault. */
-const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string => {
+const whyHarmless = (world: World, fact: Fact): string => {
+  const { vms, hosts, networks, luns } = world;
   const { host, site, network, lun } = fact.ids;
   const ifEmpty = () =>
     Object.values(vms).some(({ lastHost }) => (host ? lastHost === host : hosts[lastHost]?.site === site))
@@ -30,6 +32,10 @@ const whyHarmless = ({ vms, hosts, networks, luns }: World, fact: Fact): string 
     case 'clusterServiceKill':
     case 'hostStorageLoss':
       return ifEmpty();
+    case 'storagePathLoss':
+      return warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === host && it.up > 0)
+        ? 'I/O continued over another path'
+        : '';
     case 'lunLost':
       return luns[lun!]?.vms.length === 0 &&
         !luns[lun!].witness &&
@@ -113,9 +119,12 @@ export class SideEffects {
     const hasResumed = Object.values(this.#world.arrays).every(
       ({ down, replication }) => !down && !replication?.interrupted,
     );
-    const why = freeze
-      ? `${formatQuantity(freeze.count, 'machine')} froze for ${formatDuration(freeze.ms!)}`
-      : this.#notes.get(event);
+    const lasting = this.#freezes.find(({ fault, ms }) => fault === event && ms === null);
+    const why = lasting
+      ? `That froze ${formatQuantity(lasting.count, 'machine')}`
+      : freeze
+        ? `${formatQuantity(freeze.count, 'machine')} froze for ${formatDuration(freeze.ms!)}`
+        : this.#notes.get(event);
     return sentences(
       this.#stops.get(event),
       why && isHarmless(event, failures) && `${why}.`,

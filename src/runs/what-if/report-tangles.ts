@@ -111,10 +111,19 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
   );
   return {
     events: [...new Set(groups.flatMap(({ root, origins }) => [root, ...origins]))].map(({ id }) => id),
+    shared:
+      new Set(causes.map(faultOf)).size === 1 &&
+      faultOf(causes[0]) &&
+      new Set(causes.map(({ ids }) => ids.host)).size === causes.length
+        ? causesClause(
+            causes.map((it) => [it]),
+            titleIn(world),
+          )
+        : '',
     isLoose:
       groups.every(
         (it) => it.origins.length === 0 && groups.every((other) => other === it || !isHitBy(it, other)),
-      ) && large.length < 2,
+      ) && groups.filter((it) => it.outages.length > 1).length < 2,
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,

@@ -42,6 +42,7 @@ import { wonAlone, reasonFor } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
+import { withSeed } from '../../engine/engine.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -191,11 +192,20 @@ const failedJobIn = ({ world, facts }: Watched): string => {
   );
 };
 
+const thawText = (world: World): string => {
+  const [copy, frozen] = [withSeed(world, world.seed), [...frozenIn(world)]];
+  copy.runUntil(world.now + MINUTE);
+  const isUnharmed = frozen.every((vm) => !copy.world.vms[vm]?.outage) && frozenIn(copy.world).size === 0;
+  return isUnharmed ? 'The I/O will continue automatically within a minute.' : '';
+};
+
 const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
   const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
   const { vms, blocker } = stalled[0];
+  if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'takeover')
+    return sentences(reason, thawText(world));
   return sentences(reason, ...new Set([next, explainObstacle(vms, blocker, wordsIn(world)).next]));
 };
 

@@ -5,13 +5,7 @@ import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
-import {
-  causesClause,
-  faultOf,
-  outageCause,
-  WITNESS_LOSSES,
-  FAULTS_OF_VOTES,
-} from '../../domain/outages/outage-cause.ts';
+import { causesClause, faultOf, outageCause, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
 import type { Harm } from '../../domain/outages/report.ts';
 import { joinedFlaws, joinedLoss, losesAnything } from '../../domain/replication/loss.ts';
 import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
@@ -26,10 +20,9 @@ import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
-import { absencesIn } from '../../engine/answers/absences.ts';
 import { areUnreachable } from './report-reason.ts';
 import { listed } from '../../domain/text/listed.ts';
-import type { HostId } from '../../domain/ids.ts';
+import { standingAt, bootingAt, hostsAwayAt } from './report-weakened.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -89,47 +82,6 @@ const ownCause = (world: World, { names, event, cause }: Found): string => {
   if (!own || own.text !== cause || own.name !== names[0]) return cause;
   if (own.fault === 'appCrash') return 'its application crashed';
   return own.subject ? `it${own.one[1]}` : cause;
-};
-
-/** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
-const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
-  const { hosts, history } = world;
-  const cluster = root && faultOf(root) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
-  if (!cluster) return [];
-  return absencesIn(world, facts)
-    .filter(({ why, begin, end }) => why === 'off' && begin.id < root.id && root.id < (end?.id ?? Infinity))
-    .filter(({ host }) => host !== root.ids.host && hosts[host].cluster === cluster)
-    .map(({ host, begin }) => ({ host, order: chainOf(history, begin.id).at(0) }));
-};
-
-/** The other nodes that had their power back, but had not booted, when `root` stopped their cluster. */
-const bootingAt = ({ hosts }: World, root: Fact, stop: Fact, facts: readonly Fact[]): HostId[] => {
-  const last = new Map(
-    facts
-      .filter(
-        ({ id, kind }) => id < root.id && ['hostPoweredOn', 'hostPowerLost', 'hostBooted'].includes(kind),
-      )
-      .map(({ ids, kind }) => [ids.host!, kind]),
-  );
-  return [...last].flatMap(([host, kind]) =>
-    kind === 'hostPoweredOn' && host !== root.ids.host && hosts[host]?.cluster === stop.ids.cluster
-      ? host
-      : [],
-  );
-};
-
-/** A much older fault is told as the state in which `root` found things. Two events in a row would read as one incident. */
-const standingAt = (world: World, fault: Fact, root: Fact, facts: readonly Fact[]): string => {
-  if (root.at - fault.at < 1.5 * MINUTE) return '';
-  const [kind, nameOf, { host, site }] = [faultOf(fault), nameIn(world), fault.ids];
-  const isRepaired = (repairBefore([], fault, facts)?.id ?? Infinity) < root.id;
-  if (kind && FAULTS_OF_VOTES[kind] === 'witness') return 'the witness was offline';
-  if (host && host === root.ids.host) return '';
-  if (kind === 'nodePowerLoss')
-    return `${nameOf(host!)} was ${isRepaired ? 'recovering from a power loss' : 'already off'}`;
-  if (isRepaired) return '';
-  if (kind === 'partition') return `${nameOf(host!)} was cut off`;
-  return kind === 'siteLoss' ? `${nameOf(site!)} was already down` : '';
 };
 
 /** `obstacle`: the fault that the recovery plan repairs first. */

@@ -19,13 +19,13 @@ import { faultOf } from '../../domain/outages/outage-cause.ts';
 import type { Remark, Report } from '../../domain/outages/report.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
-import { formatQuantity, formatCount } from '../../format/format.ts';
+import { formatQuantity } from '../../format/format.ts';
 import type { VmOutage } from './replay.ts';
-import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next-loss.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { actionText } from '../../domain/diagnosis/plan-text.ts';
+import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx } from './report-placement.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -143,13 +143,6 @@ const stopped = (world: World, { id, name }: Cluster): Remark => {
   };
 };
 
-const withoutSpareEsx = ({ hosts }: World): Remark[] =>
-  [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
-    name && own.length > 1 && own.filter(({ power }) => power.kind === 'on').length === 1
-      ? { title: `${name} has no spare host left.`, detail: '' }
-      : [],
-  );
-
 /** A replica reports no trouble until it has missed a cycle, but is of no use from the moment that its host or its storage is off. */
 const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] => {
   const lacksStorage = (host: HostId) => {
@@ -161,43 +154,6 @@ const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] =
   ).length;
   return count > 0 && count >= behind
     ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)]
-    : [];
-};
-
-const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
-  const short = Object.values(groups).filter((it) => nearThresholdUntil(it, clusters[it.cluster]) > now);
-  if (short.length === 0) return [];
-  const [who, them] =
-    short.length > 1
-      ? [`${formatQuantity(short.length, 'clustered role')} have`, 'them']
-      : [`${short[0].name} has`, 'it'];
-  return [
-    {
-      title: `${who} few failovers left:`,
-      detail: `for the next ${aboutText(Math.max(...short.map((it) => nearThresholdUntil(it, clusters[it.cluster]))) - now)}, the failover threshold might keep ${them} down after another failure.`,
-    },
-  ];
-};
-
-/** The cluster knows nothing of maintenance mode (R-314), and fails over to such a host. */
-const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
-  Object.values(hosts).flatMap((host) => {
-    const { length } = host.vms.filter((vm) => !vms[vm].outage);
-    const isEmptying = () => Object.values(jobs).some((it) => it.host === host.id && it.state === 'running');
-    return host.maintenance && length > 0 && !isEmptying()
-      ? {
-          title: `${host.name} is in maintenance mode.`,
-          detail: `It runs ${formatQuantity(length, 'machine')} nevertheless, so do not turn it off.`,
-        }
-      : [];
-  });
-
-/** Machines do not move back by themselves, so a host that has returned can stand empty. */
-const crowded = ({ hosts, vms }: World): Remark[] => {
-  const { length } = Object.keys(vms);
-  const host = Object.values(hosts).find((it) => it.cluster && length > 2 && it.vms.length === length);
-  return host && host.vms.every((vm) => !vms[vm].outage)
-    ? [{ title: `All ${formatCount(length)} machines now run on ${host.name}.`, detail: '' }]
     : [];
 };
 

@@ -1,9 +1,6 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
-import { explainObstacle } from '../../domain/diagnosis/obstacle-text.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
-import { titleIn } from '../../engine/answers/titles.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
@@ -12,7 +9,6 @@ import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/histo
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
-import { formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
@@ -32,8 +28,6 @@ import { diagnose, frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { isAction, isNotable, isTold, momentText } from '../../engine/answers/moments.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { plannedIn } from './report-planned.ts';
-import { explainStall } from '../../domain/diagnosis/machine-text.ts';
-import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn, degradedIn, serverRepairsIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
@@ -42,7 +36,7 @@ import { wonAlone, reasonFor } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
-import { withSeed } from '../../engine/engine.ts';
+import { startingIn, whyFrozen, failedJobIn, pastSiteLossesIn, pastFaultsIn } from './report-asides.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -136,77 +130,6 @@ const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): F
       factOf(history, faults[step.args.fault].because)) ||
     undefined
   );
-};
-
-/** One that has come back is not over. */
-const pastFaultsIn = (world: World, faults: readonly Fact[]): string[] => {
-  const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const byText = Map.groupBy(faults, (it) => causeOf([it], titleIn(world))!.text);
-  return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
-};
-
-const pastSiteLossesIn = ({ world, facts }: Watched, harms: readonly Harm[]): string[] =>
-  Array.from(
-    Map.groupBy(
-      facts.filter(({ data }) => data?.kind === 'siteLoss'),
-      ({ ids }) => ids.site!,
-    ),
-    ([site, own]) =>
-      own.length > 1 &&
-      own.at(-1)!.kind === 'faultHealed' &&
-      !harms.some(({ causes, circumstances = [] }) => [...causes, ...circumstances].includes(own.at(-2)!.id))
-        ? `${nameIn(world)(site)} had no power for ${formatDuration(sumOf(own, ({ kind, at }) => (kind === 'faultHealed' ? at : -at)))}${own.length > 2 ? ' in all' : ''}`
-        : '',
-  ).filter(Boolean);
-
-const startingIn = ({ world, facts }: Watched): string[] =>
-  Object.values(world.hosts).flatMap(({ id, name, power, site }) => {
-    const last =
-      power.kind === 'booting' &&
-      facts.findLast(
-        ({ kind, ids, data }) =>
-          (ids.host === id || (site && ids.site === site)) &&
-          (kind === 'hostBooted' ||
-            kind === 'hostStarted' ||
-            ['nodePowerLoss', 'blueScreen', 'siteLoss'].includes(String(data?.kind))),
-      );
-    return last && last.kind !== 'hostBooted' && last.kind !== 'hostStarted' ? name : [];
-  });
-
-const failedJobIn = ({ world, facts }: Watched): string => {
-  const failure = facts.findLast(
-    ({ kind, cause }) =>
-      kind === 'jobFailed' &&
-      [
-        'backupFailed',
-        'updateStopped',
-        'siteFailoverFailed',
-        'maintenanceModeNotStarted',
-        'nodeNotEvacuated',
-      ].includes(factOf(world.history, cause)?.kind ?? ''),
-  );
-  const updating = Object.values(world.clusters).find(({ updateRun }) => updateRun);
-  return sentences(
-    failure && `${momentText(failure, world)}.`,
-    updating && `The update of ${updating.name} is still running.`,
-  );
-};
-
-const thawText = (world: World): string => {
-  const [copy, frozen] = [withSeed(world, world.seed), [...frozenIn(world)]];
-  copy.runUntil(world.now + MINUTE);
-  const isUnharmed = frozen.every((vm) => !copy.world.vms[vm]?.outage) && frozenIn(copy.world).size === 0;
-  return isUnharmed ? 'The I/O will continue automatically within a minute.' : '';
-};
-
-const whyFrozen = (world: World): string => {
-  const { stalled } = diagnose(world);
-  if (stalled.length === 0) return '';
-  const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
-  const { vms, blocker } = stalled[0];
-  if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'takeover')
-    return sentences(reason, thawText(world));
-  return sentences(reason, ...new Set([next, explainObstacle(vms, blocker, wordsIn(world)).next]));
 };
 
 /** Planned downtime from which a machine cannot return is drawn as a failure, like that of its services. */

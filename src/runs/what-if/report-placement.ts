@@ -1,0 +1,50 @@
+/** The risks of where machines run and how often they have moved, for which the diagnosis has no warning. */
+import { aboutText } from '../../domain/diagnosis/wording.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import type { Remark } from '../../domain/outages/report.ts';
+import { formatQuantity, formatCount } from '../../format/format.ts';
+import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
+
+export const withoutSpareEsx = ({ hosts }: World): Remark[] =>
+  [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
+    name && own.length > 1 && own.filter(({ power }) => power.kind === 'on').length === 1
+      ? { title: `${name} has no spare host left.`, detail: '' }
+      : [],
+  );
+
+export const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
+  const short = Object.values(groups).filter((it) => nearThresholdUntil(it, clusters[it.cluster]) > now);
+  if (short.length === 0) return [];
+  const [who, them] =
+    short.length > 1
+      ? [`${formatQuantity(short.length, 'clustered role')} have`, 'them']
+      : [`${short[0].name} has`, 'it'];
+  return [
+    {
+      title: `${who} few failovers left:`,
+      detail: `for the next ${aboutText(Math.max(...short.map((it) => nearThresholdUntil(it, clusters[it.cluster]))) - now)}, the failover threshold might keep ${them} down after another failure.`,
+    },
+  ];
+};
+
+/** The cluster knows nothing of maintenance mode (R-314), and fails over to such a host. */
+export const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
+  Object.values(hosts).flatMap((host) => {
+    const { length } = host.vms.filter((vm) => !vms[vm].outage);
+    const isEmptying = () => Object.values(jobs).some((it) => it.host === host.id && it.state === 'running');
+    return host.maintenance && length > 0 && !isEmptying()
+      ? {
+          title: `${host.name} is in maintenance mode.`,
+          detail: `It runs ${formatQuantity(length, 'machine')} nevertheless, so do not turn it off.`,
+        }
+      : [];
+  });
+
+/** Machines do not move back by themselves, so a host that has returned can stand empty. */
+export const crowded = ({ hosts, vms }: World): Remark[] => {
+  const { length } = Object.keys(vms);
+  const host = Object.values(hosts).find((it) => it.cluster && length > 2 && it.vms.length === length);
+  return host && host.vms.every((vm) => !vms[vm].outage)
+    ? [{ title: `All ${formatCount(length)} machines now run on ${host.name}.`, detail: '' }]
+    : [];
+};

@@ -1,0 +1,51 @@
+/** What had already weakened a cluster when a fault hit it. */
+import type { Fact } from '../../domain/facts.ts';
+import { faultOf, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { chainOf } from '../../engine/kernel/history.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { repairBefore } from './report-endings.ts';
+import { absencesIn } from '../../engine/answers/absences.ts';
+import type { HostId } from '../../domain/ids.ts';
+
+/** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
+export const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
+  const { hosts, history } = world;
+  const cluster = root && faultOf(root) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
+  if (!cluster) return [];
+  return absencesIn(world, facts)
+    .filter(({ why, begin, end }) => why === 'off' && begin.id < root.id && root.id < (end?.id ?? Infinity))
+    .filter(({ host }) => host !== root.ids.host && hosts[host].cluster === cluster)
+    .map(({ host, begin }) => ({ host, order: chainOf(history, begin.id).at(0) }));
+};
+
+/** The other nodes that had their power back, but had not booted, when `root` stopped their cluster. */
+export const bootingAt = ({ hosts }: World, root: Fact, stop: Fact, facts: readonly Fact[]): HostId[] => {
+  const last = new Map(
+    facts
+      .filter(
+        ({ id, kind }) => id < root.id && ['hostPoweredOn', 'hostPowerLost', 'hostBooted'].includes(kind),
+      )
+      .map(({ ids, kind }) => [ids.host!, kind]),
+  );
+  return [...last].flatMap(([host, kind]) =>
+    kind === 'hostPoweredOn' && host !== root.ids.host && hosts[host]?.cluster === stop.ids.cluster
+      ? host
+      : [],
+  );
+};
+
+/** A much older fault is told as the state in which `root` found things. Two events in a row would read as one incident. */
+export const standingAt = (world: World, fault: Fact, root: Fact, facts: readonly Fact[]): string => {
+  if (root.at - fault.at < 1.5 * MINUTE) return '';
+  const [kind, nameOf, { host, site }] = [faultOf(fault), nameIn(world), fault.ids];
+  const isRepaired = (repairBefore([], fault, facts)?.id ?? Infinity) < root.id;
+  if (kind && FAULTS_OF_VOTES[kind] === 'witness') return 'the witness was offline';
+  if (host && host === root.ids.host) return '';
+  if (kind === 'nodePowerLoss')
+    return `${nameOf(host!)} was ${isRepaired ? 'recovering from a power loss' : 'already off'}`;
+  if (isRepaired) return '';
+  if (kind === 'partition') return `${nameOf(host!)} was cut off`;
+  return kind === 'siteLoss' ? `${nameOf(site!)} was already down` : '';
+};

@@ -65,7 +65,7 @@ const survivedTexts = (report: Report): string[] => {
           )
         : past && 'Nothing is left to repair.'),
     !past && !planned && report.machines.length > 0
-      ? `Live migration moved ${who(report.machines.map(({ name }) => name))} without downtime.`
+      ? `Live migration moved ${who(report.machines.map(({ name }) => name))}.`
       : '',
   ];
 };

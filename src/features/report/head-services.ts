@@ -75,7 +75,7 @@ export const servicesText = (report: Report): string | false => {
       `Users have ${cause && open.length > 0 ? 'also ' : ''}been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
     );
   if (cause)
-    return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${cause}.`;
+    return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${worst.reconnects ? ` after ${worst.cause}, including the time to reconnect` : cause}.`;
   return `The longest outage of a service was ${formatDuration(worst.ms)} (${listed(
     report.services.flatMap(({ name, ms }) => (Math.abs(ms - worst.ms) < SECOND / 2 ? name : [])),
     3,

@@ -198,7 +198,7 @@ export const harmsOf = (
     const stop = explained.circumstances.find(
       ({ kind, at }) => kind === 'clusterDown' && !root?.ids.vm && at - outages[0].from < 2 * MINUTE,
     );
-    if (stop && root)
+    if (stop && root && faultOf(root) !== 'sitePowerLoss')
       states.push(
         ...bootingAt(world, root, stop, facts)
           .filter((host) => contributing.every(({ ids }) => ids.host !== host))

@@ -63,6 +63,11 @@ const isHitBy = ({ origins, others }: Group, { root }: Group): boolean =>
 const isOld = (it: Group, other: Group): boolean =>
   it.outages.length === 1 && it.to < Infinity && other.root.at - it.from > 5 * MINUTE;
 
+/** A fault has hit planned work. */
+const isSpoiled = ({ root, origins, others, isPlanned }: Group): boolean =>
+  origins.length > 0 ||
+  (!isPlanned && root.kind === 'ordered' && others.some((it) => faultOf(it) && it.id > root.id));
+
 const areTangled = (a: Group, b: Group): boolean => {
   if (a.origins.includes(b.root) || b.origins.includes(a.root)) return true;
   if (a.to <= b.from || b.to <= a.from || (a.isPlanned && b.isPlanned)) return false;
@@ -121,9 +126,11 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
           )
         : '',
     isLoose:
+      groups.length > 1 &&
       groups.every(
         (it) => it.origins.length === 0 && groups.every((other) => other === it || !isHitBy(it, other)),
-      ) && groups.filter((it) => it.outages.length > 1).length < 2,
+      ) &&
+      groups.filter((it) => it.outages.length > 1).length < 2,
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,
@@ -146,5 +153,5 @@ export const tanglesIn = (world: World, outages: readonly Counted[]): Tangle[] =
     const met = sets.filter((set) => set.some((it) => areTangled(it, group)));
     sets = [...sets.filter((set) => !met.includes(set)), [...met.flat(), group]];
   }
-  return sets.filter((set) => set.length > 1 || set[0].origins.length > 0).map((set) => tangleOf(world, set));
+  return sets.filter((set) => set.length > 1 || isSpoiled(set[0])).map((set) => tangleOf(world, set));
 };

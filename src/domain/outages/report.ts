@@ -51,6 +51,8 @@ export type Harm = Weighed &
 
     /** Sentences on the causes for which `cause` has no room. */
     background?: string;
+    /** The machines of each of two causes that have nothing to do with each other. */
+    parts?: { names: string[]; cause: string }[];
     /** The shortest outage, if it is far below `ms`. */
     shortestMs?: SimMs;
     /** The events that `cause` tells. */
@@ -87,8 +89,8 @@ export type Harm = Weighed &
  * down already when the first of these hit them too.
  */
 export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size'> & {
-  /** They only came together, and each cause has machines of its own. */
-  isLoose: boolean;
+  /** If two only came together: the machines that each keeps down, the most first. */
+  parts: NonNullable<Harm['parts']>;
   /** One clause for all causes, if they are the same fault on different hosts. */
   shared: string;
   events: FactId[];

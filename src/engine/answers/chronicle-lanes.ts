@@ -17,7 +17,8 @@ import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
-import { absencesIn } from './absences.ts';
+import { absencesIn, type Absence } from './absences.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
 
 type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; isStarting?: boolean };
 /** `outages` differ from `spans` if one outage is drawn in several parts. */
@@ -105,14 +106,18 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
 const isPause = ({ planned, from, to }: AnyOutage): boolean =>
   planned && to !== null && to - from <= LONGEST_PAUSE_MS;
 
-/** Where the machine ran when it went down; where it began if that event is forgotten. */
+/** Where the machine ran when it went down; where it is, or else began, if no event says so. */
 const hostOf = (
-  { history, migrations }: World,
-  { vm, because }: AnyOutage,
+  { history, migrations, vms }: World,
+  { vm, because, to }: AnyOutage,
   homes: Homes,
 ): HostId | undefined => {
   const ids = chainOf(history, because).findLast((it) => it.ids.vm === vm && it.ids.host)?.ids;
-  return (ids?.migration && migrations[ids.migration]?.from) ?? ids?.host ?? homes.get(vm);
+  return (
+    (ids?.migration && migrations[ids.migration]?.from) ??
+    ids?.host ??
+    (to === null ? vms[vm].lastHost : homes.get(vm))
+  );
 };
 
 /** A machine that failed by itself has its own lane if there is room. The others go by host if there are few, else by cluster, else by site. The pauses of live migrations have their own lane, as has planned downtime beside failures. */
@@ -126,7 +131,12 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
       if (isPause(it)) return 'moved live';
       if (it.planned && hasFailures) return 'with planned stops';
       const root = chainOf(world.history, it.because).at(0);
-      if (rank === 0 && !it.planned && root?.ids.vm === it.vm) return it.vm;
+      if (
+        rank === 0 &&
+        !it.planned &&
+        (root?.ids.vm === it.vm || (root?.ids.lun && world.luns[root.ids.lun]?.vms.length === 1))
+      )
+        return it.vm;
       // These faults hit a whole cluster, so the host says nothing about a machine.
       const isOfAll = level === 'id' && ['arrayDown', 'sitePowerLoss'].includes(String(root?.data?.kind));
       const esx = (level !== 'id' || isOfAll) && host && world.hosts[host]?.esx?.cluster;
@@ -183,7 +193,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
   if (down > 0) return down < members ? `${formatCount(down)} still down` : 'Still down';
 
   const degraded = spans.filter(({ to }) => to === null).length;
-  if (members > 1 && degraded > 0) return `${formatCount(degraded)} degraded`;
+  if (members > 1 && degraded > 0 && outages.length === 0) return `${formatCount(degraded)} degraded`;
   return outages.length === 0
     ? spans.some(({ to }) => to === null)
       ? 'Degraded'
@@ -263,9 +273,26 @@ const AWAY = {
   paused: 'Paused',
 } as const;
 
+/** From a loss of power on, a host that was restarting is drawn as broken. */
+const untilFault = (it: Absence, facts: readonly Fact[]): Absence => {
+  const end =
+    it.why === 'off' &&
+    facts.find(
+      (fact) =>
+        faultOf(fact) === 'nodePowerLoss' &&
+        fact.ids.host === it.host &&
+        it.begin.id < fact.id &&
+        fact.id < (it.end?.id ?? Infinity),
+    );
+  return end ? { ...it, end } : it;
+};
+
 /** They get the room that the `others` have left. If that is too little for one lane each, all share one. */
 export const awayLanesOf = (world: World, facts: readonly Fact[], others: number): Chronicle['away'] => {
-  const [all, room] = [absencesIn(world, facts), Math.min(MOST.away, MOST.all - others)];
+  const [all, room] = [
+    absencesIn(world, facts).map((it) => untilFault(it, facts)),
+    Math.min(MOST.away, MOST.all - others),
+  ];
   const byHost = [...Map.groupBy(all, ({ host }) => nameIn(world)(host))];
   const rows = byHost.length <= room ? byHost : [[`${formatCount(byHost.length)} hosts`, all] as const];
   return rows.slice(0, room).map(([name, own]) => {

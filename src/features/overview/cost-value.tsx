@@ -14,9 +14,12 @@ const noteOf = (
   { currency, perHour, hasOthers, isGrowing }: PeriodCost,
   incident: Incident | null,
 ): string => {
+  if (perHour > 0 && !isGrowing) return 'an hour, right now';
   // Beside a planned downtime, the amount would be taken for the price of that alone.
-  if (hasOthers && incident?.planned) return 'several outages';
-  if (perHour > 0) return `${isGrowing ? '' : 'earlier; '}now ${amountText(perHour, currency)} an hour`;
+  if (perHour > 0)
+    return hasOthers && incident?.planned
+      ? 'so far, several outages'
+      : `now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
   return hasOthers
     ? 'several outages'
@@ -40,20 +43,26 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
   const { cost, isOutdated } = useIncidentCost();
   const clock = useClockText();
   const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
-  const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total === 0 && !cost.isGrowing ? incident : null);
+  const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total + cost.perHour === 0 ? incident : null);
   if (!cost) return <PendingFigure />;
   const hasLoss = cost.total + cost.perHour > 0;
+  // The amount of an incident that is over would hide a loss that continues.
+  const isRate = cost.perHour > 0 && !cost.isGrowing;
   return (
     <>
-      {!cost.isComplete && 'at least '}
+      {!cost.isComplete && !isRate && 'at least '}
       <b
         aria-busy={isOutdated}
-        className={cost.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
+        className={cost.perHour > 0 ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
       >
-        {hasNoPrice ? 'No price' : amountText(cost.total, cost.currency)}
+        {hasNoPrice ? 'No price' : amountText(isRate ? cost.perHour : cost.total, cost.currency)}
       </b>{' '}
       <small
-        title={hasLoss ? `From ${clock(cost.from)} to ${cost.isGrowing ? 'now' : clock(cost.to)}` : undefined}
+        title={
+          hasLoss && !isRate
+            ? `From ${clock(cost.from)} to ${cost.isGrowing ? 'now' : clock(cost.to)}`
+            : undefined
+        }
       >
         {(hasLoss || (incident && cost.isComplete)) && (
           <LinkButton onClick={onOpen}>{noteOf(cost, incident)}</LinkButton>

@@ -59,7 +59,8 @@ const survivedTexts = (report: Report): string[] => {
     protectionText(report) ||
       (worst
         ? sentences(
-            past && `${pastFaults.length > 1 ? 'Those faults are' : 'That fault is'} over.`,
+            past &&
+              `Nothing is broken now, but ${unprotected.length > 1 ? `${unprotected.length} warnings remain` : 'a warning remains'}.`,
             worst.title,
             worst.detail,
           )
@@ -84,6 +85,12 @@ export const calmHead = (report: Report) => {
       lostSiteText(report),
       protectionText(report, 'No virtual machine failed'),
     ];
+  if (freeze && !isBroken && freeze.count * freeze.ms > (planned ? planned.ms * planned.names.length : 0))
+    return [
+      `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}.`,
+      protectionText(report, 'The I/O then continued, without a restart'),
+      planned && `Separately, ${plannedText(planned)}`,
+    ];
   const isMinor =
     (isBroken || report.pastSiteLosses.length > 0) &&
     (planned?.ms ?? 0) < BRIEF_MS &&
@@ -99,11 +106,7 @@ export const calmHead = (report: Report) => {
       protectionText(report, 'No machine is down now'),
     ];
   if (!planned && services.length > 0) return [servicesText(report), ...rest];
-  const froze =
-    freeze &&
-    `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}.`;
-  if (froze && !isBroken && !planned)
-    return [froze, protectionText(report, 'They then continued where they had paused')];
+
   return [
     ...survivedTexts(report),
     planned && `Along the way, ${plannedText(planned)}`,

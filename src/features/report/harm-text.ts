@@ -14,6 +14,7 @@ export const harmText = (harm: Harm, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, back = 0 } = harm;
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
+  if (harm.parts) return `${subject} are still down: ${clauses(harm.parts.map(partText))}`;
   if (importance === 'stillDown' && back > 0)
     return `${countOf(names.length + back, all)} had an outage${after}${cause.length > LONGEST_CAUSES / 2 ? ';' : ', and'} ${fewOf(names)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
@@ -35,7 +36,9 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
   const chain =
     tangle.shared ||
     (texts.length === 2
-      ? `${texts[0]}, and ${tangle.isLoose ? 'separately' : 'then'} ${texts[0] === texts[1] ? 'did so again' : texts[1]}`
+      ? texts[0] === texts[1]
+        ? `${texts[0]} twice`
+        : `${texts[0]}, and then ${texts[1]}`
       : clauses(texts));
   const fits = texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25;
   const own = report.harms.filter(({ event }) => events.includes(event));
@@ -60,6 +63,7 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
         .map((it) => `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}.`),
     ),
     ...(4 * shortestMs < ms && { shortestMs }),
+    ...(!tangle.shared && tangle.parts.length > 0 && { parts: tangle.parts }),
     isAutomatic: own.every(({ isAutomatic }) => isAutomatic),
     repair: own
       .flatMap(({ repair }) => repair ?? [])
@@ -94,10 +98,15 @@ export const otherText = (harm: Harm, worst: { at: SimMs; ms: SimMs } | null, { 
   return `In ${when} outage, ${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}${blow ? `, and then ${blow.text}` : ''}.`;
 };
 
+/** Whether its headline is simple enough to have planned downtime too. */
+export const countsStopped = ({ cause, causes, back }: Harm): boolean =>
+  cause !== '' && causes.length === 1 && !back;
+
 /** Counts the machines that planned work has stopped together with those that have failed. */
 export const downText = (harm: Harm, { stopped, vms }: Report): string => {
-  if (!stopped || !harm.cause || harm.back) return harmText(harm, vms);
-  return `${countOf(harm.names.length + stopped.names.length, vms)} are down: ${partText(harm)}, and ${fewOf(stopped.names)} ${stopped.done ? 'on purpose' : `after ${stopped.action || 'planned work'}`}`;
+  if (!stopped || !countsStopped(harm)) return harmText(harm, vms);
+  const planned = `${fewOf(stopped.names)} ${stopped.done ? 'on purpose' : `${stopped.isStuck ? 'after' : 'for'} ${stopped.action || 'planned work'}`}`;
+  return `${countOf(harm.names.length + stopped.names.length, vms)} are down: ${partText(harm)}; ${planned}`;
 };
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {

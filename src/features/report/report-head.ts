@@ -22,11 +22,12 @@ import {
   shortened,
   countOf,
 } from './head-phrases.ts';
-import { otherText, harmText, downText, joined, twinsText } from './harm-text.ts';
+import { otherText, harmText, downText, joined, twinsText, countsStopped } from './harm-text.ts';
 import { protectionText, lostSiteText, separateFaultsText } from './head-protection.ts';
-import { sentences, clauses } from '../../domain/diagnosis/wording.ts';
+import { sentences, clauses, firstSentence } from '../../domain/diagnosis/wording.ts';
 import type { Report, Harm, PlannedDowntime } from '../../domain/outages/report.ts';
 import { formatCount } from '../../format/format.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 /** In letters: three lines. */
 const LONGEST_HEADLINE = 165;
@@ -81,18 +82,22 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
     sentences(down, isShared && texts[0]),
 
     ...whyTexts(head, report),
-    ...courseOf(head, report.repair, report),
+    ...courseOf(lasting ? { ...head, causes: [...head.causes, lasting.event] } : head, report.repair, report),
     shortened(report.blocker) || (head.causes.includes(report.delay?.event ?? -1) && delayText(report)),
     head.isUnreachable &&
       !report.blocker &&
       frozen.length === 0 &&
       !report.stopped &&
       'The machines are running, but users cannot reach them.',
-    Boolean(head.back) && report.stopped && `Separately, ${stoppedText({ ...report, blocker: '' })}`,
+    !countsStopped(head) && report.stopped && `Separately, ${stoppedText({ ...report, blocker: '' })}`,
     head.names.length + (report.stopped?.names.length ?? 0) < report.vms && missedText(report),
     worstService(report)?.cause && servicesText(report),
-    frozen.length > 0 && `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report)[0]}`,
+    frozen.length > 0 &&
+      `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report)[0]}${report.blocker ? '' : ` ${firstSentence(report.whyFrozen)}`}`,
     ...(isShared ? [] : texts),
+    report.planned &&
+      report.planned.ms * report.planned.names.length > head.ms * head.names.length &&
+      `Separately, ${plannedText(report.planned)}`,
     site && sentence(site.state),
     lostSiteText(report),
     risk?.isOfData && sentence(risk.result),
@@ -206,10 +211,13 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
   ].filter(Boolean);
   const failure = `${twin ? twinsText([head, twin], vms) : harmText(head, vms)}.`;
   const stopped = report.stopped ? `Separately, ${stoppedText(report)}` : '';
-  // The headline must not sound finished while users lack a service.
+  // The headline must not sound finished while users lack a service, or above a longer outage that lasts.
   const second =
     lostSiteText(report) ||
-    (service?.isOpen && `${failure}${stopped}`.length < LONGEST_HEADLINE + 10 ? stopped : '');
+    ((service?.isOpen || report.longestOutage?.isOpen) &&
+    `${failure}${stopped}`.length < LONGEST_HEADLINE + 10
+      ? stopped
+      : '');
   const isAlone = besides.length === 0 && !twin && head.isAutomatic;
   return [
     sentences(failure, second),
@@ -217,7 +225,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
     isDelayed && delayText(report),
     head.isAutomatic &&
       (report.stopped ?? service?.isOpen) &&
-      `${returnText(head, `The ${formatCount(head.names.length)} machines`)}.`,
+      `${returnText(head, head.names.length === 2 ? listed(head.names) : `The ${formatCount(head.names.length)} machines`)}.`,
     head.importance === 'outage' && reconnectText(report, (twin ?? head).at, (twin ?? head).ms),
     ...besides,
     second !== stopped && stopped,

@@ -254,7 +254,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'replica',
     [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' })],
     2 * MINUTE,
-    /^No machine had an outage, but Site B is still down\. No replica is available for 5 /,
+    /^No machine had an outage, but Site B is still down\. No replica can start for 5 /,
   ],
   [
     'an older fault that keeps machines from failing over',

@@ -120,6 +120,7 @@ const resultOf = (
   }
   if ('lun' in fault && warnings.some(({ kind }) => kind === 'replica'))
     return 'That has stopped the replication.';
+  if (fault.kind === 'networkDown' && Object.values(clusters).some(({ component }) => !component)) return '';
   if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')
     return 'Cluster traffic depends on the remaining networks.';
   if (
@@ -139,7 +140,7 @@ const resultOf = (
     fault.kind === 'dcDown' &&
     Object.values(servers).every(({ id, roles }) => id === fault.server || !roles.includes('directory')) &&
     Object.values(clusters).find(({ os }) => !can(os, 'startsWithoutDirectory'));
-  return waiting ? `A node that restarts cannot rejoin ${waiting.name}.` : '';
+  return waiting ? `The hosts use no other, so a node that restarts cannot rejoin ${waiting.name}.` : '';
 };
 
 /** `injected`: the event with which the fault began. */

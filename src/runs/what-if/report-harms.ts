@@ -142,7 +142,12 @@ export const harmsOf = (
           .at(0);
     // An older fault is a cause too if the machines would have come back without it.
     const older =
-      group.importance === 'stillDown' && outages.length === open.length && obstacle && obstacle.id < event
+      group.importance === 'stillDown' &&
+      outages.length === open.length &&
+      obstacle &&
+      obstacle.id < event &&
+      !root?.ids.lun &&
+      !root?.ids.network
         ? [obstacle]
         : [];
     // A later one is what keeps them down, even if it stopped none of them.
@@ -190,6 +195,10 @@ export const harmsOf = (
         },
         titleIn(world),
       )?.clause ?? '';
+    // An action that stopped the cluster has prolonged the outage, even if it stopped no machine.
+    const stoppers = explained.circumstances.flatMap(({ id, kind }) =>
+      kind === 'clusterDown' ? chainOf(world.history, id).slice(0, 1) : [],
+    );
     const states = away.map(
       ({ host, order }) =>
         `${nameOf(host)} was ${order && isUpdate(order) ? 'restarting for updates' : order?.data?.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
@@ -213,7 +222,7 @@ export const harmsOf = (
         ids.cluster === stop!.ids.cluster &&
         !world.hosts[ids.host!]?.cluster
       )
-        states.push(`${nameOf(ids.host!)} was evicted`);
+        states.push(`${nameOf(ids.host!)} was no longer in the cluster`);
     const whole = sentences(cause, states.length > 0 && `while ${listed([...new Set(states)])}`);
     return {
       ...group,
@@ -244,13 +253,16 @@ export const harmsOf = (
         (repair && { at: repair.at, text: momentText(repair, world) }),
       setbacks: [
         ...new Set(
-          [...newer, ...sample.flatMap((it) => explain(it).setbacks)].filter((it) => !shared.includes(it)),
+          [...newer, ...stoppers, ...sample.flatMap((it) => explain(it).setbacks)].filter(
+            (it) => !shared.includes(it),
+          ),
         ),
       ].flatMap((it) =>
         it.id > event &&
-        (faultOf(it) ?? (outages[0].memory && explained.setbacks.includes(it))) &&
+        (faultOf(it) ?? (stoppers.includes(it) || (outages[0].memory && explained.setbacks.includes(it)))) &&
         (group.importance !== 'stillDown' ||
           !isActive(event) ||
+          stoppers.includes(it) ||
           isActive(it.id) ||
           (root?.ids.array && it.ids.host))
           ? {

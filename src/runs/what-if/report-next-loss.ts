@@ -48,7 +48,10 @@ export const lineOf = (it: Warning, words: Words) => ({
       }),
   }),
   ...(it.kind === 'replica' &&
-    it.why === 'missed' && { gist: `missed some updates`, detail: 'replication is running again' }),
+    it.why === 'missed' && {
+      gist: 'had a gap in replication',
+      detail: 'it has resumed, but its health is not Normal yet',
+    }),
   ...(it.kind === 'pool' &&
     it.why === 'stale' && {
       gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
@@ -105,10 +108,10 @@ const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boo
 };
 
 /** The steps that need no repair. */
-const remedyFor = (it: Warning, world: World): string => {
+const remedyFor = (it: Warning): string => {
   if (it.kind === 'witnessFailed') return it.repairs.length === 0 ? 'Bring the witness online.' : '';
   return it.kind === 'paused' || it.kind === 'drainFailed'
-    ? `Resume ${nameIn(world)(it.host)} so that it can take machines.`
+    ? 'A paused node takes no machines until it is resumed.'
     : '';
 };
 
@@ -173,7 +176,12 @@ const lossIn = (
   const why = clauses(reasons);
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
   const voteless = members!.filter((node) => !votersOf(world.clusters[id]).includes(node));
-  const carriers = (neededByVms ?? []).map(nameIn(world)).filter((it) => !hosts.includes(it));
+  // The only other node can be needed for its machines, although not for its vote.
+  const others = members!
+    .map((node) => world.nodes[node].host)
+    .filter((host) => needed && !needed.includes(host));
+  const carrier =
+    isCalm && others.length === 1 && strandedBy(world, id, others).vms.length > 0 && nameIn(world)(others[0]);
   const isAny = hosts.length > 1 && hosts.length === members!.length;
   const which = isAny
     ? `${members!.length < nodes.length ? 'one more' : 'a'} node of ${name}`
@@ -211,7 +219,7 @@ const lossIn = (
       },
       detail: sentences(
         why && `${capitalized(why)}.`,
-        ...told.filter(() => members!.length > 1).map((it) => remedyFor(it, world)),
+        ...new Set(members!.length > 1 ? told.map(remedyFor) : []),
         isOfVotes &&
           voteless.length === 1 &&
           members!.length === 2 &&
@@ -220,10 +228,7 @@ const lossIn = (
           !ending &&
           members!.some((node) => !sites.includes(world.hosts[world.nodes[node].host].site)) &&
           'The other site would not take over automatically.',
-        isCalm &&
-          isOfVotes &&
-          carriers.length === 1 &&
-          `If ${carriers[0]} fails, its machines will stay down.`,
+        carrier && `If ${carrier} fails, machines will stay down.`,
         // A node that is starting has no room yet.
         isMisplaced &&
           told.length === 0 &&

@@ -28,11 +28,14 @@ const downtimeText = (world: World, own: readonly Counted[]): string => {
 const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]): string => {
   const until = Math.min(event.at + 5 * MINUTE, causes.find(({ at }) => at > event.at)?.at ?? Infinity);
   const countAt = (at: SimMs) => outages.filter(({ from, to }) => from <= at && at < (to ?? Infinity)).length;
+  // The effect of a cause just before may only now be showing.
+  if (causes.some(({ at }) => at < event.at && event.at - at < MINUTE) && countAt(event.at - 1) === 0)
+    return '';
   const starts = new Set(outages.flatMap(({ from }) => (event.at <= from && from < until ? from : [])));
   const most = Math.max(0, ...Array.from(starts, countAt));
   return most > Math.max(1, countAt(event.at - 1))
     ? countAt(event.at - 1) > 0
-      ? `The outage grew to ${formatCount(most)} machines.`
+      ? `The outage grew from ${formatCount(countAt(event.at - 1))} to ${formatCount(most)} machines.`
       : `Then ${formatCount(most)} machines went down.`
     : '';
 };
@@ -66,24 +69,25 @@ export const notesIn = (
     const isNews = byRoot.size > 1 && own.some(({ vm }) => events.every(({ ids }) => ids.vm !== vm));
     const [event] = events;
     const tangle = sources.tangles.find(
-      (it) => !it.isLoose && events.some(({ id }) => it.events.includes(id)),
+      (it) => it.parts.length === 0 && events.some(({ id }) => it.events.includes(id)),
     );
+    const downtime = tangle
+      ? !event.ids.vm &&
+        peakText(
+          event,
+          tangle,
+          outages.filter((it) => tangle.events.includes(eventOf(world, it))),
+        )
+      : isNews && downtimeText(world, own);
     return sentences(
-      tangle
-        ? !event.ids.vm &&
-            peakText(
-              event,
-              tangle,
-              outages.filter((it) => tangle.events.includes(eventOf(world, it))),
-            )
-        : isNews && downtimeText(world, own),
+      downtime,
       events.map(({ id }) => explained.get(id)).find(Boolean) ??
         (byRoot.size > 1 && wonAlone(sources, own.at(0))),
       ...(events.length > 1
         ? []
         : [
             tookWitness(sources, event) && 'The witness went offline.',
-            sideEffects.noteOn(event, failures),
+            sideEffects.noteOn(event, failures, Boolean(tangle) && !downtime),
             rejoinText(sources, event),
           ]),
     );

@@ -65,11 +65,11 @@ const keptText = (world: World, down: readonly VmId[]): string => {
   );
   if (off.length > 0)
     return `To end the planned downtime, turn on ${listed(off.map(nameIn(world)), 3)}, then start ${listed(down.map(nameIn(world)), 3)}.`;
-  const repairs = Object.values(world.faults).flatMap(({ fault }) =>
-    down.some((vm, i) => isInWay(world, fault, vm, hosts[i]))
-      ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}, then `
-      : [],
-  );
+  const repairs = Object.values(world.faults).flatMap(({ fault }) => {
+    const held = down.filter((vm, i) => isInWay(world, fault, vm, hosts[i]));
+    const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
+    return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
+  });
   if (
     hosts.some(
       (host, i) =>

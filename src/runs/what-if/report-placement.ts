@@ -4,6 +4,8 @@ import type { World } from '../../engine/kernel/world.ts';
 import type { Remark } from '../../domain/outages/report.ts';
 import { formatQuantity, formatCount } from '../../format/format.ts';
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
+import { absencesIn } from '../../engine/answers/absences.ts';
 
 export const withoutSpareEsx = ({ hosts }: World): Remark[] =>
   [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
@@ -48,3 +50,13 @@ export const crowded = ({ hosts, vms }: World): Remark[] => {
     ? [{ title: `All ${formatCount(length)} machines now run on ${host.name}.`, detail: '' }]
     : [];
 };
+
+export const evicted = (world: World): Remark[] =>
+  absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) =>
+    why === 'evicted' && !end
+      ? {
+          title: `${world.hosts[host].name} has been evicted.`,
+          detail: 'Its cluster has one node fewer to fail over to.',
+        }
+      : [],
+  );

@@ -113,7 +113,7 @@ export class SideEffects {
   }
 
   /** Sentences on one event, or nothing. */
-  noteOn(event: Fact, failures: readonly VmOutage[]): string {
+  noteOn(event: Fact, failures: readonly VmOutage[], isTangled: boolean): string {
     const freeze = this.#freezes.find(({ fault, ms }) => fault === event && (ms ?? 0) > LONGEST_PAUSE_MS);
     const gap = this.#gaps.find(({ fault, from, to }) => fault === event && (to ?? from) - from >= MINUTE);
     const hasResumed = Object.values(this.#world.arrays).every(
@@ -127,6 +127,10 @@ export class SideEffects {
         : this.#notes.get(event);
     return sentences(
       this.#stops.get(event),
+      freeze &&
+        !isHarmless(event, failures) &&
+        isTangled &&
+        `That froze ${formatQuantity(freeze.count, 'machine')}.`,
       why && isHarmless(event, failures) && `${why}.`,
       gap && hasResumed && `Nothing was replicated for ${formatDuration(gap.to! - gap.from)}.`,
     );

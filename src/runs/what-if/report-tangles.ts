@@ -90,6 +90,20 @@ const clauseOf = (world: World, fact: Fact): string => {
   return noun ? `${noun} began` : `an administrator chose "${fact.data!.command}" for ${fact.data!.subject}`;
 };
 
+const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
+  if (
+    groups.length !== 2 ||
+    groups.some(({ to, origins, others }) => to < Infinity || origins.length + others.length > 0)
+  )
+    return [];
+  return groups
+    .map(({ root, outages }) => ({
+      names: outages.flatMap(({ vm, to }) => (to === null ? nameIn(world)(vm) : [])),
+      cause: clauseOf(world, root),
+    }))
+    .sort((a, b) => b.names.length - a.names.length);
+};
+
 const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
   const [nameOf, outages] = [nameIn(world), groups.flatMap((it) => it.outages)];
 
@@ -100,7 +114,7 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     (it) =>
       it.outages.length === 1 &&
       it.root.at < start &&
-      large.some((other) => isHitBy(it, other) && (other.to === Infinity || it.to < Infinity)),
+      large.some((other) => isHitBy(it, other) && other.to === Infinity),
   );
   const rest = groups.filter((it) => !before.includes(it));
   const causes = [...new Set(rest.flatMap(({ root, origins, others }) => [root, ...origins, ...others]))]
@@ -125,12 +139,7 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
             titleIn(world),
           )
         : '',
-    isLoose:
-      groups.length > 1 &&
-      groups.every(
-        (it) => it.origins.length === 0 && groups.every((other) => other === it || !isHitBy(it, other)),
-      ) &&
-      groups.filter((it) => it.outages.length > 1).length < 2,
+    parts: partsOf(world, groups),
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,

@@ -25,7 +25,7 @@ import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { actionText } from '../../domain/diagnosis/plan-text.ts';
-import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx } from './report-placement.ts';
+import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -83,6 +83,11 @@ const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; tex
     Object.values(world.arrays).some(
       ({ id, replication }) => replication && [id, replication.to].includes(root.ids.array!),
     );
+  if (hasCopy && Object.values(world.arrays).some(({ id, down }) => down && id !== root.ids.array))
+    return {
+      name: nameIn(world)(root.ids.array!),
+      text: 'cannot fail over, because the array with its copy is down too',
+    };
   if (hasCopy && allFacts(world.history).some(({ kind }) => kind === 'copyMadeWritable')) return null;
   return {
     name: nameIn(world)(root.ids[weak[0]]!),
@@ -153,7 +158,7 @@ const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] =
     ({ replica }) => replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(replica.host)),
   ).length;
   return count > 0 && count >= behind
-    ? [riskLine(`no replica is available for ${formatQuantity(count, 'machine')}`)]
+    ? [riskLine(`no replica can start for ${formatQuantity(count, 'machine')}`)]
     : [];
 };
 
@@ -288,7 +293,7 @@ export const unprotectedIn = (
         : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
-    ...(risks.length === 0 ? crowded(world) : []),
+    ...(risks.length === 0 ? [...crowded(world), ...evicted(world)] : []),
     ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];
   const worst = all.find(({ risk }) => risk);

@@ -101,7 +101,7 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
   const isAlike = (it: Counted) =>
-    it.planned === planned &&
+    (it.planned === planned || (to === null && !planned)) &&
     (it.to === null) === (to === null) &&
     Math.abs(it.from - from) < (to === null ? clamp(ms / 20, SECOND, MINUTE / 2) : SECOND) &&
     (to === null || it.to === to);
@@ -196,7 +196,11 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       isDelayed: delay?.event === head.event,
       isBlocked: Boolean(blocker || plan?.steps.length),
     });
-  const noteOn = notesIn({ ...run, tangles }, noticed, new Map(reason ? [[head.event, reason]] : []));
+  const explained = new Map(reason ? [[head.event, reason]] : []);
+  // Beside machines that are still down, the head has no room for why an earlier outage took so long.
+  if (delay && head?.importance === 'stillDown' && !head.causes.includes(delay.event))
+    explained.set(delay.event, `Later, ${delay.text}.`);
+  const noteOn = notesIn({ ...run, tangles }, noticed, explained);
   return {
     name: scenario.name,
     startsAt: scenario.startsAt,

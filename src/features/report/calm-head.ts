@@ -109,7 +109,7 @@ export const calmHead = (report: Report) => {
 
   return [
     ...survivedTexts(report),
-    planned && `Along the way, ${plannedText(planned)}`,
+    planned && `Separately, ${plannedText(planned)}`,
     degradedText(report),
     report.failedJob,
   ];

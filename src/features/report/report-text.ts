@@ -155,9 +155,9 @@ export const adviceRows = (
           ? `Back after ${formatDuration(backAfterMs)}`
           : 'No downtime'
         : measure === 'stayDown'
-          ? value === 1
+          ? left === 1
             ? 'Stays down'
-            : `${formatCount(value)} stay down`
+            : `${formatQuantity(value, 'stays', 'stay')} down`
           : measure === 'total'
             ? `${formatCount(Math.ceil(value / MINUTE))} machine-minutes`
             : formatDuration(value),

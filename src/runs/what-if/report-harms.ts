@@ -22,7 +22,7 @@ import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
 import { areUnreachable } from './report-reason.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { standingAt, bootingAt, hostsAwayAt } from './report-weakened.ts';
+import { standingAt, bootingAt, hostsAwayAt, pathlessAt } from './report-weakened.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -76,7 +76,10 @@ const ofLosses = (world: World, losses: readonly Loss[]): Found[] => {
 };
 
 /** A machine that failed by itself is not named a second time. */
-const ownCause = (world: World, { names, event, cause }: Found): string => {
+export const ownCause = (
+  world: World,
+  { names, event, cause }: Pick<Harm, 'names' | 'event' | 'cause'>,
+): string => {
   const root = factOf(world.history, event);
   const own = root?.ids.vm && names.length === 1 && causeOf([root], nameIn(world));
   if (!own || own.text !== cause || own.name !== names[0]) return cause;
@@ -212,6 +215,13 @@ export const harmsOf = (
         ...bootingAt(world, root, stop, facts)
           .filter((host) => contributing.every(({ ids }) => ids.host !== host))
           .map((host) => `${nameOf(host)} was still booting`),
+      );
+    // The lost node was the only way to the storage for a node without paths.
+    if (root?.ids.host && explained.chain.at(-1)!.kind === 'vmPausedWithoutStorage')
+      states.push(
+        ...pathlessAt(world, root, facts)
+          .filter((it) => !contributing.includes(it))
+          .map(({ ids }) => `${nameOf(ids.host!)} had no storage path`),
       );
     if (stop && root?.ids.host && explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
       states.push('the witness was offline');

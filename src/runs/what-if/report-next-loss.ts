@@ -57,6 +57,7 @@ export const lineOf = (it: Warning, words: Words) => ({
       gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
       text: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
     }),
+
   ...(it.kind === 'booting' && { text: 'has not finished booting', ofSeveral: 'have not finished booting' }),
   ...(it.kind === 'serviceRestarting' && {
     text: 'is out of the cluster',
@@ -159,13 +160,19 @@ const lossIn = (
       : [],
   );
   // The cluster notices a lost witness only at its next check.
-  const lacksWitness =
+  const apart =
     isOfVotes &&
-    told.length === 0 &&
-    Boolean(world.clusters[id].witness) &&
-    members!.every((node) => !reachesWitness(world, id, node));
+    world.clusters[id].witness &&
+    members!.length > 1 &&
+    told.every(({ kind }) => kind !== 'witnessFailed')
+      ? members!.filter((node) => !reachesWitness(world, id, node))
+      : [];
   const reasons = [
-    ...(lacksWitness ? ['the witness cannot be reached'] : []),
+    ...(apart.length > 0
+      ? [
+          `${apart.length === members!.length ? 'no node can' : `${listed(apart.map(nameIn(world)), 3)} cannot`} reach the witness`,
+        ]
+      : []),
     ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} has been evicted`),
     ...Array.from(
       alike.values(),

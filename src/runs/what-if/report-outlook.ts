@@ -7,7 +7,7 @@ import { withSeed } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
-import { aboutText, leftText, sentences, lowered } from '../../domain/diagnosis/wording.ts';
+import { aboutText, leftText, sentences, lowered, machinesText } from '../../domain/diagnosis/wording.ts';
 import type { VmId, HostId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
@@ -158,6 +158,24 @@ const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean =>
   return down.every((vm) => (starts.get(vm) ?? -1) >= vms[vm].outage!.from);
 };
 
+/** The plan needs no start if a retry of the cluster follows its repair, but a reader acts later. */
+const retryText = (world: World, { steps, back }: RecoveryPlan): string => {
+  const vms = diagnose(world)
+    .machines.flatMap(({ vms: own, retryAt, blocker }) =>
+      retryAt !== null || (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun') ? own : [],
+    )
+    .filter(
+      (vm) =>
+        world.vms[vm].phase.kind === 'off' &&
+        back.includes(vm) &&
+        !steps.some(({ args }) => 'vm' in args && args.vm === vm),
+    );
+  const isRepair = steps.every(({ name }) => name === 'healFault' || name === 'startVm');
+  return vms.length > 0 && isRepair
+    ? `Start ${machinesText(vms, wordsIn(world))} too, unless the cluster has done so.`
+    : '';
+};
+
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
@@ -222,8 +240,9 @@ export const outlookFor = (
             `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       `To recover${isOptional ? ' sooner' : hasRest ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
       elsewhereText(world, plan),
+      retryText(world, plan),
       ...new Set(stages.map(({ risk }) => risk)),
-      `${down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
+      `${plan.interrupted.length > plan.unnoticed.length ? 'The work in progress will interrupt other machines. All' : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

@@ -6,7 +6,7 @@ import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { plannedChain, originsIn } from '../../engine/answers/outage-origin.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import type { Counted } from './report-harms.ts';
+import { type Counted, ownCause } from './report-harms.ts';
 import { causesClause, faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { FactId } from '../../domain/ids.ts';
@@ -51,7 +51,10 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
         origins: sample.flatMap((it) => originOf(it).slice(0, 1)),
         others: sample
           .map((it) => explain(it))
-          .flatMap(({ circumstances, setbacks }) => [...circumstances.filter(faultOf), ...setbacks]),
+          .flatMap(({ circumstances, setbacks }) => [
+            ...circumstances.filter((it) => faultOf(it) ?? it.kind === 'ordered'),
+            ...setbacks,
+          ]),
       };
     });
 };
@@ -100,7 +103,9 @@ const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
     .map(({ root, outages }) => ({
       names: outages.flatMap(({ vm, to }) => (to === null ? nameIn(world)(vm) : [])),
       cause: clauseOf(world, root),
+      event: root.id,
     }))
+    .map((it) => ({ names: it.names, cause: ownCause(world, it) }))
     .sort((a, b) => b.names.length - a.names.length);
 };
 

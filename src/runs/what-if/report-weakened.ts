@@ -49,3 +49,14 @@ export const standingAt = (world: World, fault: Fact, root: Fact, facts: readonl
   if (kind === 'partition') return `${nameOf(host!)} was cut off`;
   return kind === 'siteLoss' ? `${nameOf(site!)} was already down` : '';
 };
+
+/** The faults that had taken all storage paths from other nodes of the cluster. */
+export const pathlessAt = ({ hosts }: World, root: Fact, facts: readonly Fact[]): Fact[] =>
+  facts.filter(
+    (it) =>
+      faultOf(it) === 'hostStorageLoss' &&
+      it.id < root.id &&
+      it.ids.host !== root.ids.host &&
+      hosts[it.ids.host!]?.cluster === hosts[root.ids.host!]?.cluster &&
+      root.id < (repairBefore([], it, facts)?.id ?? Infinity),
+  );

@@ -11,6 +11,7 @@ import { beginMove } from '../../cluster/groups/move.ts';
 import { isActiveNode, resourcesOf, vmsOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
+import { lunOfVolume } from '../../../domain/storage/lun-sharing.ts';
 
 type Group = ReadWorld['groups'][string];
 
@@ -69,7 +70,7 @@ export const giveUpRoles = (ctx: Ctx, host: HostId, cause: CauseId): string[] =>
     .filter(({ owner }) => owner === ctx.world.hosts[host].node)
     .map(({ id, name }) => {
       ctx.tell('roleNotDrained', { group: id, host }, { cause });
-      return name;
+      return lunOfVolume(name) ?? name;
     });
 
 /** Moves back those of the drained groups that have nothing to migrate live. */

@@ -447,6 +447,13 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     10 * SECOND,
     /^(?!.*all will be back).* will interrupt more machines/,
   ],
+  [
+    'a lost LUN just before the hourly retry',
+    'vmware-beside-hyper-v',
+    [fault(MINUTE, { kind: 'lunLost', lun: 'lun:2' })],
+    61 * MINUTE,
+    /present LUN-WEB .*[Ss]tart HV-WEB/,
+  ],
   ['a lost site with replicas', 'replica', [SITE_LOSS], HOUR, /A failover to the replicas .* and lose/],
   ['a lost site with array copies', 'two-sites', [SITE_LOSS], HOUR, /site failover to Site B /],
   ['a lost array with a copy', 'four-in-two-sites', [ARRAY_LOSS], HOUR, /site failover to Site B /],

@@ -170,7 +170,7 @@ const retryText = (world: World, { steps, back }: RecoveryPlan): string => {
         back.includes(vm) &&
         !steps.some(({ args }) => 'vm' in args && args.vm === vm),
     );
-  const isRepair = steps.every(({ name }) => name === 'healFault' || name === 'startVm');
+  const isRepair = steps.every(({ name }) => name !== 'moveGroup' && name !== 'failOverSite');
   return vms.length > 0 && isRepair
     ? `Start ${machinesText(vms, wordsIn(world))} too, unless the cluster has done so.`
     : '';

@@ -101,13 +101,13 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
   nicFailure: harmless('{host} has no link to the {network} network', 'Needs Attention'),
   networkDown: harmless('The {network} network is down: no host has a link to it', 'Needs Attention'),
   partition: nodeLost('{host} was cut off from the rest of the cluster', SEPARATE_NETWORKS, {
-    problem: '{host} is cut off from the rest of the cluster',
+    problem: '{host} is cut off from the other nodes',
   }),
   split: nodeLost('{host} lost contact with the other nodes', SEPARATE_NETWORKS, {
-    problem: '{host} is cut off from the rest of the cluster',
+    problem: '{host} is cut off from the other nodes',
   }),
   trunkLoss: nodeLost('trunk between the switches was cut', 'second trunk', {
-    problem: '{host} is cut off from the rest of the cluster',
+    problem: '{host} is cut off from the other nodes',
   }),
   pairLoss: nodeLost('{host} and {other} lost contact with each other', SEPARATE_NETWORKS, {
     problem: '{host} and {other} cannot reach each other',

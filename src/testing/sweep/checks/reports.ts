@@ -173,7 +173,7 @@ const ofOrder = ({ told: { harms, chronicle, to }, world, facts }: Case): string
   ];
 };
 
-/** Each gap beyond a pause is drawn, none begins in a time that is skipped, and a fault that is in effect is shown and told. */
+/** Each gap but a planned pause is drawn, none begins in a time that is skipped, and a fault that is in effect is shown and told. */
 const ofTimeline = ({
   told: {
     chronicle: { lanes, away, marks, stretches },
@@ -185,13 +185,22 @@ const ofTimeline = ({
   const bars = lanes.flatMap((lane) => (lane.group === 'Machines' ? lane.bars : []));
   const isDrawn = (at: SimMs) =>
     [bars, stretches].every((all) => all.some(({ from, to }) => from <= at && at <= to));
+  const planned = new Set(
+    [
+      ...world.outages.past,
+      ...Object.values(world.vms).map(({ id, outage }) => ({ ...outage, vm: id })),
+    ].flatMap((it) => (it.planned ? `${it.vm} ${it.from}` : [])),
+  );
   const isBroken = Object.keys(world.faults).length > 0;
   return [
     ...differs(
       'outage that is not drawn',
       rows
-        .flatMap(({ gaps }) => gaps)
-        .filter(({ from, to }) => (to ?? world.now) - from > 2 * SECOND)
+        .flatMap(({ id, gaps }) =>
+          gaps.filter(
+            ({ from, to }) => !planned.has(`${id} ${from}`) || (to ?? world.now) - from > 2 * SECOND,
+          ),
+        )
         .filter(({ from, to }) => !isDrawn(from) || !isDrawn(to ?? world.now)),
       [],
     ),

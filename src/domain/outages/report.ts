@@ -203,7 +203,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     event: FactId;
     at: SimMs;
     isSite: boolean;
-    isMinor: boolean;
+
     isReason: boolean;
   }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */

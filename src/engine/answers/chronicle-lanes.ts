@@ -287,7 +287,7 @@ const untilFault = (it: Absence, facts: readonly Fact[]): Absence => {
   return end ? { ...it, end } : it;
 };
 
-/** They get the room that the `others` have left. If that is too little for one lane each, all share one. */
+/** The lanes of the hosts that were out of service, in the room that the `others` leave. If it is too little, the hosts share a lane. */
 export const awayLanesOf = (world: World, facts: readonly Fact[], others: number): Chronicle['away'] => {
   const [all, room] = [
     absencesIn(world, facts).map((it) => untilFault(it, facts)),

@@ -8,6 +8,7 @@ import {
   countOf,
   sentence,
   who,
+  plannedAside,
 } from './head-phrases.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { worstService, stoppedTexts, servicesText, degradedText, reconnectText } from './head-services.ts';
@@ -77,7 +78,7 @@ export const calmHead = (report: Report) => {
   const interrupted = planned && plannedText(planned, vms);
   const rest = [lostSiteText(report), protectionText(report)];
   if (frozen.length > 0) return [...frozenText(report), stoppedText(report), servicesText(report)];
-  if (stopped) return [...stoppedTexts(report), planned && `Separately, ${plannedText(planned)}`, ...rest];
+  if (stopped) return [...stoppedTexts(report), planned && plannedAside(planned), ...rest];
   if (worstService(report)?.cause)
     return [
       servicesText(report),
@@ -89,7 +90,7 @@ export const calmHead = (report: Report) => {
     return [
       `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}.`,
       protectionText(report, 'The I/O then continued, without a restart'),
-      planned && `Separately, ${plannedText(planned)}`,
+      planned && plannedAside(planned),
     ];
   const isMinor =
     (isBroken || report.pastSiteLosses.length > 0) &&
@@ -107,10 +108,5 @@ export const calmHead = (report: Report) => {
     ];
   if (!planned && services.length > 0) return [servicesText(report), ...rest];
 
-  return [
-    ...survivedTexts(report),
-    planned && `Separately, ${plannedText(planned)}`,
-    degradedText(report),
-    report.failedJob,
-  ];
+  return [...survivedTexts(report), planned && plannedAside(planned), degradedText(report), report.failedJob];
 };

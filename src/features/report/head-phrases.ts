@@ -65,3 +65,5 @@ export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
         `${frozen.length === 2 ? listed(frozen) : who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
         whyFrozen,
       ];
+
+export const plannedAside = (planned: PlannedDowntime): string => `Separately, ${plannedText(planned)}`;

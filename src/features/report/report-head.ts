@@ -21,6 +21,7 @@ import {
   frozenText,
   shortened,
   countOf,
+  plannedAside,
 } from './head-phrases.ts';
 import { otherText, harmText, downText, joined, twinsText, countsStopped } from './harm-text.ts';
 import { protectionText, lostSiteText, separateFaultsText } from './head-protection.ts';
@@ -32,14 +33,14 @@ import { listed } from '../../domain/text/listed.ts';
 /** In letters: three lines. */
 const LONGEST_HEADLINE = 165;
 
-/** The largest of the other outages, and one that took longer than any told so far. */
+/** The largest of the other outages, and those that were longer or about as large. */
 const othersIn = (others: readonly Harm[], worst: Pick<Harm, 'at' | 'ms'>, report: Report): string[] =>
   others
     .filter((it, i) => i === 0 || it.ms > Math.max(worst.ms, others[0].ms) || 2 * it.size > others[0].size)
     .sort((a, b) => a.at - b.at)
     .map((it, i) => otherText(it, i === 0 ? worst : null, report));
 
-/** What happened during the longest outage of a harm, in order. */
+/** What happened during the outages of a harm, in order. */
 const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
   [
     ...(harm.setbacks ?? [])
@@ -97,7 +98,7 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
     ...(isShared ? [] : texts),
     report.planned &&
       report.planned.ms * report.planned.names.length > head.ms * head.names.length &&
-      `Separately, ${plannedText(report.planned)}`,
+      plannedAside(report.planned),
     site && sentence(site.state),
     lostSiteText(report),
     risk?.isOfData && sentence(risk.result),
@@ -110,7 +111,7 @@ const worseThan = (head: Harm, report: Report) => {
   const { frozen, stopped, planned, blocker, longestOutage, services, to } = report;
   const service = worstService(report);
   if (frozen.length > 0) return { at: to, ms: 0, texts: frozenText(report) };
-  // Planned downtime is what is still down if it is stuck, or has outlasted every failure and keeps users from working.
+  // Planned downtime is what is still down if it is stuck, is the larger outage, or has outlasted every failure and keeps users from working.
   if (
     stopped &&
     (blocker ||
@@ -170,10 +171,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
       sentences(first, isShared && texts[0]),
       ...rest,
       ...(isShared ? [] : texts),
-      planned &&
-        planned.from !== worse.at &&
-        isLarger(planned, head) &&
-        `Separately, ${plannedText(planned)}`,
+      planned && planned.from !== worse.at && isLarger(planned, head) && plannedAside(planned),
       lostSiteText(report),
       protectionText(report),
     ];
@@ -204,7 +202,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
           head,
           report,
         )),
-    planned && isLarger(planned, head) && `Separately, ${plannedText(planned)}`,
+    planned && isLarger(planned, head) && plannedAside(planned),
     !isDelayed && delayText(report),
 
     isServiceApart && servicesText(report),

@@ -54,7 +54,7 @@ const rejoinText = ({ world, facts }: Sources, event: Fact): string => {
   return joined ? `The node rejoined after ${formatDuration(joined.at - event.at)}.` : '';
 };
 
-/** Returns a function that tells it for the events of one mark. `explained`: why the outages of some events took so long. */
+/** Returns a function that tells what the events of one mark did. `explained`: why the outages of some events took so long. */
 export const notesIn = (
   sources: Sources,
   outages: readonly Counted[],
@@ -76,7 +76,7 @@ export const notesIn = (
         peakText(
           event,
           tangle,
-          outages.filter((it) => tangle.events.includes(eventOf(world, it))),
+          tangle.events.flatMap((id) => byRoot.get(id) ?? []),
         )
       : isNews && downtimeText(world, own);
     return sentences(

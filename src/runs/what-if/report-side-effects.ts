@@ -55,7 +55,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
   }
 };
 
-/** `world` is as it was when the cluster stopped. Nothing is said if its running nodes were apart or struck themselves, or none was left. */
+/** `world` is as it was when the cluster stopped. Empty if the last fault left its host running, or if the running nodes were not on one side. */
 const missingVotes = (world: World, { id, ids }: Fact): string => {
   const last = chainOf(world.history, id).at(0)?.ids.host;
   if (last && world.hosts[last].power.kind === 'on') return '';

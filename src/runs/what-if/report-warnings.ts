@@ -194,7 +194,7 @@ export const unprotectedIn = (
         ...line,
         detail: line.detail || (lack ? `It ${lack.text}.` : ''),
         id: fact.id,
-        isMinor: weightOf(fact) < 0,
+
         at: fact.at,
         text: `${causeOf([fact], titleIn(world))!.text}${isRepeated(world, fact) ? ' again' : ''}`,
       };
@@ -313,7 +313,7 @@ export const unprotectedIn = (
         event: first.id,
         at: first.at,
         text: first.text,
-        isMinor: first.isMinor,
+
         isReason: risks
           .slice(0, 1)
           .some(({ told }) => told.some(({ causes }) => causes.some(({ id }) => id === first.id))),

@@ -22,6 +22,7 @@ export const DATACENTERS = ['reference', 'two-node', 'r2-shared-volumes'] as con
 export type DatacenterName =
   | (typeof DATACENTERS)[number]
   | 'two-sites'
+  | 'vmware-beside-hyper-v'
   | 'four-in-two-sites'
   | 'cloud-witness'
   | 'three-nodes'

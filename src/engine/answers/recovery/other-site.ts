@@ -38,6 +38,8 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
       const back = outcome.vms.filter((vm) => !leftOff.includes(vm) && !unreached.includes(vm));
       if (failure || twoTruths || availableAt === null || workLostMs === null || back.length === 0) continue;
       const isQuicker = beats(plan, back, availableAt);
+      if (!isQuicker && lostIn(plan).length === 0 && plan.steps.every(({ name }) => name === 'startVm'))
+        return null;
       return {
         site,
         to,

@@ -129,6 +129,26 @@ describe('the recovery plan', () => {
     expect(planOf(lab).texts).toEqual(['Present LUN-FS01 to the hosts again', 'Start VM-FS01']);
   });
 
+  it.each([30, 59, 60, 61])(
+    'given a LUN that was lost %d min ago, then the plan does not count on the hourly retry',
+    (minutes) => {
+      const lab = openDatacenter('vmware-beside-hyper-v');
+      inject(lab.engine, { kind: 'lunLost', lun: 'lun:2' });
+      lab.after(minutes * MINUTE);
+      expect(planOf(lab).texts).toEqual(['Present LUN-WEB to the hosts again', 'Start HV-WEB']);
+    },
+  );
+
+  it('given machines that only need a start, then no slower site failover is offered', () => {
+    const lab = openDatacenter('two-sites');
+    inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
+    lab.after(5 * MINUTE);
+    expect(planOf(lab).failover).not.toBeNull();
+    accepted(lab.engine, 'healEverything', {});
+    lab.after(7 * MINUTE);
+    expect(planOf(lab)).toMatchObject({ texts: ['Start 16 virtual machines'], failover: null });
+  });
+
   it('given repairs that cost the failover a little time, then they do not wait for it', () => {
     const lab = openDatacenter('hyperconverged');
     kill(lab.engine, 'HVNODE02');

@@ -31,6 +31,7 @@ import { awaitsFailovers, givesWayToBackup } from './from-backup.ts';
 import { omissionsIn, repairsIn } from './moves.ts';
 import { follow, improvise, type Limits, type Means } from './plays.ts';
 import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
+import { delayPastRetries, delayedBy } from './retries.ts';
 
 /** The queue entries that all plays of a plan may work through. */
 const MOST_WORK = 250_000;
@@ -69,6 +70,16 @@ class Planner {
   /** A job such as a rolling update interrupts others later. Those that are down now must not wait for that. */
   keepsWaiting(tried: Outcome, than: Outcome): boolean {
     return tried.firstBackAt > than.firstBackAt + MOMENT_MS && runningJobs(this.#world).length > 0;
+  }
+
+  /** Whether fewer steps are enough only because a retry of the cluster happens to follow them. */
+  *racesRetry(tried: Outcome, than: Outcome): Sliced<boolean> {
+    const delay = tried.steps.length > 0 ? delayPastRetries(this.#world, than.at) : 0;
+    if (delay === 0) return false;
+    const by = than.at + delay + SLACK_MS;
+    const fewer = yield* this.follow(delayedBy(tried.steps, delay), by);
+    const all = yield* this.follow(delayedBy(than.steps, delay), by);
+    return all !== null && all.at <= by && !isAsGood(fewer, all, by);
   }
 
   /** The queue entries of all plays so far. */
@@ -232,7 +243,11 @@ function* withFewSteps(planner: Planner, outcome: Outcome): Sliced<Outcome> {
       steps.filter((step) => !left.includes(step)),
       at,
     );
-    if (isAsGood(tried, outcome, at) && !planner.keepsWaiting(tried, outcome))
+    if (
+      isAsGood(tried, outcome, at) &&
+      !planner.keepsWaiting(tried, outcome) &&
+      !(yield* planner.racesRetry(tried, outcome))
+    )
       return yield* withFewSteps(planner, tried);
   }
   return outcome;
@@ -245,7 +260,12 @@ function* withoutAutomatic(planner: Planner, first: Outcome): Sliced<Outcome> {
   for (const step of first.steps.filter(({ name }) => AUTOMATIC.has(name))) {
     const others = outcome.steps.filter((it) => !same(it, step));
     const tried = yield* planner.followAgain(others, first.at + MOMENT_MS);
-    if (isAsGood(tried, first, first.at + MOMENT_MS) && !planner.keepsWaiting(tried, first)) outcome = tried;
+    if (
+      isAsGood(tried, first, first.at + MOMENT_MS) &&
+      !planner.keepsWaiting(tried, first) &&
+      !(yield* planner.racesRetry(tried, first))
+    )
+      outcome = tried;
   }
   return outcome === first ? first : yield* withFewSteps(planner, outcome);
 }

@@ -46,15 +46,22 @@ const OF_ACCESS: ReadonlySet<FaultKind> = new Set([
 export const mayNeed = (fault: Fault, other: Fault): boolean =>
   OF_FILES.has(fault.kind) && (OF_ACCESS.has(other.kind) || isOfSite(other));
 
-/** Nobody repairs a service on a host that has no power, or a host in a site that has none. */
-const urgencyOf = (world: Rehearsal['world'], action: PlanAction): number => {
-  if (action.name !== 'healFault') return 0;
-  const { fault } = world.faults[action.args.fault];
+/** Nobody repairs a service on a host that has no power, a host in a site that has none, or a guest without its disks. */
+export const urgencyAmong = (all: readonly Fault[], fault: Fault): number => {
   if (isOfSite(fault)) return 2;
+  if (fault.kind === 'appCrash' || fault.kind === 'guestHang') return -1;
   return Number(
-    fault.kind === 'nodePowerLoss' || Object.values(world.faults).some((it) => mayNeed(it.fault, fault)),
+    fault.kind === 'nodePowerLoss' || fault.kind === 'arrayDown' || all.some((it) => mayNeed(it, fault)),
   );
 };
+
+const urgencyOf = ({ faults }: Rehearsal['world'], action: PlanAction): number =>
+  action.name === 'healFault'
+    ? urgencyAmong(
+        Object.values(faults).map(({ fault }) => fault),
+        faults[action.args.fault].fault,
+      )
+    : 0;
 
 /** Nobody can work inside a guest that is saved or paused. */
 const awaitsGuest = (world: Rehearsal['world'], action: PlanAction): boolean => {

@@ -11,6 +11,7 @@ import { giveOrder } from '../../../engine/wiring/by-name.ts';
 import { planRecovery } from '../../../engine/answers/recovery/plan.ts';
 import { namesFor, orderOf } from '../../../engine/answers/recovery/told.ts';
 import { replayed, type History } from '../../../engine/testing/random-history.ts';
+import { delayedBy, delayPastRetries } from '../../../engine/answers/recovery/retries.ts';
 
 /** So long a virtual machine has to stay available. */
 const STAYS_MS = 6 * MINUTE;
@@ -112,11 +113,15 @@ export const checkPlan = (history: History): { wrong: string[]; missed: number; 
       ? waitingAt(history, orders, plan.servedAt).filter((vm) => plan.back.includes(vm))
       : [];
   const unnamed = downIn(history.engine).filter((vm) => ![...plan.back, ...lost, ...leftAlone].includes(vm));
+  const delay = delayPastRetries(world, plan.backAt);
+  const downIfLate = (some: readonly ScenarioOrder[]) =>
+    counted(carriedOut(history, delayedBy(some, delay), plan.backAt + delay + 2 * MINUTE).down).length;
   const needless = orders.filter((order) => {
     const others = orders.filter((other) => other !== order);
     const without = carriedOut(history, others, plan.backAt).down;
     return (
       counted(without).length <= counted(down).length &&
+      (delay === 0 || others.length === 0 || downIfLate(others) <= downIfLate(orders)) &&
       firstBackAt(history, others, plan.backAt, [...without, ...leftAlone]) <=
         firstBackAt(history, orders, plan.backAt, [...down, ...leftAlone]) + MINUTE
     );

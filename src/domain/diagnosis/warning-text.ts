@@ -42,7 +42,10 @@ const ARRAYS: Record<Of<'array'>['why'], Said> = {
   unreachable: ['serious', 'has LUNs that no host can reach'],
 };
 
-const ofLuns = ({ luns, how, hosts }: Of<'lunAccess'>, words: Words): Said => {
+const ofLuns = (
+  { luns, how, hosts, action }: Of<'lunAccess'> & Partial<Pick<Warning, 'action'>>,
+  words: Words,
+): Said => {
   const [where, { is }] = [namesOf(hosts, words), verbsFor(luns.length, {})];
   const { is: was } = verbsFor(luns.length, { isPast: true });
   const all: Record<typeof how, Said> = {
@@ -52,7 +55,7 @@ const ofLuns = ({ luns, how, hosts }: Of<'lunAccess'>, words: Words): Said => {
       'warning',
       withDetail(`${is} in maintenance mode`, 'no virtual machine can use the volume'),
     ],
-    disconnected: ['serious', `${is} disconnected from ${where}`],
+    disconnected: ['serious', action ? `${is} offline` : `${is} disconnected from ${where}`],
     waiting: ['serious', withDetail(`cannot be reached from ${where}`, 'I/O is paused')],
     redirected: [
       'warning',

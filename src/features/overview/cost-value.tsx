@@ -10,16 +10,12 @@ import { PendingFigure } from './calculating.tsx';
 import { useAnswer } from '../../client/use-current.ts';
 import { isUnpriced } from '../../domain/services/counted-under.ts';
 
-const noteOf = (
-  { currency, perHour, hasOthers, isGrowing }: PeriodCost,
-  incident: Incident | null,
-): string => {
-  if (perHour > 0 && !isGrowing) return 'an hour, right now';
-  // Beside a planned downtime, the amount would be taken for the price of that alone.
-  if (perHour > 0)
-    return hasOthers && incident?.planned
-      ? 'so far, several outages'
-      : `now ${amountText(perHour, currency)} an hour`;
+/** The amount of the incident would hide a loss that began before it, or continues after it. */
+const isRateIn = ({ perHour, isGrowing, hasOthers }: PeriodCost): boolean =>
+  perHour > 0 && (!isGrowing || Boolean(hasOthers));
+
+const noteOf = ({ currency, perHour, hasOthers }: PeriodCost, incident: Incident | null): string => {
+  if (perHour > 0) return `now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
   return hasOthers
     ? 'several outages'
@@ -46,8 +42,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
   const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total + cost.perHour === 0 ? incident : null);
   if (!cost) return <PendingFigure />;
   const hasLoss = cost.total + cost.perHour > 0;
-  // The amount of an incident that is over would hide a loss that continues.
-  const isRate = cost.perHour > 0 && !cost.isGrowing;
+  const isRate = isRateIn(cost);
   return (
     <>
       {!cost.isComplete && !isRate && 'at least '}
@@ -65,7 +60,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
         }
       >
         {(hasLoss || (incident && cost.isComplete)) && (
-          <LinkButton onClick={onOpen}>{noteOf(cost, incident)}</LinkButton>
+          <LinkButton onClick={onOpen}>{isRate ? 'an hour, right now' : noteOf(cost, incident)}</LinkButton>
         )}
       </small>
     </>

@@ -31,7 +31,8 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
     says: (given) => {
       const { ask, world, cluster } = given;
       const text = readText();
-      const { total, perHour, currency } = ask('cost', {});
+      const { total, perHour, currency, isGrowing, hasOthers } = ask('cost', {});
+      const isRate = perHour > 0 && (!isGrowing || hasOthers);
       const isCounted = !text.includes('not counted while frozen');
       const leftMs = lastStartMs(given);
       const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
@@ -39,8 +40,11 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
       return {
         cost:
           isCounted &&
+          !isRate &&
           `Downtime cost|${total === 0 && text.includes('No price') ? 'No price' : amountText(total, currency)}`,
-        rate: isCounted && perHour > 0 && `now ${amountText(perHour, currency)} an hour`,
+        'rate alone':
+          isCounted && isRate && `Downtime cost|${amountText(perHour, currency)} an hour, right now`,
+        rate: isCounted && perHour > 0 && !isRate && `now ${amountText(perHour, currency)} an hour`,
         tolerance:
           isAlone &&
           /can lose\|\d+ (more )?node/.test(text) &&

@@ -141,6 +141,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
   /** What brings back the machines that are still down, and when. Can be empty. */
   outlook: string;
+  /** No machine is down, and `outlook` has what is left to do. */
+  listsRepairs: boolean;
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
   needsOnlyStarts: boolean;
   /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
@@ -192,7 +194,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** For the head, as a clause: the worst danger to the data. `isOfData`: their last copy is in use. */
+  /** For the head, as a clause: the worst danger to the data. `isOfData`: their last copy is in use, or two clusters can write them. */
   risk: { result: string; why?: string; isOfData?: true } | null;
   /** What the loss of one more node would do, and why, as clauses. `why` can be empty. */
   nextLoss: { result: string; why: string } | null;

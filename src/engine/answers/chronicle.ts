@@ -13,7 +13,7 @@ import type { Sliced } from '../../domain/slices.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { openOutages, type AnyOutage } from '../business/incidents.ts';
-import { allFacts, chainOf } from '../kernel/history.ts';
+import { allFacts, chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { lanesOf, type Homes, awayLanesOf } from './chronicle-lanes.ts';
 import { rootOf } from './incident-list.ts';
@@ -78,6 +78,12 @@ const marksOf = (world: World, { facts, outages, causes, noteOn }: Past): Moment
       continue;
     requests.add(root.id);
     weights.set(fact.id, weights.get(root.id) ?? 0);
+  }
+  // So does its failure.
+  for (const { kind, ids, at } of facts) {
+    const order = kind === 'jobFailed' && factOf(world.history, world.jobs[ids.job!]?.because ?? 0);
+    if (order && order.kind === 'ordered' && order.at === at && !weights.has(order.id))
+      requests.add(order.id);
   }
   const weightOf = ({ id, kind }: Fact) =>
     causes.includes(id)

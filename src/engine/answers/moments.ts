@@ -102,14 +102,25 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const reason = factOf(world.history, cause);
   if (reason?.kind === 'updateStopped')
     return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished: ${reason.data!.reason}`;
+  if (reason?.kind === 'nodeNotEvacuated') {
+    const [host, why] = [nameOf(reason.ids.host!), String(reason.data!.reason)];
+    const short = why.length > LONGEST_REASON ? 'not all machines could be moved' : why;
+    return order && order.at === reason.at
+      ? `${host} was paused for an evacuation, but ${short === why ? why : 'no machine could be moved'}`
+      : `The evacuation of ${host} ended early: ${short}`;
+  }
+  if (
+    reason?.kind === 'backupFailed' &&
+    chainOf(world.history, cause).some(({ ids: it }) => it.migration && it.vm === reason.ids.vm)
+  )
+    return `The backup of ${nameOf(reason.ids.vm!)} failed, because the machine was moved to another host`;
   // The event names every machine that stayed.
   if (reason && EMPTIES.has(reason.kind) && String(reason.data!.reason).length > LONGEST_REASON)
     return factSentence(
       { ...reason, data: { ...reason.data, reason: 'machines could not be moved off it' } },
       nameOf,
     );
-  if (reason?.kind === 'nodeNotEvacuated')
-    return `The evacuation of ${nameOf(reason.ids.host!)} ended early: ${reason.data!.reason}`;
+
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
   const [root] = chainOf(world.history, cause);
   const noun = order && order.kind === 'ordered' && actionNoun(order);

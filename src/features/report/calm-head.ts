@@ -21,7 +21,7 @@ import { formatDuration } from '../../format/format.ts';
 const BRIEF_MS = 2 * MINUTE;
 
 /** The worst fact is the lost protection, or else what was survived. */
-const survivedTexts = (report: Report): string[] => {
+const survivedTexts = (report: Report): (string | false)[] => {
   const { pastFaults, unprotected, planned, freeze, services, openFaults, risk, nextLoss } = report;
   const none =
     (planned ?? freeze) || services.length > 0 ? 'No virtual machine failed' : 'No machine had an outage';
@@ -29,10 +29,10 @@ const survivedTexts = (report: Report): string[] => {
   if (site && !open?.isSite)
     return [
       `${none}, although ${site}.`,
-      protectionText(report) || (unprotected.length === 0 ? 'Nothing is left to repair.' : ''),
+      protectionText(report) ||
+        (unprotected.length === 0 && !report.listsRepairs ? 'Nothing is left to repair.' : ''),
     ];
-  if (risk?.isOfData)
-    return [`${none}, but ${risk.result}.`, sentence(risk.why ?? ''), separateFaultsText(report)];
+  if (risk?.isOfData) return [`${none}.`];
   if (nextLoss?.why && !open?.isSite && !risk)
     return [
       `${none}, but ${nextLoss.result}.`,
@@ -47,6 +47,7 @@ const survivedTexts = (report: Report): string[] => {
     return [
       `${none}, but ${open.state}.`,
       ...risks,
+      risks.length === 0 && unprotected[0].title === sentence(open.state) ? unprotected[0].detail : '',
       separateFaultsText(
         report,
         openFaults.slice(1).filter(({ isReason }) => !isReason),
@@ -59,13 +60,8 @@ const survivedTexts = (report: Report): string[] => {
     isLong && pastFaults.length <= 3 ? sentence(past) : '',
     protectionText(report) ||
       (worst
-        ? sentences(
-            past &&
-              `Nothing is broken now, but ${unprotected.length > 1 ? `${unprotected.length} warnings remain` : 'a warning remains'}.`,
-            worst.title,
-            worst.detail,
-          )
-        : past && 'Nothing is left to repair.'),
+        ? sentences(worst.title, worst.detail)
+        : past && !report.listsRepairs && 'Nothing is left to repair.'),
     !past && !planned && report.machines.length > 0
       ? `Live migration moved ${who(report.machines.map(({ name }) => name))}.`
       : '',
@@ -78,7 +74,17 @@ export const calmHead = (report: Report) => {
   const interrupted = planned && plannedText(planned, vms);
   const rest = [lostSiteText(report), protectionText(report)];
   if (frozen.length > 0) return [...frozenText(report), stoppedText(report), servicesText(report)];
-  if (stopped) return [...stoppedTexts(report), planned && plannedAside(planned), ...rest];
+  if (stopped) {
+    const [first, ...why] = stoppedTexts(report);
+    const [site, protection] = rest;
+    const past = clauses(report.pastSiteLosses);
+    return [
+      sentences(first, site || (past && `Separately, ${past}.`)),
+      ...why,
+      planned && plannedAside(planned),
+      protection,
+    ];
+  }
   if (worstService(report)?.cause)
     return [
       servicesText(report),

@@ -4,7 +4,7 @@ import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Harm, Report, Tangle } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { formatDuration, formatQuantity } from '../../format/format.ts';
+import { formatDuration, formatQuantity, formatCount } from '../../format/format.ts';
 import { is, countOf, who, LONGEST_CAUSES, fewOf, sentence, minuteOf } from './head-phrases.ts';
 
 const partText = ({ names, cause }: Pick<Harm, 'names' | 'cause'>): string =>
@@ -16,7 +16,9 @@ export const harmText = (harm: Harm, all?: number): string => {
   const after = cause && ` after ${cause}`;
   if (harm.parts) return `${subject} are still down: ${clauses(harm.parts.map(partText))}`;
   if (importance === 'stillDown' && back > 0)
-    return `${countOf(names.length + back, all)} had an outage${after}${cause.length > LONGEST_CAUSES / 2 ? ';' : ', and'} ${fewOf(names)} ${is(names)} still down`;
+    return cause.length > LONGEST_CAUSES / 2
+      ? `${subject} ${is(names)} still down (${formatCount(back)} more ${back > 1 ? 'are' : 'is'} back)${after}`
+      : `${countOf(names.length + back, all)} had an outage${after}, and ${fewOf(names)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
@@ -38,8 +40,10 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
     (texts.length === 2
       ? texts[0] === texts[1]
         ? `${texts[0]} twice`
-        : `${texts[0]}, and then ${texts[1]}`
-      : clauses(texts));
+        : `two events: ${texts[0]}, and then ${texts[1]}`
+      : texts.length > 2
+        ? `${texts.length} events: ${clauses(texts)}`
+        : texts[0]);
   const fits = texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25;
   const own = report.harms.filter(({ event }) => events.includes(event));
   const isOpen = down.length > 0;
@@ -66,7 +70,7 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
     ...(!tangle.shared && tangle.parts.length > 0 && { parts: tangle.parts }),
     isAutomatic: own.every(({ isAutomatic }) => isAutomatic),
     repair: own
-      .flatMap(({ repair }) => repair ?? [])
+      .flatMap(({ repair }) => (repair && causes.every((it) => it.at <= repair.at) ? repair : []))
       .sort((a, b) => b.at - a.at)
       .at(0),
   };
@@ -98,15 +102,10 @@ export const otherText = (harm: Harm, worst: { at: SimMs; ms: SimMs } | null, { 
   return `In ${when} outage, ${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}${blow ? `, and then ${blow.text}` : ''}.`;
 };
 
-/** Whether its headline is simple enough to have planned downtime too. */
-export const countsStopped = ({ cause, causes, back }: Harm): boolean =>
-  cause !== '' && causes.length === 1 && !back;
-
-/** Counts the machines that planned work has stopped together with those that have failed. */
-export const downText = (harm: Harm, { stopped, vms }: Report): string => {
-  if (!stopped || !countsStopped(harm)) return harmText(harm, vms);
-  const planned = `${fewOf(stopped.names)} ${stopped.done ? 'on purpose' : `${stopped.isStuck ? 'after' : 'for'} ${stopped.action || 'planned work'}`}`;
-  return `${countOf(harm.names.length + stopped.names.length, vms)} are down: ${partText(harm)}; ${planned}`;
+/** Counts all machines that are down, where some have failed and planned work has stopped others. */
+export const mixedText = ({ harms: [{ names }], machines, vms }: Report, cause: string): string => {
+  const { length } = machines.filter(({ lastBackAt }) => lastBackAt === null);
+  return `${countOf(length, vms)} are down: ${partText({ names, cause })}, and ${formatCount(length - names.length)} because of planned work`;
 };
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {

@@ -46,7 +46,7 @@ export const stoppedText = (report: Report): string | false => {
   const { names, action, done, from } = stopped;
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
   if (!done && action && stopped.back > 0)
-    return `${countOf(names.length + stopped.back, report.vms)} went down for ${action}, and ${fewOf(names)} ${is(names)} still down.`;
+    return `${subject} in planned downtime for ${action}; ${stopped.back > 1 ? `${formatCount(stopped.back)} others are` : 'one other is'} back.`;
   if (blocker) return `${subject} still down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
@@ -66,4 +66,7 @@ export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
         whyFrozen,
       ];
 
-export const plannedAside = (planned: PlannedDowntime): string => `Separately, ${plannedText(planned)}`;
+export const plannedAside = (planned: PlannedDowntime): string =>
+  planned.held
+    ? `In addition, ${plannedText(planned)} ${firstSentence(planned.held)}`
+    : `Separately, ${plannedText(planned)}`;

@@ -25,7 +25,7 @@ export const lostSiteText = (report: Report): string => {
 
 export const separateFaultsText = (report: Report, faults = report.openFaults): string => {
   const all = faults.filter((it) => !it.isSite && !isKnown(report, it)).sort((a, b) => a.at - b.at);
-  if (all.length === 0 || report.frozen.length > 0) return '';
+  if (all.length === 0 || report.listsRepairs || report.frozen.length > 0) return '';
   return all.length > 2
     ? `In all, ${report.openFaults.length} faults are not repaired.`
     : `${all.length < report.openFaults.length ? 'Also not repaired' : 'Not repaired yet'}: ${clauses(all.map((it) => dated(report, it)))}.`;
@@ -34,7 +34,7 @@ export const separateFaultsText = (report: Report, faults = report.openFaults): 
 /** Each has its reason in its own sentence, so that the sentence before it is not taken for that. */
 export const riskTexts = ({ risk, nextLoss }: Report): string[] =>
   [
-    risk?.result,
+    !risk?.isOfData && risk?.result,
     nextLoss &&
       !risk?.isOfData &&
       (nextLoss.why ? `${nextLoss.why}, so ${nextLoss.result}` : nextLoss.result),

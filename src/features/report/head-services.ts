@@ -72,7 +72,7 @@ export const servicesText = (report: Report): string | false => {
         report.harms.at(0)?.importance !== 'stillDown' &&
         open.length > 0 &&
         `Users are currently without ${named(open)}.`,
-      `Users have ${cause && open.length > 0 ? 'also ' : ''}been without ${which} since ${minuteOf(report, worst.from)}${cause}.`,
+      `Users have ${cause && open.length > 0 ? 'also ' : ''}been without ${which} since ${minuteOf(report, worst.from)}${cause && `, when ${worst.cause}`}.`,
     );
   if (cause)
     return `From ${minuteOf(report, worst.from)}, users were without ${named([worst.name])} for ${formatDuration(worst.ms)}${worst.reconnects ? ` after ${worst.cause}, including the time to reconnect` : cause}.`;

@@ -22,8 +22,12 @@ import {
   shortened,
   countOf,
   plannedAside,
+  who,
+  is,
+  fewOf,
+  LONGEST_CAUSES,
 } from './head-phrases.ts';
-import { otherText, harmText, downText, joined, twinsText, countsStopped } from './harm-text.ts';
+import { otherText, harmText, joined, twinsText, mixedText } from './harm-text.ts';
 import { protectionText, lostSiteText, separateFaultsText } from './head-protection.ts';
 import { sentences, clauses, firstSentence } from '../../domain/diagnosis/wording.ts';
 import type { Report, Harm, PlannedDowntime } from '../../domain/outages/report.ts';
@@ -36,7 +40,13 @@ const LONGEST_HEADLINE = 165;
 /** The largest of the other outages, and those that were longer or about as large. */
 const othersIn = (others: readonly Harm[], worst: Pick<Harm, 'at' | 'ms'>, report: Report): string[] =>
   others
-    .filter((it, i) => i === 0 || it.ms > Math.max(worst.ms, others[0].ms) || 2 * it.size > others[0].size)
+    .filter(
+      (it, i) =>
+        i === 0 ||
+        it.names.length > 1 ||
+        it.ms > Math.max(worst.ms, others[0].ms) ||
+        2 * it.size > others[0].size,
+    )
     .sort((a, b) => a.at - b.at)
     .map((it, i) => otherText(it, i === 0 ? worst : null, report));
 
@@ -44,9 +54,15 @@ const othersIn = (others: readonly Harm[], worst: Pick<Harm, 'at' | 'ms'>, repor
 const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
   [
     ...(harm.setbacks ?? [])
-      .filter(({ event }) => !harm.causes.includes(event) && report.harms.every((it) => it.event !== event))
+      .filter(
+        ({ event, at }) =>
+          at > harm.at && !harm.causes.includes(event) && report.harms.every((it) => it.event !== event),
+      )
       .slice(0, 2)
-      .map(({ at, text }) => ({ at, text: `At ${minuteOf(report, at)}, during the outage, ${text}.` })),
+      .map(({ at, text, event, repairedAt }) => ({
+        at,
+        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}.`,
+      })),
     ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
   ]
     .sort((a, b) => a.at - b.at)
@@ -62,7 +78,7 @@ const whyTexts = (harm: Harm, report: Report) => [
 
 /** Lost work shares the headline with what is still down, and so does a far larger outage. */
 const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
-  const { risk, openFaults, frozen } = report;
+  const { openFaults, frozen } = report;
   const loss = rest.find(({ importance }) => importance === 'workLost');
   const others = rest.filter((it) => it !== loss && (!it.isOpen || it.importance === 'stillDown'));
   // Once the first fault is repaired, a later one is what keeps them down.
@@ -71,16 +87,29 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
     head.setbacks?.find(
       ({ isOfLongest, event }) => isOfLongest && openFaults.some((it) => it.event === event),
     );
-  const down = `${downText(lasting ? { ...head, cause: `${head.cause}, and then ${lasting.text}` } : head, report)}${loss ? `, and ${harmText(loss)}` : ''}.`;
+  const failed = lasting ? { ...head, cause: `${head.cause}, and then ${lasting.text}` } : head;
+  const isNamed =
+    failed.causes.length === 1 && !lasting && failed.cause !== '' && failed.cause.length < LONGEST_CAUSES;
+  const down = `${report.stopped ? mixedText(report, isNamed ? failed.cause : 'a failure') : harmText(failed, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`;
   const texts = othersIn(others, head, report);
+  const freezesMore = frozen.length > head.names.length;
   const isShared =
     texts.length === 1 &&
+    !freezesMore &&
+    !report.stopped &&
     others[0].names.length > head.names.length &&
     others[0].size > head.ms * head.names.length &&
     `${down}${texts[0]}`.length < LONGEST_HEADLINE;
+  const freeze = `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report).at(0)}`;
+
   const site = openFaults.find(({ isSite, event }) => isSite && others.some((it) => it.event === event));
   const told = [
-    sentences(down, isShared && texts[0]),
+    sentences(down, isShared ? texts[0] : freezesMore && freeze),
+    report.stopped &&
+      !isNamed &&
+      `Of these, ${failed.parts ? clauses(failed.parts.map(({ names, cause }) => `${fewOf(names)} went down after ${cause}`)) : `${fewOf(failed.names)} ${is(failed.names)} down${failed.cause && ` after ${failed.cause}`}`}.`,
+    report.stopped &&
+      `${report.stopped.names.length > 2 && !isNamed ? 'The other ' : ''}${stoppedText({ ...report, blocker: '', vms: 0 })}`,
 
     ...whyTexts(head, report),
     ...courseOf(lasting ? { ...head, causes: [...head.causes, lasting.event] } : head, report.repair, report),
@@ -90,18 +119,17 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
       frozen.length === 0 &&
       !report.stopped &&
       'The machines are running, but users cannot reach them.',
-    !countsStopped(head) && report.stopped && `Separately, ${stoppedText({ ...report, blocker: '' })}`,
+
     head.names.length + (report.stopped?.names.length ?? 0) < report.vms && missedText(report),
     worstService(report)?.cause && servicesText(report),
     frozen.length > 0 &&
-      `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report)[0]}${report.blocker ? '' : ` ${firstSentence(report.whyFrozen)}`}`,
+      sentences(!freezesMore && freeze, (freezesMore || !report.blocker) && firstSentence(report.whyFrozen)),
     ...(isShared ? [] : texts),
     report.planned &&
       report.planned.ms * report.planned.names.length > head.ms * head.names.length &&
       plannedAside(report.planned),
     site && sentence(site.state),
     lostSiteText(report),
-    risk?.isOfData && sentence(risk.result),
   ].filter(Boolean);
   return [...told, told.length === 1 && missedText(report), told.length < 4 && separateFaultsText(report)];
 };
@@ -115,10 +143,9 @@ const worseThan = (head: Harm, report: Report) => {
   if (
     stopped &&
     (blocker ||
-      stopped.back > 2 * head.names.length ||
+      stopped.names.length + stopped.back > 2 * head.names.length ||
       (stopped.names.length > 1 && stopped.ms * stopped.names.length > head.size) ||
-      ((longestOutage?.isOpen || stopped.names.length >= head.names.length) &&
-        services.some(({ isOpen }) => isOpen)))
+      (stopped.names.length >= head.names.length && services.some(({ isOpen }) => isOpen)))
   )
     return { at: stopped.from, ms: stopped.ms, texts: stoppedTexts(report) };
   if (service && (service.needsRepair || (service.cause && service.ms > 2 * (longestOutage?.ms ?? 0))))
@@ -181,8 +208,9 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
     head.importance === 'outage'
       ? others.find(
           (it) =>
-            it.ms > head.ms &&
+            (it.ms > head.ms || 4 * it.size > 3 * head.size) &&
             it.ms < 2 * head.ms &&
+            others.length === 1 &&
             it.causes.length + head.causes.length === 2 &&
             `${it.cause}${head.cause}`.length < 120 &&
             Math.min(it.names.length, head.names.length) > 1,
@@ -203,6 +231,10 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
           report,
         )),
     planned && isLarger(planned, head) && plannedAside(planned),
+    planned &&
+      planned.ms + MINUTE > head.ms &&
+      isLarger(planned, head) &&
+      reconnectText(report, planned.from, planned.ms),
     !isDelayed && delayText(report),
 
     isServiceApart && servicesText(report),
@@ -212,9 +244,10 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
   // The headline must not sound finished while users lack a service, or above a longer outage that lasts.
   const second =
     lostSiteText(report) ||
-    ((service?.isOpen || report.longestOutage?.isOpen) &&
-    `${failure}${stopped}`.length < LONGEST_HEADLINE + 10
-      ? stopped
+    (report.stopped && (service?.isOpen || report.longestOutage?.isOpen)
+      ? `${failure}${stopped}`.length < LONGEST_HEADLINE
+        ? stopped
+        : `Separately, ${who(report.stopped.names)} ${is(report.stopped.names)} still in planned downtime.`
       : '');
   const isAlone = besides.length === 0 && !twin && head.isAutomatic;
   return [
@@ -226,7 +259,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
       `${returnText(head, head.names.length === 2 ? listed(head.names) : `The ${formatCount(head.names.length)} machines`)}.`,
     head.importance === 'outage' && reconnectText(report, (twin ?? head).at, (twin ?? head).ms),
     ...besides,
-    second !== stopped && stopped,
+    second !== stopped && (second ? stoppedText(report) : stopped),
     ...presentTexts(
       report,
       isAlone
@@ -243,14 +276,21 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
 /** The sentences of the head, the worst first. */
 export const headOf = (report: Report): string[] => {
   const harms = joined(report);
-  const texts =
+  const [headline, ...lead] =
     harms.length === 0
       ? calmHead(report)
       : harms[0].importance === 'stillDown'
         ? downHead(report, harms)
         : pastHead(report, harms);
+  // Data that are at stake belong in every headline that has room for them.
+  const { risk } = report;
+  const danger = risk?.isOfData ? sentence(risk.result) : '';
   return [
-    ...texts,
+    ...(`${headline}${danger}`.length < LONGEST_HEADLINE
+      ? [sentences(headline, danger)]
+      : [headline, danger]),
+    ...lead,
+    sentence(risk?.why ?? ''),
     !report.isFaithful && 'This version replays the history differently than it first ran.',
   ].flatMap((it) => it || []);
 };

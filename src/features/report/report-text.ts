@@ -67,9 +67,14 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage, withoutService, machines, harms }: Report,
-  { total, currency, isComplete, isGrowing, perHour }: PeriodCost,
+  { services: down, chronicle, longestOutage, withoutService, machines, harms, planned, stopped, to }: Report,
+  { total, currency, isComplete, perHour }: PeriodCost,
 ) => {
+  // The pause of a live migration has a rate too, but only for a second.
+  const isGrowing =
+    perHour > 0 &&
+    chronicle.lanes.some(({ group, bars }) => group === 'Services' && bars.some((bar) => bar.to === to));
+  const rate = `now ${amountText(perHour, currency)} an hour`;
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');
   if (unpriced.length > 0 && total === 0)
@@ -83,7 +88,10 @@ const costFigure = (
       caption: `${isGrowing ? 'so far, ' : ''}excluding ${formatQuantity(withoutService, 'machine')}`,
     };
   if (unpriced.length > 0)
-    return { value: countedText(total, currency, false), caption: `no price is set for ${services}` };
+    return {
+      value,
+      caption: isGrowing ? `${rate}, excluding ${services}` : `excluding ${services} (no price set)`,
+    };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {
@@ -96,9 +104,10 @@ const costFigure = (
   return {
     value,
     caption: isGrowing
-      ? `so far, now ${amountText(perHour, currency)} an hour`
+      ? `so far, ${rate}`
       : isShown
         ? harms.length > 0 &&
+          (planned ?? stopped) &&
           chronicle.lanes.some(
             ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
           )

@@ -93,7 +93,7 @@ it('given services that failed long before a machine, then the head has them', (
     [fault(MINUTE, { kind: 'dcDown', server: 'server:1' }), { ...POWER_LOSS, at: HOUR }],
     HOUR + 30 * SECOND,
   );
-  expect(text.lead).toMatch(/Users have also been without .*Mail.* since 08:01 because /);
+  expect(text.lead).toMatch(/Users have also been without .*Mail.* since 08:01, when /);
 });
 
 it('given two hosts that fail within a minute, then the headline has both, and more hardware is no advice', () => {
@@ -128,7 +128,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS, fault(2 * MINUTE, { kind: 'sitePowerLoss' })],
     HOUR,
-    /^All 8 machines are still down after HVNODE02 lost power, and then the whole datacenter lost power\./,
+    /^All 8 machines are still down after two events: HVNODE02 lost power, and then the whole datacenter lost power\./,
   ],
   [
     'a repair that brought no machine back',
@@ -254,7 +254,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'replica',
     [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' })],
     2 * MINUTE,
-    /^No machine had an outage, but Site B is still down\. No replica can start for 5 /,
+    /^No machine had an outage, but Site B is still down\. 5 machines currently cannot fail over /,
   ],
   [
     'an older fault that keeps machines from failing over',
@@ -268,7 +268,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'vmware-beside-hyper-v',
     [fault(50 * SECOND, { kind: 'dcDown', server: 'server:1' }), POWER_LOSS],
     80 * SECOND,
-    /Mail\) since 08:00 because DC1 .* To restore .* start the directory service on DC1/,
+    /Mail\) since 08:00, when DC1 .* To restore .* start the directory service on DC1/,
   ],
   [
     'a switch that fails during a quick migration',
@@ -344,7 +344,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'three-nodes',
     [POWER_LOSS, fault(30 * MINUTE, { kind: 'storagePathLoss', host: 'host:1', path: 'active' })],
     HOUR,
-    /Also not repaired: HVNODE01 lost a storage path at 08:30/,
+    /Still to do: restore power to HVNODE02, and reconnect the storage path of HVNODE01/,
   ],
   [
     'a lost LUN on an array that is off',

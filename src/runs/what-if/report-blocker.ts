@@ -22,7 +22,7 @@ export const holdingText = (
   if (finding.kind === SITE_POWER) return 'The datacenter has no power.';
 
   const { blocker } = finding.blocked;
-  if (blocker.kind === 'deciding' && groups.length > 1) return '';
+  if (blocker.kind === 'deciding') return '';
   if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
   const { cluster } = reasonOf(finding);
   if (finding.kind === 'network' && cluster && cluster.sides.length > 1)

@@ -132,7 +132,13 @@ const lossIn = (
     return Object.values(world.vms).every(({ outage }) => outage) ||
       !warningsIn(world).some((it) => it.kind !== 'noLink' && isMissing(world, it, id, false))
       ? []
-      : [{ title: `${name} has no node to spare.`, detail: '', told: [] }];
+      : [
+          {
+            title: `${name} has no node to spare${new Set(members!.map((node) => world.hosts[world.nodes[node].host].site)).size > 1 ? ` in ${nameIn(world)(world.hosts[limit.hosts[0]].site!)}` : ''}.`,
+            detail: '',
+            told: [],
+          },
+        ];
   // A host that has booted stays out for as long as the nodes cannot reach each other.
   const isSplit = Object.values(world.faults).some(({ fault }) =>
     ['partition', 'split', 'siteLinkLoss'].includes(fault.kind),
@@ -148,7 +154,7 @@ const lossIn = (
     )
     .slice(0, 3);
   const alike = Map.groupBy(
-    told.map((it) => lineOf(it, wordsIn(world))),
+    told.map((it) => lineOf(it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it, wordsIn(world))),
     (it) => it.ofSeveral ?? it,
   );
   const evicted = allFacts(world.history).flatMap(({ kind, ids }) =>

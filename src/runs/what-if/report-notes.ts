@@ -20,7 +20,7 @@ const downtimeText = (world: World, own: readonly Counted[]): string => {
   const vms = new Set(own.map(({ vm }) => vm));
   const who = vms.size === 1 ? nameIn(world)(own[0].vm) : `${formatCount(vms.size)} machines`;
   if (own.every(({ planned }) => planned))
-    return `That ${own.some(({ to }) => to === null) ? 'stopped' : 'interrupted'} ${who}.`;
+    return `That ${own.every(({ to }) => to === null) ? 'stopped' : 'interrupted'} ${who}.`;
   return `That ${areUnreachable(world, own) ? 'cut off' : 'took down'} ${who}.`;
 };
 
@@ -36,7 +36,9 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
   return most > Math.max(1, countAt(event.at - 1))
     ? countAt(event.at - 1) > 0
       ? `The outage grew from ${formatCount(countAt(event.at - 1))} to ${formatCount(most)} machines.`
-      : `Then ${formatCount(most)} machines went down.`
+      : event.kind === 'ordered'
+        ? `That interrupted ${formatCount(most)} machines.`
+        : `Then ${formatCount(most)} machines were down.`
     : '';
 };
 

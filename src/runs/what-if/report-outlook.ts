@@ -7,7 +7,7 @@ import { withSeed } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
-import { aboutText, leftText, sentences, lowered, machinesText } from '../../domain/diagnosis/wording.ts';
+import { aboutText, leftText, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import type { VmId, HostId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount } from '../../format/format.ts';
@@ -21,6 +21,7 @@ import { obstacleOn } from '../../engine/checks/obstacles.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { jobLabel } from '../../domain/actions.ts';
+import { toDoIn } from './report-to-do.ts';
 
 const MOST_STEPS = 5;
 const SOON_MS = 10 * MINUTE;
@@ -34,12 +35,19 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
     named.length === first.length
       ? 'start the machines, moving those that cannot start where they are'
       : `take ${stages.length - named.length} more steps of the recovery plan`;
+  // Repairs of one instant have no order.
+  const jointOf = (i: number) =>
+    named.length > 3
+      ? '; '
+      : named[i].steps[0].fault && named[i].steps[0].at === named[i - 1].steps[0].at
+        ? ', and '
+        : ', then ';
   const steps = named
     .map(
-      ({ text, steps: [{ at }] }) =>
-        `${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
+      ({ text, steps: [{ at }] }, i) =>
+        `${i > 0 ? jointOf(i) : ''}${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
     )
-    .join(named.length > 3 ? '; ' : ', then ');
+    .join('');
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
@@ -54,7 +62,7 @@ const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean =>
 };
 
 /** Empty if these steps would not help. */
-const keptText = (world: World, down: readonly VmId[]): string => {
+const keptText = (world: World, down: readonly VmId[], isRepaired = false): string => {
   const hosts = down.map((id) => {
     const { group, lastHost } = world.vms[id];
     const owner = group && world.groups[group].owner;
@@ -85,7 +93,7 @@ const keptText = (world: World, down: readonly VmId[]): string => {
       ? listed(down.map(nameIn(world)))
       : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
 
-  return `To end the planned downtime, ${repairs.join('')}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${new Set(hosts).size === 1 && down.some((vm) => world.vms[vm].lastHost !== hosts[0]) ? `, which ${nameIn(world)(hosts[0])} now owns` : ''}.`;
+  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
@@ -93,9 +101,13 @@ const otherWay = (world: World, plan: RecoveryPlan): string => {
   const [site, words] = [atOnce(siteWayIn(world, plan)), wordsIn(world)];
   if (site) {
     const left = plan.back.filter((vm) => !site.back.includes(vm));
+    const out = Object.values(world.hosts).filter(
+      (it) => it.site === site.to && it.node && (it.power.kind !== 'on' || world.nodes[it.node].paused),
+    );
     return sentences(
       siteWayText({ ...site, isQuicker: false }, plan.at, words),
-      left.length > 0 && `${listed(left.map(words.nameOf), 3)} would stay down.`,
+      left.length > 0 &&
+        `${out.length > 0 ? `With ${listed(out.map(({ name }) => name))} out of service, ` : ''}${listed(left.map(words.nameOf), 3)} would stay down.`,
     );
   }
   const replicas = atOnce(replicaWayIn(world, plan));
@@ -138,7 +150,9 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
     const host = world.hosts[vm.lastHost];
     return (
       host.esx?.cluster &&
-      (host.power.kind !== 'on' || (steps.every(({ fault }) => !fault) && obstacleOn(world, vm, host.id)))
+      (host.power.kind !== 'on' ||
+        (steps.every(({ fault }) => !fault || ('host' in fault && fault.host !== host.id)) &&
+          obstacleOn(world, vm, host.id)))
     );
   });
   return moved.length > 0
@@ -158,24 +172,6 @@ const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean =>
   return down.every((vm) => (starts.get(vm) ?? -1) >= vms[vm].outage!.from);
 };
 
-/** The plan needs no start if a retry of the cluster follows its repair, but a reader acts later. */
-const retryText = (world: World, { steps, back }: RecoveryPlan): string => {
-  const vms = diagnose(world)
-    .machines.flatMap(({ vms: own, retryAt, blocker }) =>
-      retryAt !== null || (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'lun') ? own : [],
-    )
-    .filter(
-      (vm) =>
-        world.vms[vm].phase.kind === 'off' &&
-        back.includes(vm) &&
-        !steps.some(({ args }) => 'vm' in args && args.vm === vm),
-    );
-  const isRepair = steps.every(({ name }) => name !== 'moveGroup' && name !== 'failOverSite');
-  return vms.length > 0 && isRepair
-    ? `Start ${machinesText(vms, wordsIn(world))} too, unless the cluster has done so.`
-    : '';
-};
-
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
@@ -185,7 +181,16 @@ export const outlookFor = (
   const back = down.filter((vm) => returning.has(vm));
   if (!plan || back.length === 0) {
     const isKept = plan && down.every((vm) => plan.keptDown.includes(vm));
-    return { outlook: isKept ? keptText(world, down) : '', needsOnlyStarts: false };
+    return {
+      outlook: isKept
+        ? keptText(world, down) ||
+          sentences(
+            toDoIn(world),
+            `The stopped ${down.length > 1 ? 'machines' : 'machine'} must then be started.`,
+          )
+        : '',
+      needsOnlyStarts: false,
+    };
   }
   const ends =
     plan.steps.length > 0
@@ -201,7 +206,7 @@ export const outlookFor = (
   const hasRest =
     alone.length > 0 &&
     down.every((vm) => !world.vms[vm].outage!.planned) &&
-    plan.steps.every(({ name }) => name !== 'moveGroup') &&
+    (alone.length > 2 || plan.steps.every(({ name }) => name !== 'moveGroup')) &&
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
@@ -217,14 +222,17 @@ export const outlookFor = (
   const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm));
   const ofKept =
     kept.length > 0 &&
-    ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept)) ||
-      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started separately.`);
+    ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan.leftAlone.length === 0)) ||
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started separately${kept.some((vm) => world.hosts[world.vms[vm].lastHost].maintenance) ? ', once maintenance mode is stopped' : ''}.`);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
+  const more = Object.values(world.jobs).some(({ endedAt }) => endedAt === null)
+    ? 'The work in progress will interrupt more machines.'
+    : 'More machines will go down for a time.';
   if (stages.length === 0)
     return {
       outlook: sentences(
         plan.interrupted.length > plan.unnoticed.length
-          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. The work in progress will interrupt more machines.`
+          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}`
           : wereStarted(world, back)
             ? `${who} ${back.length > 1 ? 'have' : 'has'} been started, and will be back ${within}.`
             : `${who} will be back automatically ${within}.`,
@@ -238,11 +246,11 @@ export const outlookFor = (
         ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
-      `To recover${isOptional ? ' sooner' : hasRest ? ' the rest' : ''}, ${stepsText(stages, plan.at)}`,
+      `To recover${isOptional ? ' sooner' : hasRest ? ' all of them' : ''}, ${stepsText(stages, plan.at)}`,
       elsewhereText(world, plan),
-      retryText(world, plan),
+
       ...new Set(stages.map(({ risk }) => risk)),
-      `${plan.interrupted.length > plan.unnoticed.length ? 'The work in progress will interrupt other machines. All' : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
+      `${plan.interrupted.length > plan.unnoticed.length ? `${more} All` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

@@ -11,11 +11,14 @@ import { listed } from '../../domain/text/listed.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { factsSince, factOf, chainOf } from '../../engine/kernel/history.ts';
+import { factsSince, factOf, chainOf, allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Reasons } from './reasons.ts';
 import type { Counted } from './report-harms.ts';
 import { eventOf } from './report-tangles.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 
 const STOPS = [
   ['shutDownVm', 'shut it down'],
@@ -68,6 +71,17 @@ const causesText = (world: World, outages: readonly Counted[]): string => {
   return parts.length === 2 && parts.every(Boolean) ? `${clauses(parts)}.` : '';
 };
 
+/** A drain falls back on quick migration, so the downtime is planned although a fault has caused it. */
+const fallbackText = (world: World, { vm, from }: Counted): string => {
+  const failure = allFacts(world.history).findLast(
+    ({ kind, ids, at }) => kind === 'liveMigrationFailed' && ids.vm === vm && at === from,
+  );
+  const root = failure && chainOf(world.history, failure.id).at(0);
+  return root && faultOf(root)
+    ? `The live migration of ${nameIn(world)(vm)} failed when ${causeOf([root], titleIn(world))!.text}, so the machine was stopped for its move.`
+    : '';
+};
+
 const told = (
   world: World,
   outages: readonly Counted[],
@@ -81,6 +95,7 @@ const told = (
     chain.at(0)?.kind === 'ordered' &&
     !chain.some(({ kind }) => DECIDES_TO_MOVE.has(kind)) &&
     outages.every((it) => eventOf(world, it) === eventOf(world, outages[0]));
+  const fallback = fallbackText(world, outages[0]);
   const troubled = new Set(
     diagnose(world)
       .machines.filter(isTrouble)
@@ -93,15 +108,17 @@ const told = (
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
     from: stop ? stop.at : Math.min(...outages.map(({ from }) => from)),
     ms: outages[0].ms,
-    why: isOrder
-      ? isParked &&
-        chain[0].data!.command === jobLabel('startMaintenanceMode') &&
-        !chain.some(({ kind }) => kind === 'migrationStarted')
-        ? 'The machines on that host were saved instead of moved.'
-        : whyDown(world, chain)
-      : causesText(world, outages),
+    why:
+      fallback ||
+      (isOrder
+        ? isParked &&
+          chain[0].data!.command === jobLabel('startMaintenanceMode') &&
+          !chain.some(({ kind }) => kind === 'migrationStarted')
+          ? 'The machines on that host were saved instead of moved.'
+          : whyDown(world, chain)
+        : causesText(world, outages)),
     back,
-    held: outages[0].to === null ? '' : reasons.obstacleOf(outages),
+    held: outages[0].to === null ? '' : reasons.obstacleOf(outages) || fallback,
     isStuck: outages.every(({ vm, to }) => to === null && troubled.has(vm)),
     isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:
@@ -129,12 +146,10 @@ export const plannedIn = (
 ): Pick<Report, 'stopped' | 'planned'> => {
   const all = outages.filter(({ planned }) => planned);
   const byCause = [...Map.groupBy(all, (it) => eventOf(world, it)).values()];
-  const over = byCause
-    .filter((own) => own.every(({ to }) => to !== null))
-    .slice(0, 3)
-    .map((own) => told(world, own, reasons)!);
+  const ended = byCause.filter((own) => own.every(({ to }) => to !== null)).slice(0, 3);
+  const over = ended.map((own) => told(world, own, reasons)!);
   const names = [...new Set(over.flatMap((it) => it.names))];
-  const areMoves = over.length > 1 && !over[0].held && over.every((it) => it.action && it.names.length > 1);
+  const areMoves = over.length > 1 && !over[0].held && over.every((it) => it.action && !it.done);
   return {
     stopped: told(
       world,
@@ -152,7 +167,14 @@ export const plannedIn = (
           ...over[0],
           from: Math.min(...over.map(({ from }) => from)),
           names,
-          action: listed([...new Set(over.toSorted((a, b) => a.from - b.from).map(({ action }) => action))]),
+          action: listed([
+            ...new Set(
+              ended
+                .map(([it]) => explanationIn(world)(it).chain[0])
+                .sort((a, b) => a.id - b.id)
+                .flatMap((it) => actionNoun(it) || []),
+            ),
+          ]),
           isRepeated:
             over.some((it) => it.isRepeated) || names.length < over.flatMap((it) => it.names).length,
         }

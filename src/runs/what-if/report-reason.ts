@@ -48,7 +48,7 @@ const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
         !harm.isAutomatic &&
         harm.ms > 3 * MINUTE &&
         factOf(history, harm.event)?.data?.kind === 'appCrash'
-      ? 'The machine kept running, so nothing restarted it automatically.'
+      ? 'Nothing monitored the application, so it was not restarted automatically.'
       : harm &&
           harm.ms > 5 * MINUTE &&
           factOf(history, harm.event)?.data?.kind === 'guestHang' &&

@@ -155,7 +155,7 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     before: before.map(({ root, from, outages: [{ vm }] }) => ({
       name: nameOf(vm),
       at: from,
-      text: clauseOf(world, root),
+      text: ownCause(world, { names: [nameOf(vm)], cause: clauseOf(world, root), event: root.id }),
     })),
   };
 };

@@ -2,7 +2,7 @@
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
-import { aboutText, capitalized, namesOf, sentences, type Words } from '../../domain/diagnosis/wording.ts';
+import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
@@ -24,7 +24,6 @@ import type { VmOutage } from './replay.ts';
 import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next-loss.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
-import { actionText } from '../../domain/diagnosis/plan-text.ts';
 import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
 
 const riskLine = (result: string): Line => ({
@@ -111,13 +110,6 @@ const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
   'dcDown',
 ]);
 
-/** These warnings outlast the repair of their fault. */
-const stepFor = (it: Warning, words: Words): string => {
-  if (!it.action || it.repairs.length > 0) return '';
-  if (it.action.name === 'resyncVmReplication') return 'Start a resynchronization.';
-  return it.action.name === 'onlineGroup' ? `${actionText(it.action, words)}.` : '';
-};
-
 const isRepeated = ({ history }: World, fault: Fact): boolean =>
   allFacts(history).some(
     ({ id, kind, data }) =>
@@ -158,7 +150,11 @@ const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] =
     ({ replica }) => replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(replica.host)),
   ).length;
   return count > 0 && count >= behind
-    ? [riskLine(`no replica can start for ${formatQuantity(count, 'machine')}`)]
+    ? [
+        riskLine(
+          `${formatQuantity(count, 'machine')} currently cannot fail over to ${count > 1 ? 'their replicas' : 'its replica'}`,
+        ),
+      ]
     : [];
 };
 
@@ -210,11 +206,11 @@ export const unprotectedIn = (
     Number(component !== null && world.components[component].members.length === nodes.length);
   const linesOf = (some: Warning[], isRisk = false) =>
     some
-      .map((it) => ({ ...lineOf(it, words), step: stepFor(it, words) }))
+      .map((it) => lineOf(it, words))
       .sort(worstFirst)
-      .map(({ name, text, gist, detail, step }): Line => ({
+      .map(({ name, text, gist, detail }): Line => ({
         ...(gist && detail
-          ? { title: `${capitalized(name)} ${gist}:`, detail: sentences(`${detail}.`, step) }
+          ? { title: `${capitalized(name)} ${gist}:`, detail: `${detail}.` }
           : { title: `${capitalized(name)} ${text}.`, detail: '' }),
         ...(isRisk && { risk: { result: `${name} ${gist ?? text}` } }),
       }));
@@ -253,7 +249,7 @@ export const unprotectedIn = (
     ...linesOf(
       warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
       true,
-    ),
+    ).map((it) => ({ ...it, risk: { ...it.risk!, isOfData: true as const } })),
     ...unexplained.filter((it) => (openRoots.has(it.id) && it === open[0]) || isSite(it)),
     ...ofCopies.flatMap((it) =>
       it.kind === 'pool' && isAtLastCopy(it)
@@ -262,7 +258,7 @@ export const unprotectedIn = (
             risk: {
               result: line.risk!.result,
               isOfData: true as const,
-              why: `the copies on ${namesOf(it.hosts, words)} are not current`,
+              why: `the data copies on ${namesOf(it.hosts, words)} are not current`,
             },
           }))
         : [],
@@ -293,6 +289,12 @@ export const unprotectedIn = (
         : weakPointOf(world, outages),
     ),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
+    ...linesOf(
+      present.filter(
+        (it) =>
+          PASSING.has(it.kind) && !reasons.has(idOf(it)) && clusters.every(({ component }) => component),
+      ),
+    ),
     ...(risks.length === 0 ? [...crowded(world), ...evicted(world)] : []),
     ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];

@@ -37,6 +37,7 @@ import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { startingIn, whyFrozen, failedJobIn, pastSiteLossesIn, pastFaultsIn } from './report-asides.ts';
+import { toDoIn } from './report-to-do.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -177,6 +178,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   );
   const services = servicesDownIn(world, outages);
   const { outlook, needsOnlyStarts } = outlookFor(world, down, plan);
+  const toDo = down.length + frozenIn(world).size === 0 ? toDoIn(world) : '';
   const served = new Set<string>([
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
@@ -221,10 +223,13 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     blocker,
     delay,
     needsOnlyStarts,
-    outlook: sentences(
-      !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
-      outlook,
-    ),
+    outlook:
+      toDo ||
+      sentences(
+        !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
+        outlook,
+      ),
+    listsRepairs: toDo !== '',
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     failedJob: failedJobIn(run),

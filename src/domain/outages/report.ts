@@ -128,6 +128,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   harms: Harm[];
   tangles: Tangle[];
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
+  longestFailure: Report['longestOutage'];
   /** The planned downtime that continues, and the longest other one. */
   stopped: PlannedDowntime | null;
   planned: PlannedDowntime | null;
@@ -139,10 +140,9 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   survivor: string;
   /** Why one of the longest outages took so long, if no event shows that. */
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
-  /** What brings back the machines that are still down, and when. Can be empty. */
+  /** What brings back the machines that are still down, and when, and what else is left to do. Can be empty. */
   outlook: string;
-  /** No machine is down, and `outlook` has what is left to do. */
-  listsRepairs: boolean;
+
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
   needsOnlyStarts: boolean;
   /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
@@ -198,15 +198,13 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   risk: { result: string; why?: string; isOfData?: true } | null;
   /** What the loss of one more node would do, and why, as clauses. `why` can be empty. */
   nextLoss: { result: string; why: string } | null;
-  /** The worst first. `text` tells how one began, and `state` how it stands. `isReason`: it is behind `nextLoss`. */
+  /** The worst first. `text` tells how one began, and `state` how it stands.  */
   openFaults: {
     state: string;
     text: string;
     event: FactId;
     at: SimMs;
     isSite: boolean;
-
-    isReason: boolean;
   }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

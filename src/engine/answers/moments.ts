@@ -7,7 +7,7 @@ import { factSentence, factText, type NameOf } from '../../domain/outages/fact-t
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { chainOf, factOf } from '../kernel/history.ts';
+import { chainOf, factOf, allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { jobLabel } from '../../domain/actions.ts';
@@ -101,7 +101,7 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
   if (reason?.kind === 'updateStopped')
-    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished: ${reason.data!.reason}`;
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ("${reason.data!.reason}")`;
   if (reason?.kind === 'nodeNotEvacuated') {
     const [host, why] = [nameOf(reason.ids.host!), String(reason.data!.reason)];
     const short = why.length > LONGEST_REASON ? 'not all machines could be moved' : why;
@@ -178,10 +178,20 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     )
   )
     return `${subject} was paused, and its stopped machines stayed on it`;
+  // The job also completes if a failure empties the node.
+  const isCutShort =
+    done === 'evacuated' &&
+    allFacts(world.history).some(
+      ({ kind, ids, at }) =>
+        kind === 'faultInjected' && ids.host === first.ids.host && first.at < at && at < first.at + ms,
+    );
+  if (isCutShort) return `${capitalized(noun!)} began`;
   if (done && isDone)
     return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}${noun && orders.length === 1 && ms >= MINUTE ? `, which took ${formatDuration(ms)}` : ''}`;
   if (isDone && first.data!.command === jobLabel('bringWitnessOnline'))
     return `The witness of ${subject} was brought online`;
+  if (isDone && first.data!.command === jobLabel('forceQuorum'))
+    return `An administrator forced quorum on ${subject}`;
   if (first.data!.command === jobLabel('addNode'))
     return `An administrator ${isDone ? 'added' : 'began to add'} ${subject}`;
   if (first.data!.command === jobLabel('moveGroup'))

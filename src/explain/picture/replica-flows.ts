@@ -19,22 +19,23 @@ const WORST_FIRST = [
   halted('Not reversed'),
   atRisk('Warning'),
   moving('Copying'),
+  atRisk('Interrupted'),
   fine('Normal'),
 ];
 
-/** A place in `WORST_FIRST`. */
-const rankOf = ({ replica }: Vm): number => {
+/** A place in `WORST_FIRST`. Health stays Normal until a cycle is missed, even if the host of the replica is off. */
+const rankOf = ({ replica }: Vm, { hosts }: Tables): number => {
   const { mode, health, trouble, firstCopy } = replica!;
   if (mode === 'Replica') return trouble === 'twoCopies' ? 1 : trouble === 'removed' ? 2 : 3;
   if (health === 'Critical') return 0;
-  if (health === 'Normal') return 6;
+  if (health === 'Normal') return hosts.get(replica!.host)?.power.kind === 'off' ? 6 : 7;
   if (firstCopy?.step === 'exported') return 4;
   return trouble === 'firstCopy' || trouble === 'resynchronizing' ? 5 : 4;
 };
 
-const conditionOf = (vms: readonly Vm[]): Condition => {
-  const worst = WORST_FIRST[rankOf(vms[0])];
-  const { length } = vms.filter((vm) => rankOf(vm) === rankOf(vms[0]));
+const conditionOf = (vms: readonly Vm[], tables: Tables): Condition => {
+  const worst = WORST_FIRST[rankOf(vms[0], tables)];
+  const { length } = vms.filter((vm) => rankOf(vm, tables) === rankOf(vms[0], tables));
   return length === vms.length
     ? worst
     : { ...worst, word: `${worst.word} (${formatCount(length)} of ${formatCount(vms.length)})` };
@@ -46,11 +47,11 @@ export const flowsBetween = (tables: Tables, first: readonly HostId[], second: r
     const [from, to] = isBack ? [second, first] : [first, second];
     const vms = [...tables.vms.values()]
       .filter((vm) => vm.replica && to.includes(vm.replica.host) && from.includes(whereIs(vm, tables)))
-      .toSorted((a, b) => rankOf(a) - rankOf(b));
+      .toSorted((a, b) => rankOf(a, tables) - rankOf(b, tables));
     if (vms.length === 0) return [];
     const sends = vms.some(({ replica }) => replica!.mode === 'Primary');
     return {
-      ...partOf(`replicas-of-${from[0]}`, 'link', 'Replication', conditionOf(vms)),
+      ...partOf(`replicas-of-${from[0]}`, 'link', 'Replication', conditionOf(vms, tables)),
       isBack,
       sends,
       vms,

@@ -12,7 +12,7 @@ import {
 } from './head-phrases.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { worstService, stoppedTexts, servicesText, degradedText, reconnectText } from './head-services.ts';
-import { protectionText, separateFaultsText, riskTexts, lostSiteText } from './head-protection.ts';
+import { protectionText, riskTexts, lostSiteText } from './head-protection.ts';
 import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -30,7 +30,7 @@ const survivedTexts = (report: Report): (string | false)[] => {
     return [
       `${none}, although ${site}.`,
       protectionText(report) ||
-        (unprotected.length === 0 && !report.listsRepairs ? 'Nothing is left to repair.' : ''),
+        (unprotected.length === 0 && !report.outlook ? 'Nothing is left to repair.' : ''),
     ];
   if (risk?.isOfData) return [`${none}.`];
   if (nextLoss?.why && !open?.isSite && !risk)
@@ -38,20 +38,12 @@ const survivedTexts = (report: Report): (string | false)[] => {
       `${none}, but ${nextLoss.result}.`,
       `That is because ${nextLoss.why}.`,
       report.starting.length > 0 && pastFaults.length === 1 ? `Earlier, ${pastFaults[0]}.` : '',
-      separateFaultsText(
-        report,
-        openFaults.filter(({ isReason }) => !isReason),
-      ),
     ];
   if (open)
     return [
       `${none}, but ${open.state}.`,
       ...risks,
-      risks.length === 0 && unprotected[0].title === sentence(open.state) ? unprotected[0].detail : '',
-      separateFaultsText(
-        report,
-        openFaults.slice(1).filter(({ isReason }) => !isReason),
-      ),
+      risks.length === 0 && (unprotected.find(({ title }) => title === sentence(open.state))?.detail ?? ''),
     ];
   const [past, worst] = [clauses(pastFaults), unprotected.at(0)];
   const isLong = pastFaults.length > 1 && past.length > LONGEST_CAUSES;
@@ -61,7 +53,7 @@ const survivedTexts = (report: Report): (string | false)[] => {
     protectionText(report) ||
       (worst
         ? sentences(worst.title, worst.detail)
-        : past && !report.listsRepairs && 'Nothing is left to repair.'),
+        : past && !report.outlook && 'Nothing is left to repair.'),
     !past && !planned && report.machines.length > 0
       ? `Live migration moved ${who(report.machines.map(({ name }) => name))}.`
       : '',
@@ -96,6 +88,7 @@ export const calmHead = (report: Report) => {
     return [
       `${freeze.count === 1 ? 'One machine' : countOf(freeze.count, vms)} froze for ${formatDuration(freeze.ms)} after ${freeze.cause}.`,
       protectionText(report, 'The I/O then continued, without a restart'),
+      degradedText(report),
       planned && plannedAside(planned),
     ];
   const isMinor =
@@ -108,6 +101,7 @@ export const calmHead = (report: Report) => {
       planned.held || planned.why,
       delayText(report),
       reconnectText(report, planned.from, planned.ms) || servicesText(report),
+      degradedText(report),
       lostSiteText(report),
       report.failedJob,
       protectionText(report, 'No machine is down now'),

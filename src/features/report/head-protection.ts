@@ -23,14 +23,6 @@ export const lostSiteText = (report: Report): string => {
   return site ? sentence(`${dated(report, site)} and is still down`) : '';
 };
 
-export const separateFaultsText = (report: Report, faults = report.openFaults): string => {
-  const all = faults.filter((it) => !it.isSite && !isKnown(report, it)).sort((a, b) => a.at - b.at);
-  if (all.length === 0 || report.listsRepairs || report.frozen.length > 0) return '';
-  return all.length > 2
-    ? `In all, ${report.openFaults.length} faults are not repaired.`
-    : `${all.length < report.openFaults.length ? 'Also not repaired' : 'Not repaired yet'}: ${clauses(all.map((it) => dated(report, it)))}.`;
-};
-
 /** Each has its reason in its own sentence, so that the sentence before it is not taken for that. */
 export const riskTexts = ({ risk, nextLoss }: Report): string[] =>
   [
@@ -52,12 +44,5 @@ export const protectionText = (report: Report, good = ''): string => {
     (starting.length > 0 && !hasReason && report.pastFaults.length === 1
       ? `${listed(starting)} ${is(starting)} still starting up`
       : '');
-  return sentences(
-    good ? `${good}${state && `, but ${state}`}.` : sentence(state),
-    ...riskTexts(report),
-    separateFaultsText(
-      report,
-      openFaults.filter(({ isReason }) => !hasReason || !isReason),
-    ),
-  );
+  return sentences(good ? `${good}${state && `, but ${state}`}.` : sentence(state), ...riskTexts(report));
 };

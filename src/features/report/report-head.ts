@@ -28,7 +28,7 @@ import {
   LONGEST_CAUSES,
 } from './head-phrases.ts';
 import { otherText, harmText, joined, twinsText, mixedText } from './harm-text.ts';
-import { protectionText, lostSiteText, separateFaultsText } from './head-protection.ts';
+import { protectionText, lostSiteText } from './head-protection.ts';
 import { sentences, clauses, firstSentence } from '../../domain/diagnosis/wording.ts';
 import type { Report, Harm, PlannedDowntime } from '../../domain/outages/report.ts';
 import { formatCount } from '../../format/format.ts';
@@ -83,13 +83,13 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
   const others = rest.filter((it) => it !== loss && (!it.isOpen || it.importance === 'stillDown'));
   // Once the first fault is repaired, a later one is what keeps them down.
   const lasting =
+    !report.stopped &&
     report.repair &&
     head.setbacks?.find(
       ({ isOfLongest, event }) => isOfLongest && openFaults.some((it) => it.event === event),
     );
   const failed = lasting ? { ...head, cause: `${head.cause}, and then ${lasting.text}` } : head;
-  const isNamed =
-    failed.causes.length === 1 && !lasting && failed.cause !== '' && failed.cause.length < LONGEST_CAUSES;
+  const isNamed = failed.causes.length === 1 && failed.cause !== '' && failed.cause.length < LONGEST_CAUSES;
   const down = `${report.stopped ? mixedText(report, isNamed ? failed.cause : 'a failure') : harmText(failed, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`;
   const texts = othersIn(others, head, report);
   const freezesMore = frozen.length > head.names.length;
@@ -103,7 +103,7 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
   const freeze = `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report).at(0)}`;
 
   const site = openFaults.find(({ isSite, event }) => isSite && others.some((it) => it.event === event));
-  const told = [
+  return [
     sentences(down, isShared ? texts[0] : freezesMore && freeze),
     report.stopped &&
       !isNamed &&
@@ -120,7 +120,7 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
       !report.stopped &&
       'The machines are running, but users cannot reach them.',
 
-    head.names.length + (report.stopped?.names.length ?? 0) < report.vms && missedText(report),
+    missedText(report),
     worstService(report)?.cause && servicesText(report),
     frozen.length > 0 &&
       sentences(!freezesMore && freeze, (freezesMore || !report.blocker) && firstSentence(report.whyFrozen)),
@@ -130,8 +130,7 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
       plannedAside(report.planned),
     site && sentence(site.state),
     lostSiteText(report),
-  ].filter(Boolean);
-  return [...told, told.length === 1 && missedText(report), told.length < 4 && separateFaultsText(report)];
+  ];
 };
 
 /** What matters more than an outage that is over, with its time. */
@@ -155,7 +154,7 @@ const worseThan = (head: Harm, report: Report) => {
     planned &&
     (planned.held ||
       report.delay?.isPlanned ||
-      (planned.ms > 2 * head.ms && planned.names.length > head.names.length)) &&
+      (planned.ms > head.ms && planned.names.length > head.names.length)) &&
     planned.ms * planned.names.length > 2 * head.size
   )
     return {
@@ -218,10 +217,13 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
       : undefined;
   const service = worstService(report);
   const isDelayed = head.causes.includes(report.delay?.event ?? -1);
+  const reconnect =
+    head.importance === 'outage' &&
+    reconnectText(report, (twin && twin.ms > head.ms ? twin : head).at, Math.max(head.ms, twin?.ms ?? 0));
   const isServiceApart =
     service &&
     !service.isOpen &&
-    (service.cause || service.ms > (report.longestOutage?.ms ?? 0) + 1.5 * MINUTE);
+    (service.cause || service.ms > (report.longestOutage?.ms ?? 0) + (reconnect ? 1.5 * MINUTE : 0));
   const besides = [
     ...(head.importance === 'workLost'
       ? others.slice(0, 1).map((it) => `${harmText(it, vms)}.`)
@@ -231,10 +233,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
           report,
         )),
     planned && isLarger(planned, head) && plannedAside(planned),
-    planned &&
-      planned.ms + MINUTE > head.ms &&
-      isLarger(planned, head) &&
-      reconnectText(report, planned.from, planned.ms),
+
     !isDelayed && delayText(report),
 
     isServiceApart && servicesText(report),
@@ -257,7 +256,7 @@ const pastHead = (report: Report, harms: readonly Harm[]) => {
     head.isAutomatic &&
       (report.stopped ?? service?.isOpen) &&
       `${returnText(head, head.names.length === 2 ? listed(head.names) : `The ${formatCount(head.names.length)} machines`)}.`,
-    head.importance === 'outage' && reconnectText(report, (twin ?? head).at, (twin ?? head).ms),
+    reconnect,
     ...besides,
     second !== stopped && (second ? stoppedText(report) : stopped),
     ...presentTexts(

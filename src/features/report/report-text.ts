@@ -8,6 +8,7 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 import { minuteOf, who } from './head-phrases.ts';
 import { headOf } from './report-head.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 
 type Figure = { label: string; value: string; caption: string; isBad: boolean };
 export type ReportText = { period: string; headline: string; lead: string; figures: Figure[] };
@@ -19,6 +20,20 @@ export const NO_LINK: Record<NoLink['because'], string> = {
 };
 
 const DATE = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' });
+
+const lengthText = ({ ms, isOpen }: NonNullable<Report['longestOutage']>): string =>
+  (isOpen ? formatElapsed : formatDuration)(ms);
+
+/** One machine that was stopped on purpose must not hide a failure of many. */
+const failureFigure = ({ longestOutage: all, longestFailure: failure, harms }: Report): Figure | null =>
+  all?.planned && failure && harms[0].names.length > all.names.length
+    ? {
+        label: 'Longest unplanned outage',
+        value: lengthText(failure),
+        caption: `${failure.isOpen ? 'so far; ' : ''}planned: ${lengthText(all)}`,
+        isBad: true,
+      }
+    : null;
 
 const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   if (!report.longestOutage)
@@ -36,8 +51,8 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
     };
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
-    value: (isOpen ? formatElapsed : formatDuration)(ms),
-    caption: `${who(names)}, ${planned && !(isOpen && report.blocker && report.harms.at(0)?.importance !== 'stillDown') ? 'planned, ' : ''}${isOpen ? 'since' : report.harms.at(0)?.importance === 'stillDown' && from + ms < report.harms[0].at ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
+    value: lengthText(report.longestOutage),
+    caption: `${isOpen && names.length > 1 ? 'so far' : who(names)}, ${planned && !(isOpen && report.blocker && report.harms.at(0)?.importance !== 'stillDown') ? 'planned, ' : ''}${isOpen ? 'since' : report.harms.at(0)?.importance === 'stillDown' && from + ms < report.harms[0].at ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };
@@ -67,7 +82,7 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage, withoutService, machines, harms, planned, stopped, to }: Report,
+  { services: down, chronicle, longestOutage, withoutService, machines, harms, to }: Report,
   { total, currency, isComplete, perHour }: PeriodCost,
 ) => {
   // The pause of a live migration has a rate too, but only for a second.
@@ -90,7 +105,7 @@ const costFigure = (
   if (unpriced.length > 0)
     return {
       value,
-      caption: isGrowing ? `${rate}, excluding ${services}` : `excluding ${services} (no price set)`,
+      caption: isGrowing ? `${rate}, excluding ${services}` : `excluding ${services}: no price set`,
     };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
@@ -107,7 +122,7 @@ const costFigure = (
       ? `so far, ${rate}`
       : isShown
         ? harms.length > 0 &&
-          (planned ?? stopped) &&
+          machines.some(({ plannedMs, outages }) => plannedMs > outages * LONGEST_PAUSE_MS) &&
           chronicle.lanes.some(
             ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
           )
@@ -126,7 +141,7 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
     headline,
     lead: sentences(...lead),
     figures: [
-      {
+      failureFigure(report) ?? {
         label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
           ? 'Longest outage of a machine'
           : 'Longest outage',

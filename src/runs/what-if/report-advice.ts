@@ -121,6 +121,8 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   if (kind === 'shorterIsolation') counted.left = counted.left.filter((it) => !isOfGuest(runs.left, it));
   if (counted.left.length === 0) return null;
   const worst = counted.left.reduce((most, it) => (lengthOf(it) > lengthOf(most) ? it : most));
+  // The wait is meant for a cluster service that restarts. If it ran out, something else prevented that.
+  if (kind === 'shorterIsolation' && faultBehind(runs.left, worst) === 'clusterServiceKill') return null;
   // An earlier or later incident is not what became of this one.
   // Nor is a crash of another guest at the same time.
   const isOther = (it: VmOutage) =>

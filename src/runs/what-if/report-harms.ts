@@ -192,8 +192,12 @@ export const harmsOf = (
           circumstances: contributing.filter(
             (it) => !standing.get(it) && away.every(({ order }) => order !== it),
           ),
+          // A machine that has failed by itself was down anyway.
           setbacks: explained.setbacks.filter(
-            (it) => !standing.get(it) && away.every(({ order }) => order !== it),
+            (it) =>
+              !(outages.length === 1 && (root?.ids.vm ?? root?.ids.lun)) &&
+              !standing.get(it) &&
+              away.every(({ order }) => order !== it),
           ),
         },
         titleIn(world),
@@ -202,10 +206,29 @@ export const harmsOf = (
     const stoppers = explained.circumstances.flatMap(({ id, kind }) =>
       kind === 'clusterDown' ? chainOf(world.history, id).slice(0, 1) : [],
     );
-    const states = away.map(
-      ({ host, order }) =>
-        `${nameOf(host)} was ${order && isUpdate(order) ? 'restarting for updates' : order?.data?.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
-    );
+    // So has a restart of the host that the cluster was waiting for.
+    if (root && faultOf(root) === 'clusterServiceKill')
+      stoppers.push(
+        ...facts.filter(
+          ({ kind, ids, data, at }) =>
+            kind === 'ordered' &&
+            ids.host === root.ids.host &&
+            [jobLabel('restartHost'), jobLabel('shutDownHost')].includes(String(data!.command)) &&
+            root.at <= at &&
+            at < root.at + MINUTE,
+        ),
+      );
+    const states = away
+      .filter(
+        ({ host }) =>
+          !contributing.some(
+            (it) => it.ids.host === host && faultOf(it) === 'nodePowerLoss' && standing.get(it),
+          ),
+      )
+      .map(
+        ({ host, order }) =>
+          `${nameOf(host)} was ${order && isUpdate(order) ? 'restarting for updates' : order?.data?.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
+      );
     states.push(...[...standing.values()].filter(Boolean));
     const stop = explained.circumstances.find(
       ({ kind, at }) => kind === 'clusterDown' && !root?.ids.vm && at - outages[0].from < 2 * MINUTE,
@@ -217,7 +240,11 @@ export const harmsOf = (
           .map((host) => `${nameOf(host)} was still booting`),
       );
     // The lost node was the only way to the storage for a node without paths.
-    if (root?.ids.host && explained.chain.at(-1)!.kind === 'vmPausedWithoutStorage')
+    if (
+      root?.ids.host &&
+      (explained.chain.at(-1)!.kind === 'vmPausedWithoutStorage' ||
+        (outages.length === Object.keys(world.vms).length && outages[0].ms > LONGEST_FAILOVER_MS))
+    )
       states.push(
         ...pathlessAt(world, root, facts)
           .filter((it) => !contributing.includes(it))

@@ -108,6 +108,10 @@ const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boo
   );
 };
 
+const holdsOnlyReplicas = ({ vms, hosts }: World, id: ClusterId): boolean =>
+  Object.values(vms).some(({ replica }) => replica && hosts[replica.host]?.cluster === id) &&
+  Object.values(vms).every(({ lastHost }) => hosts[lastHost]?.cluster !== id);
+
 /** The steps that need no repair. */
 const remedyFor = (it: Warning): string => {
   if (it.kind === 'witnessFailed') return it.repairs.length === 0 ? 'Bring the witness online.' : '';
@@ -130,7 +134,8 @@ const lossIn = (
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
   if (!isCalm && !isOfVotes)
     return Object.values(world.vms).every(({ outage }) => outage) ||
-      !warningsIn(world).some((it) => it.kind !== 'noLink' && isMissing(world, it, id, false))
+      (!warningsIn(world).some((it) => it.kind !== 'noLink' && isMissing(world, it, id, false)) &&
+        !allFacts(world.history).some(({ kind, ids }) => kind === 'nodeEvicted' && ids.cluster === id))
       ? []
       : [
           {
@@ -204,7 +209,9 @@ const lossIn = (
   const isNamed = vms.length === limit.down && vms.length <= 2;
   const counted = formatQuantity(
     limit.down,
-    Object.values(world.vms).some(({ outage }) => outage) ? 'running machine' : 'machine',
+    Object.values(world.vms).some(({ outage }) => outage) && vms.every((vm) => !world.vms[vm].outage)
+      ? 'running machine'
+      : 'machine',
   );
   const machines =
     vms.length > 2 &&
@@ -227,7 +234,7 @@ const lossIn = (
     {
       title,
       loss: {
-        result: `the next host failure can ${isOfVotes ? `stop ${name}` : `leave ${machines} down`}`,
+        result: `the next host failure can ${isOfVotes ? `stop ${name}${holdsOnlyReplicas(world, id) ? ', which holds only replicas' : ''}` : `leave ${machines} down`}`,
         why,
       },
       detail: sentences(

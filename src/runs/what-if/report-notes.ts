@@ -35,7 +35,7 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
   const most = Math.max(0, ...Array.from(starts, countAt));
   return most > Math.max(1, countAt(event.at - 1))
     ? countAt(event.at - 1) > 0
-      ? `The outage grew from ${formatCount(countAt(event.at - 1))} to ${formatCount(most)} machines.`
+      ? `Then ${formatCount(most)} machines were down in all.`
       : event.kind === 'ordered'
         ? `That interrupted ${formatCount(most)} machines.`
         : `Then ${formatCount(most)} machines were down.`
@@ -74,12 +74,7 @@ export const notesIn = (
       (it) => it.parts.length === 0 && events.some(({ id }) => it.events.includes(id)),
     );
     const downtime = tangle
-      ? !event.ids.vm &&
-        peakText(
-          event,
-          tangle,
-          tangle.events.flatMap((id) => byRoot.get(id) ?? []),
-        )
+      ? !event.ids.vm && peakText(event, tangle, outages)
       : isNews && downtimeText(world, own);
     return sentences(
       downtime,

@@ -71,8 +71,10 @@ const keptText = (world: World, down: readonly VmId[], isRepaired = false): stri
   const off = [...new Set(hosts)].filter((host) =>
     warningsIn(world).some((it) => it.kind === 'shutDown' && it.host === host),
   );
-  if (off.length > 0)
-    return `To end the planned downtime, turn on ${listed(off.map(nameIn(world)), 3)}, then start ${listed(down.map(nameIn(world)), 3)}.`;
+  const prepared = [...new Set(hosts)].flatMap((host) => [
+    ...(off.includes(host) ? [`start ${nameIn(world)(host)}, then `] : []),
+    ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
+  ]);
   const repairs = Object.values(world.faults).flatMap(({ fault }) => {
     const held = down.filter((vm, i) => isInWay(world, fault, vm, hosts[i]));
     const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
@@ -81,19 +83,20 @@ const keptText = (world: World, down: readonly VmId[], isRepaired = false): stri
   if (
     hosts.some(
       (host, i) =>
-        world.hosts[host].power.kind !== 'on' ||
-        (repairs.length === 0 && obstacleOn(world, world.vms[down[i]], host)),
+        !off.includes(host) &&
+        (world.hosts[host].power.kind !== 'on' ||
+          (repairs.length === 0 && obstacleOn(world, world.vms[down[i]], host))),
     )
   )
     return '';
-  const isInMaintenance = hosts.some((host) => world.hosts[host].maintenance);
+
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
   const which =
     down.length <= 3
       ? listed(down.map(nameIn(world)))
       : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
 
-  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${isInMaintenance ? 'stop maintenance mode, then ' : ''}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
+  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
@@ -165,8 +168,10 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
 
 const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean => {
   const starts = new Map(
-    allFacts(history).flatMap(({ kind, data, ids, at }) =>
-      kind === 'ordered' && data!.command === jobLabel('startVm') ? [[ids.vm, at] as const] : [],
+    allFacts(history).flatMap(({ kind, data, ids, at, cause }) =>
+      (kind === 'ordered' && data!.command === jobLabel('startVm')) || (kind === 'faultHealed' && cause === 0)
+        ? [[ids.vm, at] as const]
+        : [],
     ),
   );
   return down.every((vm) => (starts.get(vm) ?? -1) >= vms[vm].outage!.from);
@@ -223,7 +228,7 @@ export const outlookFor = (
   const ofKept =
     kept.length > 0 &&
     ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan.leftAlone.length === 0)) ||
-      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started separately${kept.some((vm) => world.hosts[world.vms[vm].lastHost].maintenance) ? ', once maintenance mode is stopped' : ''}.`);
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started separately.`);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
   const more = Object.values(world.jobs).some(({ endedAt }) => endedAt === null)
     ? 'The work in progress will interrupt more machines.'
@@ -234,7 +239,7 @@ export const outlookFor = (
         plan.interrupted.length > plan.unnoticed.length
           ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}`
           : wereStarted(world, back)
-            ? `${who} ${back.length > 1 ? 'have' : 'has'} been started, and will be back ${within}.`
+            ? `${who} ${back.length > 1 ? 'are' : 'is'} starting, and will be back ${within}.`
             : `${who} will be back automatically ${within}.`,
         ofKept,
       ),

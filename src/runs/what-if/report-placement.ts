@@ -46,8 +46,8 @@ export const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
 export const crowded = ({ hosts, vms }: World): Remark[] => {
   const { length } = Object.keys(vms);
   const host = Object.values(hosts).find((it) => it.cluster && length > 2 && it.vms.length === length);
-  return host && host.vms.every((vm) => !vms[vm].outage)
-    ? [{ title: `All ${formatCount(length)} machines now run on ${host.name}.`, detail: '' }]
+  return host && host.vms.some((vm) => !vms[vm].outage)
+    ? [{ title: `All ${formatCount(length)} machines are now on ${host.name}.`, detail: '' }]
     : [];
 };
 
@@ -56,7 +56,7 @@ export const evicted = (world: World): Remark[] =>
     why === 'evicted' && !end
       ? {
           title: `${world.hosts[host].name} has been evicted.`,
-          detail: 'Its cluster has one node fewer to fail over to.',
+          detail: 'No machine can fail over to it until it is added again.',
         }
       : [],
   );

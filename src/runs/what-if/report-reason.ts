@@ -20,11 +20,16 @@ export const wonAlone = (
 ): string => {
   const chain = chainOf(world.history, outage?.because ?? 0);
   const [host, loser] = [chain.at(0)?.ids.host, chain.findLast(({ ids }) => ids.host)?.ids.host];
+  const site = loser && world.hosts[loser]?.site;
+  if (site && chain[0].data?.kind === 'siteLinkLoss' && chain.some(({ kind }) => kind === 'quorumLost'))
+    return `The nodes in ${nameIn(world)(site)} lost quorum, and stopped their machines.`;
   const hasWon =
     chain.at(0)?.data?.kind === 'partition' &&
     (chain.some(({ kind }) => kind === 'quorumLost' || kind === 'diskFenced') ||
       world.clusters[world.hosts[host!]?.cluster ?? 'cluster:0']?.nodes.length === 2) &&
-    !facts.some(({ kind }) => kind === 'clusterDown');
+    !facts.some(
+      ({ kind, at }) => kind === 'clusterDown' && chain[0].at <= at && at < outage!.from + MINUTE / 2,
+    );
   return hasWon && host && loser && host !== loser
     ? `${nameIn(world)(host)} kept quorum, so it was the machines on ${nameIn(world)(loser)} that went down.`
     : '';

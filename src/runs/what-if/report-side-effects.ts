@@ -73,6 +73,23 @@ const missingVotes = (world: World, { id, ids }: Fact): string => {
 const isHarmless = ({ at }: Fact, failures: readonly VmOutage[]): boolean =>
   failures.every(({ from, to }) => at + 2 * MINUTE <= from || (to !== null && to <= at));
 
+const cannotReplicate = ({ arrays, faults, hosts, nextId, sites, vms }: World): boolean => {
+  if (Object.values(arrays).some(({ down, replication }) => !down && replication?.interrupted)) return true;
+  if (nextId.replica === undefined) return false;
+  const isCut =
+    Object.keys(sites).length === 2 &&
+    Object.values(faults).some(({ fault }) => fault.kind === 'siteLinkLoss');
+  const replicated = Object.values(vms).filter(({ replica }) => replica);
+  return (
+    replicated.length > 0 &&
+    replicated.every(
+      ({ replica, lastHost }) =>
+        hosts[replica!.host]?.power.kind !== 'on' ||
+        (isCut && hosts[replica!.host].site !== hosts[lastHost]?.site),
+    )
+  );
+};
+
 /** Hosts notice the loss of a path within this time. Looking for longer would slow down a large report. */
 const FREEZES_WITHIN_MS = 10_000;
 
@@ -84,7 +101,7 @@ export class SideEffects {
   readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
 
   #last: Fact | undefined;
-  /** The times in which an array could not replicate. */
+  /** The times in which nothing could be replicated. */
   readonly #gaps: { fault: Fact; from: SimMs; to: SimMs | null }[] = [];
 
   constructor(world: World) {
@@ -100,9 +117,7 @@ export class SideEffects {
     const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
     this.#last = last;
     const gap = this.#gaps.at(-1);
-    const isCut = Object.values(this.#world.arrays).some(
-      ({ down, replication }) => !down && replication?.interrupted,
-    );
+    const isCut = cannotReplicate(this.#world);
     if (last && isCut && gap?.to !== null) this.#gaps.push({ fault: last, from: now, to: null });
     if (!isCut && gap?.to === null) gap.to = now;
     const open = this.#freezes.find(({ ms }) => ms === null);

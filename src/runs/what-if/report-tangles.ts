@@ -62,9 +62,9 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
 const isHitBy = ({ origins, others }: Group, { root }: Group): boolean =>
   [...origins, ...others].some(({ id }) => id === root.id);
 
-/** One machine had been down for long when the other cause came, and is back. */
+/** One machine had been down for long when the other cause came, and is back, or was only moved by it. */
 const isOld = (it: Group, other: Group): boolean =>
-  it.outages.length === 1 && it.to < Infinity && other.root.at - it.from > 5 * MINUTE;
+  it.outages.length === 1 && (it.to < Infinity || other.isPlanned) && other.root.at - it.from > 5 * MINUTE;
 
 /** A fault has hit planned work. */
 const isSpoiled = ({ root, origins, others, isPlanned }: Group): boolean =>
@@ -79,6 +79,7 @@ const areTangled = (a: Group, b: Group): boolean => {
   if (a.isPlanned || b.isPlanned)
     return (
       Math.min(a.outages.length, b.outages.length) > 1 &&
+      Math.min(a.to, b.to) - Math.max(a.from, b.from) > MINUTE &&
       (Math.abs(a.from - b.from) < 5 * MINUTE ||
         (a.to === Infinity &&
           [...a.outages, ...b.outages].some(({ to, planned }) => planned && to !== null))) &&

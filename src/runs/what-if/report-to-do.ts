@@ -1,4 +1,4 @@
-/** What is left to do at the end of a report in which no machine waits for a recovery. */
+/** What is left to do at the end of a report . */
 import type { World } from '../../engine/kernel/world.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { repairText, actionText } from '../../domain/diagnosis/plan-text.ts';
@@ -32,8 +32,8 @@ const failedBackups = (world: World): string[] =>
     jobs.at(-1)!.state === 'failed' && Object.hasOwn(world.vms, vm) ? world.vms[vm].name : [],
   );
 
-/** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What needs no repair comes first. */
-export const toDoIn = (world: World): string => {
+/** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What needs no repair comes first, and what `recovery` has is left out. */
+export const toDoIn = (world: World, recovery = ''): string => {
   const [words, warnings, backups] = [wordsIn(world), warningsIn(world), failedBackups(world)];
   const faults = Object.values(world.faults).map(({ fault }) => fault);
   const busy = new Set(
@@ -48,7 +48,9 @@ export const toDoIn = (world: World): string => {
       repairs.length > 0 || faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
     return { text: actionText(action, words), waits };
   });
-  const stale = warnings.filter(({ action }) => action?.name === 'resyncVmReplication');
+  const stale = warnings.filter(
+    (it) => it.kind === 'replica' && (it.why === 'needsResync' || it.action?.name === 'resyncVmReplication'),
+  );
   const tasks = [
     ...new Set([
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
@@ -57,12 +59,17 @@ export const toDoIn = (world: World): string => {
         .map((it) => repairText(it, words)),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
       ...(stale.length > 0 ? ['Resynchronize the replicas that are behind'] : []),
+      ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
+        ? ['Run the update again']
+        : []),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
     ]),
-  ].map(lowered);
+  ]
+    .map(lowered)
+    .filter((task) => ![' ', ',', '.', ';'].some((end) => recovery.includes(task + end)));
   const named =
     tasks.length > MOST_TASKS
       ? [...tasks.slice(0, MOST_TASKS - 1), `${tasks.length - MOST_TASKS + 1} more tasks`]
       : tasks;
-  return tasks.length > 0 ? `Still to do: ${clauses(named)}.` : '';
+  return tasks.length > 0 ? `${recovery ? 'Also' : 'Still'} to do: ${clauses(named)}.` : '';
 };

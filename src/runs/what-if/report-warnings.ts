@@ -174,7 +174,9 @@ export const unprotectedIn = (
       ? Number.MAX_SAFE_INTEGER
       : (byRoot.get(id)?.length ?? 0) +
         (openRoots.has(id) ? failures.length : 0) +
-        (['arrayDown', 'siteLoss', 'controllerFailover'].includes(String(data?.kind)) ? 0.25 : 0) +
+        (['arrayDown', 'siteLoss', 'controllerFailover', 'nodePowerLoss'].includes(String(data?.kind))
+          ? 0.25
+          : 0) +
         (data?.kind === 'lunFill' && !world.luns[ids.lun!]?.vms.length
           ? -0.5
           : OF_PARTS.has(data?.kind)
@@ -295,7 +297,7 @@ export const unprotectedIn = (
           PASSING.has(it.kind) && !reasons.has(idOf(it)) && clusters.every(({ component }) => component),
       ),
     ),
-    ...(risks.length === 0 ? [...crowded(world), ...evicted(world)] : []),
+    ...(risks.every(({ loss }) => !loss) ? [...crowded(world), ...evicted(world)] : []),
     ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];
   const worst = all.find(({ risk }) => risk);
@@ -315,10 +317,6 @@ export const unprotectedIn = (
         event: first.id,
         at: first.at,
         text: first.text,
-
-        isReason: risks
-          .slice(0, 1)
-          .some(({ told }) => told.some(({ causes }) => causes.some(({ id }) => id === first.id))),
       }),
     ),
   };

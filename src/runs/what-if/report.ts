@@ -4,12 +4,12 @@ import { rootOf } from '../../engine/answers/incident-list.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
-import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
+import { SECOND, type SimMs } from '../../domain/units.ts';
 import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
 import { hasTurned } from '../../engine/answers/outage-origin.ts';
-import { sumOf, clamp } from '../../format/numbers.ts';
+import { sumOf } from '../../format/numbers.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import { plansOf, type History } from './history.ts';
@@ -102,10 +102,7 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
   const isAlike = (it: Counted) =>
-    (it.planned === planned || (to === null && !planned)) &&
-    (it.to === null) === (to === null) &&
-    Math.abs(it.from - from) < (to === null ? clamp(ms / 20, SECOND, MINUTE / 2) : SECOND) &&
-    (to === null || it.to === to);
+    it.planned === planned && Math.abs(it.from - from) < SECOND && it.to === to;
   const names = outages.filter(isAlike).map(({ vm }) => nameIn(world)(vm));
   return { names, from, ms, planned, isOpen: to === null };
 };
@@ -178,7 +175,10 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   );
   const services = servicesDownIn(world, outages);
   const { outlook, needsOnlyStarts } = outlookFor(world, down, plan);
-  const toDo = down.length + frozenIn(world).size === 0 ? toDoIn(world) : '';
+  const recovery = sentences(
+    outlook,
+    !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
+  );
   const served = new Set<string>([
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
@@ -214,6 +214,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     tangles,
     longestOutage: longestOf(world, noticed),
+    longestFailure: longestOf(world, failures),
     ...plannedIn(
       world,
       noticed.filter((it) => !tangled.has(eventOf(world, it))),
@@ -223,13 +224,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     blocker,
     delay,
     needsOnlyStarts,
-    outlook:
-      toDo ||
-      sentences(
-        !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
-        outlook,
-      ),
-    listsRepairs: toDo !== '',
+    outlook: sentences(recovery, toDoIn(world, recovery)),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     failedJob: failedJobIn(run),

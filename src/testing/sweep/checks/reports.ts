@@ -91,11 +91,10 @@ const ofWorstOutage = ({ told, text, rows }: Case): string[] => {
   }
   if (least <= 2 * SECOND) return [];
   const { ms = 0, isOpen = false } = told.longestOutage ?? {};
-  return differs(
-    'worst outage',
-    text.figures[0].value,
-    (isOpen ? formatElapsed : formatDuration)(clamp(ms, least, most)),
-  );
+  const [{ value, caption }] = text.figures;
+  const worst = (isOpen ? formatElapsed : formatDuration)(clamp(ms, least, most));
+  // Beside a larger failure, planned downtime is in the caption.
+  return told.longestOutage?.planned && caption.endsWith(worst) ? [] : differs('worst outage', value, worst);
 };
 
 /** These discard work without saying how much, so the worst loss can be larger than any that an event has. */

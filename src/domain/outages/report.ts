@@ -165,6 +165,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     cause: string;
   } | null;
 
+  degradedNow: string[];
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */
   services: {
     name: string;

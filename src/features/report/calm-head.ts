@@ -26,12 +26,11 @@ const survivedTexts = (report: Report): (string | false)[] => {
   const none =
     (planned ?? freeze) || services.length > 0 ? 'No virtual machine failed' : 'No machine had an outage';
   const [site, open, risks] = [clauses(report.pastSiteLosses), openFaults.at(0), riskTexts(report)];
-  if (site && !open?.isSite)
-    return [
-      `${none}, although ${site}.`,
-      protectionText(report) ||
-        (unprotected.length === 0 && !report.outlook ? 'Nothing is left to repair.' : ''),
-    ];
+  const worst = unprotected.at(0);
+  const remaining = worst
+    ? sentences(worst.title, worst.detail)
+    : pastFaults.length > 0 && !report.outlook && 'Nothing is left to repair.';
+  if (site && !open?.isSite) return [`${none}, although ${site}.`, protectionText(report) || remaining];
   if (risk?.isOfData) return [`${none}.`];
   if (nextLoss?.why && !open?.isSite && !risk)
     return [
@@ -44,16 +43,14 @@ const survivedTexts = (report: Report): (string | false)[] => {
       `${none}, but ${open.state}.`,
       ...risks,
       risks.length === 0 && (unprotected.find(({ title }) => title === sentence(open.state))?.detail ?? ''),
+      risks.length === 0 && openFaults.every(({ state }) => sentence(state) !== worst?.title) && remaining,
     ];
-  const [past, worst] = [clauses(pastFaults), unprotected.at(0)];
+  const past = clauses(pastFaults);
   const isLong = pastFaults.length > 1 && past.length > LONGEST_CAUSES;
   return [
     `${none}${past && `, although ${isLong ? `${pastFaults.length} faults occurred` : past}`}.`,
     isLong && pastFaults.length <= 3 ? sentence(past) : '',
-    protectionText(report) ||
-      (worst
-        ? sentences(worst.title, worst.detail)
-        : past && !report.outlook && 'Nothing is left to repair.'),
+    protectionText(report) || remaining,
     !past && !planned && report.machines.length > 0
       ? `Live migration moved ${who(report.machines.map(({ name }) => name))}.`
       : '',

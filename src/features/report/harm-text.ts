@@ -98,18 +98,19 @@ export const otherText = (harm: Harm, worst: { at: SimMs; ms: SimMs } | null, { 
       : worst.at + worst.ms > harm.at
         ? 'another'
         : 'a later';
-  const blow = harm.cause && harm.setbacks?.find(({ isOfLongest }) => isOfLongest);
+
+  const blow = harm.cause && harm.names.length > 1 && harm.setbacks?.find(({ isOfLongest }) => isOfLongest);
   return `In ${when} outage, ${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}${blow ? `, and then ${blow.text}` : ''}.`;
 };
 
 /** Counts all machines that are down, where some have failed and planned work has stopped others. */
-export const mixedText = ({ harms: [{ names }], machines, vms }: Report, cause: string): string => {
+export const mixedText = ({ harms: [{ names }], machines, stopped, vms }: Report, cause: string): string => {
   const { length } = machines.filter(({ lastBackAt }) => lastBackAt === null);
-  return `${countOf(length, vms)} are down: ${partText({ names, cause })}, and ${formatCount(length - names.length)} because of planned work`;
+  return `${countOf(length, vms)} are down: ${partText({ names, cause })}, and ${length - names.length === 1 ? stopped!.names[0] : formatCount(length - names.length)} because of planned work`;
 };
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {
   const [first, second] = twins.toSorted((a, b) => a.at - b.at);
   const hit = countOf(new Set([...first.names, ...second.names]).size, all);
-  return `${hit} were down for up to ${formatDuration(Math.max(first.ms, second.ms))}, in two outages: ${first.cause}, and later ${second.cause}${first.cause === second.cause ? ' again' : ''}`;
+  return `${hit} were down for up to ${formatDuration(Math.max(first.ms, second.ms))} at a time, in two outages: ${first.cause}, and later ${second.cause}${first.cause === second.cause ? ' again' : ''}`;
 };

@@ -93,13 +93,19 @@ export const degradedText = (report: Report): string | false => {
   );
 };
 
+/** Says what machines that are down mean for users, if no service is down. */
+export const weakenedText = ({ services, degradedNow: names }: Report): string | false =>
+  names.length > 0 &&
+  services.every(({ isOpen }) => !isOpen) &&
+  sentence(`${named(names)} ${is(names)} still available, but degraded`);
+
 /** Planned downtime that continues: the headline, why, and what users lack. */
 export const stoppedTexts = (report: Report) => [
   stoppedText(report),
   shortened(report.blocker) || report.stopped?.why,
   report.services.some(({ isOpen }) => isOpen)
     ? servicesText(report)
-    : report.degraded?.isOpen && degradedText(report),
+    : report.frozen.length === 0 && weakenedText(report),
 ];
 
 /** Why services were down for longer than the machines of an outage. */

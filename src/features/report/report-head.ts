@@ -11,6 +11,7 @@ import {
   servicesText,
   reconnectText,
   degradedText,
+  weakenedText,
 } from './head-services.ts';
 import {
   delayText,
@@ -31,7 +32,7 @@ import { otherText, harmText, joined, twinsText, mixedText } from './harm-text.t
 import { protectionText, lostSiteText } from './head-protection.ts';
 import { sentences, clauses, firstSentence } from '../../domain/diagnosis/wording.ts';
 import type { Report, Harm, PlannedDowntime } from '../../domain/outages/report.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { listed } from '../../domain/text/listed.ts';
 
 /** In letters: three lines. */
@@ -89,7 +90,8 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
       ({ isOfLongest, event }) => isOfLongest && openFaults.some((it) => it.event === event),
     );
   const failed = lasting ? { ...head, cause: `${head.cause}, and then ${lasting.text}` } : head;
-  const isNamed = failed.causes.length === 1 && failed.cause !== '' && failed.cause.length < LONGEST_CAUSES;
+  const isNamed =
+    failed.causes.length === 1 && failed.cause !== '' && failed.cause.length < 0.7 * LONGEST_CAUSES;
   const down = `${report.stopped ? mixedText(report, isNamed ? failed.cause : 'a failure') : harmText(failed, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`;
   const texts = othersIn(others, head, report);
   const freezesMore = frozen.length > head.names.length;
@@ -102,6 +104,10 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
     `${down}${texts[0]}`.length < LONGEST_HEADLINE;
   const freeze = `${frozen.length > 2 ? 'Another ' : ''}${frozenText(report).at(0)}`;
 
+  const returned =
+    rest
+      .find(({ event, importance }) => event === head.event && importance === 'outage')
+      ?.names.filter((it) => !head.names.includes(it) && !report.stopped?.names.includes(it)).length ?? 0;
   const site = openFaults.find(({ isSite, event }) => isSite && others.some((it) => it.event === event));
   return [
     sentences(down, isShared ? texts[0] : freezesMore && freeze),
@@ -112,6 +118,9 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
       `${report.stopped.names.length > 2 && !isNamed ? 'The other ' : ''}${stoppedText({ ...report, blocker: '', vms: 0 })}`,
 
     ...whyTexts(head, report),
+    !head.back &&
+      returned > 0 &&
+      `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
     ...courseOf(lasting ? { ...head, causes: [...head.causes, lasting.event] } : head, report.repair, report),
     shortened(report.blocker) || (head.causes.includes(report.delay?.event ?? -1) && delayText(report)),
     head.isUnreachable &&
@@ -120,13 +129,18 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
       !report.stopped &&
       'The machines are running, but users cannot reach them.',
 
-    missedText(report),
+    missedText(report) || (frozen.length === 0 && weakenedText(report)),
     worstService(report)?.cause && servicesText(report),
     frozen.length > 0 &&
-      sentences(!freezesMore && freeze, (freezesMore || !report.blocker) && firstSentence(report.whyFrozen)),
+      sentences(
+        !freezesMore && freeze,
+        (freezesMore ? firstSentence(report.blocker) !== firstSentence(report.whyFrozen) : !report.blocker) &&
+          firstSentence(report.whyFrozen),
+      ),
     ...(isShared ? [] : texts),
     report.planned &&
-      report.planned.ms * report.planned.names.length > head.ms * head.names.length &&
+      (report.planned.ms * report.planned.names.length > head.ms * head.names.length ||
+        report.planned.names.length > 2 * head.names.length) &&
       plannedAside(report.planned),
     site && sentence(site.state),
     lostSiteText(report),
@@ -142,12 +156,16 @@ const worseThan = (head: Harm, report: Report) => {
   if (
     stopped &&
     (blocker ||
-      stopped.names.length + stopped.back > 2 * head.names.length ||
+      stopped.names.length + stopped.back / 2 > head.names.length ||
       (stopped.names.length > 1 && stopped.ms * stopped.names.length > head.size) ||
       (stopped.names.length >= head.names.length && services.some(({ isOpen }) => isOpen)))
   )
     return { at: stopped.from, ms: stopped.ms, texts: stoppedTexts(report) };
-  if (service && (service.needsRepair || (service.cause && service.ms > 2 * (longestOutage?.ms ?? 0))))
+  if (
+    service &&
+    ((service.isOpen && service.cause && !service.reconnects) ||
+      (service.cause && service.ms > 2 * (longestOutage?.ms ?? 0)))
+  )
     return { at: service.from, ms: service.ms, texts: [servicesText(report), stoppedText(report)] };
   // Planned work that went wrong can cost far more than the failure.
   if (

@@ -24,11 +24,11 @@ const DATE = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UT
 const lengthText = ({ ms, isOpen }: NonNullable<Report['longestOutage']>): string =>
   (isOpen ? formatElapsed : formatDuration)(ms);
 
-/** One machine that was stopped on purpose must not hide a failure of many. */
+/** A machine that was stopped on purpose must not hide a failure. */
 const failureFigure = ({ longestOutage: all, longestFailure: failure, harms }: Report): Figure | null =>
-  all?.planned && failure && harms[0].names.length > all.names.length
+  all?.planned && failure && failure.ms > LONGEST_PAUSE_MS && harms[0].names.length >= all.names.length
     ? {
-        label: 'Longest unplanned outage',
+        label: 'Longest failure of a machine',
         value: lengthText(failure),
         caption: `${failure.isOpen ? 'so far; ' : ''}planned: ${lengthText(all)}`,
         isBad: true,

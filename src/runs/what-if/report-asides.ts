@@ -1,5 +1,4 @@
 /** The facts of a history that are no outage: faults that are over, booting hosts, failed jobs and frozen I/O. */
-import { explainObstacle } from '../../domain/diagnosis/obstacle-text.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { Fact } from '../../domain/facts.ts';
@@ -84,8 +83,8 @@ export const whyFrozen = (world: World): string => {
   const { stalled } = diagnose(world);
   if (stalled.length === 0) return '';
   const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
-  const { vms, blocker } = stalled[0];
+  const { blocker } = stalled[0];
   if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'takeover')
     return sentences(reason, thawText(world));
-  return sentences(reason, ...new Set([next, explainObstacle(vms, blocker, wordsIn(world)).next]));
+  return sentences(reason, next);
 };

@@ -22,7 +22,7 @@ import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
 import { areUnreachable } from './report-reason.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { standingAt, bootingAt, hostsAwayAt, pathlessAt } from './report-weakened.ts';
+import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter } from './report-weakened.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -175,6 +175,7 @@ export const harmsOf = (
         (it) => it,
       ),
     ].flatMap(([fact, { length }]) => (3 * length > sample.length ? fact : []));
+    if (root?.ids.host) shared.push(...cutsAfter(world, root, sample, facts));
     const contributing = [
       ...new Set([
         ...older,

@@ -21,6 +21,7 @@ import { strandedBy } from './report-stranded.ts';
 import { reachesWitness } from '../../engine/cluster/quorum/witness-reach.ts';
 import { votersOf } from '../../domain/clusters/votes.ts';
 import { withSeed } from '../../engine/engine.ts';
+import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
 
 /** `risk` and `loss` are what the head can say about it. */
 export type Line = Remark & { risk?: Report['risk']; loss?: Report['nextLoss'] };
@@ -40,7 +41,14 @@ export const lineOf = (it: Warning, words: Words) => ({
         ? 'is not back online yet'
         : it.causes.some((fact) => faultOf(fact) === 'witnessDiskFail') && !it.isRepaired
           ? 'has failed'
-          : 'is offline',
+          : sentences(
+              'is offline',
+              ...it.repairs
+                .flatMap(({ fault }) =>
+                  fault.kind === 'networkDown' ? `without ${networkPhrase(words.nameOf(fault.network))}` : [],
+                )
+                .slice(0, 1),
+            ),
     ...(it.repairs.length === 0 &&
       it.retryAt !== null && {
         gist: 'is not back online yet',
@@ -155,7 +163,15 @@ const lossIn = (
     .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
     .filter(
       (it) =>
-        isMissing(world, it, id, isOfVotes) && !(isSplit && PASSING.has(it.kind) && it.causes.some(faultOf)),
+        isMissing(world, it, id, isOfVotes) &&
+        !(
+          isSplit &&
+          PASSING.has(it.kind) &&
+          (it.causes.some(faultOf) ||
+            Object.values(world.faults).some(
+              ({ fault }) => fault.kind === 'partition' && 'host' in it && fault.host === it.host,
+            ))
+        ),
     )
     .slice(0, 3);
   const alike = Map.groupBy(

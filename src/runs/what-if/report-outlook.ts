@@ -52,7 +52,7 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
 };
 
 const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
-  if (fault.kind === 'lunLost') return world.vms[vm].luns.includes(fault.lun);
+  if (fault.kind === 'lunLost' || fault.kind === 'lunFill') return world.vms[vm].luns.includes(fault.lun);
   if (fault.kind === 'hostStorageLoss')
     return fault.host === host && Boolean(obstacleOn(world, world.vms[vm], host));
   return (
@@ -202,7 +202,7 @@ export const outlookFor = (
       ? backAloneMs(world, down, Math.max(plan.backAt + MINUTE, world.now + SOON_MS))
       : [];
   const alone = down.filter((_, i) => ends[i] < Infinity);
-  const isOptional = alone.length === down.length;
+  const isOptional = alone.length === down.length && plan.spared.length === 0;
   if (isOptional && Math.max(...ends) <= plan.backAt + MINUTE - world.now)
     return {
       outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(Math.max(...ends))}.`,
@@ -210,6 +210,7 @@ export const outlookFor = (
     };
   const hasRest =
     alone.length > 0 &&
+    alone.length < down.length &&
     down.every((vm) => !world.vms[vm].outage!.planned) &&
     (alone.length > 2 || plan.steps.every(({ name }) => name !== 'moveGroup')) &&
     !plan.steps.some(({ args, fault }) =>
@@ -228,7 +229,7 @@ export const outlookFor = (
   const ofKept =
     kept.length > 0 &&
     ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan.leftAlone.length === 0)) ||
-      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started separately.`);
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started manually.`);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
   const more = Object.values(world.jobs).some(({ endedAt }) => endedAt === null)
     ? 'The work in progress will interrupt more machines.'
@@ -255,7 +256,7 @@ export const outlookFor = (
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${plan.interrupted.length > plan.unnoticed.length ? `${more} All` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
+      `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

@@ -113,3 +113,8 @@ export const serverRepairsIn = (world: World, services: Report['services']): str
   );
   return names.length > 0 ? `To restore ${listed(names)}, ${clauses(steps)}.` : '';
 };
+
+export const degradedNowIn = (world: World): string[] =>
+  atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
+    spans.some(({ kind, to }) => kind === 'degraded' && to === null) ? of : [],
+  );

@@ -61,7 +61,8 @@ const missingVotes = (world: World, { id, ids }: Fact): string => {
   if (last && world.hosts[last].power.kind === 'on') return '';
   const { clusters } = diagnoseAmong(world, { clusters: troubledClusters(world), vms: new Set(), luns: [] });
   const found = clusters.find(({ cluster }) => cluster === ids.cluster);
-  if (!found?.stop || found.sides.length !== 1 || found.total === 1) return '';
+  if (!found?.stop || found.sides.length > 1 || (found.sides.length === 0 && !last) || found.total === 1)
+    return '';
   const hosts = found.absent.flatMap(({ host }) =>
     world.hosts[host].power.kind === 'on' ? [] : world.hosts[host].name,
   );

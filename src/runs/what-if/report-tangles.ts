@@ -42,13 +42,15 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
     .flatMap(([event, outages]) => {
       const [root, sample] = [factOf(world.history, event), outages.slice(0, MOST_EXPLAINED)];
       if (!root) return [];
+      const origins = sample.flatMap((it) => originOf(it).slice(0, 1));
       return {
         root,
         outages,
         from: Math.min(...outages.map(({ from }) => from)),
         to: Math.max(...outages.map(({ to }) => to ?? Infinity)),
         isPlanned: outages.every(({ planned }) => planned),
-        origins: sample.flatMap((it) => originOf(it).slice(0, 1)),
+        // The move of one machine is no cause of the failure of many.
+        origins: origins.length === 1 && outages.length > 8 ? [] : origins,
         others: sample
           .map((it) => explain(it))
           .flatMap(({ circumstances, setbacks }) => [

@@ -7,6 +7,8 @@ import { urgencyAmong, isOfSite } from '../../engine/answers/recovery/plays.ts';
 import { clauses, lowered } from '../../domain/diagnosis/wording.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { absencesIn } from '../../engine/answers/absences.ts';
+import { allFacts } from '../../engine/kernel/history.ts';
 
 const MOST_TASKS = 4;
 
@@ -39,7 +41,12 @@ export const toDoIn = (world: World, recovery = ''): string => {
   const busy = new Set(
     Object.values(world.jobs).flatMap(({ host, endedAt }) => (endedAt === null && host) || []),
   );
-  const actions = warnings.flatMap(({ action, repairs }) => {
+  const actions = warnings.flatMap((warning) => {
+    const { repairs } = warning;
+    const action =
+      warning.kind === 'paused' && warning.now === 'away'
+        ? { name: 'resumeNode' as const, args: { host: warning.host } }
+        : warning.action;
     if (!action || !ROUTINE.has(action.name) || (repairs.length > 0 && action.name === 'startClusterService'))
       return [];
     const host = 'host' in action.args && action.args.host;
@@ -58,7 +65,12 @@ export const toDoIn = (world: World, recovery = ''): string => {
         .toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a))
         .map((it) => repairText(it, words)),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
-      ...(stale.length > 0 ? ['Resynchronize the replicas that are behind'] : []),
+      ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) =>
+        why === 'evicted' && !end && !busy.has(host)
+          ? `Add ${words.nameOf(host)} or another host to the cluster`
+          : [],
+      ),
+      ...(stale.length > 0 ? [`Resynchronize the replicas${faults.length > 0 ? ' afterward' : ''}`] : []),
       ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
         ? ['Run the update again']
         : []),

@@ -3,11 +3,12 @@ import type { Fact } from '../../domain/facts.ts';
 import { faultOf, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { chainOf } from '../../engine/kernel/history.ts';
+import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { repairBefore } from './report-endings.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import type { HostId } from '../../domain/ids.ts';
+import type { VmOutage } from './replay.ts';
 
 /** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
 export const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
@@ -59,4 +60,21 @@ export const pathlessAt = ({ hosts }: World, root: Fact, facts: readonly Fact[])
       it.ids.host !== root.ids.host &&
       hosts[it.ids.host!]?.cluster === hosts[root.ids.host!]?.cluster &&
       root.id < (repairBefore([], it, facts)?.id ?? Infinity),
+  );
+
+/** The cuts of the hosts of these outages that came while the cluster was deciding about `root`, and so share its events. */
+export const cutsAfter = (
+  { history }: World,
+  root: Fact,
+  outages: readonly VmOutage[],
+  facts: readonly Fact[],
+): Fact[] =>
+  facts.filter(
+    (it) =>
+      faultOf(it) === 'partition' &&
+      it.id > root.id &&
+      it.ids.host !== root.ids.host &&
+      outages.some(
+        ({ because, from }) => it.at <= from && factOf(history, because)?.ids.host === it.ids.host,
+      ),
   );

@@ -29,7 +29,7 @@ import { isAction, isNotable, isTold, momentText } from '../../engine/answers/mo
 import type { World } from '../../engine/kernel/world.ts';
 import { plannedIn } from './report-planned.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { servicesDownIn, degradedIn, serverRepairsIn } from './report-services.ts';
+import { servicesDownIn, degradedIn, serverRepairsIn, degradedNowIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { wonAlone, reasonFor } from './report-reason.ts';
@@ -230,6 +230,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     failedJob: failedJobIn(run),
     starting: startingIn(run),
     degraded: degradedIn(world, outages),
+    degradedNow: degradedNowIn(world),
     pastFaults: pastFaultsIn(world, facts.filter(faultOf)),
     pastSiteLosses: pastSiteLossesIn(run, harms),
     services,

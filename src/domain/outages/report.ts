@@ -127,6 +127,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first: what is still down, the lost work, and the three failures with the most downtime. */
   harms: Harm[];
   tangles: Tangle[];
+  /** How many machines are down at the end, without those in the pause of a live migration. */
+  down: number;
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
   longestFailure: Report['longestOutage'];
   /** The planned downtime that continues, and the longest other one. */
@@ -157,13 +159,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
-  degraded: {
-    names: string[];
-    from: SimMs;
-    ms: SimMs;
-    isOpen: boolean;
-    cause: string;
-  } | null;
+  degraded: { names: string[]; ms: SimMs; isOpen: boolean; cause: string } | null;
 
   degradedNow: string[];
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */

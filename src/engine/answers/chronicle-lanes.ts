@@ -15,7 +15,7 @@ import { formatCount, formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
 import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
-import { chainOf } from '../kernel/history.ts';
+import { chainOf, factOf, allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { absencesIn, type Absence } from './absences.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
@@ -109,10 +109,13 @@ const isPause = ({ planned, from, to }: AnyOutage): boolean =>
 /** Where the machine ran when it went down; where it is, or else began, if no event says so. */
 const hostOf = (
   { history, migrations, vms }: World,
-  { vm, because, to }: AnyOutage,
+  { vm, because, from, to }: AnyOutage,
   homes: Homes,
 ): HostId | undefined => {
-  const ids = chainOf(history, because).findLast((it) => it.ids.vm === vm && it.ids.host)?.ids;
+  // A move that became a failure keeps only the cause of that failure.
+  const hasTurned = (factOf(history, because)?.at ?? 0) > from;
+  const events = hasTurned ? allFacts(history).filter(({ at }) => at === from) : chainOf(history, because);
+  const ids = events.findLast((it) => it.ids.vm === vm && it.ids.host)?.ids;
   return (
     (ids?.migration && migrations[ids.migration]?.from) ??
     ids?.host ??
@@ -147,7 +150,11 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
   );
   const countOf = (own: readonly AnyOutage[]) => new Set(own.map(({ vm }) => vm)).size;
   const named = Map.groupBy(levels.find(({ size }) => size <= MOST.machines) ?? levels[2], ([where, own]) =>
-    countOf(own) === 1 && !isPause(own[0]) ? nameOf(own[0].vm) : `${formatCount(countOf(own))} ${where}`,
+    countOf(own) === 1 &&
+    !isPause(own[0]) &&
+    !(own[0].planned && outages.some(({ vm, planned }) => vm === own[0].vm && !planned))
+      ? nameOf(own[0].vm)
+      : `${formatCount(countOf(own))} ${where}`,
   );
   return Array.from(named, ([name, groups]) => ({
     name,
@@ -255,7 +262,7 @@ export const lanesOf = (
   const rows = services.map(({ of, spans: all }) => {
     const spans = all.filter(
       ({ from, to, kind }) =>
-        (to ?? (kind === 'planned' ? world.now : Infinity)) - from > LONGEST_PAUSE_MS ||
+        (to ?? (kind === 'failure' ? Infinity : world.now)) - from > LONGEST_PAUSE_MS ||
         all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to)),
     );
     return { name: of, members: 1, spans, outages: wholeOutages(spans) };

@@ -94,7 +94,7 @@ function Available() {
     left > 0 && `${formatCount(left)} stopped after a failure`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
     waiting > 0 && `I/O paused on ${formatQuantity(waiting, 'machine')}`,
-    planned > 0 && `${formatCount(planned)} in planned downtime`,
+    planned > 0 && `${formatCount(planned)} ${failed + frozen > 0 ? 'planned' : 'in planned downtime'}`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
   ].filter(Boolean);
@@ -196,7 +196,8 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
 
 function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
   const isFrozen = useDerived(frozenOnly) > 0;
-  if (isFrozen)
+  const isAnyStopped = useDerived(hasStopped);
+  if (isFrozen && !isAnyStopped)
     return (
       <Figure name="Downtime cost" value="–" tone="zero">
         not counted while frozen

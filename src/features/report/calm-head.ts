@@ -4,11 +4,11 @@ import {
   frozenText,
   delayText,
   plannedText,
-  stoppedText,
   countOf,
   sentence,
   who,
   plannedAside,
+  besideFrozenText,
 } from './head-phrases.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { worstService, stoppedTexts, servicesText, degradedText, reconnectText } from './head-services.ts';
@@ -62,7 +62,7 @@ export const calmHead = (report: Report) => {
   const isBroken = chronicle.lanes.some(({ group, isOpen }) => group === 'Broken' && isOpen);
   const interrupted = planned && plannedText(planned, vms);
   const rest = [lostSiteText(report), protectionText(report)];
-  if (frozen.length > 0) return [...frozenText(report), stoppedText(report), servicesText(report)];
+  if (frozen.length > 0) return [...frozenText(report), besideFrozenText(report), servicesText(report)];
   if (stopped) {
     const [first, ...why] = stoppedTexts(report);
     const [site, protection] = rest;

@@ -104,10 +104,8 @@ export const otherText = (harm: Harm, worst: { at: SimMs; ms: SimMs } | null, { 
 };
 
 /** Counts all machines that are down, where some have failed and planned work has stopped others. */
-export const mixedText = ({ harms: [{ names }], machines, stopped, vms }: Report, cause: string): string => {
-  const { length } = machines.filter(({ lastBackAt }) => lastBackAt === null);
-  return `${countOf(length, vms)} are down: ${partText({ names, cause })}, and ${length - names.length === 1 ? stopped!.names[0] : formatCount(length - names.length)} because of planned work`;
-};
+export const mixedText = ({ harms: [{ names }], down, stopped, vms }: Report, cause: string): string =>
+  `${countOf(down, vms)} are down: ${partText({ names, cause })}, and ${down - names.length === 1 ? stopped!.names[0] : formatCount(down - names.length)} because of planned work`;
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {
   const [first, second] = twins.toSorted((a, b) => a.at - b.at);

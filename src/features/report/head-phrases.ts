@@ -70,3 +70,6 @@ export const plannedAside = (planned: PlannedDowntime): string =>
   planned.held
     ? `In addition, ${plannedText(planned)} ${firstSentence(planned.held)}`
     : `Separately, ${plannedText(planned)}`;
+
+export const besideFrozenText = (report: Report): string | null =>
+  report.stopped && `Besides the frozen ones, ${stoppedText(report)}`;

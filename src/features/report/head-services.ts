@@ -18,7 +18,7 @@ const named = (services: readonly string[]): string => {
 const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
   services.flatMap(({ name, isOpen, cause }) => (isOpen && !cause ? name : []));
 
-export const missedText = ({ services }: Report): string | false => {
+export const missedText = ({ services, degradedNow, down, vms }: Report): string | false => {
   const open = missedIn({ services });
 
   const reconnecting = services.flatMap(({ name, isOpen, reconnects }) => (isOpen && reconnects ? name : []));
@@ -26,6 +26,9 @@ export const missedText = ({ services }: Report): string | false => {
     open.length > 0 &&
     sentences(
       `Users are currently without ${named(open)}.`,
+      down === vms &&
+        degradedNow.length > 0 &&
+        `${listed(degradedNow, 3)} ${is(degradedNow)} still provided by a physical server.`,
       reconnecting.length > 0 && `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting.`,
     )
   );
@@ -84,10 +87,15 @@ export const servicesText = (report: Report): string | false => {
 
 export const degradedText = (report: Report): string | false => {
   if (!report.degraded) return false;
-  const { names, from, ms, isOpen, cause } = report.degraded;
-  const time = isOpen
-    ? `${names.length > 1 ? 'have' : 'has'} been degraded since ${minuteOf(report, from)}`
-    : `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
+  const { names, ms, isOpen, cause } = report.degraded;
+  if (isOpen)
+    return (
+      report.degradedNow.length > 0 &&
+      sentence(
+        `${named(report.degradedNow)} ${is(report.degradedNow)} degraded${cause && ` because ${cause}`}`,
+      )
+    );
+  const time = `${names.length > 1 ? 'were' : 'was'} degraded for ${names.length > 1 ? 'up to ' : ''}${formatDuration(ms)}`;
   return sentence(
     `${names.length > 1 ? listed(names, 3) : named(names)} ${time}${cause && ` because ${cause}`}`,
   );

@@ -27,6 +27,7 @@ import {
   is,
   fewOf,
   LONGEST_CAUSES,
+  besideFrozenText,
 } from './head-phrases.ts';
 import { otherText, harmText, joined, twinsText, mixedText } from './harm-text.ts';
 import { protectionText, lostSiteText } from './head-protection.ts';
@@ -108,9 +109,10 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
     rest
       .find(({ event, importance }) => event === head.event && importance === 'outage')
       ?.names.filter((it) => !head.names.includes(it) && !report.stopped?.names.includes(it)).length ?? 0;
+  const hasSite = !isShared && !freezesMore && `${down}${lostSiteText(report)}`.length < LONGEST_HEADLINE;
   const site = openFaults.find(({ isSite, event }) => isSite && others.some((it) => it.event === event));
   return [
-    sentences(down, isShared ? texts[0] : freezesMore && freeze),
+    sentences(down, isShared ? texts[0] : freezesMore ? freeze : hasSite && lostSiteText(report)),
     report.stopped &&
       !isNamed &&
       `Of these, ${failed.parts ? clauses(failed.parts.map(({ names, cause }) => `${fewOf(names)} went down after ${cause}`)) : `${fewOf(failed.names)} ${is(failed.names)} down${failed.cause && ` after ${failed.cause}`}`}.`,
@@ -143,7 +145,7 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
         report.planned.names.length > 2 * head.names.length) &&
       plannedAside(report.planned),
     site && sentence(site.state),
-    lostSiteText(report),
+    !hasSite && lostSiteText(report),
   ];
 };
 
@@ -151,7 +153,8 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
 const worseThan = (head: Harm, report: Report) => {
   const { frozen, stopped, planned, blocker, longestOutage, services, to } = report;
   const service = worstService(report);
-  if (frozen.length > 0) return { at: to, ms: 0, texts: frozenText(report) };
+  if (frozen.length > 0)
+    return { at: to, ms: 0, texts: [...frozenText(report), besideFrozenText(report), missedText(report)] };
   // Planned downtime is what is still down if it is stuck, is the larger outage, or has outlasted every failure and keeps users from working.
   if (
     stopped &&

@@ -30,7 +30,7 @@ const failureFigure = ({ longestOutage: all, longestFailure: failure, harms }: R
     ? {
         label: 'Longest failure of a machine',
         value: lengthText(failure),
-        caption: `${failure.isOpen ? 'so far; ' : ''}planned: ${lengthText(all)}`,
+        caption: `longest planned stop: ${lengthText(all)}`,
         isBad: true,
       }
     : null;
@@ -82,13 +82,12 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage, withoutService, machines, harms, to }: Report,
+  { services: down, chronicle, longestOutage, withoutService, machines, harms, down: stillDown }: Report,
   { total, currency, isComplete, perHour }: PeriodCost,
 ) => {
   // The pause of a live migration has a rate too, but only for a second.
   const isGrowing =
-    perHour > 0 &&
-    chronicle.lanes.some(({ group, bars }) => group === 'Services' && bars.some((bar) => bar.to === to));
+    perHour > 0 && machines.filter(({ lastBackAt }) => lastBackAt === null).length === stillDown;
   const rate = `now ${amountText(perHour, currency)} an hour`;
   const unpriced = [...new Set(down.flatMap(({ name, isUnpriced }) => (isUnpriced ? name : [])))];
   const services = unpriced.length === 1 ? unpriced[0] : formatQuantity(unpriced.length, 'service');

@@ -78,11 +78,13 @@ export const holdingText = (
   const alike = groups.flatMap(([it, own]) => {
     const other = it!.blocked.blocker;
     return it === finding ||
-      (it!.kind === finding.kind &&
-        blocker.kind === 'obstacle' &&
+      (blocker.kind === 'obstacle' &&
         other.kind === 'obstacle' &&
         ['lun', 'array', 'pool'].includes(blocker.obstacle.kind) &&
-        same(blocker.obstacle, other.obstacle))
+        (same(blocker.obstacle, other.obstacle) ||
+          ('lun' in blocker.obstacle &&
+            'lun' in other.obstacle &&
+            blocker.obstacle.lun === other.obstacle.lun)))
       ? own
       : [];
   });

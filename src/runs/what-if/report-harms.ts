@@ -22,7 +22,7 @@ import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
 import { areUnreachable } from './report-reason.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter } from './report-weakened.ts';
+import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter, pausedAt } from './report-weakened.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -261,6 +261,15 @@ export const harmsOf = (
         !world.hosts[ids.host!]?.cluster
       )
         states.push(`${nameOf(ids.host!)} was no longer in the cluster`);
+    if (
+      root?.ids.host &&
+      !root.ids.vm &&
+      !stop &&
+      states.length === 0 &&
+      outages[0].memory === 'lost' &&
+      outages[0].ms > LONGEST_FAILOVER_MS
+    )
+      states.push(...pausedAt(world, root, facts).map((host) => `${nameOf(host)} was paused`));
     const whole = sentences(cause, states.length > 0 && `while ${listed([...new Set(states)])}`);
     return {
       ...group,

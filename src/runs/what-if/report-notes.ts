@@ -26,11 +26,16 @@ const downtimeText = (world: World, own: readonly Counted[]): string => {
 
 /** In a tangle, only the count at a time is certain: the most that were down before the next cause, if that is more than before. */
 const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]): string => {
-  const until = Math.min(event.at + 5 * MINUTE, causes.find(({ at }) => at > event.at)?.at ?? Infinity);
+  const until = Math.min(
+    event.at + (event.kind === 'ordered' ? 5 * MINUTE : 0.75 * MINUTE),
+    causes.find(({ at }) => at > event.at)?.at ?? Infinity,
+  );
   const countAt = (at: SimMs) => outages.filter(({ from, to }) => from <= at && at < (to ?? Infinity)).length;
   // The effect of a cause just before may only now be showing.
   if (causes.some(({ at }) => at < event.at && event.at - at < MINUTE) && countAt(event.at - 1) === 0)
     return '';
+  // Planned work stops its machines one by one, while others come back.
+  if (event.kind === 'ordered' && countAt(event.at - 1) > 1) return '';
   const starts = new Set(outages.flatMap(({ from }) => (event.at <= from && from < until ? from : [])));
   const most = Math.max(0, ...Array.from(starts, countAt));
   return most > Math.max(1, countAt(event.at - 1))

@@ -166,6 +166,11 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
     : '';
 };
 
+const isInLostSite = ({ faults, hosts, vms }: World, vm: VmId): boolean =>
+  Object.values(faults).some(
+    ({ fault }) => fault.kind === 'siteLoss' && fault.site === hosts[vms[vm].lastHost].site,
+  );
+
 const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean => {
   const starts = new Map(
     allFacts(history).flatMap(({ kind, data, ids, at, cause }) =>
@@ -241,7 +246,7 @@ export const outlookFor = (
           ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}`
           : wereStarted(world, back)
             ? `${who} ${back.length > 1 ? 'are' : 'is'} starting, and will be back ${within}.`
-            : `${who} will be back automatically ${within}.`,
+            : `${who} will be back automatically ${within}${back.every((vm) => isInLostSite(world, vm)) ? ', in the other site' : ''}.`,
         ofKept,
       ),
       needsOnlyStarts: false,
@@ -251,12 +256,12 @@ export const outlookFor = (
       isOptional
         ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
-            `${alone.length > 2 ? `${formatCount(alone.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
-      `To recover${isOptional ? ' sooner' : hasRest ? ' all of them' : ''}, ${stepsText(stages, plan.at)}`,
+            `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
+      `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' both') : ''}, ${stepsText(stages, plan.at)}`,
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
+      `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

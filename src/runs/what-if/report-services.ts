@@ -96,13 +96,7 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
   const names = all.flatMap((it) =>
     (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
   );
-  return {
-    names,
-    from,
-    ms,
-    isOpen: to === null,
-    cause: outages.some(({ vm }) => vm === member) ? '' : cause,
-  };
+  return { names, ms, isOpen: to === null, cause: outages.some(({ vm }) => vm === member) ? '' : cause };
 };
 
 /** The recovery plan of the machines leaves these out. */
@@ -116,5 +110,9 @@ export const serverRepairsIn = (world: World, services: Report['services']): str
 
 export const degradedNowIn = (world: World): string[] =>
   atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
-    spans.some(({ kind, to }) => kind === 'degraded' && to === null) ? of : [],
+    spans.some(
+      ({ kind, from, to }) => kind === 'degraded' && to === null && world.now - from > LONGEST_PAUSE_MS,
+    )
+      ? of
+      : [],
   );

@@ -35,7 +35,7 @@ const failedBackups = (world: World): string[] =>
   );
 
 /** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What needs no repair comes first, and what `recovery` has is left out. */
-export const toDoIn = (world: World, recovery = ''): string => {
+export const toDoIn = (world: World, recovery = '', hasSteps = false): string => {
   const [words, warnings, backups] = [wordsIn(world), warningsIn(world), failedBackups(world)];
   const faults = Object.values(world.faults).map(({ fault }) => fault);
   const busy = new Set(
@@ -83,5 +83,5 @@ export const toDoIn = (world: World, recovery = ''): string => {
     tasks.length > MOST_TASKS
       ? [...tasks.slice(0, MOST_TASKS - 1), `${tasks.length - MOST_TASKS + 1} more tasks`]
       : tasks;
-  return tasks.length > 0 ? `${recovery ? 'Also' : 'Still'} to do: ${clauses(named)}.` : '';
+  return tasks.length > 0 ? `${hasSteps ? 'Also' : 'Still'} to do: ${clauses(named)}.` : '';
 };

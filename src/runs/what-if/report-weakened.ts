@@ -78,3 +78,15 @@ export const cutsAfter = (
         ({ because, from }) => it.at <= from && factOf(history, because)?.ids.host === it.ids.host,
       ),
   );
+
+/** The other nodes that could take no machine when a host failed. */
+export const pausedAt = (world: World, { id, ids }: Fact, facts: readonly Fact[]): HostId[] =>
+  absencesIn(world, facts).flatMap(({ why, host, begin, end }) =>
+    why === 'paused' &&
+    begin.id < id &&
+    id < (end?.id ?? Infinity) &&
+    host !== ids.host &&
+    world.hosts[host].cluster === world.hosts[ids.host!]?.cluster
+      ? host
+      : [],
+  );

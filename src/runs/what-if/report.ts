@@ -157,7 +157,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const machines = machinesOf(run, outages);
   const down = noticed.flatMap(({ vm, to: end }) => (end === null ? vm : []));
   const plan = down.length > 0 ? atOnce(planRecovery(world)) : null;
-  const harms = harmsOf(world, failures, { ...run, obstacle: firstRepairOf(world, plan) });
+  const obstacle = firstRepairOf(world, plan);
+  const harms = harmsOf(world, failures, { ...run, obstacle });
 
   const blocker = reasons.holding(
     down,
@@ -213,6 +214,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     tangles,
+    down: down.length,
     longestOutage: longestOf(world, noticed),
     longestFailure: longestOf(world, failures),
     ...plannedIn(
@@ -224,7 +226,10 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     blocker,
     delay,
     needsOnlyStarts,
-    outlook: sentences(recovery, toDoIn(world, recovery)),
+    outlook: sentences(
+      recovery,
+      toDoIn(world, recovery, plan ? plan.steps.length + plan.keptDown.length > 0 : recovery !== ''),
+    ),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     failedJob: failedJobIn(run),
@@ -251,7 +256,18 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
           world,
           outages.filter((it) => it.to !== null || noticed.includes(it)),
         ),
-        causes: harms.map(({ event }) => event),
+        // An older fault of the storage is what keeps them down, whatever came after it.
+        causes: [
+          ...(obstacle &&
+          !obstacle.ids.host &&
+          head?.event &&
+          head.circumstances?.includes(obstacle.id) &&
+          obstacle.id < head.event &&
+          (obstacle.ids.lun ?? obstacle.ids.array)
+            ? [obstacle.id]
+            : []),
+          ...harms.map(({ event }) => event),
+        ],
         noteOn,
       }),
     ),

@@ -1,0 +1,45 @@
+/** The report of a history, and the events that its tests share. */
+import { expect, it } from 'vitest';
+import type { Fault } from '../../../domain/faults.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import { shownSum } from '../../../engine/kernel/shown-sum.ts';
+import type { JournalEntry } from '../../../protocol/commands.ts';
+import { report } from '../../../runs/what-if/report.ts';
+import { finished } from '../../../runs/what-if/testing/histories.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { reportText } from '../report-text.ts';
+
+export const pageOf = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+  const scenario = { ...productDatacenter(sample), ...changes };
+  const engine = createEngine(scenario);
+  for (const { at, name, args } of actions) {
+    engine.runUntil(at);
+    expect(engine.order(name, args)).toMatchObject({ ok: true });
+  }
+  engine.runUntil(to);
+  const told = finished(report({ scenario, actions, shown: shownSum(engine.world), at: to }));
+  return {
+    report: told,
+    text: reportText(told, answer(engine, 'cost', { from: 0, to })),
+    services: [],
+    advice: null,
+    link: null,
+  };
+};
+
+export const fault = (at: number, it: Fault): JournalEntry => ({
+  at,
+  name: 'injectFault',
+  args: { fault: it },
+});
+export const POWER_LOSS = fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:2' });
+
+export const ARRAY_LOSS = fault(MINUTE, { kind: 'arrayDown', array: 'array:1' });
+export const SITE_LOSS = fault(MINUTE, { kind: 'siteLoss', site: 'site:1' });
+export const guestNetworkOf = (sample: string) =>
+  Object.values(createEngine(productDatacenter(sample)).world.networks).find(
+    ({ purpose }) => purpose === 'guest',
+  )!.id;
+export const REPAIR: JournalEntry = { at: 20 * MINUTE, name: 'healEverything', args: {} };

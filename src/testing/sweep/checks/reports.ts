@@ -255,6 +255,16 @@ const ofHeadline = ({ told, world, nameOf }: Case): string[] => {
   );
 };
 
+/** Only the pause of a live migration is not counted as down, and an open fault leaves something to do. */
+const ofRemainder = ({ told: { down, outlook, to }, rows, world }: Case): string[] => {
+  const open = rows.flatMap(({ gaps }) => gaps.filter((it) => it.to === null));
+  const least = open.filter(({ from }) => to - from > 2 * SECOND).length;
+  return [
+    ...differs('machines that are down', down, clamp(down, least, open.length)),
+    ...(Object.keys(world.faults).length > 0 && !outlook ? ['task in the report: a fault is in effect'] : []),
+  ];
+};
+
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
   facts.flatMap(({ kind, at, ids, data }) => {
@@ -302,6 +312,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofTangles,
       ofHeadline,
       ofCourse,
+      ofRemainder,
       ofTimeline,
       ofMigrations,
     ].flatMap((check) => check(one)),

@@ -1,0 +1,109 @@
+import { expect, it } from 'vitest';
+import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import type { JournalEntry } from '../../protocol/commands.ts';
+import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR } from './testing/pages.ts';
+
+const SAVE: JournalEntry = { at: 0, name: 'saveVm', args: { vm: 'vm:3' } };
+const EVACUATION: JournalEntry = { at: 0, name: 'evacuateNode', args: { host: 'host:1' } };
+
+it('given a saved machine, maintenance and a lost host, then the headline counts all that are down', () => {
+  const maintenance: JournalEntry = {
+    at: 10 * MINUTE,
+    name: 'startMaintenanceMode',
+    args: { host: 'host:1' },
+  };
+  const { text } = pageOf(
+    'cloud-witness',
+    [SAVE, maintenance, { ...POWER_LOSS, at: 610 * SECOND }],
+    12 * MINUTE,
+  );
+  expect(text.headline).toMatch(/^All 8 machines are down: 4 after .*, and 4 because of planned work/);
+});
+
+it('given a saved machine and a lost host, then the first figure is the failure, and both steps are told once', () => {
+  const { text, report } = pageOf('cloud-witness', [SAVE, POWER_LOSS], HOUR);
+  expect(text.figures[0]).toMatchObject({
+    value: expect.stringMatching(/^5 min/),
+    caption: 'longest planned stop: 1 h',
+  });
+  expect(report.outlook).toBe(
+    'To end the planned downtime, start VM-SQL01. Also to do: restore power to HVNODE02.',
+  );
+});
+
+it('given a paused node and a failed drive, then the step that needs no part comes first', () => {
+  const { report } = pageOf(
+    'hyperconverged',
+    [EVACUATION, fault(2 * MINUTE, { kind: 'driveFailure', host: 'host:4' })],
+    20 * MINUTE,
+  );
+  expect(report.outlook).toBe('Still to do: resume HVNODE01, and replace the failed drive of HVNODE04.');
+});
+
+it('given that the only other node is paused, then that is a cause', () => {
+  const { text } = pageOf('cloud-witness', [EVACUATION, { ...POWER_LOSS, at: 5 * MINUTE }, REPAIR], HOUR);
+  expect(text.headline).toContain('after HVNODE02 lost power while HVNODE01 was paused');
+});
+
+it('given a cut while the cluster decides about a crash, then both are causes', () => {
+  const { text } = pageOf(
+    'hyperconverged',
+    [
+      fault(MINUTE, { kind: 'blueScreen', host: 'host:1' }),
+      fault(70 * SECOND, { kind: 'partition', host: 'host:3' }),
+    ],
+    9 * MINUTE,
+  );
+  expect(text.headline).toMatch(/^6 of 12 .* HVNODE01 crashed .* HVNODE03 was cut off/);
+});
+
+it('given a fault that breaks off a live migration, then the downtime is not laid on the restart alone', () => {
+  const restart: JournalEntry = { at: MINUTE, name: 'restartHost', args: { host: 'host:3' } };
+  const { text } = pageOf(
+    'three-nodes',
+    [restart, fault(70 * SECOND, { kind: 'networkDown', network: 'network:2' })],
+    10 * MINUTE,
+  );
+  expect(text.lead).toMatch(/^The live migration of VM-SQL01 failed when the Cluster network went down/);
+});
+
+it('given a lost volume and a lost host, then the volume is the cause, and holds all its machines', () => {
+  const { text, report } = pageOf(
+    'three-nodes',
+    [
+      fault(MINUTE, { kind: 'lunLost', lun: 'lun:3' }),
+      fault(70 * SECOND, { kind: 'nodePowerLoss', host: 'host:3' }),
+    ],
+    8 * MINUTE,
+  );
+  expect(text.lead).toContain('No host can reach Volume2, which 6 virtual machines need.');
+  expect(report.chronicle.marks[0].isCause).toBe(true);
+});
+
+it('given a crashed application and then a lost array, then storage is repaired first', () => {
+  const { report, text } = pageOf(
+    'three-nodes',
+    [fault(0, { kind: 'appCrash', vm: 'vm:3' }), ARRAY_LOSS],
+    5 * MINUTE,
+  );
+  expect(report.outlook).toMatch(/^To recover, turn on FLASH01, .*start the application/);
+  expect(text.lead).toContain('Directory and DNS are still provided by a physical server.');
+});
+
+it('given a cut link to the replicas, then its event has the gap', () => {
+  const { report } = pageOf(
+    'replica',
+    [fault(MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' }), REPAIR],
+    HOUR,
+  );
+  expect(report.chronicle.marks[0].note).toBe('Nothing was replicated for 19 min.');
+});
+
+it('given a report during the pause of a live migration, then it has no hourly rate', () => {
+  const move: JournalEntry = { at: 0, name: 'liveMigrate', args: { vm: 'vm:3', to: 'host:2' } };
+  const [{ firstDownAt }] = pageOf('cloud-witness', [move], HOUR).report.machines;
+  expect(pageOf('cloud-witness', [move], firstDownAt + 1).text.figures[2]).toMatchObject({
+    value: '$0',
+    caption: '',
+  });
+});

@@ -10,7 +10,7 @@ import {
   type Chronicle,
 } from '../../domain/outages/chronicle.ts';
 import { wholeOutages, downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
-import { type SimMs, MINUTE } from '../../domain/units.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
 import type { AnyOutage } from '../business/incidents.ts';
@@ -202,7 +202,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
   const degraded = spans.filter(({ to }) => to === null).length;
   if (members > 1 && degraded > 0 && outages.length === 0) return `${formatCount(degraded)} degraded`;
   const worstMs = outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0);
-  if (degraded > 0 && members === 1 && worstMs < MINUTE) return 'Degraded';
+  if (degraded > 0 && outages.length === 0) return 'Degraded';
   return outages.length === 0 ? 'Was degraded' : formatDuration(worstMs);
 };
 

@@ -42,3 +42,9 @@ it.each([
   after(10 * MINUTE);
   expect(flows()).toEqual([['Site B', true, 'Normal', 4], flow]);
 });
+
+it('given that the site of the replicas is lost, then the flow is interrupted before a cycle is missed', () => {
+  const { engine, flows } = opened();
+  accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:2' } });
+  expect(flows()).toEqual([['Site B', true, 'Interrupted', 5]]);
+});

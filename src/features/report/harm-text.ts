@@ -1,6 +1,6 @@
 /** One outage or loss of a report in words, alone or joined with another. */
 import { worstFirst } from '../../domain/importance.ts';
-import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
+import { clauses, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import type { Harm, Report, Tangle } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -110,5 +110,5 @@ export const mixedText = ({ harms: [{ names }], down, stopped, vms }: Report, ca
 export const twinsText = (twins: readonly Harm[], all: number): string => {
   const [first, second] = twins.toSorted((a, b) => a.at - b.at);
   const hit = countOf(new Set([...first.names, ...second.names]).size, all);
-  return `${hit} were down for up to ${formatDuration(Math.max(first.ms, second.ms))} at a time, in two outages: ${first.cause}, and later ${second.cause}${first.cause === second.cause ? ' again' : ''}`;
+  return `Two outages of up to ${formatDuration(Math.max(first.ms, second.ms))} hit ${lowered(hit)} in total: ${first.cause}, and later ${second.cause}${first.cause === second.cause ? ' again' : ''}`;
 };

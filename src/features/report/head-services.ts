@@ -19,23 +19,22 @@ const missedIn = ({ services }: Pick<Report, 'services'>): string[] =>
   services.flatMap(({ name, isOpen, cause }) => (isOpen && !cause ? name : []));
 
 export const missedText = ({ services, degradedNow, down, vms }: Report): string | false => {
-  const open = missedIn({ services });
+  const open =
+    down === vms ? services.flatMap(({ name, isOpen }) => (isOpen ? name : [])) : missedIn({ services });
 
   const reconnecting = services.flatMap(({ name, isOpen, reconnects }) => (isOpen && reconnects ? name : []));
   return (
     open.length > 0 &&
     sentences(
       `Users are currently without ${named(open)}.`,
-      down === vms &&
-        degradedNow.length > 0 &&
-        `${listed(degradedNow, 3)} ${is(degradedNow)} still provided by a physical server.`,
+      down === vms && degradedNow.length > 0 && `A physical server is providing ${listed(degradedNow, 3)}.`,
       reconnecting.length > 0 && `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting.`,
     )
   );
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller, and so can be down for longer. */
-export const worstService = ({ services: outages, harms, longestOutage, vms }: Report) => {
+export const worstService = ({ services: outages, harms, longestOutage, down, vms }: Report) => {
   const isAnyDown = harms.at(0)?.importance === 'stillDown';
   // Beside machines that are still down, the minute in which a service reconnected is no news.
   const isTold = ({ ms }: { ms: SimMs }) =>
@@ -43,7 +42,7 @@ export const worstService = ({ services: outages, harms, longestOutage, vms }: R
     (harms.length > 0 ? Math.max(...harms.map((it) => it.ms)) : (longestOutage?.ms ?? 0)) +
       (isAnyDown || ms > 20 * MINUTE ? 2 * MINUTE : 10 * SECOND);
   return (
-    outages.find((it) => it.isOpen && it.cause && (!isAnyDown || harms[0].names.length < vms)) ??
+    outages.find((it) => it.isOpen && it.cause && (!isAnyDown || down < vms)) ??
     outages.find((it) => it.isOpen && !isAnyDown) ??
     outages.find((it) => (!isTold(it) || (it.cause && harms.length === 0)) && (!it.isOpen || it.cause))
   );

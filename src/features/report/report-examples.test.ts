@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { report } from '../../runs/what-if/report.ts';
 import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 import { ARRAY_LOSS, fault, guestNetworkOf, pageOf, POWER_LOSS, REPAIR, SITE_LOSS } from './testing/pages.ts';
 

@@ -10,7 +10,7 @@ it('given a saved machine, maintenance and a lost host, then the headline counts
   const maintenance: JournalEntry = {
     at: 10 * MINUTE,
     name: 'startMaintenanceMode',
-    args: { host: 'host:1' },
+    args: { host: 'host:1', machines: 'save' },
   };
   const { text } = pageOf(
     'cloud-witness',
@@ -87,7 +87,7 @@ it('given a crashed application and then a lost array, then storage is repaired 
     5 * MINUTE,
   );
   expect(report.outlook).toMatch(/^To recover, turn on FLASH01, .*start the application/);
-  expect(text.lead).toContain('Directory and DNS are still provided by a physical server.');
+  expect(text.lead).toContain('A physical server is providing Directory and DNS.');
 });
 
 it('given a cut link to the replicas, then its event has the gap', () => {
@@ -106,4 +106,12 @@ it('given a report during the pause of a live migration, then it has no hourly r
     value: '$0',
     caption: '',
   });
+});
+
+it('given a cut that the cluster has not noticed, then its outcome is not told as the present', () => {
+  const { report } = pageOf('replica', [fault(MINUTE, { kind: 'partition', host: 'host:2' })], 65 * SECOND);
+  expect([report.nextLoss, report.unprotected[0].title]).toEqual([
+    null,
+    'CLUSTER-A is split, and has not yet decided which nodes stay.',
+  ]);
 });

@@ -83,12 +83,12 @@ const downHead = (report: Report, [head, ...rest]: readonly Harm[]) => {
   const { openFaults, frozen } = report;
   const loss = rest.find(({ importance }) => importance === 'workLost');
   const others = rest.filter((it) => it !== loss && (!it.isOpen || it.importance === 'stillDown'));
-  // Once the first fault is repaired, a later one is what keeps them down.
+  // A later fault is what keeps them down if it is worse, or the first one is repaired.
   const lasting =
     !report.stopped &&
-    report.repair &&
     head.setbacks?.find(
-      ({ isOfLongest, event }) => isOfLongest && openFaults.some((it) => it.event === event),
+      ({ isOfLongest, event }) =>
+        isOfLongest && openFaults.some((it, i) => it.event === event && (report.repair !== null || i === 0)),
     );
   const failed = lasting ? { ...head, cause: `${head.cause}, and then ${lasting.text}` } : head;
   const isNamed =

@@ -28,7 +28,7 @@ const lengthText = ({ ms, isOpen }: NonNullable<Report['longestOutage']>): strin
 const failureFigure = ({ longestOutage: all, longestFailure: failure, harms }: Report): Figure | null =>
   all?.planned && failure && failure.ms > LONGEST_PAUSE_MS && harms[0].names.length >= all.names.length
     ? {
-        label: 'Longest failure of a machine',
+        label: failure.isOpen ? 'Longest failure so far' : 'Longest failure of a machine',
         value: lengthText(failure),
         caption: `longest planned stop: ${lengthText(all)}`,
         isBad: true,

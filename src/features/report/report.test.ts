@@ -2,7 +2,6 @@ import { expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { report } from '../../runs/what-if/report.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { csvOf, markdownOf } from './report-files.ts';
 import { fault, pageOf, POWER_LOSS, REPAIR } from './testing/pages.ts';

@@ -180,6 +180,8 @@ export class Reasons {
     const held = finding.blocked.vms.filter((vm) => vms.includes(vm));
     const isAfterPowerCut = this.#tallies.get(keyOf(outages[0]))!.has(SITE_POWER);
     if (finding.blocked.blocker.kind === 'idle' || isAfterPowerCut) return '';
+    if (finding.blocked.blocker.kind === 'notClustered')
+      return `Without high availability, ${held.length > 1 ? 'the machines' : 'the machine'} had to wait for that host.`;
     if (finding.blocked.blocker.kind === 'unmonitored') {
       const hosts = new Set(
         outages.flatMap((it) => {

@@ -149,6 +149,7 @@ export const harmsOf = (
       outages.length === open.length &&
       obstacle &&
       obstacle.id < event &&
+      !(obstacle.ids.network && world.networks[obstacle.ids.network].purpose === 'guest') &&
       !root?.ids.lun &&
       !root?.ids.network
         ? [obstacle]
@@ -315,7 +316,7 @@ export const harmsOf = (
           ? {
               event: it.id,
               at: it.at,
-              text: causesClause([[it]], titleIn(world)),
+              text: `${causesClause([[it]], titleIn(world))}${it.kind === 'ordered' && it.ids.host === root?.ids.host && root && faultOf(root) === 'clusterServiceKill' && it.at < root.at + MINUTE ? ', before the service could restart' : ''}`,
               repairedAt: repairBefore([], it, facts)?.at,
               isOfLongest: [...newer, ...explained.setbacks].includes(it),
             }

@@ -286,6 +286,19 @@ export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): Retur
   const copy = withSeed(world, world.seed);
   copy.runUntil(world.now + SETTLES_MS);
   const later = copy.world.clusters[id];
+  // The outcome of a split would read as the present state.
+  const { members } = world.components[component];
+  if (later.component && members.every((node) => world.hosts[world.nodes[node].host].power.kind === 'on')) {
+    const result = `${later.name} is split, and has not yet decided which nodes stay`;
+    return [
+      {
+        title: `${result}.`,
+        detail: 'Machines on a node that is removed can go down.',
+        risk: { result },
+        told: [],
+      },
+    ];
+  }
   return later.component
     ? lossIn(
         copy.world,

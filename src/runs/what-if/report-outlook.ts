@@ -222,6 +222,7 @@ export const outlookFor = (
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
+  const starts = plan.steps.filter(({ name }) => name === 'startVm').length;
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
     back.length === down.length
@@ -258,10 +259,15 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' both') : ''}, ${stepsText(stages, plan.at)}`,
+      starts > 0 &&
+        starts < back.length &&
+        alone.length === 0 &&
+        plan.steps.every(({ name }) => name !== 'moveGroup') &&
+        'The others need no manual start.',
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}.`,
+      `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ', including that wait'}.`,
       deadlineText(world),
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

@@ -94,7 +94,26 @@ const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; tex
   };
 };
 
+/** Whether a lost site had copies elsewhere that nothing and nobody put to use. */
+const hadUnusedCopies = ({ arrays, history, vms }: World, { ids }: Fact): boolean =>
+  (Object.values(arrays).some(({ site, replication }) => replication && site === ids.site) ||
+    Object.values(vms).some(({ replica }) => replica)) &&
+  allFacts(history).every(({ kind }) => kind !== 'copyMadeWritable' && kind !== 'replicaFailedOver');
+
 const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
+  const root = factOf(world.history, rootOf(world.history, outages[0]));
+  if (
+    root &&
+    faultOf(root) === 'siteLoss' &&
+    outages.every(({ to }) => to !== null) &&
+    hadUnusedCopies(world, root)
+  )
+    return [
+      {
+        title: `The other site did not take over from ${nameIn(world)(root.ids.site!)}.`,
+        detail: 'It had copies, but no failover to them was started.',
+      },
+    ];
   const lack = lackOf(world, outages);
   return lack
     ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault would cause another outage.' }]

@@ -1,5 +1,5 @@
 /** The report of a history, and the events that its tests share. */
-import { expect, it } from 'vitest';
+import { expect } from 'vitest';
 import type { Fault } from '../../../domain/faults.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';

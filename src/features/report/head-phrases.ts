@@ -47,7 +47,7 @@ export const stoppedText = (report: Report): string | false => {
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
   if (!done && action && stopped.back > 0)
     return `${subject} in planned downtime for ${action}; ${stopped.back > 1 ? `${formatCount(stopped.back)} others are` : 'one other is'} back.`;
-  if (blocker) return `${subject} still down after ${action || 'planned work'}.`;
+  if (blocker || stopped.isStuck) return `${subject} still down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;

@@ -115,3 +115,16 @@ it('given a cut that the cluster has not noticed, then its outcome is not told a
     'CLUSTER-A is split, and has not yet decided which nodes stay.',
   ]);
 });
+
+it('given that the last copy is being cut off, then the report says that the others are about to go down', () => {
+  const { report } = pageOf(
+    'hyperconverged',
+    [
+      fault(MINUTE, { kind: 'driveFailure', host: 'host:2' }),
+      fault(8 * MINUTE, { kind: 'nodePowerLoss', host: 'host:3' }),
+      fault(525 * SECOND, { kind: 'partition', host: 'host:1' }),
+    ],
+    535 * SECOND,
+  );
+  expect(report.outlook).toMatch(/^Unless an administrator acts now, 9 more machines will go down/);
+});

@@ -259,7 +259,7 @@ const lossIn = (
         isOfVotes &&
           voteless.length === 1 &&
           members!.length === 2 &&
-          `Dynamic quorum has taken the vote of ${nameIn(world)(voteless[0])}.`,
+          `With two nodes left, dynamic quorum takes the vote of ${nameIn(world)(voteless[0])}.`,
         !isOfVotes &&
           !ending &&
           members!.some((node) => !sites.includes(world.hosts[world.nodes[node].host].site)) &&

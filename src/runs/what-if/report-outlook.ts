@@ -10,7 +10,7 @@ import { namesFor } from '../../engine/answers/recovery/told.ts';
 import { aboutText, leftText, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import type { VmId, HostId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import { replicaWayIn, siteWayIn } from '../../engine/answers/recovery/other-site.ts';
@@ -254,11 +254,13 @@ export const outlookFor = (
     };
   return {
     outlook: sentences(
+      plan.spared.length > 0 &&
+        `Unless an administrator acts now, ${formatQuantity(plan.spared.length, 'more machine')} will go down.`,
       isOptional
         ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
-      `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' both') : ''}, ${stepsText(stages, plan.at)}`,
+      `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}, ${stepsText(stages, plan.at)}`,
       starts > 0 &&
         starts < back.length &&
         alone.length === 0 &&

@@ -1,7 +1,7 @@
 /** What the diagnosis, the plan and Risks say about a pool. */
 import { expect, it } from 'vitest';
 import type { Fault } from '../domain/faults.ts';
-import { HOUR, MINUTE } from '../domain/units.ts';
+import { HOUR, MINUTE, SECOND } from '../domain/units.ts';
 import { remedyText } from '../domain/weak-points/weak-point-text.ts';
 import { warningsIn } from '../engine/answers/diagnosis/warnings/warnings.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
@@ -197,3 +197,24 @@ it('given 2025 and a volume that has failed, then it is back when the diagnosis 
     [true, true],
   ]);
 });
+
+it.each(seeds('cut', 24))(
+  'given a last copy and a cut (%s), then the warning foretells whether I/O stops',
+  (seed) => {
+    const dice = diceOf(seed);
+    const hosts = [1, 2, 3, 4, 5, 6].slice(0, dice.pick([4, 5, 6]));
+    const engine = createEngine(poolScenario({ servers: hosts.length, volumes: [{ gb: 9_600 }] }));
+    const off = dice.pick(hosts);
+    const rest = hosts.filter((it) => it !== off);
+    for (const fault of [power(off), drive(dice.pick(rest))]) {
+      inject(engine, fault);
+      waitFor(engine, dice.pick([1, 2, 6]) * MINUTE);
+    }
+    inject(engine, { kind: 'partition', host: `host:${dice.pick(rest)}` });
+    waitFor(engine, dice.pick([1, 4, 8]) * SECOND);
+    const pools = () => warningsIn(engine.world).filter((it) => it.kind === 'pool');
+    const { isCutOff = false } = pools().find(({ why }) => why === 'lastCopy')!;
+    waitFor(engine, MINUTE);
+    expect(pools().some(({ why }) => why === 'detached' || why === 'noQuorum')).toBe(isCutOff);
+  },
+);

@@ -36,6 +36,8 @@ export type PoolFinding =
       volumes: LunId[];
       spare: number;
       until: SimMs | null;
+      /** The last copy is on a node that the cluster is about to remove. */
+      isCutOff?: true;
     }
   | { kind: 'volumesLost'; luns: LunId[] }
   | { kind: 'poolFull'; array: ArrayId }
@@ -107,7 +109,12 @@ export const poolLine = (
     rebuilding: [pool, withAdvice(`is repairing the data of ${hosts}`)],
     lastCopy: [
       volumes,
-      withDetail(`${v} down to the last copy of some data`, 'one more failure can stop all I/O'),
+      withDetail(
+        `${v} down to the last copy of some data`,
+        it.isCutOff
+          ? 'that copy is cut off, so all I/O is about to stop'
+          : 'one more failure can stop all I/O',
+      ),
     ],
   };
   const [name, predicate] = lines[it.why];

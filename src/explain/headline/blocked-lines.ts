@@ -186,7 +186,9 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
   );
   const warning = stopWarning(state);
   // A cluster that is about to stop matters more than what blocks single virtual machines, and no step would help them.
-  const isDoomed = warning !== '' && state.diagnosis.machines.some(isLasting);
+  const isDoomed =
+    warning !== '' &&
+    (state.diagnosis.machines.some(isLasting) || state.diagnosis.clusters.every((it) => !it.isAboutToStop));
   const absent = state.diagnosis.clusters.flatMap((it) => (it.isAboutToStop ? it.absent : []));
   const needsNodes = state.diagnosis.machines.some(
     ({ blocker }) => blocker.kind === 'obstacle' && ['memory', 'savedState'].includes(blocker.obstacle.kind),

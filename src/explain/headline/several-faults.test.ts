@@ -84,3 +84,15 @@ it('given a lost LUN on an array that goes down, then turning the array on is no
   expect(lab.headline().detail).toContain('no host can reach Volume2');
   expect(lab.headline().detail).not.toContain('Turn the array on');
 });
+
+it('given that the last copy is cut off but not yet missed, then the headline warns of that first', () => {
+  const lab = openDatacenter('hyperconverged');
+  lab.inject({ kind: 'driveFailure', host: 'host:2' });
+  lab.after(7 * MINUTE);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:3' });
+  lab.after(45 * SECOND);
+  lab.inject({ kind: 'partition', host: 'host:1' });
+  lab.after(10 * SECOND);
+  expect(lab.headline().detail).toMatch(/^Volume1 and Volume2 are about to go offline/);
+  expect(lab.headline().detail).not.toContain('The failover begins');
+});

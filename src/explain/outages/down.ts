@@ -11,7 +11,7 @@ import { aboutToStopText, explainCluster } from '../../domain/diagnosis/cluster-
 import { explainMachines, type Told } from '../../domain/diagnosis/machine-text.ts';
 import { EVERYWHERE } from '../../domain/diagnosis/obstacle-text.ts';
 import { needsHelp } from '../../domain/diagnosis/warnings.ts';
-import type { Explanation } from '../../domain/diagnosis/wording.ts';
+import { type Explanation, namesOf, verbsFor } from '../../domain/diagnosis/wording.ts';
 import type { ClusterId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { needsWayHome } from '../../domain/replica/replica.ts';
@@ -210,10 +210,16 @@ export const reasonsIn = (state: DatacenterState, named?: string): Reason[] => {
   return [...new Map(all.map((one) => [one.reason, one])).values()];
 };
 
-/** Warns of the first cluster that is about to stop; empty if none is. */
+/** Warns of the first cluster that is about to stop, or else of volumes that are; empty if none is. */
 export const stopWarning = (state: DatacenterState, cluster?: ClusterId): string => {
   const found = state.diagnosis.clusters.find(
     (it) => it.isAboutToStop && (cluster ?? it.cluster) === it.cluster,
   );
-  return found ? aboutToStopText(found, wordsOf(state)) : '';
+  if (found) return aboutToStopText(found, wordsOf(state));
+  const volumes = state.diagnosis.warnings.flatMap((it) =>
+    !cluster && it.kind === 'pool' && it.isCutOff ? it.volumes : [],
+  );
+  return volumes.length > 0
+    ? `${namesOf(volumes, wordsOf(state))} ${verbsFor(volumes.length, {}).is} about to go offline, because the last copy of some data is cut off.`
+    : '';
 };

@@ -9,6 +9,7 @@ import { freeMB, reserveMB } from '../../../../domain/pools/layouts.ts';
 import { serverIn, volumesIn, type PoolArray } from '../../../hardware/pools.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { warningOf } from './warning.ts';
+import { splitOf } from '../split.ts';
 
 type Trouble = { why: Extract<PoolFinding, { kind: 'pool' }>['why']; gaps: readonly Readonly<Gap>[] };
 
@@ -34,6 +35,16 @@ const troublesOf = (world: ReadWorld, pool: ReadPool): Trouble[] => {
   return all.filter(({ gaps }) => gaps.length > 0);
 };
 
+/** Whether every side of a split lacks a server with a last copy. The pool counts that server until the cluster removes it. */
+const losesCopy = (world: ReadWorld, { cluster, servers }: ReadPool, behind: readonly HostId[]): boolean => {
+  const { split } = splitOf(world, cluster);
+  if (!split) return false;
+  const needed = servers.flatMap(
+    ({ host, isPresent }) => (isPresent && !behind.includes(host) && world.hosts[host].node) || [],
+  );
+  return split.every(({ nodes }) => needed.some((node) => !nodes.includes(node)));
+};
+
 const ofData = (world: ReadWorld, { id: array, pool }: PoolArray, { why, gaps }: Trouble): Warning => {
   const hosts = [...new Set(gaps.map(({ host }) => host))];
   const volumes = [...new Set(gaps.map(({ lun }) => lun))];
@@ -45,6 +56,7 @@ const ofData = (world: ReadWorld, { id: array, pool }: PoolArray, { why, gaps }:
     volumes,
     spare: pool.spare,
     until: pool.healthyAt,
+    ...(why === 'lastCopy' && losesCopy(world, pool, hosts) && { isCutOff: true as const }),
   } as const;
   // A server that is away has a warning of its own, which names its repair.
   const isInTheWay = (fault: Fault): boolean =>

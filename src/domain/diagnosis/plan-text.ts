@@ -274,6 +274,15 @@ export const unplacedIn = ({ lost }: Pick<RecoveryPlan, 'lost'>): VmId[] =>
     OF_PLACEMENT.has((blocker.kind === 'obstacle' ? blocker.obstacle : blocker).kind) ? vms : [],
   );
 
+const OF_CONNECTIONS: ReadonlySet<Fault['kind']> = new Set([
+  'partition',
+  'split',
+  'siteLinkLoss',
+  'networkDown',
+  'nicFailure',
+  'hostStorageLoss',
+]);
+
 const backText = (plan: WholePlan, words: Words): string => {
   const { awaited, steps, at, servedAt, protection } = plan;
   const unnoticed = new Set(plan.unnoticed);
@@ -283,7 +292,9 @@ const backText = (plan: WholePlan, words: Words): string => {
   const within = `within ${aboutText((servedAt > at ? servedAt : plan.backAt) - at)}`;
   const anyway =
     protection.steps.length > 0 ? `${within}, with or without the plan` : `automatically ${within}`;
-  const when = steps.length > 0 || protection.quickens ? within : anyway;
+  // The last machine may be back no sooner, but one that only lacks a connection continues at once.
+  const reconnects = protection.steps.some(({ fault }) => fault && OF_CONNECTIONS.has(fault.kind));
+  const when = steps.length > 0 || protection.quickens || reconnects ? within : anyway;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
     if (interrupted.length > 0) return `${later} will be interrupted, and be back ${when}.`;

@@ -65,8 +65,6 @@ export type Harm = Weighed &
     /** How its machines came back, if all did so on other hosts. */
     moved?: false | 'restarted' | 'running';
 
-    /** All its machines are running without a link. */
-    isUnreachable?: boolean;
     /** All were down for the same time. */
     isEven?: boolean;
     /** The repair, failover or start of the cluster that ended it. */
@@ -129,6 +127,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   tangles: Tangle[];
   /** How many machines are down at the end, without those in the pause of a live migration. */
   down: number;
+  /** How many of those are running without a link. */
+  unreachable: number;
   longestOutage: { names: string[]; from: SimMs; ms: SimMs; planned: boolean; isOpen: boolean } | null;
   longestFailure: Report['longestOutage'];
   /** The planned downtime that continues, and the longest other one. */
@@ -138,7 +138,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   repair: Pick<Moment, 'at' | 'text'> | null;
   /** What holds most of the machines that are still down. Empty if the cause says so. */
   blocker: string;
-  /** Says so if a node that was cut off has kept quorum. */
+  /** Says so if a node that was cut off has kept quorum, or if the site that was left did not take over. */
   survivor: string;
   /** Why one of the longest outages took so long, if no event shows that. */
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
@@ -150,12 +150,20 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** Before the outage of the headline ended, hosts were worked on, or faults came at different times. */
   wasWeakened: boolean;
 
-  /** The faults that are over, as clauses. */
-  pastFaults: string[];
-  pastSiteLosses: string[];
+  /** The faults that are over, as clauses. `ms`: until the repair, if one was needed. `isMinor`: it hit only a guest or a small part. */
+  pastFaults: {
+    event: FactId;
+    at: SimMs;
+    text: string;
+    ms: SimMs | null;
+    isSite: boolean;
+    isMinor: boolean;
+  }[];
 
   /** The hosts that are booting after a fault. */
   starting: string[];
+  /** The hosts that an administrator has taken out of service, as clauses. */
+  absent: string[];
   /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
@@ -183,7 +191,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The fault that had already frozen machines when that of the headline came. */
   frozenBefore: { count: number; at: SimMs; cause: string } | null;
   /** The worst pause of I/O that ended without an outage. */
-  freeze: { count: number; ms: SimMs; cause: string } | null;
+  freeze: { count: number; at: SimMs; ms: SimMs; cause: string } | null;
   chronicle: Chronicle;
   /** All events, in order. */
   moments: Moment[];

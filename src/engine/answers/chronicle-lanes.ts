@@ -150,10 +150,8 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
   );
   const countOf = (own: readonly AnyOutage[]) => new Set(own.map(({ vm }) => vm)).size;
   const named = Map.groupBy(levels.find(({ size }) => size <= MOST.machines) ?? levels[2], ([where, own]) =>
-    countOf(own) === 1 &&
-    !isPause(own[0]) &&
-    !(own[0].planned && outages.some(({ vm, planned }) => vm === own[0].vm && !planned))
-      ? nameOf(own[0].vm)
+    countOf(own) === 1 && !isPause(own[0])
+      ? `${nameOf(own[0].vm)}${own[0].planned && outages.some(({ vm, planned }) => vm === own[0].vm && !planned) ? ', planned' : ''}`
       : `${formatCount(countOf(own))} ${where}`,
   );
   return Array.from(named, ([name, groups]) => ({
@@ -203,7 +201,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
   if (members > 1 && degraded > 0 && outages.length === 0) return `${formatCount(degraded)} degraded`;
   const worstMs = outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0);
   if (degraded > 0 && outages.length === 0) return 'Degraded';
-  return outages.length === 0 ? 'Was degraded' : formatDuration(worstMs);
+  return outages.length === 0 ? `${members > 1 ? 'Were' : 'Was'} degraded` : formatDuration(worstMs);
 };
 
 /** The worst rows keep their names, and the others share the last lane. */

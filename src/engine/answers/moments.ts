@@ -100,8 +100,10 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const order = Object.hasOwn(world.jobs, ids.job!) && factOf(world.history, world.jobs[ids.job!].because);
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
+  const [root] = chainOf(world.history, cause);
+  const fault = root?.kind === 'faultInjected' && causeOf([root], nameOf)!.text;
   if (reason?.kind === 'updateStopped')
-    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ("${reason.data!.reason}")`;
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `because ${reason.data!.reason}`}`;
   if (reason?.kind === 'nodeNotEvacuated') {
     const [host, why] = [nameOf(reason.ids.host!), String(reason.data!.reason)];
     const short = why.length > LONGEST_REASON ? 'not all machines could be moved' : why;
@@ -122,10 +124,9 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
     );
 
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
-  const [root] = chainOf(world.history, cause);
   const noun = order && order.kind === 'ordered' && actionNoun(order);
   const job = noun ? capitalized(noun) : `The job "${what}"`;
-  if (root?.kind === 'faultInjected') return `${job} failed after ${causeOf([root], nameOf)!.text}`;
+  if (fault) return `${job} failed after ${fault}`;
   return `${job} failed${reason && reason !== order ? ` because ${factText(reason, nameOf)}` : ''}`;
 };
 

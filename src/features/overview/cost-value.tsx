@@ -14,11 +14,15 @@ import { isUnpriced } from '../../domain/services/counted-under.ts';
 const isRateIn = ({ perHour, isGrowing, hasOthers }: PeriodCost): boolean =>
   perHour > 0 && (!isGrowing || Boolean(hasOthers));
 
-const noteOf = ({ currency, perHour, hasOthers }: PeriodCost, incident: Incident | null): string => {
+const noteOf = (
+  { currency, perHour, hasOthers }: PeriodCost,
+  incident: Incident | null,
+  since: string,
+): string => {
   if (perHour > 0) return `now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
   return hasOthers
-    ? 'several outages'
+    ? `since ${since}`
     : `${incident.to === null ? 'this' : 'last'} ${incident.planned ? 'downtime' : 'outage'}`;
 };
 
@@ -60,7 +64,9 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
         }
       >
         {(hasLoss || (incident && cost.isComplete)) && (
-          <LinkButton onClick={onOpen}>{isRate ? 'an hour, right now' : noteOf(cost, incident)}</LinkButton>
+          <LinkButton onClick={onOpen}>
+            {isRate ? 'an hour, right now' : noteOf(cost, incident, clock(cost.from))}
+          </LinkButton>
         )}
       </small>
     </>

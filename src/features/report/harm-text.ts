@@ -3,7 +3,6 @@ import { worstFirst } from '../../domain/importance.ts';
 import { clauses, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import type { Harm, Report, Tangle } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
-import type { SimMs } from '../../domain/units.ts';
 import { formatDuration, formatQuantity, formatCount } from '../../format/format.ts';
 import { is, countOf, who, LONGEST_CAUSES, fewOf, sentence, minuteOf } from './head-phrases.ts';
 
@@ -67,10 +66,15 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
         .map((it) => `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}.`),
     ),
     ...(4 * shortestMs < ms && { shortestMs }),
-    ...(!tangle.shared && tangle.parts.length > 0 && { parts: tangle.parts }),
+    // A machine of a lost host may have restarted since, and now only lacks the network.
+    ...(!tangle.shared &&
+      report.unreachable < down.length &&
+      tangle.parts.length > 0 && { parts: tangle.parts }),
     isAutomatic: own.every(({ isAutomatic }) => isAutomatic),
     repair: own
-      .flatMap(({ repair }) => (repair && causes.every((it) => it.at <= repair.at) ? repair : []))
+      .flatMap(({ repair, names: hit }) =>
+        repair && 2 * hit.length >= names.length && causes.every((it) => it.at <= repair.at) ? repair : [],
+      )
       .sort((a, b) => b.at - a.at)
       .at(0),
   };
@@ -87,20 +91,6 @@ export const joined = (report: Report): Harm[] => {
   return worstFirst(
     Array.from(byTangle, ([it, [harm]]) => ('events' in it ? ofTangle(it, harm, report) : harm)),
   );
-};
-
-/** A harm beside the worst fact, which began at `at`. The sentence does not depend on the one before it. */
-export const otherText = (harm: Harm, worst: { at: SimMs; ms: SimMs } | null, { vms }: Report): string => {
-  const when = !worst
-    ? 'another'
-    : harm.at + harm.ms <= worst.at
-      ? 'an earlier'
-      : worst.at + worst.ms > harm.at
-        ? 'another'
-        : 'a later';
-
-  const blow = harm.cause && harm.names.length > 1 && harm.setbacks?.find(({ isOfLongest }) => isOfLongest);
-  return `In ${when} outage, ${harm.names.length === vms && vms > 2 ? 'all ' : ''}${harmText(harm)}${blow ? `, and then ${blow.text}` : ''}.`;
 };
 
 /** Counts all machines that are down, where some have failed and planned work has stopped others. */

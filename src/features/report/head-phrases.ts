@@ -1,10 +1,20 @@
 /** The phrases that all heads of a report share. */
 import { capitalized, firstSentence } from '../../domain/diagnosis/wording.ts';
-import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
+import type { PlannedDowntime, Report, Harm } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { momentText } from '../../store/clock.ts';
+import type { FactId } from '../../domain/ids.ts';
+
+/** Sentences, or nothing to say. */
+export type Text = string | false | null | undefined;
+
+/** `about`: the parts of the report that it tells. `harm`: its outage, if it is a failure. `isCalm`: it says that no machine failed. */
+export type Worst = { about: readonly unknown[]; headline: Text; lead: Text[]; harm?: Harm; isCalm?: true };
+
+/** What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline. */
+export type Item = { about: unknown; text: Text; asHeadline?: Text };
 
 export const minuteOf = ({ startsAt }: Report, at: SimMs): string => momentText(startsAt, at, 0).slice(0, -3);
 export const is = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are');
@@ -32,9 +42,11 @@ export const plannedText = (planned: PlannedDowntime, all?: number): string => {
   const { names, ms, action, done } = planned;
   const length = `${names.length === 1 ? '' : 'up to '}${formatDuration(ms)}`;
   if (planned.held)
-    return `${who(names, all)} ${names.length > 1 ? 'were' : 'was'} down for ${length} after ${action || 'planned work'}.`;
+    return `${who(names, all)} ${names.length > 1 ? 'were' : 'was'} down for ${length} after ${action || 'planned work'}`;
   const reason = done ? ` after an administrator ${done}` : action && ` because of ${action}`;
-  return `${who(names, all)} had ${length} of planned downtime${reason}${planned.isRepeated ? (names.length > 1 ? ' (some more than once)' : ' (more than once)') : ''}.`;
+  return planned.isRepeated
+    ? `${who(names, all)} had planned stops of up to ${formatDuration(ms)} each${reason}`
+    : `${who(names, all)} had ${length} of planned downtime${reason}`;
 };
 
 /** In letters: what fits a headline. */
@@ -58,18 +70,18 @@ export const sentence = (clause: string): string => clause && `${capitalized(cla
 export const delayText = (report: Report): string | null =>
   report.delay && `From ${minuteOf(report, report.delay.from)} on, ${report.delay.text}.`;
 
-export const frozenText = ({ frozen, whyFrozen }: Report): string[] =>
-  frozen.length === 0
-    ? []
-    : [
-        `${frozen.length === 2 ? listed(frozen) : who(frozen)} ${is(frozen)} frozen, waiting for storage.`,
-        whyFrozen,
-      ];
+export const frozenText = ({ frozen }: Report): string =>
+  `${frozen.length === 2 ? listed(frozen) : who(frozen)} ${is(frozen)} frozen, waiting for storage.`;
 
-export const plannedAside = (planned: PlannedDowntime): string =>
-  planned.held
-    ? `In addition, ${plannedText(planned)} ${firstSentence(planned.held)}`
-    : `Separately, ${plannedText(planned)}`;
+export const freezeText = ({ count, ms, cause }: NonNullable<Report['freeze']>, all?: number): string =>
+  `${count === 1 ? 'One machine' : countOf(count, all)} froze for ${formatDuration(ms)} after ${cause}`;
 
-export const besideFrozenText = (report: Report): string | null =>
-  report.stopped && `Besides the frozen ones, ${stoppedText(report)}`;
+export const pastFaultText = ({ text, ms }: Report['pastFaults'][number]): string =>
+  ms === null ? text : `${text} (repaired after ${formatDuration(ms)})`;
+
+/** Whether an event had a part in one of these outages. */
+export const isNamedIn = (harms: readonly Harm[], event: FactId): boolean =>
+  harms.some(
+    ({ causes, setbacks, circumstances }) =>
+      causes.includes(event) || circumstances?.includes(event) || setbacks?.some((it) => it.event === event),
+  );

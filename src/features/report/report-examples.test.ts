@@ -3,6 +3,7 @@ import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 import { ARRAY_LOSS, fault, guestNetworkOf, pageOf, POWER_LOSS, REPAIR, SITE_LOSS } from './testing/pages.ts';
+import { headRows } from './report-head.ts';
 
 it.each<[string, string, JournalEntry[], number, RegExp]>([
   [
@@ -31,7 +32,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /failed over and came back automatically\. HVNODE02 has no power, so the next host failure can stop/,
+    /failed over and came back automatically\. No machine is down, but HVNODE02 has no power, so the next host failure can stop/,
   ],
   [
     'one slow machine of four',
@@ -143,7 +144,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-sites',
     [fault(0, { kind: 'partition', host: 'host:1' }), { ...POWER_LOSS, at: 20 * MINUTE }],
     HOUR,
-    /^All 16 .* after HV-A2 lost power while HV-A1 was cut off/,
+    /^All 16 .* after HV-A2 lost power while HV-A1 was already cut off/,
   ],
   [
     'a domain controller that fails just before a host',
@@ -198,7 +199,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [ARRAY_LOSS, REPAIR],
     2 * HOUR,
-    /repaired at 08:20\. From 08:20 on, 16 virtual machines waited about 42 min to be started/,
+    /repaired at 08:20\. From 08:20 on, 16 virtual machines waited about 42 min in the Failed state/,
   ],
   [
     'a further loss that memory would not cover',
@@ -226,7 +227,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'three-nodes',
     [POWER_LOSS, fault(30 * MINUTE, { kind: 'storagePathLoss', host: 'host:1', path: 'active' })],
     HOUR,
-    /Still to do: restore power to HVNODE02, and reconnect the storage path of HVNODE01/,
+    /Restore power to HVNODE02 and reconnect the storage path of HVNODE01/,
   ],
   [
     'a lost LUN on an array that is off',
@@ -357,5 +358,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
   const { text, report: told } = pageOf(sample, actions, to);
   const events = told.chronicle.marks.map((it) => `${it.text}. ${it.note}`);
   const warnings = told.unprotected.map(({ title, detail }) => `${title} ${detail}`);
-  expect([text.headline, text.lead, told.outlook, ...events, ...warnings].join(' ')).toMatch(expected);
+  expect(
+    [text.headline, ...text.lead, ...headRows(text).map((row) => row.text), ...events, ...warnings].join(' '),
+  ).toMatch(expected);
 });

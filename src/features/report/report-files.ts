@@ -9,6 +9,7 @@ import type { Rename } from '../../format/renamer.ts';
 import { dateText, momentText } from '../../store/clock.ts';
 import { adviceDetail, adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts';
 import type { Page } from './report-parcels.ts';
+import { headRows } from './report-head.ts';
 
 const stampOf = (startsAt: string, at: number): string =>
   `${dateText(startsAt, at)} ${timeText(startsAt, at)}`;
@@ -64,7 +65,8 @@ export const markdownOf = (
   const blocks = [
     `# Incident report: ${safe(report.name)}`,
     `${text.period}, simulated by Failover Lab`,
-    sentences(`**${safe(text.headline)}**`, safe(text.lead), safe(report.outlook)),
+    sentences(`**${safe(text.headline)}**`, ...text.lead.map(safe)),
+    ...headRows(text).map((row) => `**${row.label}:** ${safe(row.text)}`),
     list(text.figures.map(({ label, value, caption }) => `${label}: ${value}${caption && ` (${caption})`}`)),
     ...Object.entries(sections).map(([title, body]) => body && `## ${title}\n\n${body}`),
     typeof link === 'string' ? `[${LINK_LABEL}](<${link}>)` : link && NO_LINK[link.because],

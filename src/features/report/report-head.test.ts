@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR } from './testing/pages.ts';
+import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR, guestNetworkOf } from './testing/pages.ts';
 
 const SAVE: JournalEntry = { at: 0, name: 'saveVm', args: { vm: 'vm:3' } };
 const EVACUATION: JournalEntry = { at: 0, name: 'evacuateNode', args: { host: 'host:1' } };
@@ -37,7 +37,9 @@ it('given a paused node and a failed drive, then the step that needs no part com
     [EVACUATION, fault(2 * MINUTE, { kind: 'driveFailure', host: 'host:4' })],
     20 * MINUTE,
   );
-  expect(report.outlook).toBe('Still to do: resume HVNODE01, and replace the failed drive of HVNODE04.');
+  expect(report.outlook).toMatch(
+    /^Resume HVNODE01, replace the failed drive of HVNODE04, and take no other server down/,
+  );
 });
 
 it('given that the only other node is paused, then that is a cause', () => {
@@ -64,7 +66,9 @@ it('given a fault that breaks off a live migration, then the downtime is not lai
     [restart, fault(70 * SECOND, { kind: 'networkDown', network: 'network:2' })],
     10 * MINUTE,
   );
-  expect(text.lead).toMatch(/^The live migration of VM-SQL01 failed when the Cluster network went down/);
+  expect(text.lead.join(' ')).toMatch(
+    /^The live migration of VM-SQL01 failed when the Cluster network went down/,
+  );
 });
 
 it('given a lost volume and a lost host, then the volume is the cause, and holds all its machines', () => {
@@ -76,7 +80,7 @@ it('given a lost volume and a lost host, then the volume is the cause, and holds
     ],
     8 * MINUTE,
   );
-  expect(text.lead).toContain('No host can reach Volume2, which 6 virtual machines need.');
+  expect(text.lead.join(' ')).toContain('No host can reach Volume2, which 6 virtual machines need.');
   expect(report.chronicle.marks[0].isCause).toBe(true);
 });
 
@@ -87,7 +91,7 @@ it('given a crashed application and then a lost array, then storage is repaired 
     5 * MINUTE,
   );
   expect(report.outlook).toMatch(/^To recover, turn on FLASH01, .*start the application/);
-  expect(text.lead).toContain('A physical server is providing Directory and DNS.');
+  expect(text.now.join(' ')).toContain('A physical server is providing Directory and DNS.');
 });
 
 it('given a cut link to the replicas, then its event has the gap', () => {
@@ -127,4 +131,69 @@ it('given that the last copy is being cut off, then the report says that the oth
     535 * SECOND,
   );
   expect(report.outlook).toMatch(/^Unless an administrator acts now, 9 more machines will go down/);
+});
+
+it('given a machine that was down before a power cut, then the headline counts it too', () => {
+  const { text } = pageOf(
+    'cloud-witness',
+    [fault(0, { kind: 'appCrash', vm: 'vm:3' }), fault(10 * MINUTE, { kind: 'sitePowerLoss' }), REPAIR],
+    HOUR,
+  );
+  expect(text.headline).toMatch(/^All 8 machines were down for up to 16 min/);
+  expect([text.lead[0], text.others]).toEqual([
+    'VM-SQL01 had already been down since 08:00, when its application crashed.',
+    [],
+  ]);
+});
+
+it('given a host that was shut down before a power cut, then its start is a task', () => {
+  const { text } = pageOf(
+    'reference',
+    [
+      { at: 0, name: 'shutDownHost', args: { host: 'host:3' } },
+      fault(20 * MINUTE, { kind: 'sitePowerLoss' }),
+    ],
+    HOUR,
+  );
+  expect(text.toDo).toMatch(/Also to do: start HVNODE03\.$/);
+});
+
+it('given a witness that stayed offline after a repair, then the stop of the cluster names it', () => {
+  const { report } = pageOf(
+    'two-node',
+    [
+      ARRAY_LOSS,
+      { ...REPAIR, at: 2 * MINUTE },
+      fault(20 * MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
+    ],
+    HOUR,
+  );
+  expect(report.chronicle.marks.map(({ note }) => note)).toContain('It was without NODE1 and its witness.');
+});
+
+it('given that the array fails after the network, then the machines are not said to be running', () => {
+  const actions = [fault(0, { kind: 'networkDown', network: guestNetworkOf('three-nodes') }), ARRAY_LOSS];
+  expect(pageOf('three-nodes', actions.slice(0, 1), HOUR).report.unreachable).toBe(12);
+  expect(pageOf('three-nodes', actions, 9 * MINUTE).report.unreachable).toBe(0);
+});
+
+it('given a standby site with one host off and one paused, then Now says that it cannot take over', () => {
+  const { text } = pageOf(
+    'four-in-two-sites',
+    [
+      { at: 0, name: 'pauseNode', args: { host: 'host:3' } },
+      fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:4' }),
+    ],
+    HOUR,
+  );
+  expect(text.now).toEqual(['HV-B1 is paused. Site B has no host that could take over.']);
+});
+
+it('given a lost standby site beside a failure, then it is among the other events', () => {
+  const { text } = pageOf(
+    'two-sites',
+    [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' }), REPAIR, { ...POWER_LOSS, at: HOUR }],
+    2 * HOUR,
+  );
+  expect(text.others).toEqual(['At 10:01, Site B was lost (repaired after 19 min).']);
 });

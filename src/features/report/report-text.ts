@@ -7,11 +7,11 @@ import { listed } from '../../domain/text/listed.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../format/format.ts';
 import { minuteOf, who } from './head-phrases.ts';
-import { headOf } from './report-head.ts';
+import { headOf, type Head } from './report-head.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 
 type Figure = { label: string; value: string; caption: string; isBad: boolean };
-export type ReportText = { period: string; headline: string; lead: string; figures: Figure[] };
+export type ReportText = Head & { period: string; figures: Figure[] };
 
 export const LINK_LABEL = 'Replay this incident in Failover Lab';
 export const NO_LINK: Record<NoLink['because'], string> = {
@@ -104,7 +104,9 @@ const costFigure = (
   if (unpriced.length > 0)
     return {
       value,
-      caption: isGrowing ? `${rate}, excluding ${services}` : `excluding ${services}: no price set`,
+      caption: isGrowing
+        ? `so far, ${rate}; no price for ${services}`
+        : `excluding ${services}: no price set`,
     };
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
@@ -133,24 +135,21 @@ const costFigure = (
   };
 };
 
-export const reportText = (report: Report, cost: PeriodCost): ReportText => {
-  const [headline, ...lead] = headOf(report);
-  return {
-    period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${minuteOf(report, 0)} to ${minuteOf(report, report.to)}`,
-    headline,
-    lead: sentences(...lead),
-    figures: [
-      failureFigure(report) ?? {
-        label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
-          ? 'Longest outage of a machine'
-          : 'Longest outage',
-        ...outageFigure(report),
-      },
-      { label: 'Saved work lost', ...lossFigure(report) },
-      { label: 'Cost of the outages', ...costFigure(report, cost), isBad: false },
-    ],
-  };
-};
+export const reportText = (report: Report, cost: PeriodCost): ReportText => ({
+  ...headOf(report),
+  period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${minuteOf(report, 0)} to ${minuteOf(report, report.to)}`,
+
+  figures: [
+    failureFigure(report) ?? {
+      label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
+        ? 'Longest outage of a machine'
+        : 'Longest outage',
+      ...outageFigure(report),
+    },
+    { label: 'Saved work lost', ...lossFigure(report) },
+    { label: 'Cost of the outages', ...costFigure(report, cost), isBad: false },
+  ],
+});
 
 /** Among several outages, it names the one that the bars compare. */
 export const adviceDetail = ({ detail, outage }: Advice, report: Report): string =>

@@ -29,7 +29,7 @@ it('given an application that stays down and a larger outage that is over, then 
     61 * MINUTE,
   );
   expect(text.headline).toMatch(
-    /^\S+ is still down after its application crashed\. In an earlier outage, 4 .* HVNODE02 lost power/,
+    /^\S+ is still down after its application crashed\. In another outage, 4 .* HVNODE02 lost power/,
   );
 });
 
@@ -66,7 +66,7 @@ it('given services that failed long before a machine, then the head has them', (
     [fault(MINUTE, { kind: 'dcDown', server: 'server:1' }), { ...POWER_LOSS, at: HOUR }],
     HOUR + 30 * SECOND,
   );
-  expect(text.lead).toMatch(/Users have also been without .*Mail.* since 08:01, when /);
+  expect(text.now.join(' ')).toMatch(/Users have been without .*Mail.* since 08:01, when /);
 });
 
 it('given two hosts that fail within a minute, then the headline has both, and more hardware is no advice', () => {
@@ -147,9 +147,9 @@ it('given a host that loses power again while it boots, then it is drawn as brok
 });
 
 it('given a node that is cut off and wins the witness, then the report says why the other one lost its machines', () => {
-  expect(pageOf('two-node', [fault(MINUTE, { kind: 'partition', host: 'host:1' })], HOUR).text.lead).toMatch(
-    /^NODE1 kept quorum, so it was the machines on NODE2 /,
-  );
+  expect(
+    pageOf('two-node', [fault(MINUTE, { kind: 'partition', host: 'host:1' })], HOUR).text.lead.join(' '),
+  ).toMatch(/^NODE1 kept quorum, so it was the machines on NODE2 /);
 });
 
 it('given a machine that pauses on a full LUN again after a migration, then the LUN is the cause', () => {

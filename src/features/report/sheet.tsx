@@ -8,10 +8,11 @@ import { adviceDetail, adviceRows, LINK_LABEL, NO_LINK } from './report-text.ts'
 import { useOnePage } from './use-one-page.ts';
 import '../../ui/print.css';
 import { withinLimit } from './word-limit.ts';
+import type { Remark } from '../../domain/outages/report.ts';
 
 export function Sheet(page: Page) {
   const { report, text, advice, link } = page;
-  const { lead, unprotected, marks } = withinLimit(page);
+  const { lead, rows, unprotected, warnings, marks } = withinLimit(page);
   const drawn = {
     chronicle: { ...report.chronicle, marks },
     clock: (at: number) => momentText(report.startsAt, at, 0),
@@ -31,11 +32,6 @@ export function Sheet(page: Page) {
         <p className="report-lead">
           <Unbroken>{lead}</Unbroken>
         </p>
-        {report.outlook && (
-          <p>
-            <Unbroken>{report.outlook}</Unbroken>
-          </p>
-        )}
       </div>
       <dl className="report-figures">
         {text.figures.map(({ label, value, caption, isBad }) => (
@@ -47,6 +43,18 @@ export function Sheet(page: Page) {
           </div>
         ))}
       </dl>
+      {rows.length > 0 && (
+        <dl className="report-rows">
+          {rows.map((row) => (
+            <div key={row.label}>
+              <dt>{row.label}</dt>
+              <dd>
+                <Unbroken>{row.text}</Unbroken>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
       {report.chronicle.marks.length + report.chronicle.lanes.length > 0 && (
         <section>
           <div className="report-over">
@@ -61,7 +69,7 @@ export function Sheet(page: Page) {
           />
         </section>
       )}
-      <Lessons report={report} advice={advice} most={unprotected.length} />
+      <Lessons report={report} advice={advice} unprotected={unprotected} warnings={warnings} />
       <footer>
         <span>Simulated by Failover Lab. </span>
         {typeof link === 'string' ? <a href={link}>{LINK_LABEL}</a> : link && NO_LINK[link.because]}
@@ -70,16 +78,18 @@ export function Sheet(page: Page) {
   );
 }
 
-function Lessons({ report, advice, most }: Pick<Page, 'report' | 'advice'> & { most: number }) {
+type LessonsProps = Pick<Page, 'report' | 'advice'> & { unprotected: readonly Remark[]; warnings: number };
+
+function Lessons({ report, advice, unprotected, warnings }: LessonsProps) {
   return (
     <div className="report-lessons">
-      {report.unprotected.length > 0 && (
+      {unprotected.length > 0 && (
         <section className="report-unprotected">
           <h4>
             Still unprotected
-            {report.unprotected.length > most && ` (${most} of ${report.unprotected.length})`}
+            {warnings > unprotected.length && ` (${unprotected.length} of ${warnings})`}
           </h4>
-          {report.unprotected.slice(0, most).map(({ title, detail }) => (
+          {unprotected.map(({ title, detail }) => (
             <p key={title}>
               <Icon name="warning" />
               <span>

@@ -1,7 +1,10 @@
 /** Chooses what the page of a report has room for. The Markdown file has all of it. */
-import { headOf } from './report-head.ts';
 import { adviceDetail, adviceRows } from './report-text.ts';
 import type { Page } from './report-parcels.ts';
+import { headRows } from './report-head.ts';
+import { sentence, isNamedIn } from './head-phrases.ts';
+import { joined } from './harm-text.ts';
+import type { Report, Remark } from '../../domain/outages/report.ts';
 
 const MOST_WORDS = 325;
 /** Headings, the key and the footer. */
@@ -23,7 +26,6 @@ const wordsAround = ({ report, text, advice }: Page): number => {
       report.name,
       text.period,
       text.headline,
-      report.outlook,
 
       ...text.figures.flatMap(({ label, value, caption }) => [label, value, caption]),
       ...[...lanes, ...away].flatMap(({ name, result }) => [name, result]),
@@ -39,22 +41,35 @@ const wordsAround = ({ report, text, advice }: Page): number => {
   );
 };
 
-/** The last warnings are the first to go, then the notes of the events, and only then the end of the lead. */
+/** Without the lines that only repeat a cause of the headline. The other bare faults come last, because Next has their repairs. */
+const warningsOf = (report: Report): Remark[] => {
+  const down = joined(report).filter(({ importance }) => importance === 'stillDown');
+  const faults = new Map(report.openFaults.map(({ state, event }) => [sentence(state), event]));
+  const { bare = [], full = [] } = Object.groupBy(report.unprotected, ({ title, detail }) =>
+    !detail && faults.has(title) ? 'bare' : 'full',
+  );
+  return [...full, ...bare.filter(({ title }) => !isNamedIn(down, faults.get(title)!))];
+};
+
+/** The last warnings are the first to go, then the notes of the events, and only then sentences of the head. */
 export const withinLimit = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
-  const unprotected = page.report.unprotected.slice(0, UNPROTECTED.most);
-  const lead = headOf(page.report).slice(1);
+  const warnings = warningsOf(page.report);
+  const unprotected = warnings.slice(0, UNPROTECTED.most);
+  const head = structuredClone(page.text);
   const marks = page.report.chronicle.marks.map((it) => ({ ...it, note: it.note ?? '' }));
   const texts = () => [
-    ...lead,
+    ...head.lead,
+    ...headRows(head).flatMap(({ label, text }) => [label, text]),
     ...marks.map(({ note }) => note),
     ...unprotected.flatMap(({ title, detail }) => [title, detail]),
   ];
   while (wordsIn(...texts()) > room) {
     const noted = marks.findLast(({ note, isCause }) => note && !isCause) ?? marks.find(({ note }) => note);
-    if (unprotected.length > UNPROTECTED.least) unprotected.pop();
+    const [longest] = [head.now, head.lead, head.others].sort((a, b) => b.length - a.length);
+    if (unprotected.length > (noted ? UNPROTECTED.least : Number(longest.length > 1))) unprotected.pop();
     else if (noted) noted.note = '';
-    else if (lead.pop() === undefined) break;
+    else if (longest.pop() === undefined) break;
   }
-  return { lead: lead.join(' '), unprotected, marks };
+  return { lead: head.lead.join(' '), rows: headRows(head), unprotected, warnings: warnings.length, marks };
 };

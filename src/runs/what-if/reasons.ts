@@ -34,14 +34,14 @@ type Tally = { from: SimMs; ms: SimMs; longestMs: SimMs; finding: Finding };
 type Down = Pick<VmOutage, 'vm' | 'from'>;
 const keyOf = ({ vm, from }: Down): string => `${vm} ${from}`;
 
-const TO_BE_STARTED = 'to be started, which an administrator could have done at once';
+const TO_BE_STARTED = 'for a start, although nothing was in the way any more';
 /** What a machine can wait for, by the kind of its finding. */
 const DELAYS: Record<string, string> = {
   memory: 'for a node with enough free memory',
-  wrongOwner: 'to be moved to another node, which an administrator could have done at once',
+  wrongOwner: 'to be moved to another node',
   [OFFLINE]: 'for a volume to be brought online',
-  'idle paused': 'to be resumed, which an administrator could have done at once',
-  'idle failed': TO_BE_STARTED,
+  'idle paused': 'to be resumed manually',
+  'idle failed': 'in the Failed state, which needs a manual start or a later retry of the cluster',
   'idle failedWhileStopping': TO_BE_STARTED,
   'idle hostDidNotFail': TO_BE_STARTED,
   'idle hostStopped': TO_BE_STARTED,

@@ -2,12 +2,9 @@
 import { causeOf } from '../../domain/outages/causes.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { Fact } from '../../domain/facts.ts';
-import type { Harm } from '../../domain/outages/report.ts';
+import type { Report } from '../../domain/outages/report.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { factOf } from '../../engine/kernel/history.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { formatDuration } from '../../format/format.ts';
-import { sumOf } from '../../format/numbers.ts';
 import { diagnose, frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import { momentText } from '../../engine/answers/moments.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -15,29 +12,35 @@ import { explainStall } from '../../domain/diagnosis/machine-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { withSeed } from '../../engine/engine.ts';
+import { repairBefore } from './report-endings.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { OF_PARTS } from './report-warnings.ts';
+import { hostAbsence } from '../../engine/checks/absence.ts';
+import { absencesIn } from '../../engine/answers/absences.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 
 type Past = { world: World; facts: readonly Fact[] };
 
 /** One that has come back is not over. */
-export const pastFaultsIn = (world: World, faults: readonly Fact[]): string[] => {
+export const pastFaultsIn = ({ world, facts }: Past): Report['pastFaults'] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const byText = Map.groupBy(faults, (it) => causeOf([it], titleIn(world))!.text);
-  return [...byText].flatMap(([text, own]) => (own.some(({ id }) => active.has(id)) ? [] : text));
+  const byText = Map.groupBy(facts.filter(faultOf), (it) => causeOf([it], titleIn(world))!.text);
+  return [...byText].flatMap(([text, own]) =>
+    own.some(({ id }) => active.has(id))
+      ? []
+      : own.map((it, i) => {
+          const [kind, repair] = [faultOf(it), repairBefore([], it, facts)];
+          return {
+            event: it.id,
+            at: it.at,
+            text: i > 0 ? `${text} again` : text,
+            ms: repair ? repair.at - it.at : null,
+            isSite: kind === 'siteLoss',
+            isMinor: Boolean(it.ids.vm) || OF_PARTS.has(kind),
+          };
+        }),
+  );
 };
-
-export const pastSiteLossesIn = ({ world, facts }: Past, harms: readonly Harm[]): string[] =>
-  Array.from(
-    Map.groupBy(
-      facts.filter(({ data }) => data?.kind === 'siteLoss'),
-      ({ ids }) => ids.site!,
-    ),
-    ([site, own]) =>
-      own.length > 1 &&
-      own.at(-1)!.kind === 'faultHealed' &&
-      !harms.some(({ causes, circumstances = [] }) => [...causes, ...circumstances].includes(own.at(-2)!.id))
-        ? `${nameIn(world)(site)} had no power for ${formatDuration(sumOf(own, ({ kind, at }) => (kind === 'faultHealed' ? at : -at)))}${own.length > 2 ? ' in all' : ''}`
-        : '',
-  ).filter(Boolean);
 
 export const startingIn = ({ world, facts }: Past): string[] =>
   Object.values(world.hosts).flatMap(({ id, name, power, site }) => {
@@ -52,6 +55,28 @@ export const startingIn = ({ world, facts }: Past): string[] =>
       );
     return last && last.kind !== 'hostBooted' && last.kind !== 'hostStarted' ? name : [];
   });
+
+const ABSENT = {
+  off: 'is shut down',
+  paused: 'is paused',
+  maintenance: 'is in maintenance mode',
+  evicted: 'has been evicted',
+};
+
+/** One clause for each host, with its latest absence. A restart ends without help. */
+export const absentIn = ({ world, facts }: Past): string[] => {
+  const lasting = absencesIn(world, facts).filter(
+    ({ end, why, host }) => !end && hostAbsence(world, host) === (why === 'off' ? 'shutDown' : null),
+  );
+  return [
+    ...new Map(
+      lasting.map(({ host, why }) => [
+        host,
+        `${nameIn(world)(host)} ${ABSENT[why === 'paused' && world.hosts[host].maintenance ? 'maintenance' : why]}`,
+      ]),
+    ).values(),
+  ];
+};
 
 export const failedJobIn = ({ world, facts }: Past): string => {
   const failure = facts.findLast(
@@ -80,7 +105,7 @@ const thawText = (world: World): string => {
 };
 
 export const whyFrozen = (world: World): string => {
-  const { stalled } = diagnose(world);
+  const stalled = diagnose(world).stalled.toSorted((a, b) => b.vms.length - a.vms.length);
   if (stalled.length === 0) return '';
   const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
   const { blocker } = stalled[0];

@@ -23,6 +23,13 @@ export const holdingText = (
 
   const { blocker } = finding.blocked;
   if (blocker.kind === 'deciding') return '';
+  if (
+    blocker.kind === 'noOwner' &&
+    blocker.owners.length > 0 &&
+    groups.every(([it]) => it!.blocked.blocker.kind === 'noOwner') &&
+    groups.flatMap(([, own]) => own).length === vms.length
+  )
+    return `The ${vms.length > 1 ? 'machines have' : 'machine has'} no available host: ${absentText(blocker.owners, words)}.`;
   if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
   const { cluster } = reasonOf(finding);
   if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
@@ -46,6 +53,8 @@ export const holdingText = (
     return `${namesOf([...volumes], words)} are offline, because too few copies of their data are current.`;
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
+  if (blocker.kind === 'idle' && blocker.why === 'hostStopped')
+    return `${machinesText(finding.blocked.vms, words)} will not start automatically, because planned work intervened.`;
   const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
   if (
     blocker.kind === 'idle' &&

@@ -74,7 +74,7 @@ export const takeover = (
       at: fact.at,
       text: fact.ids.vm
         ? 'An administrator failed over to the replicas'
-        : `The storage was failed over to its copy on ${nameIn(world)(fact.ids.array!)}`,
+        : `The storage failed over to its copy on ${nameIn(world)(fact.ids.array!)}`,
     }
   );
 };

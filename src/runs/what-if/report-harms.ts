@@ -20,7 +20,6 @@ import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
-import { areUnreachable } from './report-reason.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter, pausedAt } from './report-weakened.ts';
 
@@ -293,7 +292,7 @@ export const harmsOf = (
       moved:
         outages.every((it) => hasMoved(world, it)) &&
         (outages.some(({ memory }) => memory) ? 'restarted' : 'running'),
-      isUnreachable: outages.length > 1 && areUnreachable(world, outages),
+
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair:
         takeover(world, outages[0], facts) ??

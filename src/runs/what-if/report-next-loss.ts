@@ -121,11 +121,13 @@ const holdsOnlyReplicas = ({ vms, hosts }: World, id: ClusterId): boolean =>
   Object.values(vms).every(({ lastHost }) => hosts[lastHost]?.cluster !== id);
 
 /** The steps that need no repair. */
-const remedyFor = (it: Warning): string => {
+const remedyFor = ({ arrays }: World, it: Warning): string => {
   if (it.kind === 'witnessFailed') return it.repairs.length === 0 ? 'Bring the witness online.' : '';
-  return it.kind === 'paused' || it.kind === 'drainFailed'
-    ? 'A paused node takes no machines until it is resumed.'
-    : '';
+  if (it.kind !== 'paused' && it.kind !== 'drainFailed') return '';
+  const hasDrivesOut = Object.values(arrays).some(({ pool }) =>
+    pool?.servers.some(({ host, maintenance }) => host === it.host && maintenance !== null),
+  );
+  return hasDrivesOut ? 'The drives of a drained node are out of use until it is resumed.' : '';
 };
 
 /** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
@@ -255,11 +257,11 @@ const lossIn = (
       },
       detail: sentences(
         why && `${capitalized(why)}.`,
-        ...new Set(members!.length > 1 ? told.map(remedyFor) : []),
+        ...new Set(members!.length > 1 ? told.map((it) => remedyFor(world, it)) : []),
         isOfVotes &&
           voteless.length === 1 &&
           members!.length === 2 &&
-          `With two nodes left, dynamic quorum takes the vote of ${nameIn(world)(voteless[0])}.`,
+          `With two nodes left, ${nameIn(world)(voteless[0])} has no vote (dynamic quorum).`,
         !isOfVotes &&
           !ending &&
           members!.some((node) => !sites.includes(world.hosts[world.nodes[node].host].site)) &&

@@ -40,7 +40,7 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
   const most = Math.max(0, ...Array.from(starts, countAt));
   return most > Math.max(1, countAt(event.at - 1))
     ? countAt(event.at - 1) > 0
-      ? `Then ${formatCount(most)} machines were down in all.`
+      ? `Then ${formatCount(most)} machines were down at the same time.`
       : event.kind === 'ordered'
         ? `That interrupted ${formatCount(most)} machines.`
         : `Then ${formatCount(most)} machines were down.`
@@ -89,7 +89,7 @@ export const notesIn = (
         ? []
         : [
             tookWitness(sources, event) && 'The witness went offline.',
-            sideEffects.noteOn(event, failures, Boolean(tangle) && !downtime),
+            sideEffects.noteOn(event, failures, Boolean(tangle) && !downtime && !explained.has(event.id)),
             rejoinText(sources, event),
           ]),
     );

@@ -80,12 +80,15 @@ const keptText = (world: World, down: readonly VmId[], isRepaired = false): stri
     const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
     return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
   });
+  const isObstructed = (vm: VmId, host: HostId) => {
+    const obstacle = obstacleOn(world, world.vms[vm], host);
+    return obstacle && !(isRepaired && obstacle.kind === 'array');
+  };
   if (
     hosts.some(
       (host, i) =>
         !off.includes(host) &&
-        (world.hosts[host].power.kind !== 'on' ||
-          (repairs.length === 0 && obstacleOn(world, world.vms[down[i]], host))),
+        (world.hosts[host].power.kind !== 'on' || (repairs.length === 0 && isObstructed(down[i], host))),
     )
   )
     return '';
@@ -154,7 +157,13 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
     return (
       host.esx?.cluster &&
       (host.power.kind !== 'on' ||
-        (steps.every(({ fault }) => !fault || ('host' in fault && fault.host !== host.id)) &&
+        (steps.every(
+          ({ fault }) =>
+            !fault ||
+            ('host' in fault && fault.host !== host.id) ||
+            ('lun' in fault && !vm.luns.includes(fault.lun)) ||
+            'vm' in fault,
+        ) &&
           obstacleOn(world, vm, host.id)))
     );
   });
@@ -262,7 +271,7 @@ export const outlookFor = (
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}, ${stepsText(stages, plan.at)}`,
       starts > 0 &&
-        starts < back.length &&
+        plan.steps.length < back.length &&
         alone.length === 0 &&
         plan.steps.every(({ name }) => name !== 'moveGroup') &&
         'The others need no manual start.',

@@ -47,7 +47,12 @@ export const crowded = ({ hosts, vms }: World): Remark[] => {
   const { length } = Object.keys(vms);
   const host = Object.values(hosts).find((it) => it.cluster && length > 2 && it.vms.length === length);
   return host && host.vms.some((vm) => !vms[vm].outage)
-    ? [{ title: `All ${formatCount(length)} machines are now on ${host.name}.`, detail: '' }]
+    ? [
+        {
+          title: `All ${formatCount(length)} machines are now on ${host.name}.`,
+          detail: 'Until some are moved, its failure interrupts all of them.',
+        },
+      ]
     : [];
 };
 

@@ -3,7 +3,7 @@ import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm } from '../../domain/outages/report.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { factOf, chainOf } from '../../engine/kernel/history.ts';
+import { factOf, chainOf, allFacts } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 
 import { formatDuration } from '../../format/format.ts';
@@ -12,6 +12,8 @@ import type { Counted } from './report-harms.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { firstSentence } from '../../domain/diagnosis/wording.ts';
+import { rootOf } from '../../engine/answers/incident-list.ts';
+import { hasTurned } from '../../engine/answers/outage-origin.ts';
 
 /** A node that is cut off can win the witness, and then the machines of the healthy side go down. */
 export const wonAlone = (
@@ -35,11 +37,32 @@ export const wonAlone = (
     : '';
 };
 
+/** Says so if a site that is back had copies elsewhere, which nothing and nobody put to use. */
+export const unusedCopies = ({ arrays, history, vms, faults }: World, harm: Harm | undefined): string => {
+  const root = factOf(history, harm?.event ?? 0);
+  if (
+    !root ||
+    faultOf(root) !== 'siteLoss' ||
+    Object.values(faults).some(({ fault }) => fault.kind === 'siteLoss')
+  )
+    return '';
+  const hadCopies =
+    Object.values(arrays).some(({ site, replication }) => replication && site === root.ids.site) ||
+    Object.values(vms).some(({ replica }) => replica);
+  return hadCopies &&
+    allFacts(history).every(({ kind }) => kind !== 'copyMadeWritable' && kind !== 'replicaFailedOver')
+    ? 'The other site had copies, but no failover to them was started.'
+    : '';
+};
+
 /** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
-const frozenFirst = ({ history }: World, outages: readonly Counted[]): string => {
+const frozenFirst = (world: World, outages: readonly Counted[]): string => {
+  const { history } = world;
   const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
   if (!root || !['arrayDown', 'lunLost', 'hostStorageLoss'].includes(faultOf(root) ?? '')) return '';
-  const ms = Math.min(...outages.map(({ from }) => from)) - root.at;
+  const own = outages.filter((it) => rootOf(history, it) === root.id && it.from >= root.at);
+  // One that was being stopped went down sooner.
+  const ms = Math.min(...own.flatMap((it) => (hasTurned(world, it) ? [] : it.from))) - root.at;
   return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
     ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
     : '';
@@ -48,7 +71,7 @@ const frozenFirst = ({ history }: World, outages: readonly Counted[]): string =>
 /** Without monitoring inside the guest, the outage lasts until an administrator notices it. */
 const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
   harm?.isAutomatic && factOf(history, harm.event)?.data?.kind === 'guestHang'
-    ? 'The cluster missed its heartbeats, and restarted it.'
+    ? 'The guest sent no heartbeat, so the cluster restarted it.'
     : harm &&
         !harm.isAutomatic &&
         harm.ms > 3 * MINUTE &&

@@ -15,6 +15,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import type { ClusterId } from '../../domain/ids.ts';
 
 /** `world` is as it was in the instant of the fault. */
 const whyHarmless = (world: World, fact: Fact): string => {
@@ -56,7 +57,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
 };
 
 /** `world` is as it was when the cluster stopped. Empty if the last fault left its host running, or if the running nodes were not on one side. */
-const missingVotes = (world: World, { id, ids }: Fact): string => {
+const missingVotes = (world: World, { id, ids }: Fact, hadNoWitness: boolean): string => {
   const last = chainOf(world.history, id).at(0)?.ids.host;
   if (last && world.hosts[last].power.kind === 'on') return '';
   const { clusters } = diagnoseAmong(world, { clusters: troubledClusters(world), vms: new Set(), luns: [] });
@@ -66,7 +67,7 @@ const missingVotes = (world: World, { id, ids }: Fact): string => {
   const hosts = found.absent.flatMap(({ host }) =>
     world.hosts[host].power.kind === 'on' ? [] : world.hosts[host].name,
   );
-  const names = [...hosts, ...(found.stop.witness ? ['its witness'] : [])];
+  const names = [...hosts, ...(found.stop.witness || hadNoWitness ? ['its witness'] : [])];
   return names.length > 1 ? `It was without ${listed(names)}.` : '';
 };
 
@@ -102,6 +103,8 @@ export class SideEffects {
   readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
 
   #last: Fact | undefined;
+  /** As it was at the last fault: a stopped cluster no longer knows. */
+  #withoutWitness = new Set<ClusterId>();
   /** The times in which nothing could be replicated. */
   readonly #gaps: { fault: Fact; from: SimMs; to: SimMs | null }[] = [];
 
@@ -112,8 +115,13 @@ export class SideEffects {
   /** Call it after each instant, with its events. */
   follow(facts: readonly Fact[]): void {
     const faults = facts.filter(faultOf);
+    if (faults.length > 0)
+      this.#withoutWitness = new Set(
+        warningsIn(this.#world).flatMap((it) => (it.kind === 'witnessFailed' ? it.cluster : [])),
+      );
     for (const fact of facts)
-      if (fact.kind === 'clusterDown') this.#stops.set(fact, missingVotes(this.#world, fact));
+      if (fact.kind === 'clusterDown')
+        this.#stops.set(fact, missingVotes(this.#world, fact, this.#withoutWitness.has(fact.ids.cluster!)));
     for (const fault of faults) this.#notes.set(fault, whyHarmless(this.#world, fault));
     const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
     this.#last = last;
@@ -173,7 +181,12 @@ export class SideEffects {
       .sort((a, b) => b.count * b.ms - a.count * a.ms)
       .at(0);
     return worst
-      ? { count: worst.count, ms: worst.ms, cause: causeOf([worst.fault], titleIn(this.#world))!.text }
+      ? {
+          count: worst.count,
+          at: worst.fault.at,
+          ms: worst.ms,
+          cause: causeOf([worst.fault], titleIn(this.#world))!.text,
+        }
       : null;
   }
 }

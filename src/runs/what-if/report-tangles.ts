@@ -64,9 +64,11 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
 const isHitBy = ({ origins, others }: Group, { root }: Group): boolean =>
   [...origins, ...others].some(({ id }) => id === root.id);
 
-/** One machine had been down for long when the other cause came, and is back, or was only moved by it. */
+/** One machine had been down for long when the other cause came, and that did not prolong its outage, or only moved it. */
 const isOld = (it: Group, other: Group): boolean =>
-  it.outages.length === 1 && (it.to < Infinity || other.isPlanned) && other.root.at - it.from > 5 * MINUTE;
+  it.outages.length === 1 &&
+  ((it.to < Infinity && !isHitBy(it, other)) || other.isPlanned) &&
+  other.root.at - it.from > 5 * MINUTE;
 
 /** A fault has hit planned work. */
 const isSpoiled = ({ root, origins, others, isPlanned }: Group): boolean =>
@@ -122,7 +124,12 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     (it) =>
       it.outages.length === 1 &&
       it.root.at < start &&
-      large.some((other) => isHitBy(it, other) && other.to === Infinity),
+      large.some(
+        (other) =>
+          isHitBy(it, other) &&
+          (other.to === Infinity ||
+            (it.to < Infinity && other.root.at - it.from < sumOf(other.outages, ({ ms }) => ms))),
+      ),
   );
   const rest = groups.filter((it) => !before.includes(it));
   const causes = [...new Set(rest.flatMap(({ root, origins, others }) => [root, ...origins, ...others]))]

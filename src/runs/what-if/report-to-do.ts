@@ -1,4 +1,4 @@
-/** What is left to do at the end of a report . */
+/** What is left to do at the end of a report. */
 import type { World } from '../../engine/kernel/world.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { repairText, actionText } from '../../domain/diagnosis/plan-text.ts';
@@ -9,8 +9,12 @@ import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts'
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
+import { hostAbsence } from '../../engine/checks/absence.ts';
+import { MINUTE } from '../../domain/units.ts';
+import type { HostId } from '../../domain/ids.ts';
+import { withSeed } from '../../engine/engine.ts';
 
-const MOST_TASKS = 4;
+const MOST_TASKS = 6;
 
 /** The other actions of warnings give up data, or are a choice. */
 const ROUTINE: ReadonlySet<WarningAction['name']> = new Set([
@@ -34,7 +38,15 @@ const failedBackups = (world: World): string[] =>
     jobs.at(-1)!.state === 'failed' && Object.hasOwn(world.vms, vm) ? world.vms[vm].name : [],
   );
 
-/** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What needs no repair comes first, and what `recovery` has is left out. */
+const staysOff = (world: World, host: HostId): boolean => {
+  if (hostAbsence(world, host) !== 'noPower') return false;
+  const copy = withSeed(world, world.seed);
+  copy.order('healEverything', {});
+  copy.runUntil(world.now + MINUTE);
+  return hostAbsence(copy.world, host) === 'shutDown';
+};
+
+/** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. An array comes first, then what needs no repair, and what `recovery` has is left out. */
 export const toDoIn = (world: World, recovery = '', hasSteps = false): string => {
   const [words, warnings, backups] = [wordsIn(world), warningsIn(world), failedBackups(world)];
   const faults = Object.values(world.faults).map(({ fault }) => fault);
@@ -50,7 +62,7 @@ export const toDoIn = (world: World, recovery = '', hasSteps = false): string =>
     if (!action || !ROUTINE.has(action.name) || (repairs.length > 0 && action.name === 'startClusterService'))
       return [];
     const host = 'host' in action.args && action.args.host;
-    if (host && busy.has(host)) return [];
+    if (host && busy.has(host) && !(warning.kind === 'paused' && warning.now === 'away')) return [];
     const waits =
       repairs.length > 0 || faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
     return { text: actionText(action, words), waits };
@@ -60,19 +72,33 @@ export const toDoIn = (world: World, recovery = '', hasSteps = false): string =>
   );
   const tasks = [
     ...new Set([
+      ...faults.flatMap((it) =>
+        it.kind === 'arrayDown' && !faults.some(isOfSite) ? repairText(it, words) : [],
+      ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
       ...faults
         .toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a))
-        .map((it) => repairText(it, words)),
+        .map((it) =>
+          it.kind === 'driveFailure' &&
+          faults.some((other) => other !== it && other.kind === it.kind && other.host === it.host)
+            ? `Replace the failed drives of ${words.nameOf(it.host)}`
+            : repairText(it, words),
+        ),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
-      ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) =>
-        why === 'evicted' && !end && !busy.has(host)
-          ? `Add ${words.nameOf(host)} or another host to the cluster`
-          : [],
-      ),
+      ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) => {
+        if (end || busy.has(host)) return [];
+        if (why === 'evicted') return `Add ${words.nameOf(host)} or another host to the cluster`;
+        // While it has no power, no warning says that it will stay off.
+        return why === 'off' && staysOff(world, host)
+          ? actionText({ name: 'startHost', args: { host } }, words)
+          : [];
+      }),
       ...(stale.length > 0 ? [`Resynchronize the replicas${faults.length > 0 ? ' afterward' : ''}`] : []),
       ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
         ? ['Run the update again']
+        : []),
+      ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
+        ? ['Take no other server down until the pool has repaired its data']
         : []),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
     ]),
@@ -83,5 +109,9 @@ export const toDoIn = (world: World, recovery = '', hasSteps = false): string =>
     tasks.length > MOST_TASKS
       ? [...tasks.slice(0, MOST_TASKS - 1), `${tasks.length - MOST_TASKS + 1} more tasks`]
       : tasks;
-  return tasks.length > 0 ? `${hasSteps ? 'Also' : 'Still'} to do: ${clauses(named)}.` : '';
+  if (tasks.length === 0) return '';
+  const text = named.length === 2 && !named.join().includes(' and ') ? named.join(' and ') : clauses(named);
+  return recovery
+    ? `${hasSteps ? 'Also' : 'Still'} to do: ${text}.`
+    : `${text[0].toUpperCase()}${text.slice(1)}.`;
 };

@@ -94,26 +94,7 @@ const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; tex
   };
 };
 
-/** Whether a lost site had copies elsewhere that nothing and nobody put to use. */
-const hadUnusedCopies = ({ arrays, history, vms }: World, { ids }: Fact): boolean =>
-  (Object.values(arrays).some(({ site, replication }) => replication && site === ids.site) ||
-    Object.values(vms).some(({ replica }) => replica)) &&
-  allFacts(history).every(({ kind }) => kind !== 'copyMadeWritable' && kind !== 'replicaFailedOver');
-
 const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
-  const root = factOf(world.history, rootOf(world.history, outages[0]));
-  if (
-    root &&
-    faultOf(root) === 'siteLoss' &&
-    outages.every(({ to }) => to !== null) &&
-    hadUnusedCopies(world, root)
-  )
-    return [
-      {
-        title: `The other site did not take over from ${nameIn(world)(root.ids.site!)}.`,
-        detail: 'It had copies, but no failover to them was started.',
-      },
-    ];
   const lack = lackOf(world, outages);
   return lack
     ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault would cause another outage.' }]
@@ -121,7 +102,7 @@ const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
 };
 
 /** Among faults that took nothing down, these come last: they leave their host or array working. */
-const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
+export const OF_PARTS: ReadonlySet<unknown> = new Set<FaultKind>([
   'nicFailure',
   'storagePathLoss',
   'controllerFailover',
@@ -143,6 +124,10 @@ const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy
 /** A worse line says all that matters: that the cluster or the machine is stopped, or that the pool is at its last copy. */
 const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boolean =>
   PASSING.has(it.kind) ||
+  (it.kind === 'lunAccess' &&
+    it.how === 'disconnected' &&
+    !it.action &&
+    it.luns.every((lun) => world.luns[lun].vms.every((vm) => world.vms[vm].outage))) ||
   (it.kind === 'replica' && it.why === 'interrupted' && it.vms.every((vm) => world.vms[vm].outage)) ||
   (it.kind === 'serviceRestarting' && world.clusters[world.hosts[it.host].cluster!]?.component === null) ||
   (it.kind === 'joining' && !it.isClusterUp && !it.obstacle) ||
@@ -176,6 +161,18 @@ const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] =
       ]
     : [];
 };
+
+/** The copies in a site are of no use while none of its nodes takes machines. The loss of the whole site has its own line. */
+const withoutStandby = ({ arrays, hosts, nodes, sites }: World): Line[] =>
+  Object.values(arrays).flatMap(({ replication }) => {
+    const site = replication && !arrays[replication.to].down && arrays[replication.to].site;
+    const own = Object.values(hosts).filter((it) => site && it.site === site && it.node);
+    return site &&
+      own.length > 0 &&
+      own.every(({ power, node }) => power.kind === 'off' || nodes[node!].paused)
+      ? riskLine(`${sites[site].name} has no host that could take over`)
+      : [];
+  });
 
 /** The worst first. Each fault is told once, and not as the cause of a warning, which can have several. */
 export const unprotectedIn = (
@@ -285,6 +282,7 @@ export const unprotectedIn = (
         : [],
     ),
     ...withoutReplica(world, behind.size),
+    ...withoutStandby(world),
     ...linesOf(stale, true).map((it) =>
       stale.length > 1 && behind.size > 1
         ? { ...it, risk: { result: `the replicas of ${behind.size} machines are not current` } }

@@ -47,7 +47,7 @@ export const standingAt = (world: World, fault: Fact, root: Fact, facts: readonl
   if (kind === 'nodePowerLoss')
     return `${nameOf(host!)} was ${isRepaired ? 'recovering from a power loss' : 'already off'}`;
   if (isRepaired) return '';
-  if (kind === 'partition') return `${nameOf(host!)} was cut off`;
+  if (kind === 'partition') return `${nameOf(host!)} was already cut off`;
   return kind === 'siteLoss' ? `${nameOf(site!)} was already down` : '';
 };
 

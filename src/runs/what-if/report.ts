@@ -32,12 +32,13 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesDownIn, degradedIn, serverRepairsIn, degradedNowIn } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import { wonAlone, reasonFor } from './report-reason.ts';
+import { wonAlone, reasonFor, unusedCopies } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
-import { startingIn, whyFrozen, failedJobIn, pastSiteLossesIn, pastFaultsIn } from './report-asides.ts';
+import { startingIn, whyFrozen, failedJobIn, pastFaultsIn, absentIn } from './report-asides.ts';
 import { toDoIn } from './report-to-do.ts';
+import { isUnplugged } from '../../engine/hyperv/virtual-machine.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -215,6 +216,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     tangles,
     down: down.length,
+    unreachable: down.filter((vm) => isUnplugged(world.vms[vm])).length,
     longestOutage: longestOf(world, noticed),
     longestFailure: longestOf(world, failures),
     ...plannedIn(
@@ -234,15 +236,15 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
 
     failedJob: failedJobIn(run),
     starting: startingIn(run),
+    absent: absentIn(run),
     degraded: degradedIn(world, outages),
     degradedNow: degradedNowIn(world),
-    pastFaults: pastFaultsIn(world, facts.filter(faultOf)),
-    pastSiteLosses: pastSiteLossesIn(run, harms),
+    pastFaults: pastFaultsIn(run),
     services,
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
-    survivor: wonAlone(run, harms.at(0)?.outages.at(0)),
+    survivor: wonAlone(run, harms.at(0)?.outages.at(0)) || unusedCopies(world, head),
     whyFrozen: whyFrozen(world),
     frozenBefore: head?.circumstances?.some((id) => id < head.event)
       ? null

@@ -256,10 +256,17 @@ const ofHeadline = ({ told, world, nameOf }: Case): string[] => {
 };
 
 /** Only the pause of a live migration is not counted as down, and an open fault leaves something to do. */
-const ofRemainder = ({ told: { down, outlook, to }, rows, world }: Case): string[] => {
+const ofRemainder = ({ told: { down, unreachable, outlook, to }, rows, world }: Case): string[] => {
   const open = rows.flatMap(({ gaps }) => gaps.filter((it) => it.to === null));
   const least = open.filter(({ from }) => to - from > 2 * SECOND).length;
   return [
+    ...differs(
+      'machines that run without a link',
+      unreachable,
+      Object.values(world.vms).filter(
+        ({ outage, phase }) => outage && phase.kind === 'running' && phase.guest.kind === 'ready',
+      ).length,
+    ),
     ...differs('machines that are down', down, clamp(down, least, open.length)),
     ...(Object.keys(world.faults).length > 0 && !outlook ? ['task in the report: a fault is in effect'] : []),
   ];

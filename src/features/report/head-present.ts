@@ -1,0 +1,93 @@
+/** How things stand at the end of a report: what users lack, and the worst risk. The box Still unprotected has the rest. */
+import type { Report } from '../../domain/outages/report.ts';
+import {
+  is,
+  sentence,
+  minuteOf,
+  frozenText,
+  stoppedText,
+  isNamedIn,
+  type Item,
+  type Worst,
+} from './head-phrases.ts';
+import { clauses, firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
+import { servicesNow } from './head-services.ts';
+import { listed } from '../../domain/text/listed.ts';
+
+/** Clauses. Without a risk, the open faults say why all is not well. */
+const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
+  const [risk, nextLoss] = report.risk?.isOfData ? [] : [report.risk, report.nextLoss];
+  const { openFaults, starting, absent, down } = report;
+  if ((harm?.isOpen && down > 2) || report.frozen.length > 0) return [];
+  const states = openFaults.flatMap((it) =>
+    it.isSite || about.includes(it) || (harm?.isOpen && isNamedIn([harm], it.event)) || nextLoss?.why
+      ? []
+      : it.state,
+  );
+  return [
+    clauses([...states, ...(nextLoss?.why || down > 0 ? [] : absent)].slice(0, 3)),
+    states.length === 0 &&
+      !nextLoss?.why &&
+      starting.length > 0 &&
+      `${listed(starting)} ${is(starting)} still starting up`,
+    risk?.result,
+    nextLoss &&
+      !about.includes(nextLoss) &&
+      (nextLoss.why ? `${nextLoss.why}, so ${nextLoss.result}` : nextLoss.result),
+  ].flatMap((it) => it || []);
+};
+
+const protectionText = (report: Report, worst: Worst): string => {
+  const { down, frozen, services, outlook, unprotected, pastFaults } = report;
+  const [first = '', ...rest] = weaknessesIn(report, worst);
+  const isServing = !worst.isCalm && down + frozen.length === 0 && services.every(({ isOpen }) => !isOpen);
+  return sentences(
+    isServing ? `No machine is down${first && `, but ${first}`}.` : sentence(first),
+    ...rest.map(sentence),
+    !first &&
+      !outlook &&
+      down + frozen.length + unprotected.length === 0 &&
+      pastFaults.length > 0 &&
+      worst.isCalm &&
+      'Nothing is left to repair.',
+  );
+};
+
+export const presentOf = (report: Report, worst: Worst): Item[] => {
+  const { risk, frozen, stopped, whyFrozen, blocker, services, down } = report;
+  const danger = risk?.isOfData && sentence(risk.result);
+  const freeze =
+    frozen.length > 0 && `${frozen.length > 2 && down > 0 ? 'Another ' : ''}${frozenText(report)}`;
+  return [
+    { about: frozen, text: freeze, asHeadline: frozen.length > down && freeze },
+    {
+      about: frozen,
+      text:
+        (frozen.length > down ? firstSentence(blocker) !== firstSentence(whyFrozen) : !blocker) &&
+        firstSentence(whyFrozen),
+    },
+    {
+      about: stopped,
+      text: stoppedText(report),
+      // The headline must not sound finished while users lack a service, or above a longer outage that lasts.
+      asHeadline:
+        worst.harm &&
+        (services.some(({ isOpen }) => isOpen) || report.longestOutage?.isOpen) &&
+        `Separately, ${stoppedText(report)}`,
+    },
+    ...servicesNow(report),
+    { about: report.unprotected, text: protectionText(report, worst) },
+    { about: risk, text: danger, asHeadline: danger },
+    { about: report.unprotected, text: sentence(risk?.why ?? '') },
+    ...report.openFaults
+      .filter(({ isSite, event }) => isSite && !(worst.harm?.isOpen && isNamedIn([worst.harm], event)))
+      .map((it) => ({
+        about: it,
+        text: sentence(it.state),
+        asHeadline:
+          !worst.isCalm &&
+          !isNamedIn(report.harms, it.event) &&
+          sentence(`${it.text} at ${minuteOf(report, it.at)} and is still down`),
+      })),
+  ];
+};

@@ -1,0 +1,196 @@
+/** Chooses the worst fact of a report, and explains it. */
+import type { Harm, Report } from '../../domain/outages/report.ts';
+import {
+  who,
+  countOf,
+  minuteOf,
+  frozenText,
+  stoppedText,
+  shortened,
+  delayText,
+  type Text,
+  LONGEST_CAUSES,
+  type Worst,
+} from './head-phrases.ts';
+import { longerServiceText, ownOutagesIn } from './head-services.ts';
+import { calmHead, plannedHead } from './calm-head.ts';
+import { formatQuantity, formatCount } from '../../format/format.ts';
+import { harmText, twinsText, mixedText } from './harm-text.ts';
+import { clauses } from '../../domain/diagnosis/wording.ts';
+import { MINUTE } from '../../domain/units.ts';
+
+/** What happened during the outages of a harm, in order. */
+const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
+  [
+    ...(harm.setbacks ?? [])
+      .filter(
+        ({ event, at }) =>
+          at > harm.at && !harm.causes.includes(event) && report.harms.every((it) => it.event !== event),
+      )
+      .slice(0, 2)
+      .map(({ at, text, event, repairedAt }) => ({
+        at,
+        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}.`,
+      })),
+    ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
+    ...(report.delay && harm.causes.includes(report.delay.event) && !(harm.isOpen && report.blocker)
+      ? [
+          {
+            at: Math.max(report.delay.from, repair && repair.at - report.delay.from < MINUTE ? repair.at : 0),
+            text: delayText(report)!,
+          },
+        ]
+      : []),
+  ]
+    .sort((a, b) => a.at - b.at)
+    .map(({ text }) => text);
+
+const whyTexts = (harm: Harm, report: Report) => [
+  harm.causes.length === 1 && report.survivor,
+  harm.background,
+  harm.causes.length === 1 &&
+    report.frozenBefore &&
+    `${report.frozenBefore.count === 1 ? 'One machine' : countOf(report.frozenBefore.count, report.vms)} had already been frozen since ${minuteOf(report, report.frozenBefore.at)}, when ${report.frozenBefore.cause}.`,
+];
+
+const unreachableText = ({ unreachable, down }: Report): Text =>
+  unreachable > 1 &&
+  `${unreachable === down ? 'The machines' : `Of the ${formatCount(down)} machines, ${formatCount(unreachable)}`} are running, but users cannot reach them over the network.`;
+
+/** Lost work shares the headline with what is still down. */
+const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
+  const { openFaults, stopped, blocker, repair } = report;
+  const loss = rest.find(({ importance }) => importance === 'workLost');
+  // A later fault is what keeps them down if it is worse, or the first one is repaired.
+  const lasting =
+    !stopped &&
+    head.setbacks?.find(
+      ({ isOfLongest, event }) =>
+        isOfLongest && openFaults.some((it, i) => it.event === event && (repair !== null || i === 0)),
+    );
+  const failed = lasting
+    ? { ...head, cause: `${head.cause}, and then ${lasting.text}`, causes: [...head.causes, lasting.event] }
+    : head;
+  const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < 0.7 * LONGEST_CAUSES;
+  const returned =
+    rest
+      .find(({ event, importance }) => event === head.event && importance === 'outage')
+      ?.names.filter((it) => !head.names.includes(it) && !stopped?.names.includes(it)).length ?? 0;
+  return {
+    about: [
+      head,
+      loss,
+      stopped,
+      ...rest.filter(({ isOpen, importance }) => isOpen && importance === 'outage'),
+    ],
+    harm: head,
+    headline: `${stopped ? mixedText(report, isNamed ? head.cause : 'a failure') : harmText(failed, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
+    lead: [
+      stopped &&
+        !isNamed &&
+        `${clauses((head.parts ?? [head]).map(({ names, cause }) => `${who(names)} went down${cause && ` after ${cause}`}`))}.`,
+      ...whyTexts(head, report),
+      !head.back &&
+        returned > 0 &&
+        `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
+      ...courseOf(failed, repair, report),
+      shortened(blocker),
+      !blocker && report.frozen.length === 0 && unreachableText(report),
+      stopped &&
+        `${stopped.names.length > 2 ? 'The other ' : ''}${stoppedText({ ...report, blocker: '', vms: 0 })}`,
+    ],
+  };
+};
+
+/** The figure below the headline would contradict it if a similar outage was a little longer. */
+const areTwins = (head: Harm, other: Harm): boolean =>
+  head.importance === 'outage' &&
+  (other.ms > head.ms || 4 * other.size > 3 * head.size) &&
+  other.ms < 2 * head.ms &&
+  other.causes.length + head.causes.length === 2 &&
+  `${other.cause}${head.cause}`.length < 1.5 * LONGEST_CAUSES &&
+  Math.min(other.names.length, head.names.length) > 1;
+
+const returnText = ({ names, moved, repair, isAutomatic }: Harm, { down }: Report): Text =>
+  isAutomatic &&
+  `${names.length === 1 ? names[0] : down > 0 ? `The ${formatCount(names.length)} machines` : 'The machines'} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+
+const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
+  const [head, next] = [harms[0], harms.at(1)];
+  if (head.importance === 'workLost')
+    return {
+      about: [head, next],
+      headline: `${harmText(head, report.vms)}.`,
+      lead: [next && `${harmText(next, report.vms)}.`],
+    };
+  if (next && !report.stopped && harms.length === 2 && areTwins(head, next))
+    return {
+      about: harms,
+      harm: head,
+      headline: `${twinsText(harms, report.vms)}.`,
+      lead: [
+        head.isAutomatic && next.isAutomatic && 'Both times, the machines came back automatically.',
+        delayText(report),
+        longerServiceText(report, next.ms > head.ms ? next : head),
+      ],
+    };
+  return {
+    about: [head],
+    harm: head,
+    headline: `${harmText(head, report.vms)}.`,
+    lead: [
+      ...whyTexts(head, report),
+      ...courseOf(head, head.repair, report),
+      !head.causes.includes(report.delay?.event ?? -1) && returnText(head, report),
+      longerServiceText(report, head),
+    ],
+  };
+};
+
+/** Planned downtime is what is still down if it is stuck, is the larger outage, or keeps users from working for longer. */
+const ofStopped = (report: Report, past: Harm | undefined): Worst | null => {
+  const { stopped, blocker, services } = report;
+  if (!stopped) return null;
+  const {
+    names: { length },
+    back,
+    ms,
+    why,
+  } = stopped;
+  const isWorse =
+    !past ||
+    blocker ||
+    length + back / 2 > past.names.length ||
+    (length > 1 && ms * length > past.size) ||
+    ((length >= past.names.length || ms > past.ms) && services.some(({ isOpen, cause }) => isOpen && !cause));
+  return isWorse
+    ? { about: [stopped], headline: stoppedText(report), lead: [shortened(blocker) || why] }
+    : null;
+};
+
+const ofService = (report: Report, past: Harm | undefined): Worst | null => {
+  const worst = ownOutagesIn(report).find(
+    ({ about: { isOpen, reconnects, ms } }) =>
+      !past || (isOpen && !reconnects) || ms > 2 * (report.longestOutage?.ms ?? 0),
+  );
+  return worst ? { about: [worst.about], headline: worst.text, lead: [] } : null;
+};
+
+/** Planned work that went wrong can cost far more than a failure. */
+const outweighs = ({ planned, delay }: Report, past: Harm): boolean =>
+  planned !== null &&
+  Boolean(
+    planned.held || delay?.isPlanned || (planned.ms > past.ms && planned.names.length > past.names.length),
+  ) &&
+  planned.ms * planned.names.length > 2 * past.size;
+
+export const worstOf = (report: Report, harms: readonly Harm[]): Worst => {
+  const head = harms.at(0);
+  if (head?.importance === 'stillDown') return ofDown(report, harms);
+  if (head?.importance === 'workLost') return ofPast(report, harms);
+  if (report.frozen.length > 0)
+    return { about: [report.frozen], headline: frozenText(report), lead: [report.whyFrozen] };
+  const lasting = ofStopped(report, head) ?? ofService(report, head);
+  if (lasting || !head) return lasting ?? calmHead(report);
+  return outweighs(report, head) ? plannedHead(report) : ofPast(report, harms);
+};

@@ -76,6 +76,8 @@ export type Harm = Weighed &
       text: string;
       repairedAt: SimMs | undefined;
       isOfLongest: boolean;
+      /** How many machines lost their memory through it, if all others kept theirs. */
+      lostMemory: number;
     }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;

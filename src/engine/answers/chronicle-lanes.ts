@@ -141,7 +141,8 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
       )
         return it.vm;
       // These faults hit a whole cluster, so the host says nothing about a machine.
-      const isOfAll = level === 'id' && ['arrayDown', 'sitePowerLoss'].includes(String(root?.data?.kind));
+      const isOfAll =
+        level === 'id' && ['arrayDown', 'sitePowerLoss', 'networkDown'].includes(String(root?.data?.kind));
       const esx = (level !== 'id' || isOfAll) && host && world.hosts[host]?.esx?.cluster;
       if (esx) return `in ${esx}`;
       const place = host && (world.hosts[host]?.[isOfAll ? 'cluster' : level] ?? host);
@@ -191,7 +192,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
     return spans.some(lasts)
       ? 'Not repaired'
       : spans.some(({ isStarting }) => isStarting)
-        ? 'Not back yet'
+        ? 'Not booted yet'
         : '';
 
   const down = outages.filter(({ to }) => to === null).length;

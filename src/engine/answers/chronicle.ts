@@ -130,7 +130,19 @@ const remembered = (world: World): Past => ({
 });
 
 export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced<Chronicle> {
-  const services = yield* serviceDowntime(world);
+  // A planned stop from which the machines cannot return is a failure for their services too.
+  const failed = new Set(
+    past.outages.flatMap(({ from, to, planned }) => (to === null && !planned ? from : [])),
+  );
+  for (const { from, to, planned } of past.outages) if (to === null && planned) failed.delete(from);
+  const services = (yield* serviceDowntime(world)).map(({ of, spans }) => ({
+    of,
+    spans: spans.map((it) =>
+      it.to === null && it.kind === 'planned' && failed.has(it.from)
+        ? { ...it, kind: 'failure' as const }
+        : it,
+    ),
+  }));
   const lanes = lanesOf(world, {
     ...past,
     services,

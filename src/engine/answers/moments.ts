@@ -103,7 +103,7 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const [root] = chainOf(world.history, cause);
   const fault = root?.kind === 'faultInjected' && causeOf([root], nameOf)!.text;
   if (reason?.kind === 'updateStopped')
-    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `because ${reason.data!.reason}`}`;
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `with the message "${reason.data!.reason}"`}`;
   if (reason?.kind === 'nodeNotEvacuated') {
     const [host, why] = [nameOf(reason.ids.host!), String(reason.data!.reason)];
     const short = why.length > LONGEST_REASON ? 'not all machines could be moved' : why;
@@ -124,6 +124,8 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
     );
 
   if (reason && SAYS_FAILURE.has(reason.kind)) return factSentence(reason, nameOf);
+  if (order && order.data?.command === jobLabel('startVm'))
+    return `${order.data.subject} failed to start${fault ? ` after ${fault}` : ''}`;
   const noun = order && order.kind === 'ordered' && actionNoun(order);
   const job = noun ? capitalized(noun) : `The job "${what}"`;
   if (fault) return `${job} failed after ${fault}`;
@@ -197,6 +199,8 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     return `An administrator ${isDone ? 'added' : 'began to add'} ${subject}`;
   if (first.data!.command === jobLabel('moveGroup'))
     return `An administrator ${isDone ? 'moved' : 'began to move'} ${subject}`;
+  if (done === 'started')
+    return `An administrator ${jobs.some((it) => it?.state === 'failed') ? 'tried' : 'began'} to start ${subject}`;
   if (!noun) return `An administrator chose "${first.data!.command}" for ${subject}`;
   // The job of a migration lasts longer than the move.
   const move = MOVES.find(([kind]) => jobLabel(kind) === first.data!.command);

@@ -46,7 +46,8 @@ const ofSurvived = (report: Report): Worst => {
   if (risk?.isOfData) return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
   if (site) return told(`, although ${pastFaultText(site)}`, [site]);
-  if (nextLoss?.why && !risk)
+  // A host that is starting ends that risk by itself.
+  if (nextLoss?.why && !risk && (open || report.starting.length === 0))
     return told(`, but ${nextLoss.result}`, [nextLoss, ...openFaults], `That is because ${nextLoss.why}.`);
   if (open) return told(`, but ${open.state}`, [open]);
   const texts = [...new Set(pastFaults.map(({ text }) => text))];

@@ -68,6 +68,6 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
       .map((it) => ({ about: it, text: `At ${minuteOf(report, it.at)}, ${pastFaultText(it)}.` })),
     { about: freeze, text: freeze && `${freezeText(freeze)} (at ${minuteOf(report, freeze.at)}).` },
     { about: degraded, text: degraded?.cause && !degraded.isOpen && degradedText(degraded) },
-    { about: failedJob, text: failedJob },
+    { about: failedJob, text: !worst.harm?.isOpen && failedJob },
   ];
 };

@@ -58,8 +58,9 @@ export const stoppedText = (report: Report): string | false => {
   const { names, action, done, from } = stopped;
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
   if (!done && action && stopped.back > 0)
-    return `${subject} in planned downtime for ${action}; ${stopped.back > 1 ? `${formatCount(stopped.back)} others are` : 'one other is'} back.`;
-  if (blocker || stopped.isStuck) return `${subject} still down after ${action || 'planned work'}.`;
+    return `${subject} in planned downtime for ${action}; ${stopped.back > 1 ? `${formatCount(stopped.back)} more machines are` : 'one more machine is'} already back.`;
+  if (blocker || stopped.isStuck)
+    return `${subject} still down after ${action || 'planned work'}${report.failedJob && ' began'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;

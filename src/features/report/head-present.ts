@@ -18,7 +18,7 @@ import { listed } from '../../domain/text/listed.ts';
 const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
   const [risk, nextLoss] = report.risk?.isOfData ? [] : [report.risk, report.nextLoss];
   const { openFaults, starting, absent, down } = report;
-  if ((harm?.isOpen && down > 2) || report.frozen.length > 0) return [];
+  if (((harm?.isOpen || report.blocker) && down > 2) || report.frozen.length > 0) return [];
   const states = openFaults.flatMap((it) =>
     it.isSite || about.includes(it) || (harm?.isOpen && isNamedIn([harm], it.event)) || nextLoss?.why
       ? []
@@ -38,23 +38,27 @@ const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
 };
 
 const protectionText = (report: Report, worst: Worst): string => {
-  const { down, frozen, services, outlook, unprotected, pastFaults } = report;
+  const { down, frozen, services, outlook, unprotected, pastFaults, openFaults } = report;
+  const warning = unprotected.at(0);
   const [first = '', ...rest] = weaknessesIn(report, worst);
   const isServing = !worst.isCalm && down + frozen.length === 0 && services.every(({ isOpen }) => !isOpen);
   return sentences(
     isServing ? `No machine is down${first && `, but ${first}`}.` : sentence(first),
     ...rest.map(sentence),
-    !first &&
-      !outlook &&
-      down + frozen.length + unprotected.length === 0 &&
+    // A part that is repaired need not be back in use.
+    worst.isCalm &&
+      !first &&
+      openFaults.length === 0 &&
       pastFaults.length > 0 &&
-      worst.isCalm &&
-      'Nothing is left to repair.',
+      !report.nextLoss &&
+      !report.risk &&
+      (warning ? sentences(warning.title, warning.detail) : !outlook && 'Nothing is left to repair.'),
   );
 };
 
 export const presentOf = (report: Report, worst: Worst): Item[] => {
   const { risk, frozen, stopped, whyFrozen, blocker, services, down } = report;
+  const protection = { about: report.unprotected, text: protectionText(report, worst) };
   const danger = risk?.isOfData && sentence(risk.result);
   const freeze =
     frozen.length > 0 && `${frozen.length > 2 && down > 0 ? 'Another ' : ''}${frozenText(report)}`;
@@ -75,8 +79,9 @@ export const presentOf = (report: Report, worst: Worst): Item[] => {
         (services.some(({ isOpen }) => isOpen) || report.longestOutage?.isOpen) &&
         `Separately, ${stoppedText(report)}`,
     },
-    ...servicesNow(report),
-    { about: report.unprotected, text: protectionText(report, worst) },
+    ...(down > 0 || services.some(({ isOpen }) => isOpen)
+      ? [...servicesNow(report), protection]
+      : [protection, ...servicesNow(report)]),
     { about: risk, text: danger, asHeadline: danger },
     { about: report.unprotected, text: sentence(risk?.why ?? '') },
     ...report.openFaults

@@ -28,9 +28,9 @@ const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): st
           at > harm.at && !harm.causes.includes(event) && report.harms.every((it) => it.event !== event),
       )
       .slice(0, 2)
-      .map(({ at, text, event, repairedAt }) => ({
+      .map(({ at, text, event, repairedAt, lostMemory }) => ({
         at,
-        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}.`,
+        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}${lostMemory > 0 ? `, and ${formatQuantity(lostMemory, 'machine')} lost unsaved work` : ''}.`,
       })),
     ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
     ...(report.delay && harm.causes.includes(report.delay.event) && !(harm.isOpen && report.blocker)
@@ -94,6 +94,10 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         returned > 0 &&
         `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
       ...courseOf(failed, repair, report),
+      lasting &&
+        repair &&
+        repair.at < lasting.at &&
+        `The next fault came at ${minuteOf(report, lasting.at)}, before the outage had ended.`,
       shortened(blocker),
       !blocker && report.frozen.length === 0 && unreachableText(report),
       stopped &&

@@ -65,7 +65,7 @@ export const changesFor = (
   if (
     stopped &&
     (harms.length === 0
-      ? stopped.done
+      ? stopped.done || !stopped.action
       : harms[0].importance === 'outage' && (blocker || services.some(({ isOpen }) => isOpen)))
   )
     return [];

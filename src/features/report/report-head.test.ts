@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR, guestNetworkOf } from './testing/pages.ts';
+import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR, guestNetworkOf, SITE_LOSS } from './testing/pages.ts';
 
 const SAVE: JournalEntry = { at: 0, name: 'saveVm', args: { vm: 'vm:3' } };
 const EVACUATION: JournalEntry = { at: 0, name: 'evacuateNode', args: { host: 'host:1' } };
@@ -90,7 +90,7 @@ it('given a crashed application and then a lost array, then storage is repaired 
     [fault(0, { kind: 'appCrash', vm: 'vm:3' }), ARRAY_LOSS],
     5 * MINUTE,
   );
-  expect(report.outlook).toMatch(/^To recover, turn on FLASH01, .*start the application/);
+  expect(report.outlook).toMatch(/^If storage .* To recover, turn on FLASH01, .*start the application/);
   expect(text.now.join(' ')).toContain('A physical server is providing Directory and DNS.');
 });
 
@@ -196,4 +196,45 @@ it('given a lost standby site beside a failure, then it is among the other event
     2 * HOUR,
   );
   expect(text.others).toEqual(['At 10:01, Site B was lost (repaired after 19 min).']);
+});
+
+it('given a shutdown whose machines cannot start, then their services are drawn as failed too', () => {
+  const { report } = pageOf(
+    'two-sites',
+    [
+      fault(0, { kind: 'hostStorageLoss', host: 'host:2' }),
+      { at: 20 * MINUTE, name: 'shutDownHost', args: { host: 'host:1' } },
+    ],
+    30 * MINUTE,
+  );
+  expect(report.chronicle.lanes.find(({ group }) => group === 'Services')!.bars.at(-1)!.kind).toBe('failure');
+});
+
+it('given a lost site after its failover, then the resynchronization follows its repair', () => {
+  expect(pageOf('four-in-two-sites', [SITE_LOSS], HOUR).text.toDo).toBe(
+    'Restore Site A and resynchronize from FLASH-B to FLASH-A afterward.',
+  );
+});
+
+it('given a restart among machines that wait for their array, then the unsaved work is laid on it', () => {
+  const { text } = pageOf(
+    'three-nodes',
+    [ARRAY_LOSS, { at: 8 * MINUTE, name: 'restartHost', args: { host: 'host:2' } }, REPAIR],
+    HOUR,
+  );
+  expect(text.lead[0]).toMatch(/the restart of HVNODE02 began, and 4 machines lost unsaved work/);
+});
+
+it('given a lost host and a stopped domain controller, then the controller is repaired first', () => {
+  const { text } = pageOf(
+    'two-node',
+    [POWER_LOSS, fault(20 * MINUTE, { kind: 'dcDown', server: 'server:1' })],
+    HOUR,
+  );
+  expect(text.toDo).toBe('Start the directory service on DC1 and restore power to NODE2.');
+});
+
+it('given a hung guest that the cluster will restart, then no reset is asked for', () => {
+  const { text } = pageOf('three-nodes', [fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' })], 105 * SECOND);
+  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\.$/);
 });

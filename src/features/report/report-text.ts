@@ -147,7 +147,14 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => ({
       ...outageFigure(report),
     },
     { label: 'Saved work lost', ...lossFigure(report) },
-    { label: 'Cost of the outages', ...costFigure(report, cost), isBad: false },
+    {
+      label:
+        !report.longestOutage && report.services.length === 0 && report.degraded
+          ? 'Cost of degraded services'
+          : 'Cost of the outages',
+      ...costFigure(report, cost),
+      isBad: false,
+    },
   ],
 });
 
@@ -156,7 +163,8 @@ export const adviceDetail = ({ detail, outage }: Advice, report: Report): string
   sentences(
     detail,
     outage &&
-      new Set(report.harms.map(({ event }) => event)).size > 1 &&
+      (new Set(report.harms.map(({ event }) => event)).size > 1 ||
+        outage.from !== report.longestOutage?.from) &&
       `For the outage from ${minuteOf(report, outage.from)}:`,
   );
 

@@ -41,14 +41,16 @@ const wordsAround = ({ report, text, advice }: Page): number => {
   );
 };
 
-/** Without the lines that only repeat a cause of the headline. The other bare faults come last, because Next has their repairs. */
+/** Without the lines that only repeat a cause of the headline. Those that repeat the row Now come last. */
 const warningsOf = (report: Report): Remark[] => {
   const down = joined(report).filter(({ importance }) => importance === 'stillDown');
   const faults = new Map(report.openFaults.map(({ state, event }) => [sentence(state), event]));
-  const { bare = [], full = [] } = Object.groupBy(report.unprotected, ({ title, detail }) =>
-    !detail && faults.has(title) ? 'bare' : 'full',
-  );
-  return [...full, ...bare.filter(({ title }) => !isNamedIn(down, faults.get(title)!))];
+  const faultOf = ({ title, detail }: Remark) => (detail ? undefined : faults.get(title));
+  const isRepeated = (it: Remark) =>
+    Number(report.down === 0 && !report.nextLoss && faultOf(it) !== undefined);
+  return report.unprotected
+    .filter((it) => !isNamedIn(down, faultOf(it) ?? -1))
+    .sort((a, b) => isRepeated(a) - isRepeated(b));
 };
 
 /** The last warnings are the first to go, then the notes of the events, and only then sentences of the head. */

@@ -267,9 +267,10 @@ export const harmsOf = (
       !stop &&
       states.length === 0 &&
       outages[0].memory === 'lost' &&
-      outages[0].ms > LONGEST_FAILOVER_MS
+      (outages[0].ms > LONGEST_FAILOVER_MS || outages.length === Object.keys(world.vms).length)
     )
       states.push(...pausedAt(world, root, facts).map((host) => `${nameOf(host)} was paused`));
+    const crashed = outages.filter(({ memory }) => memory === 'lost');
     const whole = sentences(cause, states.length > 0 && `while ${listed([...new Set(states)])}`);
     return {
       ...group,
@@ -317,6 +318,14 @@ export const harmsOf = (
               at: it.at,
               text: `${causesClause([[it]], titleIn(world))}${it.kind === 'ordered' && it.ids.host === root?.ids.host && root && faultOf(root) === 'clusterServiceKill' && it.at < root.at + MINUTE ? ', before the service could restart' : ''}`,
               repairedAt: repairBefore([], it, facts)?.at,
+              lostMemory:
+                crashed.length < outages.length &&
+                crashed.length <= MOST_EXPLAINED &&
+                it.ids.host &&
+                !root?.ids.host &&
+                crashed.every((one) => explain(one).setbacks.includes(it))
+                  ? crashed.length
+                  : 0,
               isOfLongest: [...newer, ...explained.setbacks].includes(it),
             }
           : [],

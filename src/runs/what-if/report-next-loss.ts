@@ -227,7 +227,9 @@ const lossIn = (
   const isNamed = vms.length === limit.down && vms.length <= 2;
   const counted = formatQuantity(
     limit.down,
-    Object.values(world.vms).some(({ outage }) => outage) && vms.every((vm) => !world.vms[vm].outage)
+    limit.down < Object.keys(world.vms).length &&
+      Object.values(world.vms).some(({ outage }) => outage) &&
+      vms.every((vm) => !world.vms[vm].outage)
       ? 'running machine'
       : 'machine',
   );

@@ -263,6 +263,7 @@ export const outlookFor = (
     };
   return {
     outlook: sentences(
+      deadlineText(world),
       plan.spared.length > 0 &&
         `Unless an administrator acts now, ${formatQuantity(plan.spared.length, 'more machine')} will go down.`,
       isOptional
@@ -279,7 +280,7 @@ export const outlookFor = (
 
       ...new Set(stages.map(({ risk }) => risk)),
       `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ', including that wait'}.`,
-      deadlineText(world),
+
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,
     ),

@@ -19,6 +19,7 @@ import { eventOf } from './report-tangles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
+import { pausedAt } from './report-weakened.ts';
 
 const STOPS = [
   ['shutDownVm', 'shut it down'],
@@ -42,7 +43,11 @@ const whyDown = (world: World, chain: readonly Fact[]): string => {
   );
   if (stop && chain[0].ids.host)
     return `${nameIn(world)(stop.ids.cluster!)} depended on ${nameIn(world)(chain[0].ids.host)}, and ${world.clusters[stop.ids.cluster!]?.component ? 'was stopped for a time' : 'stopped with it'}.`;
-  return !chain[0].ids.vm && chain.some(({ kind }) => kind === 'migrationStarted')
+  const { host, vm } = chain[0].ids;
+  const paused = host && !vm ? pausedAt(world, chain[0], allFacts(history)) : [];
+  if (paused.length > 0 && paused.length + 1 === world.clusters[world.hosts[host!].cluster!]?.nodes.length)
+    return `No other node could take the machines of ${nameIn(world)(host!)}, because ${listed(paused.map(nameIn(world)))} ${paused.length > 1 ? 'were' : 'was'} paused.`;
+  return !vm && chain.some(({ kind }) => kind === 'migrationStarted')
     ? 'Quick migration interrupts each machine that it moves.'
     : '';
 };

@@ -37,12 +37,16 @@ export const wonAlone = (
     : '';
 };
 
+/** A shorter outage would have gained nothing from a failover. */
+const SITE_FAILOVER_MS = 15 * MINUTE;
+
 /** Says so if a site that is back had copies elsewhere, which nothing and nobody put to use. */
 export const unusedCopies = ({ arrays, history, vms, faults }: World, harm: Harm | undefined): string => {
   const root = factOf(history, harm?.event ?? 0);
   if (
     !root ||
     faultOf(root) !== 'siteLoss' ||
+    harm!.ms < SITE_FAILOVER_MS ||
     Object.values(faults).some(({ fault }) => fault.kind === 'siteLoss')
   )
     return '';

@@ -13,6 +13,8 @@ import { hostAbsence } from '../../engine/checks/absence.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
+import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
+import type { Fault } from '../../domain/faults.ts';
 
 const MOST_TASKS = 6;
 
@@ -25,7 +27,6 @@ const ROUTINE: ReadonlySet<WarningAction['name']> = new Set([
   'stopStorageMaintenance',
   'bringWitnessOnline',
   'onlineGroup',
-  'resyncReplication',
 ]);
 
 const failedBackups = (world: World): string[] =>
@@ -38,6 +39,16 @@ const failedBackups = (world: World): string[] =>
     jobs.at(-1)!.state === 'failed' && Object.hasOwn(world.vms, vm) ? world.vms[vm].name : [],
   );
 
+/** Without a fault that ends when its guest restarts, or one path of a host that has lost all. */
+const faultsToRepair = (world: World, plan: RecoveryPlan | null): Fault[] => {
+  const all = Object.values(world.faults).map(({ fault }) => fault);
+  return all.filter((it) =>
+    it.kind === 'storagePathLoss'
+      ? !all.some((other) => other.kind === 'hostStorageLoss' && other.host === it.host)
+      : !((it.kind === 'guestHang' || it.kind === 'appCrash') && plan?.back.includes(it.vm)),
+  );
+};
+
 const staysOff = (world: World, host: HostId): boolean => {
   if (hostAbsence(world, host) !== 'noPower') return false;
   const copy = withSeed(world, world.seed);
@@ -46,10 +57,11 @@ const staysOff = (world: World, host: HostId): boolean => {
   return hostAbsence(copy.world, host) === 'shutDown';
 };
 
-/** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. An array comes first, then what needs no repair, and what `recovery` has is left out. */
-export const toDoIn = (world: World, recovery = '', hasSteps = false): string => {
+/** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What hosts need in order to start comes first, then what needs no repair, and what `recovery` has is left out. */
+export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = null): string => {
+  const hasSteps = !plan || plan.steps.length + plan.keptDown.length > 0;
   const [words, warnings, backups] = [wordsIn(world), warningsIn(world), failedBackups(world)];
-  const faults = Object.values(world.faults).map(({ fault }) => fault);
+  const faults = faultsToRepair(world, plan);
   const busy = new Set(
     Object.values(world.jobs).flatMap(({ host, endedAt }) => (endedAt === null && host) || []),
   );
@@ -65,7 +77,10 @@ export const toDoIn = (world: World, recovery = '', hasSteps = false): string =>
     if (host && busy.has(host) && !(warning.kind === 'paused' && warning.now === 'away')) return [];
     const waits =
       repairs.length > 0 || faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
-    return { text: actionText(action, words), waits };
+    return {
+      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' to restore the name of the cluster' : ''}`,
+      waits,
+    };
   });
   const stale = warnings.filter(
     (it) => it.kind === 'replica' && (it.why === 'needsResync' || it.action?.name === 'resyncVmReplication'),
@@ -73,7 +88,10 @@ export const toDoIn = (world: World, recovery = '', hasSteps = false): string =>
   const tasks = [
     ...new Set([
       ...faults.flatMap((it) =>
-        it.kind === 'arrayDown' && !faults.some(isOfSite) ? repairText(it, words) : [],
+        (it.kind === 'arrayDown' || (it.kind === 'dcDown' && !world.servers[it.server].vm)) &&
+        !faults.some(isOfSite)
+          ? repairText(it, words)
+          : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
       ...faults
@@ -93,6 +111,11 @@ export const toDoIn = (world: World, recovery = '', hasSteps = false): string =>
           ? actionText({ name: 'startHost', args: { host } }, words)
           : [];
       }),
+      ...warnings.flatMap((it) =>
+        it.kind === 'noCopy' && it.isSuspended
+          ? `Resynchronize from ${words.nameOf(it.array)} to ${words.nameOf(it.to)}${faults.length > 0 ? ' afterward' : ''}`
+          : [],
+      ),
       ...(stale.length > 0 ? [`Resynchronize the replicas${faults.length > 0 ? ' afterward' : ''}`] : []),
       ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
         ? ['Run the update again']

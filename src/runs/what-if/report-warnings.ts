@@ -301,7 +301,8 @@ export const unprotectedIn = (
     ...unexplained,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(
-        ({ because }) =>
+        ({ because, fault }) =>
+          fault.kind === 'sitePowerLoss' ||
           factOf(world.history, because)?.data?.subject === factOf(world.history, root)?.data?.subject,
       )
         ? []

@@ -131,7 +131,7 @@ const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): F
   );
 };
 
-/** Planned downtime from which a machine cannot return is drawn as a failure, like that of its services. */
+/** Planned downtime from which a machine cannot return is drawn as a failure. */
 const asDrawn = (world: World, outages: readonly Counted[]): Counted[] => {
   const stuck = new Set(
     diagnose(world)
@@ -228,10 +228,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     blocker,
     delay,
     needsOnlyStarts,
-    outlook: sentences(
-      recovery,
-      toDoIn(world, recovery, plan ? plan.steps.length + plan.keptDown.length > 0 : recovery !== ''),
-    ),
+    outlook: sentences(recovery, toDoIn(world, recovery, plan)),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     failedJob: failedJobIn(run),

@@ -298,7 +298,8 @@ export const awayLanesOf = (world: World, facts: readonly Fact[], others: number
     Math.min(MOST.away, MOST.all - others),
   ];
   const byHost = [...Map.groupBy(all, ({ host }) => nameIn(world)(host))];
-  const rows = byHost.length <= room ? byHost : [[`${formatCount(byHost.length)} hosts`, all] as const];
+  const rows =
+    byHost.length <= room ? byHost : [[`Any of ${formatCount(byHost.length)} hosts`, all] as const];
   return rows.slice(0, room).map(([name, own]) => {
     const open = own.filter(({ end }) => !end);
     const spans = own.map(({ why, begin, end }): Span => ({

@@ -108,7 +108,7 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
     const [host, why] = [nameOf(reason.ids.host!), String(reason.data!.reason)];
     const short = why.length > LONGEST_REASON ? 'not all machines could be moved' : why;
     return order && order.at === reason.at
-      ? `${host} was paused for an evacuation, but ${short === why ? why : 'no machine could be moved'}`
+      ? `An evacuation of ${host} was tried, but ${short === why ? why : 'no machine could be moved'}`
       : `The evacuation of ${host} ended early: ${short}`;
   }
   if (

@@ -158,6 +158,10 @@ export const obstacleBehind = (world: ReadWorld, vm: Machine, blocker: Blocker):
     blocker.kind === 'obstacle' && blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'dataLost';
   const lost = isDataLost ? undefined : vm.luns.find((lun) => world.luns[lun].lost);
   if (lost !== undefined && own !== 'lun') return { kind: 'lun', lun: lost, why: 'lost' };
+  // Resuming a node starts nothing while the array is off.
+  const paused = blocker.kind === 'noOwner' && blocker.owners.find(({ why }) => why === 'paused');
+  const there = paused && obstacleOn(world, vm, paused.host);
+  if (there && there.kind === 'array' && there.why === 'off') return there;
   const isOff = vmHost(vm.phase) === null;
   return isOff && own !== 'configuration' && isCorrupt(world, 'vmConfigCorrupt', vm.id)
     ? { kind: 'configuration' }

@@ -96,3 +96,14 @@ it('given that the last copy is cut off but not yet missed, then the headline wa
   expect(lab.headline().detail).toMatch(/^Volume1 and Volume2 are about to go offline/);
   expect(lab.headline().detail).not.toContain('The failover begins');
 });
+
+it('given a paused last node and an array that is off, then the headline does not offer to resume the node', () => {
+  const lab = openDatacenter('cloud-witness');
+  lab.engine.order('pauseNode', { host: 'host:2' });
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:1' });
+  lab.after(10 * MINUTE);
+  expect(lab.headline().detail).toContain('Resume HVNODE02');
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(5 * SECOND);
+  expect(lab.headline().detail).toMatch(/^(?!.*Resume).*FLASH01 is off/);
+});

@@ -58,7 +58,7 @@ export const stoppedText = (report: Report): string | false => {
   const { names, action, done, from } = stopped;
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
   if (!done && action && stopped.back > 0)
-    return `${subject} in planned downtime for ${action}; ${stopped.back > 1 ? `${formatCount(stopped.back)} more machines are` : 'one more machine is'} already back.`;
+    return `${countOf(names.length + stopped.back, report.vms)} had planned downtime for ${action}, and ${fewOf(names)} ${is(names)} not back yet.`;
   if (blocker || stopped.isStuck)
     return `${subject} still down after ${action || 'planned work'}${report.failedJob && ' began'}.`;
   return done

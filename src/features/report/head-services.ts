@@ -49,12 +49,15 @@ export const servicesNow = (report: Report): Item[] => {
   const { services, degraded, degradedNow, down, vms, frozen } = report;
   const open = services.filter(({ isOpen }) => isOpen);
   const own = ownOutagesIn(report).filter(({ about }) => about.isOpen);
-  const missed = namesIn(open.filter(({ cause }) => !cause || down === vms));
+  const missed = namesIn(
+    open.filter(({ cause, reconnects }) => (!cause || down === vms) && !(reconnects && down === 0)),
+  );
   const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects));
   const cause = degraded?.isOpen && down === 0 && degraded.cause;
   const text = sentences(
     missed.length > 0 && `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}.`,
-    reconnecting.length > 0 && `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting.`,
+    reconnecting.length > 0 &&
+      `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
     degradedNow.length > 0 &&
       (down === vms
         ? `A physical server is providing ${listed(degradedNow, 3)}.`

@@ -101,7 +101,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       shortened(blocker),
       !blocker && report.frozen.length === 0 && unreachableText(report),
       stopped &&
-        `${stopped.names.length > 2 ? 'The other ' : ''}${stoppedText({ ...report, blocker: '', vms: 0 })}`,
+        `${stopped.names.length > 2 ? 'The other ' : ''}${stoppedText({ ...report, stopped: { ...stopped, back: 0 }, blocker: '', vms: 0 })}`,
     ],
   };
 };

@@ -238,3 +238,10 @@ it('given a hung guest that the cluster will restart, then no reset is asked for
   const { text } = pageOf('three-nodes', [fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' })], 105 * SECOND);
   expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\.$/);
 });
+
+it('given a lost host beside a drained one, then its event tells the time on the last copy', () => {
+  const actions = [EVACUATION, { ...POWER_LOSS, at: 10 * MINUTE }, REPAIR];
+  const reportAt = (minutes: number) => pageOf('hyperconverged', actions, minutes * MINUTE).report;
+  expect([35, 37].map((minutes) => reportAt(minutes).risk?.isOfData)).toEqual([true, undefined]);
+  expect(reportAt(120).chronicle.marks[1].note).toMatch(/only one copy for 25 min/);
+});

@@ -43,7 +43,9 @@ const wordsAround = ({ report, text, advice }: Page): number => {
 
 /** Without the lines that only repeat a cause of the headline. Those that repeat the row Now come last. */
 const warningsOf = (report: Report): Remark[] => {
-  const down = joined(report).filter(({ importance }) => importance === 'stillDown');
+  const down = joined(report).filter(
+    ({ importance, causes }) => importance === 'stillDown' && causes.length === 1,
+  );
   const faults = new Map(report.openFaults.map(({ state, event }) => [sentence(state), event]));
   const faultOf = ({ title, detail }: Remark) => (detail ? undefined : faults.get(title));
   const isRepeated = (it: Remark) =>

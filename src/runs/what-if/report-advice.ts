@@ -124,9 +124,10 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   // The wait is meant for a cluster service that restarts. If it ran out, something else prevented that.
   if (kind === 'shorterIsolation' && faultBehind(runs.left, worst) === 'clusterServiceKill') return null;
   // An earlier or later incident is not what became of this one.
-  // Nor is a crash of another guest at the same time.
+  // Nor is another fault at the same time, if either is inside a guest.
   const isOther = (it: VmOutage) =>
-    isOfGuest(runs.right, it) && faultBehind(runs.right, it) !== faultBehind(runs.left, worst);
+    (isOfGuest(runs.right, it) || isOfGuest(runs.left, worst)) &&
+    faultBehind(runs.right, it) !== faultBehind(runs.left, worst);
   const longest = both({ ...counted, right: counted.right.filter((it) => !isOther(it)) }, (all) =>
     all.reduce(
       (most, it) =>

@@ -58,7 +58,7 @@ export const lineOf = (it: Warning, words: Words) => ({
   ...(it.kind === 'replica' &&
     it.why === 'missed' && {
       gist: 'had a gap in replication',
-      detail: 'it has resumed, but its health is not Normal yet',
+      detail: 'replication works again, and the health warning only counts missed cycles',
     }),
   ...(it.kind === 'pool' &&
     it.why === 'stale' && {

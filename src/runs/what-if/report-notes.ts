@@ -40,10 +40,10 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
   const most = Math.max(0, ...Array.from(starts, countAt));
   return most > Math.max(1, countAt(event.at - 1))
     ? countAt(event.at - 1) > 0
-      ? `Then ${formatCount(most)} machines were down at the same time.`
+      ? `Soon afterward, ${formatCount(most)} machines were down at the same time.`
       : event.kind === 'ordered'
         ? `That interrupted ${formatCount(most)} machines.`
-        : `Then ${formatCount(most)} machines were down.`
+        : `Soon afterward, ${formatCount(most)} machines were down.`
     : '';
 };
 

@@ -37,6 +37,9 @@ export const wonAlone = (
     : '';
 };
 
+const hasFailedOver = (history: World['history']): boolean =>
+  allFacts(history).some(({ kind }) => kind === 'copyMadeWritable' || kind === 'replicaFailedOver');
+
 /** A shorter outage would have gained nothing from a failover. */
 const SITE_FAILOVER_MS = 15 * MINUTE;
 
@@ -53,8 +56,7 @@ export const unusedCopies = ({ arrays, history, vms, faults }: World, harm: Harm
   const hadCopies =
     Object.values(arrays).some(({ site, replication }) => replication && site === root.ids.site) ||
     Object.values(vms).some(({ replica }) => replica);
-  return hadCopies &&
-    allFacts(history).every(({ kind }) => kind !== 'copyMadeWritable' && kind !== 'replicaFailedOver')
+  return hadCopies && !hasFailedOver(history)
     ? 'The other site had copies, but no failover to them was started.'
     : '';
 };
@@ -98,7 +100,10 @@ const unreachable = (world: World, outages: readonly Counted[]): string =>
 
 /** Even a brief power cut costs minutes. */
 const afterPowerCut = ({ history }: World, harm: Harm | undefined): string =>
-  harm?.repair && !harm.setbacks?.length && factOf(history, harm.event)?.data?.kind === 'sitePowerLoss'
+  harm?.repair &&
+  !harm.setbacks?.length &&
+  ['sitePowerLoss', 'siteLoss'].includes(String(factOf(history, harm.event)?.data?.kind)) &&
+  !hasFailedOver(history)
     ? 'Once power was back, first the hosts and then the guests had to boot.'
     : '';
 

@@ -16,6 +16,7 @@ import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import type { ClusterId } from '../../domain/ids.ts';
+import { LastCopies } from './report-last-copies.ts';
 
 /** `world` is as it was in the instant of the fault. */
 const whyHarmless = (world: World, fact: Fact): string => {
@@ -97,6 +98,7 @@ const FREEZES_WITHIN_MS = 10_000;
 
 export class SideEffects {
   readonly #world: World;
+  readonly #lastCopies: LastCopies;
   readonly #notes = new Map<Fact, string>();
   readonly #stops = new Map<Fact, string>();
   /** `ms` is null while machines are frozen. */
@@ -110,10 +112,12 @@ export class SideEffects {
 
   constructor(world: World) {
     this.#world = world;
+    this.#lastCopies = new LastCopies(world);
   }
 
   /** Call it after each instant, with its events. */
   follow(facts: readonly Fact[]): void {
+    this.#lastCopies.follow(facts);
     const faults = facts.filter(faultOf);
     if (faults.length > 0)
       this.#withoutWitness = new Set(
@@ -151,6 +155,7 @@ export class SideEffects {
         : this.#notes.get(event);
     return sentences(
       this.#stops.get(event),
+      this.#lastCopies.noteOn(event),
       freeze &&
         !isHarmless(event, failures) &&
         isTangled &&

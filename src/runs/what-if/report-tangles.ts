@@ -50,7 +50,12 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
         to: Math.max(...outages.map(({ to }) => to ?? Infinity)),
         isPlanned: outages.every(({ planned }) => planned),
         // The move of one machine is no cause of the failure of many.
-        origins: origins.length === 1 && outages.length > 8 ? [] : origins,
+        origins:
+          origins.length === 1 &&
+          outages.length > 3 &&
+          (root.at - outages[0].from < MINUTE || (outages.length > 8 && outages[0].to === null))
+            ? []
+            : origins,
         others: sample
           .map((it) => explain(it))
           .flatMap(({ circumstances, setbacks }) => [

@@ -71,7 +71,15 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       warning.kind === 'paused' && warning.now === 'away'
         ? { name: 'resumeNode' as const, args: { host: warning.host } }
         : warning.action;
-    if (!action || !ROUTINE.has(action.name) || (repairs.length > 0 && action.name === 'startClusterService'))
+    const isOfWitness =
+      action?.name === 'moveGroup' &&
+      Object.values(world.clusters).some(({ coreGroup }) => coreGroup === action.args.group) &&
+      repairs.length === 0;
+    if (
+      !action ||
+      !(ROUTINE.has(action.name) || isOfWitness) ||
+      (repairs.length > 0 && action.name === 'startClusterService')
+    )
       return [];
     const host = 'host' in action.args && action.args.host;
     if (host && busy.has(host) && !(warning.kind === 'paused' && warning.now === 'away')) return [];
@@ -133,7 +141,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ? [...tasks.slice(0, MOST_TASKS - 1), `${tasks.length - MOST_TASKS + 1} more tasks`]
       : tasks;
   if (tasks.length === 0) return '';
-  const text = named.length === 2 && !named.join().includes(' and ') ? named.join(' and ') : clauses(named);
+  const text = named.length === 2 ? named.join(' and ') : clauses(named);
   return recovery
     ? `${hasSteps ? 'Also' : 'Still'} to do: ${text}.`
     : `${text[0].toUpperCase()}${text.slice(1)}.`;

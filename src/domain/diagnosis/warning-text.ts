@@ -181,7 +181,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
       return [
         'warning',
         withDetail(
-          `is on ${words.nameOf(it.owner)}, away from the virtual machines`,
+          `is on ${words.nameOf(it.owner)}, away from the disks in use`,
           `if the link between the sites is cut, ${words.nameOf(it.site)} ${it.isUnsure ? 'may lose' : 'loses'} quorum`,
         ),
       ];

@@ -212,6 +212,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     event: FactId;
     at: SimMs;
     isSite: boolean;
+    /** It is a reason of `nextLoss`. */
+    isOfNextLoss: boolean;
   }[];
   /** The outages of the headline with their events and reasons, from which the changes to try are chosen. */
   longest: { vm: VmId; outage: ExplainedOutage; causes: Fact[]; recovery: Fact[]; reasons: Reason[] }[];

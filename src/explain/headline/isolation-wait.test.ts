@@ -90,3 +90,14 @@ it.each([
     expect(lab.engine.world.hosts['host:2'].vms.length > 0).toBe(kind === 'clusterServiceKill');
   },
 );
+
+it('given a pool that was offline during the wait, then a lower period is not offered', () => {
+  const lab = openDatacenter('hyperconverged');
+  for (const host of ['host:1', 'host:4'] as const) {
+    lab.inject({ kind: 'nodePowerLoss', host });
+    lab.after(20 * MINUTE);
+  }
+  lab.inject({ kind: 'blueScreen', host: 'host:2' });
+  const { detail, setting } = result(lab);
+  expect([detail.includes('resiliency'), setting]).toEqual([false, undefined]);
+});

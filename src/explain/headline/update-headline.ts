@@ -17,7 +17,7 @@ export const updateLines = (
     if (!stage) continue;
     const sentence =
       tables.jobs.get(run.job)?.state === 'running'
-        ? `${name} is being updated${isAlone ? ' as planned' : ''}: node ${run.turn + 1} of ${run.nodes.length}.`
+        ? `${name} is being updated${isAlone ? ' as planned' : ''}: node ${run.turn + 1} of ${run.nodes.length}${run.cau?.failed.length ? `, with ${run.cau.failed.length} failed` : ''}.`
         : `The update of ${name} was canceled, and ends after this node.`;
     return { sentence, doing: `${host.name} ${UPDATE_STAGES[stage].text}.` };
   }

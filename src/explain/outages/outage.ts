@@ -51,6 +51,20 @@ const machinesOf = ({ vms, unavailable, deleted }: Incident, state: DatacenterSt
   return { hit: vms.filter((id) => !left.has(id)), open: unavailable.filter((id) => !left.has(id)) };
 };
 
+/** Without storage or a cluster, the machines could not have failed over any sooner. */
+const hadOtherWait = (
+  facts: readonly Fact[],
+  { from, to, isolation }: Pick<Incident, 'from' | 'to' | 'isolation'>,
+): boolean =>
+  facts.some(
+    ({ kind, at, ids }) =>
+      from <= at &&
+      at < (to ?? Infinity) &&
+      (kind === 'clusterDown' ||
+        kind === 'poolQuorumLost' ||
+        (kind === 'vmPausedWithoutStorage' && ids.host !== isolation?.host)),
+  );
+
 /** Returns null if it ended long ago, or before a loss that has taken nothing down yet. */
 const newsOf = (state: DatacenterState, loss: Fact | undefined, newsMs: number) => {
   const { failure } = state.incidents;
@@ -156,7 +170,8 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
     ...(all.some(({ id }) => causes.every((it) => it.id !== id)) && { allCauses: all }),
     wasStopped: hasStartedAgain(facts, begins),
     memoryLost: news?.memoryLost ?? true,
-    ...(news?.isolation && { isolation: { ...news.isolation, vm: news.longest.vm } }),
+    ...(news?.isolation &&
+      !hadOtherWait(facts, news) && { isolation: { ...news.isolation, vm: news.longest.vm } }),
   };
 };
 

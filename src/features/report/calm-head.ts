@@ -48,7 +48,7 @@ const ofSurvived = (report: Report): Worst => {
   if (site) return told(`, although ${pastFaultText(site)}`, [site]);
   // A host that is starting ends that risk by itself.
   if (nextLoss?.why && !risk && (open || report.starting.length === 0))
-    return told(`, but ${nextLoss.result}`, [nextLoss, ...openFaults], `That is because ${nextLoss.why}.`);
+    return told(`, but ${nextLoss.result}`, [nextLoss], `That is because ${nextLoss.why}.`);
   if (open) return told(`, but ${open.state}`, [open]);
   const texts = [...new Set(pastFaults.map(({ text }) => text))];
   if (texts.length === 0)

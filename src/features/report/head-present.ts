@@ -20,7 +20,10 @@ const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
   const { openFaults, starting, absent, down } = report;
   if (((harm?.isOpen || report.blocker) && down > 2) || report.frozen.length > 0) return [];
   const states = openFaults.flatMap((it) =>
-    it.isSite || about.includes(it) || (harm?.isOpen && isNamedIn([harm], it.event)) || nextLoss?.why
+    it.isSite ||
+    about.includes(it) ||
+    (harm?.isOpen && isNamedIn([harm], it.event)) ||
+    (nextLoss && it.isOfNextLoss)
       ? []
       : it.state,
   );

@@ -62,7 +62,6 @@ export const servicesNow = (report: Report): Item[] => {
       (down === vms
         ? `A physical server is providing ${listed(degradedNow, 3)}.`
         : open.length + frozen.length === 0 &&
-          (down > 0 || cause || !report.nextLoss?.why) &&
           sentence(
             `${named(degradedNow)} ${is(degradedNow)} available, but degraded${cause ? ` because ${cause}` : ''}`,
           )),

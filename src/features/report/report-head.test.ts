@@ -245,3 +245,14 @@ it('given a lost host beside a drained one, then its event tells the time on the
   expect([35, 37].map((minutes) => reportAt(minutes).risk?.isOfData)).toEqual([true, undefined]);
   expect(reportAt(120).chronicle.marks[1].note).toMatch(/only one copy for 25 min/);
 });
+
+it('given that only some machines need a start, then they are named', () => {
+  const { text } = pageOf(
+    'vmware-beside-hyper-v',
+    [ARRAY_LOSS, { ...POWER_LOSS, at: 10 * MINUTE }],
+    11 * MINUTE,
+  );
+  expect(text.toDo).toMatch(
+    /start 5 virtual machines\. Only (ESX-\w+(, | and )?){5} must be started manually/,
+  );
+});

@@ -20,7 +20,9 @@ export const headOf = (report: Report): Head => {
   const harms = joined(report);
   const worst = worstOf(report, harms);
   const [now, others] = [presentOf(report, worst), othersOf(report, harms, worst)].map((all) =>
-    all.filter(({ about, text }) => text && !worst.about.includes(about)),
+    all
+      .filter(({ about, text }) => text && !worst.about.includes(about))
+      .sort((a, b) => Number(!a.asHeadline) - Number(!b.asHeadline)),
   );
   const second = [...now, ...others].find(
     ({ asHeadline }) => asHeadline && `${worst.headline}${asHeadline}`.length < LONGEST_HEADLINE,

@@ -11,8 +11,8 @@ import { withinLimit } from './word-limit.ts';
 import type { Remark } from '../../domain/outages/report.ts';
 
 export function Sheet(page: Page) {
-  const { report, text, advice, link } = page;
-  const { lead, rows, unprotected, warnings, marks } = withinLimit(page);
+  const { report, text, link } = page;
+  const { lead, rows, unprotected, warnings, marks, advice } = withinLimit(page);
   const drawn = {
     chronicle: { ...report.chronicle, marks },
     clock: (at: number) => momentText(report.startsAt, at, 0),

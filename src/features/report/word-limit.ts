@@ -56,7 +56,7 @@ const warningsOf = (report: Report): Remark[] => {
 };
 
 /** The last warnings are the first to go, then the notes of the events, and only then sentences of the head. */
-export const withinLimit = (page: Page) => {
+const fitted = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
   const warnings = warningsOf(page.report);
   const unprotected = warnings.slice(0, UNPROTECTED.most);
@@ -75,5 +75,20 @@ export const withinLimit = (page: Page) => {
     else if (noted) noted.note = '';
     else if (longest.pop() === undefined) break;
   }
-  return { lead: head.lead.join(' '), rows: headRows(head), unprotected, warnings: warnings.length, marks };
+  return {
+    lead: head.lead.join(' '),
+    rows: headRows(head),
+    unprotected,
+    warnings: warnings.length,
+    advice: page.advice,
+    marks,
+  };
+};
+
+/** Advice on the past gives way to the worst risk of the present. */
+export const withinLimit = (page: Page) => {
+  const whole = fitted(page);
+  return page.advice && whole.warnings > 0 && whole.unprotected.length === 0
+    ? fitted({ ...page, advice: null })
+    : whole;
 };

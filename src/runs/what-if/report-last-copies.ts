@@ -39,6 +39,6 @@ export class LastCopies {
       (it) =>
         it.event === event && it.to !== null && it.to - it.from >= MINUTE && it.from - event.at < 2 * MINUTE,
     );
-    return time ? `Then some data had only one copy for ${formatDuration(time.to! - time.from)}.` : '';
+    return time ? `That left some data with only one copy for ${formatDuration(time.to! - time.from)}.` : '';
   }
 }

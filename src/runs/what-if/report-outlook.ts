@@ -24,6 +24,9 @@ import { jobLabel } from '../../domain/actions.ts';
 import { toDoIn } from './report-to-do.ts';
 
 const MOST_STEPS = 5;
+/** A step only counts more machines than this. */
+const NAMED_IN_STEP = 4;
+const MOST_STARTS = 6;
 const SOON_MS = 10 * MINUTE;
 
 const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
@@ -171,7 +174,7 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
     ? `${listed(
         moved.map(({ name }) => name),
         3,
-      )} will start on another host.`
+      )} will then run on another host.`
     : '';
 };
 
@@ -231,7 +234,7 @@ export const outlookFor = (
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
-  const starts = plan.steps.filter(({ name }) => name === 'startVm').length;
+  const starts = plan.steps.flatMap((step) => (step.name === 'startVm' ? nameIn(world)(step.args.vm) : []));
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
     back.length === down.length
@@ -271,12 +274,12 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}, ${stepsText(stages, plan.at)}`,
-      starts > 0 &&
-        plan.steps.length < back.length &&
-        alone.length === 0 &&
-        plan.steps.every(({ name }) => name !== 'moveGroup') &&
-        'The others need no manual start.',
       elsewhereText(world, plan),
+      starts.length > NAMED_IN_STEP &&
+        plan.steps.length < back.length &&
+        alone.length + kept.length === 0 &&
+        plan.steps.every(({ name }) => name !== 'moveGroup') &&
+        `Only ${listed([...new Set(starts)], MOST_STARTS)} must be started manually.`,
 
       ...new Set(stages.map(({ risk }) => risk)),
       `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ', including that wait'}.`,

@@ -161,7 +161,10 @@ export class SideEffects {
         isTangled &&
         `That froze ${formatQuantity(freeze.count, 'machine')}.`,
       why && isHarmless(event, failures) && `${why}.`,
-      gap && hasResumed && `Nothing was replicated for ${formatDuration(gap.to! - gap.from)}.`,
+      gap &&
+        hasResumed &&
+        !warningsIn(this.#world).some((it) => it.kind === 'replica' && it.why !== 'missed') &&
+        `Nothing was replicated for ${formatDuration(gap.to! - gap.from)}.`,
     );
   }
 

@@ -318,6 +318,7 @@ export const unprotectedIn = (
     ...(risks.every(({ loss }) => !loss) ? [...crowded(world), ...evicted(world)] : []),
     ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];
+  const next = risks.find(({ loss }) => loss);
   const worst = all.find(({ risk }) => risk);
 
   const distinct = Map.groupBy(all, ({ title }) => title).values();
@@ -325,13 +326,14 @@ export const unprotectedIn = (
   return {
     unprotected: Array.from(distinct, ([{ title, detail }]) => ({ title, detail })),
     risk: worst?.risk ?? null,
-    nextLoss: risks.find(({ loss }) => loss)?.loss ?? null,
+    nextLoss: next?.loss ?? null,
     openFaults: Array.from(
       Map.groupBy([...open.filter(isSite), ...open], ({ state }) => state),
       ([state, [first]]) => ({
         state,
 
         isSite: isSite(first),
+        isOfNextLoss: next?.told.some(({ causes }) => causes.some(({ id }) => id === first.id)) ?? false,
         event: first.id,
         at: first.at,
         text: first.text,

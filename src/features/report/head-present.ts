@@ -14,7 +14,7 @@ import { clauses, firstSentence, sentences } from '../../domain/diagnosis/wordin
 import { servicesNow } from './head-services.ts';
 import { listed } from '../../domain/text/listed.ts';
 
-/** Clauses. Without a risk, the open faults say why all is not well. */
+/** Clauses on the open faults and the risks. During a larger outage, they would distract from it. */
 const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
   const [risk, nextLoss] = report.risk?.isOfData ? [] : [report.risk, report.nextLoss];
   const { openFaults, starting, absent, down } = report;

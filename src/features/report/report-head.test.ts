@@ -256,3 +256,12 @@ it('given that only some machines need a start, then they are named', () => {
     /start 5 virtual machines\. Only (ESX-\w+(, | and )?){5} must be started manually/,
   );
 });
+
+it('given two hosts without power, then they share a task', () => {
+  const { text } = pageOf(
+    'reference',
+    [POWER_LOSS, fault(4 * MINUTE, { kind: 'nodePowerLoss', host: 'host:3' })],
+    HOUR,
+  );
+  expect(text.toDo).toBe('Restore power to HVNODE02 and HVNODE03.');
+});

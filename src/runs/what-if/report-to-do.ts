@@ -4,7 +4,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { repairText, actionText } from '../../domain/diagnosis/plan-text.ts';
 import type { WarningAction } from '../../domain/diagnosis/warnings.ts';
 import { urgencyAmong, isOfSite } from '../../engine/answers/recovery/plays.ts';
-import { clauses, lowered } from '../../domain/diagnosis/wording.ts';
+import { clauses, lowered, namesOf } from '../../domain/diagnosis/wording.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
@@ -93,6 +93,19 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
   const stale = warnings.filter(
     (it) => it.kind === 'replica' && (it.why === 'needsResync' || it.action?.name === 'resyncVmReplication'),
   );
+  const isLeft = (task: string) =>
+    ![' ', ',', '.', ';'].some((end) => recovery.includes(lowered(task) + end));
+  const off = faults.flatMap((it) =>
+    it.kind === 'nodePowerLoss' && isLeft(repairText(it, words)) ? it.host : [],
+  );
+  const taskFor = (it: Fault) => {
+    if (it.kind === 'nodePowerLoss' && off.includes(it.host))
+      return `Restore power to ${namesOf(off, words)}`;
+    return it.kind === 'driveFailure' &&
+      faults.some((other) => other !== it && other.kind === it.kind && other.host === it.host)
+      ? `Replace the failed drives of ${words.nameOf(it.host)}`
+      : repairText(it, words);
+  };
   const tasks = [
     ...new Set([
       ...faults.flatMap((it) =>
@@ -102,14 +115,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
-      ...faults
-        .toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a))
-        .map((it) =>
-          it.kind === 'driveFailure' &&
-          faults.some((other) => other !== it && other.kind === it.kind && other.host === it.host)
-            ? `Replace the failed drives of ${words.nameOf(it.host)}`
-            : repairText(it, words),
-        ),
+      ...faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a)).map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
       ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) => {
         if (end || busy.has(host)) return [];
@@ -134,14 +140,14 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
     ]),
   ]
-    .map(lowered)
-    .filter((task) => ![' ', ',', '.', ';'].some((end) => recovery.includes(task + end)));
+    .filter(isLeft)
+    .map(lowered);
   const named =
     tasks.length > MOST_TASKS
       ? [...tasks.slice(0, MOST_TASKS - 1), `${tasks.length - MOST_TASKS + 1} more tasks`]
       : tasks;
   if (tasks.length === 0) return '';
-  const text = named.length === 2 ? named.join(' and ') : clauses(named);
+  const text = named.length === 2 && off.length < 2 ? named.join(' and ') : clauses(named);
   return recovery
     ? `${hasSteps ? 'Also' : 'Still'} to do: ${text}.`
     : `${text[0].toUpperCase()}${text.slice(1)}.`;

@@ -223,6 +223,9 @@ const reads = {
           description:
             'If quorum needs no node: those without any one of which virtual machines stay down, if several were found',
         }),
+        awaits: z.array(hostId).optional().meta({
+          description: 'Hosts that are still booting, and without which the cluster could lose no node',
+        }),
         isMoot: z.literal(true).optional().meta({
           description:
             'Virtual machines stay down even without a loss. They need no node, so `nodes` may be too high',

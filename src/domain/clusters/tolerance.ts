@@ -18,4 +18,6 @@ export type Tolerance = {
   neededByVms?: HostId[];
   /** Virtual machines stay down even without a loss. They need no node, so `nodes` may be too high. */
   isMoot?: true;
+  /** Hosts that are still booting, and without which the cluster could lose no node. */
+  awaits?: HostId[];
 };

@@ -14,6 +14,7 @@ import {
   type Words,
 } from './wording.ts';
 import { explainPool } from '../pools/diagnosis-text.ts';
+import type { Joined } from './alike-obstacles.ts';
 
 type Of<Kind> = Extract<Obstacle, { kind: Kind }>;
 
@@ -112,7 +113,7 @@ const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation =
 
 /** Sizes are rounded, so the overhead is mentioned only where it alone makes the difference. */
 const ofMemory = (
-  { ramMB, needMB, freeMB }: Of<'memory'>,
+  { ramMB, needMB, freeMB, isLeast }: Of<'memory'> & Joined,
   { subject, v, each, first, isSeveral, one, node }: Subjects,
 ): Explanation => {
   const isClose = freeMB >= ramMB || formatMB(freeMB) === formatMB(ramMB);
@@ -127,7 +128,10 @@ const ofMemory = (
       : isSeveral
         ? `no available ${node} ${one.has} more than ${free} free`
         : `${first} ${one.has} only ${free} free`;
-  return { reason: `${subject} ${each}${v.needs} ${need}, but ${but}.`, next: '' };
+  return {
+    reason: `${subject} ${each}${v.needs} ${isLeast ? 'at least ' : ''}${need}, but ${but}.`,
+    next: '',
+  };
 };
 
 const ofSavedState = ({ why }: Of<'savedState'>, { who, where, one, node }: Subjects): Explanation =>
@@ -142,7 +146,7 @@ const ofSavedState = ({ why }: Of<'savedState'>, { who, where, one, node }: Subj
       };
 
 /** Its reason has no capital letter yet. */
-const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
+const ofObstacle = (obstacle: Obstacle & Joined, subjects: Subjects): Explanation => {
   const { who, subject, v, where, h, each, first, isSeveral, one, words } = subjects;
   switch (obstacle.kind) {
     case 'clusterService':
@@ -178,7 +182,7 @@ const ofObstacle = (obstacle: Obstacle, subjects: Subjects): Explanation => {
       return ofMemory(obstacle, subjects);
     case 'space':
       return {
-        reason: `${subject} ${each}${v.needs} ${formatMB(obstacle.needMB)} on ${words.nameOf(obstacle.lun)} for a memory file, but only ${formatMB(obstacle.freeMB)} ${one.is} free.`,
+        reason: `${subject} ${each}${v.needs} ${obstacle.isLeast ? 'at least ' : ''}${formatMB(obstacle.needMB)} on ${words.nameOf(obstacle.lun)} for a memory file, but only ${formatMB(obstacle.freeMB)} ${one.is} free.`,
         next: `Free up space on ${words.nameOf(obstacle.lun)}, or extend it.`,
       };
     case 'savedState':

@@ -53,8 +53,8 @@ export type Harm = Weighed &
     background?: string;
     /** The machines of each of two causes that have nothing to do with each other. */
     parts?: { names: string[]; cause: string }[];
-    /** The shortest outage, if it is far below `ms`. */
-    shortestMs?: SimMs;
+    /** How many machines were back far sooner than the others, and within what time. */
+    early?: { count: number; ms: SimMs } | undefined;
     /** The events that `cause` tells. */
     causes: FactId[];
     /** The other events that contributed, including later ones. */
@@ -81,6 +81,8 @@ export type Harm = Weighed &
     }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;
+    /** The longest outage of those. */
+    backMs?: SimMs;
   };
 
 /**
@@ -88,20 +90,22 @@ export type Harm = Weighed &
  * their roots. `down`: the machines that are not back. `causes` are in order, as clauses. `before`: the single machines that were
  * down already when the first of these hit them too.
  */
-export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size'> & {
+export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size' | 'early'> & {
   /** If two only came together: the machines that each keeps down, the most first. */
   parts: NonNullable<Harm['parts']>;
-  /** One clause for all causes, if they are the same fault on different hosts. */
+  /** One clause for all causes, if they are the same fault on different hosts, or a fault during planned work. */
   shared: string;
   events: FactId[];
   down: string[];
-  shortestMs: SimMs;
-  causes: { event: FactId; at: SimMs; text: string }[];
+
+  /** `isEnough`: it would have taken down all of them alone. */
+  causes: { event: FactId; at: SimMs; text: string; isEnough: boolean }[];
   before: { name: string; at: SimMs; text: string }[];
 };
 
 /** `action` caused it, and is a noun. `done` can follow "an administrator". Both can be empty. */
 export type PlannedDowntime = {
+  event: FactId;
   names: string[];
   from: SimMs;
   ms: SimMs;
@@ -160,6 +164,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     ms: SimMs | null;
     isSite: boolean;
     isMinor: boolean;
+    isOffline: boolean;
   }[];
 
   /** The hosts that are booting after a fault. */
@@ -201,8 +206,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** For the head, as a clause: the worst danger to the data. `isOfData`: their last copy is in use, or two clusters can write them. */
-  risk: { result: string; why?: string; isOfData?: true } | null;
+  /** For the head, as a clause: the worst danger. `isGrave`: the last copy of data is in use, two clusters can write them, or a cluster is about to stop. */
+  risk: { result: string; why?: string; isGrave?: true } | null;
   /** What the loss of one more node would do, and why, as clauses. `why` can be empty. */
   nextLoss: { result: string; why: string } | null;
   /** The worst first. `text` tells how one began, and `state` how it stands.  */
@@ -212,6 +217,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     event: FactId;
     at: SimMs;
     isSite: boolean;
+    /** It is in a host that has no power. */
+    isDormant: boolean;
     /** It is a reason of `nextLoss`. */
     isOfNextLoss: boolean;
   }[];

@@ -45,8 +45,8 @@ export type PoolFinding =
   | { kind: 'drivesOut'; host: HostId; count: number }
   | { kind: 'storageMaintenance' | 'evicted'; host: HostId };
 
-export const explainPool = (it: PoolObstacle, words: Words): Explanation => {
-  const { array, lun, why, behind, evicted } = it;
+export const explainPool = (it: PoolObstacle & { luns?: LunId[] }, words: Words): Explanation => {
+  const { array, lun, luns = [lun], why, behind, evicted } = it;
   const away = it.away.filter((host) => !evicted.includes(host));
   const [volume, { is, has }] = [words.nameOf(lun), verbsFor(1, words)];
   if (why === 'dataLost')
@@ -66,7 +66,7 @@ export const explainPool = (it: PoolObstacle, words: Words): Explanation => {
     reason:
       why === 'noQuorum'
         ? `${words.nameOf(array)} ${has} no quorum, so its volumes ${verbsFor(2, words).is} offline: ${lacks}.`
-        : `${volume} ${is} offline, because too few copies ${verbsFor(2, words).is} current: ${lacks}.`,
+        : `${namesOf(luns, words)} ${verbsFor(luns.length, words).is} offline, because too few copies ${verbsFor(2, words).is} current: ${lacks}.`,
     next:
       sentences(
         // Of several servers, one may be enough, and the recovery plan knows which.

@@ -10,7 +10,7 @@ import {
   type Chronicle,
 } from '../../domain/outages/chronicle.ts';
 import { wholeOutages, downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
 import type { AnyOutage } from '../business/incidents.ts';
@@ -19,8 +19,10 @@ import { chainOf, factOf, allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { absencesIn, type Absence } from './absences.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { witnessBackAt } from './comebacks.ts';
 
-type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; isStarting?: boolean };
+/** `pending`: what a part that needs no repair has yet to do. */
+type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; pending?: string | false };
 /** `outages` differ from `spans` if one outage is drawn in several parts. */
 type Row = { name: string; members: number; spans: Span[]; outages?: Span[] };
 export type Homes = ReadonlyMap<VmId, HostId>;
@@ -94,10 +96,17 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
           site.length > 0 &&
           site.every(({ power }) => power.kind === 'booting');
         const backAt = stopsHost ? (bootOf(fault, facts)?.at ?? (isOut ? world.now : undefined)) : undefined;
-        const to = active.has(fault.id) ? null : isBooting ? world.now : (backAt ?? repair?.at);
-        return to === undefined
-          ? []
-          : [{ from: fault.at, to, kind: 'broken', isStarting: isBooting || (isOut && to === world.now) }];
+        const onlineAt = repair && witnessBackAt(world, repair, facts);
+        const to = active.has(fault.id)
+          ? null
+          : isBooting || onlineAt === Infinity
+            ? world.now
+            : (backAt ?? onlineAt ?? repair?.at);
+        const pending =
+          isBooting || (isOut && to === world.now)
+            ? 'Not booted yet'
+            : onlineAt === Infinity && 'Still offline';
+        return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken', pending }];
       }),
     }),
   );
@@ -128,6 +137,16 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
   const nameOf = nameIn(world);
   const hasFailures = outages.some(({ planned }) => !planned);
   const hosts = outages.map((it) => hostOf(world, it, homes));
+  // These faults hit a whole cluster, so the host says nothing about a machine, even if a later fault hit that too.
+  const together = new Set(
+    outages.flatMap(({ because, from }) =>
+      ['arrayDown', 'sitePowerLoss', 'networkDown'].includes(
+        String(chainOf(world.history, because).at(0)?.data?.kind),
+      )
+        ? from
+        : [],
+    ),
+  );
   const levels = (['id', 'id', 'cluster', 'site'] as const).map((level, rank) =>
     Map.groupBy(outages, (it, i) => {
       const host = hosts[i];
@@ -140,9 +159,7 @@ const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes):
         (root?.ids.vm === it.vm || (root?.ids.lun && world.luns[root.ids.lun]?.vms.length === 1))
       )
         return it.vm;
-      // These faults hit a whole cluster, so the host says nothing about a machine.
-      const isOfAll =
-        level === 'id' && ['arrayDown', 'sitePowerLoss', 'networkDown'].includes(String(root?.data?.kind));
+      const isOfAll = level === 'id' && [...together].some((at) => Math.abs(at - it.from) < MINUTE);
       const esx = (level !== 'id' || isOfAll) && host && world.hosts[host]?.esx?.cluster;
       if (esx) return `in ${esx}`;
       const place = host && (world.hosts[host]?.[isOfAll ? 'cluster' : level] ?? host);
@@ -189,11 +206,7 @@ const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] => {
 
 const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spans }: Row): string => {
   if (group === 'Broken')
-    return spans.some(lasts)
-      ? 'Not repaired'
-      : spans.some(({ isStarting }) => isStarting)
-        ? 'Not booted yet'
-        : '';
+    return spans.some(lasts) ? 'Not repaired' : spans.find(({ pending }) => pending)?.pending || '';
 
   const down = outages.filter(({ to }) => to === null).length;
   if (down > 0) return down < members ? `${formatCount(down)} still down` : 'Still down';

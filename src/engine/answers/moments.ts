@@ -16,6 +16,7 @@ import { formatDuration } from '../../format/format.ts';
 import { titleIn } from './titles.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import { changesAbsence } from './absences.ts';
+import { isComeback } from './comebacks.ts';
 
 const FAILURES = new Set<FactName>([
   'faultInjected',
@@ -39,7 +40,7 @@ const ACTIONS = new Set<FactName>([
 const hasMark = ({ kind }: Fact): boolean => FAILURES.has(kind) || ACTIONS.has(kind);
 
 /** What a chronicle needs. The boot of a host also ends the bar of its fault. */
-export const isNotable = (fact: Fact): boolean => hasMark(fact) || changesAbsence(fact);
+export const isNotable = (fact: Fact): boolean => hasMark(fact) || changesAbsence(fact) || isComeback(fact);
 
 /** A fault that ends with a cause was not repaired: a hung guest, for example, lost power with its host. */
 export const isTold = (fact: Fact): boolean =>
@@ -181,12 +182,15 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     )
   )
     return `${subject} was paused, and its stopped machines stayed on it`;
-  // The job also completes if a failure empties the node.
+  // The job also completes if a failure or a restart empties the node.
   const isCutShort =
     done === 'evacuated' &&
     allFacts(world.history).some(
       ({ kind, ids, at }) =>
-        kind === 'faultInjected' && ids.host === first.ids.host && first.at < at && at < first.at + ms,
+        (kind === 'faultInjected' || kind === 'hostShuttingDown') &&
+        ids.host === first.ids.host &&
+        first.at < at &&
+        at < first.at + ms,
     );
   if (isCutShort) return `${capitalized(noun!)} began`;
   if (done && isDone)

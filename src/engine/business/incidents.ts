@@ -1,5 +1,5 @@
 /** The incidents of a datacenter, and the one that headline, figures, cost, stage and report all tell. */
-import type { GroupId, VmId } from '../../domain/ids.ts';
+import type { GroupId, VmId, ClusterId, HostId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import {
   groupOutages,
@@ -66,6 +66,30 @@ const waitedForRepair = ({ history }: World, group: GroupId, from: number, to: n
   return false;
 };
 
+/** Without storage or a cluster, the machine could not have failed over any sooner. */
+const hadOtherWait = (
+  { arrays, history, hosts }: World,
+  { because, endedBy }: AnyOutage,
+  isolated: { host: HostId; cluster: ClusterId },
+): boolean => {
+  for (let id = Math.max(because, history.from); id < endedBy!; id += 1) {
+    const { kind, ids } = factOf(history, id)!;
+    if (kind === 'clusterDown' && ids.cluster === isolated.cluster) return true;
+    if (
+      kind === 'poolQuorumLost' &&
+      arrays[ids.array!]?.pool?.servers.some(({ host }) => host === isolated.host)
+    )
+      return true;
+    if (
+      kind === 'vmPausedWithoutStorage' &&
+      ids.host !== isolated.host &&
+      hosts[ids.host!]?.cluster === isolated.cluster
+    )
+      return true;
+  }
+  return false;
+};
+
 /**
  * Reads the wait from the events, because the settings may have changed since. It counts only if its end led to the failover:
  * without quorum, a shorter one would not have helped.
@@ -82,7 +106,7 @@ const isolationIn = (world: World, outage: AnyOutage): Incident['isolation'] => 
     // On a host that only lost contact, the virtual machine may have run during the wait.
     const ms = began ? ended.at - Math.max(began.at, startOf(outage)) : 0;
     if (waitedForRepair(world, group, id, outage.endedBy!)) return undefined;
-    if (ms > 0 && node) return { host: node.host, ms };
+    if (ms > 0 && node && !hadOtherWait(world, outage, node)) return { host: node.host, ms };
   }
   return undefined;
 };
@@ -90,7 +114,8 @@ const isolationIn = (world: World, outage: AnyOutage): Incident['isolation'] => 
 export const incidentOf = (world: World, outages: readonly AnyOutage[]): Incident => {
   const open = outages.filter(({ to }) => to === null);
   const kept = outages.filter(({ deleted }) => !deleted);
-  const { vm, from } = longestOf(world, outages);
+  const longest = longestOf(world, outages);
+  const ms = longestSum(outages);
   return {
     from: firstFrom(outages),
     to: open.length > 0 ? null : lastEnd(outages),
@@ -101,10 +126,11 @@ export const incidentOf = (world: World, outages: readonly AnyOutage[]): Inciden
     backAt: lastEnd(kept),
     wait: {
       since: open.length > 0 ? firstFrom(open) : null,
-      ms: longestSum(outages),
+      ms,
       backMs: longestSum(kept),
     },
-    longest: { vm, from },
+    ...(ms > waitOf(world, longest) && { isSum: true }),
+    longest: { vm: longest.vm, from: longest.from },
     because: [...new Set(outages.map(({ because }) => because))].sort((a, b) => a - b),
     memoryLost: outages.every(({ memory }) => memory === 'lost'),
   };
@@ -166,6 +192,16 @@ const restoreAfter = (world: World, from: SimMs): AnyOutage[] | undefined => {
       );
 };
 
+/** The last planned downtime, if it came after a failure and kept as many machines down for more than twice as long. */
+const largerAfter = (world: World, failure: readonly AnyOutage[]): AnyOutage[] | undefined => {
+  if (!world.outages.past.at(-1)?.planned || failure.some(({ to }) => to === null)) return undefined;
+  const last = recentGroups(world, [], true).at(-1)!;
+  const [planned, failed] = [last, failure].map((all) => waitOf(world, longestOf(world, all)));
+  return firstFrom(last) >= lastEnd(failure)! && last.length >= failure.length && planned > 2 * failed
+    ? last
+    : undefined;
+};
+
 /** Machines that should be back come first, and of them those that have waited longest: the headline counts them as down. */
 const plannedAfter = (world: World, open: readonly AnyOutage[], failure: AnyOutage[] | undefined) => {
   const planned = open.filter((outage) => outage.planned);
@@ -173,7 +209,10 @@ const plannedAfter = (world: World, open: readonly AnyOutage[], failure: AnyOuta
   const noticed = planned.filter((outage) => isNoticed(world, outage));
   const expected = noticed.filter((outage) => isExpected(world, outage));
   const told = new Set(expected.length > 0 ? expected : noticed.filter((outage) => outage.from >= from));
-  if (told.size === 0) return failure ? restoreAfter(world, from) : recentGroups(world, planned, true).at(-1);
+  if (told.size === 0)
+    return failure
+      ? (restoreAfter(world, from) ?? largerAfter(world, failure))
+      : recentGroups(world, planned, true).at(-1);
   const groups = recentGroups(world, planned, true).filter((group) => group.some((it) => told.has(it)));
   return groups.at(expected.length > 0 ? 0 : -1);
 };

@@ -14,7 +14,7 @@ import type { FaultKind } from '../../domain/faults.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { can } from '../../domain/versions.ts';
-import { formatCount } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { missingIn } from '../../store/never-started.ts';
@@ -77,7 +77,12 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
     ]),
   );
   if (text.length <= DETAIL || others.length === 0) return { text, told: all };
-  return { text: sentences(first.reason, first.next), told: [first] };
+  const waiting = others.flatMap(({ told }) => (told?.blocker.kind === 'unmonitored' ? told.vms : []));
+  const rest =
+    first.told?.blocker.kind === 'unmonitored' &&
+    waiting.length > 0 &&
+    `${formatQuantity(waiting.length, 'more machine is', 'more machines are')} Unmonitored too.`;
+  return { text: sentences(first.reason, first.next, rest), told: [first] };
 };
 
 /** These keep users from reaching virtual machines, or machines from starting, so they are not why one restarts. */

@@ -23,12 +23,12 @@ import { replicaLines, restoredText, restoreLines } from './restoring.ts';
 import { repairedText } from './trigger.ts';
 
 /** Returns how an outage ended. */
-export const recap = ({ hit, waitedMs }: Outage, state: DatacenterState): string => {
+export const recap = ({ hit, waitedMs, isSum }: Outage, state: DatacenterState): string => {
   const who =
     hit.length === 1
       ? `${nameOfIn(state.tables)(hit[0])} is`
       : `${formatCount(hit.length)} virtual machines are`;
-  return `${who} available again after ${hit.length === 1 ? '' : 'up to '}${formatDuration(waitedMs)}.`;
+  return `${who} available again after ${hit.length === 1 ? '' : 'up to '}${formatDuration(waitedMs)}${isSum ? ' in all' : ''}.`;
 };
 
 /** `isOfAll`: the subject of the effect is a plain count of all that are down. */

@@ -7,7 +7,7 @@ import { causeOf, reworded, chainOf, type Cause } from '../../domain/outages/cau
 import { type Absent, type Blocked, type Obstacle, type Stopped } from '../../domain/diagnosis.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
-import type { FactId } from '../../domain/ids.ts';
+import type { FactId, VmId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -188,4 +188,21 @@ const asOutage = (cause: Cause, { faults }: Tables): Cause => {
   );
   if (cause.fault !== 'storagePathLoss' || lost.length < 2) return cause;
   return reworded(cause, 'lost its last storage path', 'lost their last storage paths');
+};
+
+/** The events that stopped or moved these virtual machines while they were already down, in the failures since an instant. */
+export const laterBlows = (
+  vms: readonly VmId[],
+  since: SimMs,
+  { facts, tables }: DatacenterState,
+): FactId[] => {
+  const hit = new Set<unknown>(vms);
+  return facts.flatMap(({ id, kind, ids, at }) =>
+    at > since &&
+    (STOPS.has(kind) || kind === 'migrationStarted') &&
+    hit.has(ids.vm) &&
+    tables.vms.get(ids.vm!)?.pastOutages.some(({ planned, from, to }) => !planned && from < at && at < to!)
+      ? id
+      : [],
+  );
 };

@@ -23,6 +23,7 @@ import { recordsWhere } from '../../store/records-where.ts';
 import { hasReplicasIn } from '../../store/vm-rows.ts';
 import { wordsOf } from '../words.ts';
 import { isAwayFromHome } from '../../domain/replication/replication.ts';
+import { obstacleKey, joinedObstacle } from '../../domain/diagnosis/alike-obstacles.ts';
 
 const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
 
@@ -105,7 +106,9 @@ const keyOf = (blocked: Blocked, state: DatacenterState): string => {
     blocker.kind === 'obstacle' &&
     (EVERYWHERE.has(blocker.obstacle.kind) || blocker.obstacle.kind === 'noPath')
   )
-    return JSON.stringify(blocker.obstacle);
+    return obstacleKey(blocker.obstacle);
+  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'memory')
+    return `${obstacleKey(blocker.obstacle)} ${blocker.hosts.join()} ${blocker.others}`;
   if (blocker.kind === 'unmonitored') return JSON.stringify({ ...blocker, host: null });
   if (blocker.kind === 'noLink') return blocker.network;
   if (blocker.kind === 'idle') return JSON.stringify(blocker);
@@ -124,6 +127,7 @@ const ofObstacle = (
   return {
     blocker: {
       ...blocker,
+      obstacle: joinedObstacle(each.map(({ obstacle }) => obstacle)),
       hosts: [...new Set(each.flatMap(({ hosts }) => hosts))],
       ...(paused.some(({ isPaused }) => isPaused)
         ? { isPaused: true, offAt: undefined }

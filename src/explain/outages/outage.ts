@@ -11,7 +11,7 @@ import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { causesSentence } from '../headline/causes-text.ts';
-import { causesAt, lastBlows, LOSSES } from '../headline/trigger.ts';
+import { causesAt, lastBlows, LOSSES, laterBlows } from '../headline/trigger.ts';
 
 /** How long the end of an outage is news. */
 const NEWS_MS = 15 * 60_000;
@@ -22,6 +22,8 @@ export type Outage = {
   overAt: SimMs | null;
   /** The longest wait for one of those that are available again. */
   waitedMs: SimMs;
+  /** That wait is the sum of several outages. */
+  isSum?: true;
   /** Virtual machines that went down, and how many of them are available again. */
   hit: VmId[];
   back: number;
@@ -50,20 +52,6 @@ const machinesOf = ({ vms, unavailable, deleted }: Incident, state: DatacenterSt
   const left = new Set([...unavailable.filter(isStopped), ...deleted]);
   return { hit: vms.filter((id) => !left.has(id)), open: unavailable.filter((id) => !left.has(id)) };
 };
-
-/** Without storage or a cluster, the machines could not have failed over any sooner. */
-const hadOtherWait = (
-  facts: readonly Fact[],
-  { from, to, isolation }: Pick<Incident, 'from' | 'to' | 'isolation'>,
-): boolean =>
-  facts.some(
-    ({ kind, at, ids }) =>
-      from <= at &&
-      at < (to ?? Infinity) &&
-      (kind === 'clusterDown' ||
-        kind === 'poolQuorumLost' ||
-        (kind === 'vmPausedWithoutStorage' && ids.host !== isolation?.host)),
-  );
 
 /** Returns null if it ended long ago, or before a loss that has taken nothing down yet. */
 const newsOf = (state: DatacenterState, loss: Fact | undefined, newsMs: number) => {
@@ -141,8 +129,11 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
           open.flatMap((id) => tables.vms.get(id) ?? []),
           facts,
         )
-      : because;
-  const causes = causesAt(loss && (isDeciding || open.length === 0) ? [...blows, loss.id] : blows, state);
+      : [...because, ...laterBlows(hit, begins, state)];
+  const causes = causesAt(
+    loss && (isDeciding || (open.length === 0 && hit.length !== 1)) ? [...blows, loss.id] : blows,
+    state,
+  );
   const all = open.length > 0 && open.length < hit.length ? causesAt([...because, ...blows], state) : [];
   const host = causes.find(({ ids }) => ids.host)?.ids.host ?? null;
   const isStopped = clusterHealthIn(state).some(({ up }) => !up);
@@ -152,6 +143,7 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
     since: begins,
     overAt: isOver ? end : null,
     waitedMs: news?.wait.backMs ?? 0,
+    ...(news?.isSum && { isSum: true }),
     hit,
     back: hit.length - open.length,
     state: isOver ? 'over' : progress,
@@ -170,8 +162,7 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
     ...(all.some(({ id }) => causes.every((it) => it.id !== id)) && { allCauses: all }),
     wasStopped: hasStartedAgain(facts, begins),
     memoryLost: news?.memoryLost ?? true,
-    ...(news?.isolation &&
-      !hadOtherWait(facts, news) && { isolation: { ...news.isolation, vm: news.longest.vm } }),
+    ...(news?.isolation && { isolation: { ...news.isolation, vm: news.longest.vm } }),
   };
 };
 

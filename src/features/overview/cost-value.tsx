@@ -3,7 +3,7 @@ import { useIncidentCost } from '../../client/impact.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import { shownIncident, type Incident } from '../../domain/outages/incidents.ts';
-import { useClockText } from '../../store/clock.ts';
+import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { PendingFigure } from './calculating.tsx';
@@ -15,14 +15,16 @@ const isRateIn = ({ perHour, isGrowing, hasOthers }: PeriodCost): boolean =>
   perHour > 0 && (!isGrowing || Boolean(hasOthers));
 
 const noteOf = (
-  { currency, perHour, hasOthers }: PeriodCost,
+  { currency, perHour, hasOthers, from, to }: PeriodCost,
   incident: Incident | null,
-  since: string,
+  clock: ClockText,
 ): string => {
   if (perHour > 0) return `now ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
-  return hasOthers
-    ? `since ${since}`
+  if (incident.to !== null && hasOthers) return `${clock(from)} to ${clock(to)}`;
+  // The figure beside it counts only from the oldest outage that lasts.
+  return hasOthers || from < (incident.wait.since ?? from)
+    ? `all outages since ${clock(from)}`
     : `${incident.to === null ? 'this' : 'last'} ${incident.planned ? 'downtime' : 'outage'}`;
 };
 
@@ -65,7 +67,7 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
       >
         {(hasLoss || (incident && cost.isComplete)) && (
           <LinkButton onClick={onOpen}>
-            {isRate ? 'an hour, right now' : noteOf(cost, incident, clock(cost.from))}
+            {isRate ? 'an hour, right now' : noteOf(cost, incident, clock)}
           </LinkButton>
         )}
       </small>

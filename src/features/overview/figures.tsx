@@ -146,10 +146,14 @@ const isOutlasted = stableValue((state) => {
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const incident = useIncident();
   const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
-  const isMigration = useDatacenter(({ tables }) => {
-    const migration = incident?.planned && tables.vms.get(incident.unavailable[0])?.migration;
-    return Boolean(migration && tables.migrations.get(migration)?.live === null);
-  });
+  const isMigration = useDatacenter(
+    ({ tables }) =>
+      incident?.planned &&
+      incident.unavailable.every((id) => {
+        const migration = tables.vms.get(id)?.migration;
+        return migration && tables.migrations.get(migration)?.live === null;
+      }),
+  );
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
   const isPart = useDerived(isOutlasted);
@@ -168,7 +172,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   if (to === null)
     return (
       <Figure
-        name={isPart ? 'Latest downtime' : 'Machine downtime'}
+        name={isPart ? `${planned ? 'Latest' : 'Unplanned'} downtime` : 'Machine downtime'}
         value={text}
         tone={planned ? 'busy' : 'error'}
       >
@@ -181,7 +185,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
       value={text}
       tip={`Until ${clock(to)}`}
     >
-      {planned && 'planned. '}
+      {incident.isSum ? `${planned ? 'planned stops' : 'outages'} added up. ` : planned && 'planned. '}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}

@@ -10,13 +10,10 @@ import {
   pastFaultText,
   LONGEST_CAUSES,
   type Worst,
+  BRIEF_MS,
 } from './head-phrases.ts';
 import { serviceOutageText, longerServiceText } from './head-services.ts';
 import { clauses } from '../../domain/diagnosis/wording.ts';
-import { MINUTE } from '../../domain/units.ts';
-
-/** Planned downtime up to this length matters less than a fault. */
-const BRIEF_MS = 2 * MINUTE;
 
 export const plannedHead = (report: Report): Worst => {
   const planned = report.planned!;
@@ -43,7 +40,7 @@ const ofSurvived = (report: Report): Worst => {
     isCalm: true,
   });
   const [site, open] = [pastFaults.find(({ isSite }) => isSite), openFaults.at(0)];
-  if (risk?.isOfData) return told(`, but ${risk.result}`, [risk]);
+  if (risk?.isGrave) return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
   if (site) return told(`, although ${pastFaultText(site)}`, [site]);
   // A host that is starting ends that risk by itself.
@@ -75,7 +72,8 @@ export const calmHead = (report: Report): Worst => {
       headline: `${freezeText(freeze, vms)}.`,
       lead: ['The I/O then continued, without a restart.'],
     };
-  const hasFault = openFaults.length > 0 || pastFaults.some(({ isMinor }) => !isMinor);
+  const hasFault =
+    openFaults.length > 0 || pastFaults.some(({ isMinor, ms }) => !isMinor && (ms ?? Infinity) > BRIEF_MS);
   if (planned && (planned.held || !hasFault || planned.ms >= BRIEF_MS || 2 * planned.names.length > vms))
     return plannedHead(report);
   // A guest cluster interrupts its service when it moves it.

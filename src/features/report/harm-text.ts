@@ -1,10 +1,11 @@
 /** One outage or loss of a report in words, alone or joined with another. */
 import { worstFirst } from '../../domain/importance.ts';
 import { clauses, sentences, lowered } from '../../domain/diagnosis/wording.ts';
-import type { Harm, Report, Tangle } from '../../domain/outages/report.ts';
+import type { Harm, Report, Tangle, PlannedDowntime } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import { formatDuration, formatQuantity, formatCount } from '../../format/format.ts';
-import { is, countOf, who, LONGEST_CAUSES, fewOf, sentence, minuteOf } from './head-phrases.ts';
+import { is, countOf, who, LONGEST_CAUSES, fewOf, sentence, minuteOf, type Text } from './head-phrases.ts';
+import { MINUTE } from '../../domain/units.ts';
 
 const partText = ({ names, cause }: Pick<Harm, 'names' | 'cause'>): string =>
   `${fewOf(names)} after ${cause}`;
@@ -24,14 +25,16 @@ export const harmText = (harm: Harm, all?: number): string => {
       ? `${subject} lost ${ms > 0 ? `${lossText({ workLostMs: ms }, names.length)} and ` : ''}${formatQuantity(missingDisks.length, 'whole disk')}`
       : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
 
-  if (harm.shortestMs)
-    return `${subject} were down for between ${formatDuration(harm.shortestMs)} and ${formatDuration(ms)}${after}`;
   return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${after}`;
 };
 
+export const earlyText = ({ early }: Harm): Text =>
+  early &&
+  `${early.count > 1 ? `${formatCount(early.count)} of them were` : 'One of them was'} down for no more than ${formatDuration(early.ms)}.`;
+
 /** `harm` is the worst of those that the tangle consists of. */
 const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
-  const { names, down, causes, before, at, ms, shortestMs, size, events } = tangle;
+  const { names, down, causes, before, at, ms, early, size, events } = tangle;
   const texts = causes.map(({ text }) => text);
 
   const chain =
@@ -43,7 +46,8 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
       : texts.length > 2
         ? `${texts.length} events: ${clauses(texts)}`
         : texts[0]);
-  const fits = texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25;
+  const main = causes.length > 2 ? causes.find(({ isEnough }) => isEnough) : undefined;
+  const fits = !main && (texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25);
   const own = report.harms.filter(({ event }) => events.includes(event));
   const isOpen = down.length > 0;
   return {
@@ -55,17 +59,19 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
     isOpen,
     names: isOpen ? down : names,
     back: names.length - down.length,
-    cause: fits ? chain : `a series of ${causes.length} events`,
+    cause: fits ? chain : (main?.text ?? `a series of ${causes.length} events`),
     causes: [...events, ...causes.map(({ event }) => event)],
     background: sentences(
       !fits &&
         causes.length <= 4 &&
-        sentence(clauses(causes.map((it) => `${it.text} at ${minuteOf(report, it.at)}`))),
+        sentence(
+          `${main ? 'Also, ' : ''}${clauses(causes.flatMap((it) => (it === main ? [] : `${it.text}${causes.at(-1)!.at - causes[0].at < MINUTE ? '' : ` at ${minuteOf(report, it.at)}`}`)))}`,
+        ),
       ...before
         .slice(0, 2)
         .map((it) => `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}.`),
     ),
-    ...(4 * shortestMs < ms && { shortestMs }),
+    early,
     // A machine of a lost host may have restarted since, and now only lacks the network.
     ...(!tangle.shared &&
       report.unreachable < down.length &&
@@ -94,11 +100,17 @@ export const joined = (report: Report): Harm[] => {
 };
 
 /** Counts all machines that are down, where some have failed and planned work has stopped others. */
-export const mixedText = ({ harms: [{ names }], down, stopped, vms }: Report, cause: string): string =>
-  `${countOf(down, vms)} are down: ${partText({ names, cause })}, and ${down - names.length === 1 ? stopped!.names[0] : formatCount(down - names.length)} because of planned work`;
+export const mixedText = ({ harms: [{ names }], down, stopped, vms }: Report, cause: string): string => {
+  const { done, action, isStuck }: Partial<PlannedDowntime> =
+    down === names.length + stopped!.names.length ? stopped! : {};
+  const why = done
+    ? `because an administrator ${done}`
+    : `${isStuck ? 'after' : 'because of'} ${action || 'planned work'}`;
+  return `${countOf(down, vms)} are down: ${partText({ names, cause })}, and ${down - names.length === 1 ? stopped!.names[0] : formatCount(down - names.length)} ${why}`;
+};
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {
   const [first, second] = twins.toSorted((a, b) => a.at - b.at);
   const hit = countOf(new Set([...first.names, ...second.names]).size, all);
-  return `Two outages of up to ${formatDuration(Math.max(first.ms, second.ms))} hit ${lowered(hit)} in total: ${first.cause}, and later ${second.cause}${first.cause === second.cause ? ' again' : ''}`;
+  return `Two outages of up to ${formatDuration(Math.max(first.ms, second.ms))} hit ${lowered(hit)} in total: ${first.cause}, and later ${second.cause}`;
 };

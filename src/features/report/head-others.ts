@@ -9,10 +9,11 @@ import {
   pastFaultText,
   type Item,
   type Worst,
+  BRIEF_MS,
 } from './head-phrases.ts';
 import { firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
-import { degradedText, ownOutagesIn } from './head-services.ts';
-import { harmText } from './harm-text.ts';
+import { degradedText, ownOutagesIn, longerServiceText } from './head-services.ts';
+import { harmText, earlyText } from './harm-text.ts';
 import { MINUTE } from '../../domain/units.ts';
 
 const MOST_FAULTS = 2;
@@ -23,17 +24,24 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item => {
   const { names, cause, setbacks, at, size, causes } = harm;
   const blow = cause && names.length > 1 && setbacks?.find(({ isOfLongest }) => isOfLongest);
   const text = `${harmText(harm, names.length === report.vms ? report.vms : 0)}${blow ? `, and then ${blow.text}` : ''} (from ${minuteOf(report, at)}).`;
-  // A far larger outage shares the headline with what is still down.
+  // A far larger outage shares the headline with what is still down, or with that of one machine.
   const isLarger = worst.harm
-    ? worst.harm.isOpen && names.length > report.down && size > worst.harm.ms * report.down
+    ? worst.harm.isOpen
+      ? names.length > report.down && size > worst.harm.ms * report.down
+      : worst.harm.names.length === 1 && names.length > 2
     : worst.about.includes(report.stopped) && report.stopped?.back === 0 && names.length >= report.down;
   return {
     about: harm,
     text: sentences(
       text,
+      earlyText(harm),
       !worst.harm?.isOpen && causes.includes(report.delay?.event ?? -1) && delayText(report),
     ),
-    asHeadline: isLarger && !blow && `In another outage, ${harmText(harm)}.`,
+    asHeadline:
+      isLarger &&
+      report.harms.every((it) => it.isOpen || it.event === worst.harm?.event || it.size <= size) &&
+      !blow &&
+      `In another outage, ${harmText(harm)}.`,
   };
 };
 
@@ -53,21 +61,29 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     ...harms.map((it) => ofHarm(it, report, worst)),
     {
       about: planned,
+      isAside: report.down > 2 && planned !== null && planned.ms < BRIEF_MS,
       text:
         planned &&
         sentences(
           `${plannedText(planned)} (from ${minuteOf(report, planned.from)}).`,
           firstSentence(planned.held),
+          worst.isCalm && longerServiceText(report, { at: planned.from, ms: planned.ms }),
         ),
     },
     ...ownOutagesIn(report)
       .filter(({ about }) => !about.isOpen)
       .slice(0, 1),
-    ...faults
-      .slice(0, MOST_FAULTS)
-      .map((it) => ({ about: it, text: `At ${minuteOf(report, it.at)}, ${pastFaultText(it)}.` })),
-    { about: freeze, text: freeze && `${freezeText(freeze)} (at ${minuteOf(report, freeze.at)}).` },
+    ...faults.slice(0, MOST_FAULTS).map((it) => ({
+      about: it,
+      isAside: !it.isSite,
+      text: `At ${minuteOf(report, it.at)}, ${pastFaultText(it)}.`,
+    })),
+    {
+      about: freeze,
+      isAside: true,
+      text: freeze && `${freezeText(freeze)} (at ${minuteOf(report, freeze.at)}).`,
+    },
     { about: degraded, text: degraded?.cause && !degraded.isOpen && degradedText(degraded) },
-    { about: failedJob, text: !worst.harm?.isOpen && failedJob },
+    { about: failedJob, isAside: true, text: !worst.harm?.isOpen && failedJob },
   ];
 };

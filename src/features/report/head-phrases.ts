@@ -2,7 +2,7 @@
 import { capitalized, firstSentence } from '../../domain/diagnosis/wording.ts';
 import type { PlannedDowntime, Report, Harm } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { momentText } from '../../store/clock.ts';
 import type { FactId } from '../../domain/ids.ts';
@@ -13,8 +13,8 @@ export type Text = string | false | null | undefined;
 /** `about`: the parts of the report that it tells. `harm`: its outage, if it is a failure. `isCalm`: it says that no machine failed. */
 export type Worst = { about: readonly unknown[]; headline: Text; lead: Text[]; harm?: Harm; isCalm?: true };
 
-/** What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline. */
-export type Item = { about: unknown; text: Text; asHeadline?: Text };
+/** What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline. `isAside`: a full page can do without it. */
+export type Item = { about: unknown; text: Text; asHeadline?: Text; isAside?: boolean };
 
 export const minuteOf = ({ startsAt }: Report, at: SimMs): string => momentText(startsAt, at, 0).slice(0, -3);
 export const is = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are');
@@ -59,8 +59,7 @@ export const stoppedText = (report: Report): string | false => {
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
   if (!done && action && stopped.back > 0)
     return `${countOf(names.length + stopped.back, report.vms)} had planned downtime for ${action}, and ${fewOf(names)} ${is(names)} not back yet.`;
-  if (blocker || stopped.isStuck)
-    return `${subject} still down after ${action || 'planned work'}${report.failedJob && ' began'}.`;
+  if (blocker || stopped.isStuck) return `${subject} still down after ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;
@@ -77,8 +76,10 @@ export const frozenText = ({ frozen }: Report): string =>
 export const freezeText = ({ count, ms, cause }: NonNullable<Report['freeze']>, all?: number): string =>
   `${count === 1 ? 'One machine' : countOf(count, all)} froze for ${formatDuration(ms)} after ${cause}`;
 
-export const pastFaultText = ({ text, ms }: Report['pastFaults'][number]): string =>
-  ms === null ? text : `${text} (repaired after ${formatDuration(ms)})`;
+export const pastFaultText = ({ text, ms, isOffline }: Report['pastFaults'][number]): string =>
+  ms === null
+    ? text
+    : `${text} (repaired${isOffline ? ', but still offline' : ` after ${formatDuration(ms)}`})`;
 
 /** Whether an event had a part in one of these outages. */
 export const isNamedIn = (harms: readonly Harm[], event: FactId): boolean =>
@@ -86,3 +87,9 @@ export const isNamedIn = (harms: readonly Harm[], event: FactId): boolean =>
     ({ causes, setbacks, circumstances }) =>
       causes.includes(event) || circumstances?.includes(event) || setbacks?.some((it) => it.event === event),
   );
+
+/** Planned downtime up to this length matters less than a fault. */
+export const BRIEF_MS = 2 * MINUTE;
+
+/** In letters: three lines. */
+export const LONGEST_HEADLINE = 165;

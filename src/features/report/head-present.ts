@@ -9,6 +9,8 @@ import {
   isNamedIn,
   type Item,
   type Worst,
+  who,
+  LONGEST_HEADLINE,
 } from './head-phrases.ts';
 import { clauses, firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesNow } from './head-services.ts';
@@ -16,11 +18,12 @@ import { listed } from '../../domain/text/listed.ts';
 
 /** Clauses on the open faults and the risks. During a larger outage, they would distract from it. */
 const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
-  const [risk, nextLoss] = report.risk?.isOfData ? [] : [report.risk, report.nextLoss];
+  const [risk, nextLoss] = report.risk?.isGrave ? [] : [report.risk, report.nextLoss];
   const { openFaults, starting, absent, down } = report;
   if (((harm?.isOpen || report.blocker) && down > 2) || report.frozen.length > 0) return [];
   const states = openFaults.flatMap((it) =>
     it.isSite ||
+    it.isDormant ||
     about.includes(it) ||
     (harm?.isOpen && isNamedIn([harm], it.event)) ||
     (nextLoss && it.isOfNextLoss)
@@ -55,14 +58,16 @@ const protectionText = (report: Report, worst: Worst): string => {
       pastFaults.length > 0 &&
       !report.nextLoss &&
       !report.risk &&
-      (warning ? sentences(warning.title, warning.detail) : !outlook && 'Nothing is left to repair.'),
+      (warning
+        ? !outlook && sentences(warning.title, warning.detail)
+        : !outlook && 'Nothing is left to repair.'),
   );
 };
 
 export const presentOf = (report: Report, worst: Worst): Item[] => {
   const { risk, frozen, stopped, whyFrozen, blocker, services, down } = report;
   const protection = { about: report.unprotected, text: protectionText(report, worst) };
-  const danger = risk?.isOfData && sentence(risk.result);
+  const danger = risk?.isGrave && sentence(risk.result);
   const freeze =
     frozen.length > 0 && `${frozen.length > 2 && down > 0 ? 'Another ' : ''}${frozenText(report)}`;
   return [
@@ -80,11 +85,12 @@ export const presentOf = (report: Report, worst: Worst): Item[] => {
       asHeadline:
         worst.harm &&
         (services.some(({ isOpen }) => isOpen) || report.longestOutage?.isOpen) &&
-        `Separately, ${stoppedText(report)}`,
+        stopped &&
+        `Also, ${`${worst.headline}${stoppedText(report)}`.length < LONGEST_HEADLINE - 'Also, '.length ? stoppedText(report) : `${who(stopped.names)} ${is(stopped.names)} in planned downtime.`}`,
     },
     ...(down > 0 || services.some(({ isOpen }) => isOpen)
-      ? [...servicesNow(report), protection]
-      : [protection, ...servicesNow(report)]),
+      ? [...servicesNow(report, worst), protection]
+      : [protection, ...servicesNow(report, worst)]),
     { about: risk, text: danger, asHeadline: danger },
     { about: report.unprotected, text: sentence(risk?.why ?? '') },
     ...report.openFaults

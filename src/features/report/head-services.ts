@@ -1,6 +1,6 @@
 /** What the head of a report says about services. */
 import type { Harm, Report } from '../../domain/outages/report.ts';
-import { minuteOf, is, sentence, type Text, type Item } from './head-phrases.ts';
+import { minuteOf, is, sentence, type Text, type Item, type Worst } from './head-phrases.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -45,43 +45,50 @@ export const degradedText = ({ names, ms, cause }: NonNullable<Report['degraded'
     `${named(names)} ${names.length > 1 ? 'were degraded for up to' : 'was degraded for'} ${formatDuration(ms)} because ${cause}`,
   );
 
-export const servicesNow = (report: Report): Item[] => {
+export const servicesNow = (report: Report, worst: Worst): Item[] => {
   const { services, degraded, degradedNow, down, vms, frozen } = report;
   const open = services.filter(({ isOpen }) => isOpen);
-  const own = ownOutagesIn(report).filter(({ about }) => about.isOpen);
-  const missed = namesIn(
-    open.filter(({ cause, reconnects }) => (!cause || down === vms) && !(reconnects && down === 0)),
+  const failed = open.filter(({ reconnects }) => !(reconnects && down === 0));
+  // Beside other services that are down, their count would read as the total.
+  const own = ownOutagesIn(report).filter(
+    ({ about }) => about.isOpen && (worst.about.includes(about) || failed.every(({ cause }) => cause)),
   );
+  const missed = namesIn(failed.filter(({ cause }) => !cause || own.length === 0));
   const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects));
   const cause = degraded?.isOpen && down === 0 && degraded.cause;
   const text = sentences(
     missed.length > 0 && `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}.`,
     reconnecting.length > 0 &&
       `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
-    degradedNow.length > 0 &&
-      (down === vms
-        ? `A physical server is providing ${listed(degradedNow, 3)}.`
-        : open.length + frozen.length === 0 &&
-          sentence(
-            `${named(degradedNow)} ${is(degradedNow)} available, but degraded${cause ? ` because ${cause}` : ''}`,
-          )),
   );
-  return [...own, { about: services, text }];
+  const rest =
+    degradedNow.length > 0 &&
+    (down === vms
+      ? `A physical server is providing ${listed(degradedNow, 3)}.`
+      : frozen.length === 0 &&
+        sentence(
+          `${named(degradedNow)} ${is(degradedNow)} ${open.length > 0 ? '' : 'available, but '}degraded${cause ? ` because ${cause}` : ''}`,
+        ));
+  const first = own.length === 0 && down < vms && failed.find(({ cause }) => cause);
+  const theirs = first ? namesIn(failed.filter(({ cause }) => cause === first.cause)) : [];
+  return [
+    ...own,
+    { about: services, text },
+    {
+      about: services,
+      text: first && `${listed(theirs, 3)} failed at ${minuteOf(report, first.from)}, when ${first.cause}.`,
+    },
+    { about: degradedNow, text: rest, isAside: open.length > 0 },
+  ];
 };
 
 /** The service that was down for longer than the machines of an outage, if there is one. More than its time to reconnect would have another cause. */
 export const longerServiceText = ({ services }: Report, { at, ms }: Pick<Harm, 'at' | 'ms'>): Text => {
-  const worst = services.find(
-    (it) =>
-      !it.isOpen &&
-      !it.cause &&
-      at <= it.from &&
-      it.from < at + ms &&
-      it.ms > ms + 10 * SECOND &&
-      it.ms < ms + 1.5 * MINUTE,
+  const longer = services.filter(
+    (it) => !it.isOpen && !it.cause && at <= it.from && it.from < at + ms && it.ms > ms + 10 * SECOND,
   );
-  return (
-    worst &&
-    `${capitalized(named([worst.name]))} was down for ${formatDuration(worst.ms)}${worst.reconnects ? ', including the time to reconnect' : ''}.`
-  );
+  const worst = longer.at(0);
+  if (!worst || worst.ms > ms + 2.5 * MINUTE) return null;
+  const names = namesIn(longer.filter((it) => worst.ms - it.ms < SECOND / 2));
+  return `${capitalized(named(names))} ${names.length > 1 ? 'were' : 'was'} down for ${formatDuration(worst.ms)}${worst.reconnects ? ', including the time to reconnect' : ''}.`;
 };

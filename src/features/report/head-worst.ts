@@ -11,13 +11,16 @@ import {
   type Text,
   LONGEST_CAUSES,
   type Worst,
+  isNamedIn,
+  sentence,
 } from './head-phrases.ts';
 import { longerServiceText, ownOutagesIn } from './head-services.ts';
 import { calmHead, plannedHead } from './calm-head.ts';
-import { formatQuantity, formatCount } from '../../format/format.ts';
-import { harmText, twinsText, mixedText } from './harm-text.ts';
+import { formatQuantity, formatCount, formatDuration } from '../../format/format.ts';
+import { harmText, twinsText, mixedText, earlyText } from './harm-text.ts';
 import { clauses } from '../../domain/diagnosis/wording.ts';
 import { MINUTE } from '../../domain/units.ts';
+import type { FactId } from '../../domain/ids.ts';
 
 /** What happened during the outages of a harm, in order. */
 const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
@@ -30,7 +33,7 @@ const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): st
       .slice(0, 2)
       .map(({ at, text, event, repairedAt, lostMemory }) => ({
         at,
-        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}${lostMemory > 0 ? `, and ${formatQuantity(lostMemory, 'machine')} lost unsaved work` : ''}.`,
+        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt && report.openFaults.every((it) => it.text !== `${text} again`) ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}${lostMemory > 0 ? `, and ${formatQuantity(lostMemory, 'machine')} lost unsaved work` : ''}.`,
       })),
     ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
     ...(report.delay && harm.causes.includes(report.delay.event) && !(harm.isOpen && report.blocker)
@@ -57,6 +60,12 @@ const unreachableText = ({ unreachable, down }: Report): Text =>
   unreachable > 1 &&
   `${unreachable === down ? 'The machines' : `Of the ${formatCount(down)} machines, ${formatCount(unreachable)}`} are running, but users cannot reach them over the network.`;
 
+const withSetback = (harm: Harm, { text, event }: { text: string; event: FactId }): Harm => ({
+  ...harm,
+  cause: `${harm.cause}, and then ${text}`,
+  causes: [...harm.causes, event],
+});
+
 /** Lost work shares the headline with what is still down. */
 const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
   const { openFaults, stopped, blocker, repair } = report;
@@ -68,10 +77,11 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       ({ isOfLongest, event }) =>
         isOfLongest && openFaults.some((it, i) => it.event === event && (repair !== null || i === 0)),
     );
-  const failed = lasting
-    ? { ...head, cause: `${head.cause}, and then ${lasting.text}`, causes: [...head.causes, lasting.event] }
-    : head;
+  const failed = lasting ? withSetback(head, lasting) : head;
   const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < 0.7 * LONGEST_CAUSES;
+  // The action that caused the failure can also have left machines on their way.
+  const isMixed = stopped && !(stopped.isStuck && isNamedIn([head], stopped.event));
+  const names = [...new Set([...head.names, ...(stopped?.names ?? [])])];
   const returned =
     rest
       .find(({ event, importance }) => event === head.event && importance === 'outage')
@@ -84,24 +94,26 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       ...rest.filter(({ isOpen, importance }) => isOpen && importance === 'outage'),
     ],
     harm: head,
-    headline: `${stopped ? mixedText(report, isNamed ? head.cause : 'a failure') : harmText(failed, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
+    headline: `${isMixed ? mixedText(report, isNamed ? head.cause : 'a failure') : harmText({ ...failed, names }, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
     lead: [
-      stopped &&
+      isMixed &&
         !isNamed &&
-        `${clauses((head.parts ?? [head]).map(({ names, cause }) => `${who(names)} went down${cause && ` after ${cause}`}`))}.`,
+        `${clauses((head.parts ?? [head]).map((it) => `${who(it.names)} went down${it.cause && ` after ${it.cause}`}`))}.`,
+      !stopped &&
+        Boolean(head.back) &&
+        head.backMs! < head.ms / 2 &&
+        `${head.back === 1 ? 'The other one was' : `The other ${formatCount(head.back!)} were`} back within ${formatDuration(head.backMs!)}.`,
       ...whyTexts(head, report),
       !head.back &&
         returned > 0 &&
         `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
-      ...courseOf(failed, repair, report),
+      ...courseOf(failed, repair ?? (blocker ? null : head.repair), report),
       lasting &&
         repair &&
         repair.at < lasting.at &&
         `The next fault came at ${minuteOf(report, lasting.at)}, before the outage had ended.`,
       shortened(blocker),
       !blocker && report.frozen.length === 0 && unreachableText(report),
-      stopped &&
-        `${stopped.names.length > 2 ? 'The other ' : ''}${stoppedText({ ...report, stopped: { ...stopped, back: 0 }, blocker: '', vms: 0 })}`,
     ],
   };
 };
@@ -115,9 +127,9 @@ const areTwins = (head: Harm, other: Harm): boolean =>
   `${other.cause}${head.cause}`.length < 1.5 * LONGEST_CAUSES &&
   Math.min(other.names.length, head.names.length) > 1;
 
-const returnText = ({ names, moved, repair, isAutomatic }: Harm, { down }: Report): Text =>
+const returnText = ({ names, moved, repair, isAutomatic }: Harm, { down, frozenBefore }: Report): Text =>
   isAutomatic &&
-  `${names.length === 1 ? names[0] : down > 0 ? `The ${formatCount(names.length)} machines` : 'The machines'} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+  `${names.length === 1 ? names[0] : down > 0 || frozenBefore ? `The ${formatCount(names.length)} machines` : 'The machines'} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
 
 const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
   const [head, next] = [harms[0], harms.at(1)];
@@ -127,24 +139,40 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
       headline: `${harmText(head, report.vms)}.`,
       lead: [next && `${harmText(next, report.vms)}.`],
     };
+  const twice = head.names.filter((it) => next?.names.includes(it));
   if (next && !report.stopped && harms.length === 2 && areTwins(head, next))
     return {
       about: harms,
       harm: head,
       headline: `${twinsText(harms, report.vms)}.`,
       lead: [
+        sentence(
+          clauses(
+            harms
+              .toSorted((a, b) => a.at - b.at)
+              .map(
+                ({ names, ms }, i) =>
+                  `${i === 0 ? 'the first' : 'the second'} took ${formatCount(names.length)} ${i === 0 ? 'machines ' : ''}down for up to ${formatDuration(ms)}`,
+              ),
+          ),
+        ),
+        twice.length > 0 && `${who(twice)} ${twice.length > 1 ? 'were' : 'was'} hit both times.`,
         head.isAutomatic && next.isAutomatic && 'Both times, the machines came back automatically.',
         delayText(report),
         longerServiceText(report, next.ms > head.ms ? next : head),
       ],
     };
+  const blow = head.setbacks?.find(({ isOfLongest, at }) => isOfLongest && at - head.at < MINUTE);
+  const whole =
+    blow && head.names.length > 1 && head.cause.length < LONGEST_CAUSES ? withSetback(head, blow) : head;
   return {
     about: [head],
     harm: head,
-    headline: `${harmText(head, report.vms)}.`,
+    headline: `${harmText(whole, report.vms)}.`,
     lead: [
+      earlyText(head),
       ...whyTexts(head, report),
-      ...courseOf(head, head.repair, report),
+      ...courseOf(whole, head.repair, report),
       !head.causes.includes(report.delay?.event ?? -1) && returnText(head, report),
       longerServiceText(report, head),
     ],
@@ -165,8 +193,8 @@ const ofStopped = (report: Report, past: Harm | undefined): Worst | null => {
     !past ||
     blocker ||
     length + back / 2 > past.names.length ||
-    (length > 1 && ms * length > past.size) ||
-    ((length >= past.names.length || ms > past.ms) && services.some(({ isOpen, cause }) => isOpen && !cause));
+    ((length >= past.names.length || (length > 1 ? ms > past.ms : ms > 2 * past.size && !report.nextLoss)) &&
+      services.some(({ isOpen, cause }) => isOpen && !cause));
   return isWorse
     ? { about: [stopped], headline: stoppedText(report), lead: [shortened(blocker) || why] }
     : null;

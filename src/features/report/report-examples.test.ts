@@ -151,7 +151,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'vmware-beside-hyper-v',
     [fault(50 * SECOND, { kind: 'dcDown', server: 'server:1' }), POWER_LOSS],
     80 * SECOND,
-    /Mail\) since 08:00, when DC1 .* To restore .* start the directory service on DC1/,
+    /Mail failed at 08:00, when DC1 .* To restore .* start the directory service on DC1/,
   ],
   [
     'a switch that fails during a quick migration',

@@ -130,7 +130,7 @@ it('given that the last copy is being cut off, then the report says that the oth
     ],
     535 * SECOND,
   );
-  expect(report.outlook).toMatch(/^Unless an administrator acts now, 9 more machines will go down/);
+  expect(report.outlook).toMatch(/^To recover, and to keep 9 more machines from going down/);
 });
 
 it('given a machine that was down before a power cut, then the headline counts it too', () => {
@@ -242,7 +242,7 @@ it('given a hung guest that the cluster will restart, then no reset is asked for
 it('given a lost host beside a drained one, then its event tells the time on the last copy', () => {
   const actions = [EVACUATION, { ...POWER_LOSS, at: 10 * MINUTE }, REPAIR];
   const reportAt = (minutes: number) => pageOf('hyperconverged', actions, minutes * MINUTE).report;
-  expect([35, 37].map((minutes) => reportAt(minutes).risk?.isOfData)).toEqual([true, undefined]);
+  expect([35, 37].map((minutes) => reportAt(minutes).risk?.isGrave)).toEqual([true, undefined]);
   expect(reportAt(120).chronicle.marks[1].note).toMatch(/only one copy for 25 min/);
 });
 
@@ -252,9 +252,7 @@ it('given that only some machines need a start, then they are named', () => {
     [ARRAY_LOSS, { ...POWER_LOSS, at: 10 * MINUTE }],
     11 * MINUTE,
   );
-  expect(text.toDo).toMatch(
-    /start 5 virtual machines\. Only (ESX-\w+(, | and )?){5} must be started manually/,
-  );
+  expect(text.toDo).toMatch(/then start (ESX-\w+(, | and )?){5}\./);
 });
 
 it('given two hosts without power, then they share a task', () => {

@@ -8,13 +8,17 @@ import { othersOf } from './head-others.ts';
 import { joined } from './harm-text.ts';
 import { presentOf } from './head-present.ts';
 import { worstOf } from './head-worst.ts';
-import type { Item } from './head-phrases.ts';
+import { type Item, LONGEST_HEADLINE } from './head-phrases.ts';
 
-/** In letters: three lines. */
-const LONGEST_HEADLINE = 165;
-
-/** The lists have the most important sentence first. */
-export type Head = { headline: string; lead: string[]; now: string[]; toDo: string; others: string[] };
+/** The lists have the most important sentence first. `asides`: those of the rows that a full page leaves out first. */
+export type Head = {
+  headline: string;
+  lead: string[];
+  now: string[];
+  toDo: string;
+  others: string[];
+  asides: string[];
+};
 
 export const headOf = (report: Report): Head => {
   const harms = joined(report);
@@ -37,6 +41,7 @@ export const headOf = (report: Report): Head => {
     now: textsOf(now),
     toDo: report.outlook,
     others: textsOf(others),
+    asides: textsOf([...others, ...now].filter(({ isAside }) => isAside)),
   };
 };
 

@@ -82,7 +82,16 @@ const lossFigure = ({ harms, machines }: Report): Omit<Figure, 'label'> => {
 };
 
 const costFigure = (
-  { services: down, chronicle, longestOutage, withoutService, machines, harms, down: stillDown }: Report,
+  {
+    services: down,
+    chronicle,
+    degraded,
+    longestOutage,
+    withoutService,
+    machines,
+    harms,
+    down: stillDown,
+  }: Report,
   { total, currency, isComplete, perHour }: PeriodCost,
 ) => {
   // The pause of a live migration has a rate too, but only for a second.
@@ -112,9 +121,13 @@ const costFigure = (
   if (down.length === 0 && isShown && !isGrowing)
     return {
       value,
-      caption: chronicle.lanes.some(({ group }) => group === 'Services')
-        ? 'while services were degraded'
-        : 'from brief pauses',
+      caption:
+        !degraded &&
+        machines.some(({ plannedMs, outages }) => 0 < plannedMs && plannedMs <= outages * LONGEST_PAUSE_MS)
+          ? 'including migration pauses'
+          : longestOutage
+            ? 'while services were degraded'
+            : 'in working time and sales',
     };
 
   return {

@@ -66,7 +66,7 @@ it('given services that failed long before a machine, then the head has them', (
     [fault(MINUTE, { kind: 'dcDown', server: 'server:1' }), { ...POWER_LOSS, at: HOUR }],
     HOUR + 30 * SECOND,
   );
-  expect(text.now.join(' ')).toMatch(/Users have been without .*Mail.* since 08:01, when /);
+  expect(text.now.join(' ')).toMatch(/Users are without 5 services .*Mail.* failed at 08:01, when /);
 });
 
 it('given two hosts that fail within a minute, then the headline has both, and more hardware is no advice', () => {

@@ -12,7 +12,7 @@ import type { Remark } from '../../domain/outages/report.ts';
 
 export function Sheet(page: Page) {
   const { report, text, link } = page;
-  const { lead, rows, unprotected, warnings, marks, advice } = withinLimit(page);
+  const { lead, rows, unprotected, marks, advice } = withinLimit(page);
   const drawn = {
     chronicle: { ...report.chronicle, marks },
     clock: (at: number) => momentText(report.startsAt, at, 0),
@@ -69,7 +69,7 @@ export function Sheet(page: Page) {
           />
         </section>
       )}
-      <Lessons report={report} advice={advice} unprotected={unprotected} warnings={warnings} />
+      <Lessons report={report} advice={advice} unprotected={unprotected} />
       <footer>
         <span>Simulated by Failover Lab. </span>
         {typeof link === 'string' ? <a href={link}>{LINK_LABEL}</a> : link && NO_LINK[link.because]}
@@ -78,17 +78,14 @@ export function Sheet(page: Page) {
   );
 }
 
-type LessonsProps = Pick<Page, 'report' | 'advice'> & { unprotected: readonly Remark[]; warnings: number };
+type LessonsProps = Pick<Page, 'report' | 'advice'> & { unprotected: readonly Remark[] };
 
-function Lessons({ report, advice, unprotected, warnings }: LessonsProps) {
+function Lessons({ report, advice, unprotected }: LessonsProps) {
   return (
     <div className="report-lessons">
       {unprotected.length > 0 && (
         <section className="report-unprotected">
-          <h4>
-            Still unprotected
-            {warnings > unprotected.length && ` (${unprotected.length} of ${warnings})`}
-          </h4>
+          <h4>Still unprotected</h4>
           {unprotected.map(({ title, detail }) => (
             <p key={title}>
               <Icon name="warning" />

@@ -55,7 +55,6 @@ const warningsOf = (report: Report): Remark[] => {
     .sort((a, b) => isRepeated(a) - isRepeated(b));
 };
 
-/** The last warnings are the first to go, then the notes of the events, and only then sentences of the head. */
 const fitted = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
   const warnings = warningsOf(page.report);
@@ -68,13 +67,38 @@ const fitted = (page: Page) => {
     ...marks.map(({ note }) => note),
     ...unprotected.flatMap(({ title, detail }) => [title, detail]),
   ];
-  while (wordsIn(...texts()) > room) {
-    const noted = marks.findLast(({ note, isCause }) => note && !isCause) ?? marks.find(({ note }) => note);
-    const [longest] = [head.now, head.lead, head.others].sort((a, b) => b.length - a.length);
-    if (unprotected.length > (noted ? UNPROTECTED.least : Number(longest.length > 1))) unprotected.pop();
-    else if (noted) noted.note = '';
-    else if (longest.pop() === undefined) break;
-  }
+  const beyond =
+    (least: number, list: unknown[], index = -1) =>
+    () =>
+      list.length > least && list.splice(index, 1);
+  const dropAside = () => {
+    const aside = head.asides.pop();
+    const row = [head.now, head.others].find((it) => aside && it.includes(aside));
+    return row?.splice(row.indexOf(aside!), 1);
+  };
+  // A short note only counts machines, as the lanes do. A long one explains something.
+  const dropNote = () => {
+    const mark = marks
+      .filter(({ note }) => note)
+      .sort((a, b) => a.note.length - b.note.length)
+      .at(0);
+    return mark && Object.assign(mark, { note: '' });
+  };
+  // In this order. The last sentence of the lead tells what keeps the machines down.
+  const cuts = [
+    beyond(UNPROTECTED.least, unprotected),
+    dropAside,
+    dropNote,
+    beyond(1, unprotected),
+    beyond(2, head.lead, -2),
+    beyond(1, head.now),
+    beyond(1, head.others),
+    beyond(0, unprotected),
+    beyond(0, head.others),
+    beyond(0, head.now),
+    beyond(0, head.lead),
+  ];
+  for (const cut of cuts) while (wordsIn(...texts()) > room) if (!cut()) break;
   return {
     lead: head.lead.join(' '),
     rows: headRows(head),

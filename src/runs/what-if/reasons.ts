@@ -11,7 +11,6 @@ import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { Replay, Run, Work, VmOutage } from './replay.ts';
-import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import {
   SITE_POWER,
   OFFLINE,
@@ -34,16 +33,17 @@ type Tally = { from: SimMs; ms: SimMs; longestMs: SimMs; finding: Finding };
 type Down = Pick<VmOutage, 'vm' | 'from'>;
 const keyOf = ({ vm, from }: Down): string => `${vm} ${from}`;
 
-const TO_BE_STARTED = 'for a start, although nothing was in the way any more';
+const TO_BE_STARTED = 'to be started';
 /** What a machine can wait for, by the kind of its finding. */
 const DELAYS: Record<string, string> = {
   memory: 'for a node with enough free memory',
+  'pool paused': 'for the storage pool, whose volumes were offline',
   wrongOwner: 'to be moved to another node',
   [OFFLINE]: 'for a volume to be brought online',
   'idle paused': 'to be resumed manually',
   'idle failed': 'in the Failed state, which needs a manual start or a later retry of the cluster',
   'idle failedWhileStopping': TO_BE_STARTED,
-  'idle hostDidNotFail': TO_BE_STARTED,
+  'idle hostDidNotFail': 'to be started, because VMware HA reacts only to the failure of a host',
   'idle hostStopped': TO_BE_STARTED,
   'idle noAutoStart': TO_BE_STARTED,
   'idle notClustered': TO_BE_STARTED,
@@ -196,7 +196,7 @@ export class Reasons {
 
   /** The trouble that holds most of these machines at the end. `told`: the open faults that are told as their cause. */
   holding(vms: readonly VmId[], told: readonly FaultKind[], needsSteps: boolean): string {
-    return holdingText(this.#sample.findings, vms, { told, needsSteps, words: wordsIn(this.#world) });
+    return holdingText(this.#sample.findings, vms, { told, needsSteps, world: this.#world });
   }
 
   #words(): Words {

@@ -95,6 +95,9 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const total = both(over, (all) => sumOf(all, lengthOf));
   const saved = { savedVms: down.left.size - down.right.size, savedMs: total.left - total.right };
   const failed = runs.left.outages.filter(({ to, planned }) => to === null && !planned).length;
+  const stopped = [...down.right].filter((name) =>
+    sides.left.get(name)!.some(({ to, planned }) => to === null && planned),
+  ).length;
   // A change that spares one of many has missed the cause.
   if (saved.savedVms > 0)
     return 2 * saved.savedVms < failed
@@ -109,7 +112,7 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
               ),
             )
             .reduce((most, it) => Math.max(most, lengthOf(it)), 0),
-          ...both(down, ({ size }) => size),
+          ...both(down, ({ size }) => size - stopped),
         };
   // Beside machines that stay down, a shorter outage of others misses the point.
   if (!saves(total, over.left.length) || failed > 0) return null;

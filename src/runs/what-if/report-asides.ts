@@ -18,6 +18,10 @@ import { OF_PARTS } from './report-warnings.ts';
 import { hostAbsence } from '../../engine/checks/absence.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { joinedObstacle, obstacleKey } from '../../domain/diagnosis/alike-obstacles.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import { lacksDirectory } from './report-next-loss.ts';
+import { witnessBackAt } from '../../engine/answers/comebacks.ts';
 
 type Past = { world: World; facts: readonly Fact[] };
 
@@ -35,6 +39,7 @@ export const pastFaultsIn = ({ world, facts }: Past): Report['pastFaults'] => {
             at: it.at,
             text: i > 0 ? `${text} again` : text,
             ms: repair ? repair.at - it.at : null,
+            isOffline: repair !== undefined && witnessBackAt(world, repair, facts) === Infinity,
             isSite: kind === 'siteLoss',
             isMinor: Boolean(it.ids.vm) || OF_PARTS.has(kind),
           };
@@ -75,6 +80,9 @@ export const absentIn = ({ world, facts }: Past): string[] => {
         `${nameIn(world)(host)} ${ABSENT[why === 'paused' && world.hosts[host].maintenance ? 'maintenance' : why]}`,
       ]),
     ).values(),
+    ...warningsIn(world).flatMap((it) =>
+      lacksDirectory(it) ? `${nameIn(world)(it.host)} cannot rejoin the cluster` : [],
+    ),
   ];
 };
 
@@ -107,8 +115,27 @@ const thawText = (world: World): string => {
 export const whyFrozen = (world: World): string => {
   const stalled = diagnose(world).stalled.toSorted((a, b) => b.vms.length - a.vms.length);
   if (stalled.length === 0) return '';
-  const { reason, next } = explainStall(stalled[0], wordsIn(world), stalled.length > 1);
-  const { blocker } = stalled[0];
+  const [{ blocker, pauses, mayRedirect }] = stalled;
+  const alike = stalled.filter(
+    (it) =>
+      it.pauses === pauses &&
+      it.mayRedirect === mayRedirect &&
+      obstacleKey(it.blocker.obstacle) === obstacleKey(blocker.obstacle),
+  );
+  const { reason, next } = explainStall(
+    {
+      ...stalled[0],
+      vms: alike.flatMap(({ vms }) => vms),
+      until: Math.min(...alike.map(({ until }) => until)),
+      blocker: {
+        ...blocker,
+        obstacle: joinedObstacle(alike.map((it) => it.blocker.obstacle)),
+        hosts: [...new Set(alike.flatMap((it) => it.blocker.hosts))],
+      },
+    },
+    wordsIn(world),
+    alike.length < stalled.length,
+  );
   if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'takeover')
     return sentences(reason, thawText(world));
   return sentences(reason, next);

@@ -1,17 +1,30 @@
 /** One sentence on what holds most of the virtual machines that are down at the end of a report. */
-import { isTrouble } from '../../domain/diagnosis.ts';
+import { isTrouble, type Absent } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, type Words, namesOf, absentText } from '../../domain/diagnosis/wording.ts';
+import { machinesText, namesOf, absentText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { same } from '../../domain/same.ts';
 import { SITE_POWER, type Finding, reasonOf, faultsBehind, isUndetected } from './findings.ts';
+import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { obstacleKey } from '../../domain/diagnosis/alike-obstacles.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { networksPhrase } from '../../domain/clusters/network-phrase.ts';
+
+/** The nodes of another site cannot reach the disks. */
+const siteText = ({ hosts, sites }: World, owners: readonly Absent[]): string => {
+  const { site } = hosts[owners[0].host];
+  return site && owners.every(({ host }) => hosts[host].site === site)
+    ? ` in ${sites[site].name}, where the disks are`
+    : '';
+};
 
 export const holdingText = (
   findings: ReadonlyMap<VmId, Finding>,
   vms: readonly VmId[],
-  { told, needsSteps, words }: { needsSteps: boolean; told: readonly FaultKind[]; words: Words },
+  { told, needsSteps, world }: { needsSteps: boolean; told: readonly FaultKind[]; world: World },
 ): string => {
+  const words = wordsIn(world);
   const groups = [...Map.groupBy(vms, (vm) => findings.get(vm))].filter(
     ([it]) => it && isTrouble(it.blocked),
   );
@@ -29,11 +42,13 @@ export const holdingText = (
     groups.every(([it]) => it!.blocked.blocker.kind === 'noOwner') &&
     groups.flatMap(([, own]) => own).length === vms.length
   )
-    return `The ${vms.length > 1 ? 'machines have' : 'machine has'} no available host: ${absentText(blocker.owners, words)}.`;
+    return `The ${vms.length > 1 ? 'machines have' : 'machine has'} no available host${siteText(world, blocker.owners)}: ${absentText(blocker.owners, words)}.`;
   if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
   const { cluster } = reasonOf(finding);
+  const networks =
+    cluster?.stop?.cuts.flatMap((it) => (it.kind === 'networkDown' ? words.nameOf(it.network) : [])) ?? [];
   if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
-    return `${words.nameOf(cluster.cluster)} has no quorum: its nodes have lost contact, and no side has enough votes.`;
+    return `${words.nameOf(cluster.cluster)} has no quorum: ${networks.length > 1 ? `${networksPhrase(networks)} are down, so its nodes have lost contact` : 'its nodes have lost contact, and no side has enough votes'}.`;
   if (
     finding.kind === 'votes' &&
     cluster?.stop?.witness &&
@@ -41,6 +56,13 @@ export const holdingText = (
     cluster.sides.length > 0
   )
     return `${words.nameOf(cluster.cluster)} has no quorum: ${absentText(cluster.absent, words)}, and the vote of the witness is missing.`;
+  if (
+    finding.kind === 'votes' &&
+    cluster?.total === 1 &&
+    cluster.stop?.voters?.length === 1 &&
+    cluster.sides.length > 0
+  )
+    return `${words.nameOf(cluster.cluster)} has no quorum: ${namesOf(cluster.stop.voters, words)} had the last vote, and ${absentText(cluster.absent, words)}.`;
   const volumes = new Set(
     groups.flatMap(([it]) => {
       const other = it!.blocked.blocker;
@@ -53,8 +75,14 @@ export const holdingText = (
     return `${namesOf([...volumes], words)} are offline, because too few copies of their data are current.`;
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
-  if (blocker.kind === 'idle' && blocker.why === 'hostStopped')
-    return `${machinesText(finding.blocked.vms, words)} will not start automatically, because planned work intervened.`;
+  if (blocker.kind === 'idle' && blocker.why === 'hostStopped') {
+    const stopped = vms.filter(
+      (vm) =>
+        same(findings.get(vm)?.blocked.blocker, blocker) ||
+        findings.get(vm)?.blocked.blocker.kind === 'stopped',
+    );
+    return `${machinesText(stopped, words)} ${stopped.length > 1 ? 'were' : 'was'} stopped by planned work, and will not start automatically.`;
+  }
   const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
   if (
     blocker.kind === 'idle' &&
@@ -68,6 +96,17 @@ export const holdingText = (
       idle.flatMap(([, own]) => own),
       words,
     )} could run now, but have not been started.`;
+  const full = groups.filter(
+    ([it]) =>
+      it!.blocked.blocker.kind === 'obstacle' &&
+      blocker.kind === 'obstacle' &&
+      obstacleKey(it!.blocked.blocker.obstacle) === obstacleKey(blocker.obstacle),
+  );
+  if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'space' && full.length > 1)
+    return `${words.nameOf(blocker.obstacle.lun)} has too little free space to start ${machinesText(
+      full.flatMap(([, own]) => own),
+      words,
+    )}.`;
   const short = groups.filter(([it]) => it!.kind === 'memory');
   if (finding.kind === 'memory' && short.length > 1)
     return `No available node has enough free memory for ${machinesText(
@@ -97,5 +136,12 @@ export const holdingText = (
       ? own
       : [];
   });
-  return explainMachines({ ...finding.blocked, vms: alike }, finding.diagnosis, words).reason;
+  const paused = alike.filter((vm) => findings.get(vm)!.kind === finding.kind);
+  const arrays = Object.values(world.faults).flatMap(({ fault }) =>
+    fault.kind === 'arrayDown' && cluster?.stop?.array === null ? fault.array : [],
+  );
+  return sentences(
+    explainMachines({ ...finding.blocked, vms: alike, paused }, finding.diagnosis, words).reason,
+    arrays.length === 1 && `${words.nameOf(arrays[0])} is down too.`,
+  );
 };

@@ -85,3 +85,17 @@ export const hasMoved = ({ history }: World, { vm, because, endedBy }: VmOutage)
   );
   return from !== undefined && to !== undefined && from !== to;
 };
+
+const FAR = { factor: 3, ms: 2 * MINUTE };
+
+/** "Up to an hour" would hide that most machines were back in minutes. Each machine counts with its longest outage. */
+export const earlyAmong = (outages: readonly VmOutage[]): Harm['early'] => {
+  if (outages.some(({ to }) => to === null)) return undefined;
+  const lengths = Array.from(Map.groupBy(outages, ({ vm }) => vm).values(), (own) =>
+    Math.max(...own.map(({ from, to }) => to! - from)),
+  ).sort((a, b) => a - b);
+  const last = lengths.findLastIndex(
+    (ms, i) => (lengths.at(i + 1) ?? 0) > Math.max(FAR.factor * ms, ms + FAR.ms),
+  );
+  return last < 0 ? undefined : { count: last + 1, ms: lengths[last] };
+};

@@ -76,7 +76,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
 
 /** What the datacenter now depends on. `warnings`: those that the fault causes. */
 const resultOf = (
-  { arrays, clusters, hosts, luns, networks, servers, vms }: World,
+  { arrays, clusters, faults, hosts, luns, networks, servers, sites, vms }: World,
   fault: Fault,
   warnings: readonly Warning[],
 ): string => {
@@ -99,6 +99,10 @@ const resultOf = (
         ? 'Users cannot reach the machines on this host.'
         : 'Any machine that runs there will be unreachable.'
       : 'It has no other link to that network.';
+  if (fault.kind === 'siteLoss' && Object.keys(sites).length === 2)
+    return Object.values(faults).filter((it) => it.fault.kind === 'siteLoss').length > 1
+      ? ''
+      : `Only ${Object.values(sites).find(({ id }) => id !== fault.site)!.name} is left.`;
   if (fault.kind === 'siteLinkLoss') {
     const out = [
       ...new Set(

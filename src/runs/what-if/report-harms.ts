@@ -19,7 +19,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
-import { repairBefore, quorumBack, takeover, hasMoved } from './report-endings.ts';
+import { repairBefore, quorumBack, takeover, hasMoved, earlyAmong } from './report-endings.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter, pausedAt } from './report-weakened.ts';
 
@@ -228,7 +228,7 @@ export const harmsOf = (
       )
       .map(
         ({ host, order }) =>
-          `${nameOf(host)} was ${order && isUpdate(order) ? 'restarting for updates' : order?.data?.command === jobLabel('restartHost') ? 'restarting' : 'shut down'}`,
+          `${nameOf(host)} was ${order && isUpdate(order) ? 'restarting for updates' : order?.data?.command === jobLabel('restartHost') ? 'restarting' : root?.kind === 'ordered' ? 'already off' : 'shut down'}`,
       );
     states.push(...[...standing.values()].filter(Boolean));
     const stop = explained.circumstances.find(
@@ -253,7 +253,9 @@ export const harmsOf = (
       );
     if (stop && root?.ids.host && explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
       states.push('the witness was offline');
-    for (const { id, kind, ids } of stop && root?.ids.host ? facts : [])
+    for (const { id, kind, ids } of stop && root?.ids.host && !contributing.some((it) => it.ids.siteLink)
+      ? facts
+      : [])
       if (
         kind === 'nodeEvicted' &&
         id < event &&
@@ -294,6 +296,7 @@ export const harmsOf = (
         outages.every((it) => hasMoved(world, it)) &&
         (outages.some(({ memory }) => memory) ? 'restarted' : 'running'),
 
+      early: earlyAmong(outages),
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair:
         takeover(world, outages[0], facts) ??
@@ -349,6 +352,7 @@ export const harmsOf = (
     outages: [...first.outages, ...open.filter((it) => rootOf(world.history, it) !== first.event)],
     names: open.map(({ vm }) => nameOf(vm)),
     causes: roots,
+    backMs: recovered.at(0)?.ms ?? 0,
     // Beside an earlier fault, the count would leave out the machines that only that one took down.
     back:
       explain(first.outages[0]).circumstances.some(faultOf) || (obstacle && obstacle.id < first.event)
@@ -359,7 +363,10 @@ export const harmsOf = (
     ...stillDown,
     ...ofLosses(world, losses),
     ...byCause(failures).slice(0, MOST_CAUSES).map(told),
-  ]).map((it) => ({ ...it, cause: ownCause(world, it) }));
+  ]).map((it, _, all) => ({
+    ...it,
+    cause: `${ownCause(world, it)}${factOf(world.history, it.event)?.kind === 'faultInjected' && it.cause && all.some(({ cause, event }) => cause === it.cause && event < it.event && factOf(world.history, event)?.kind === 'faultInjected') ? ' again' : ''}`,
+  }));
 };
 
 export const wasWeakened = (facts: readonly Fact[], outage: Counted | undefined): boolean => {

@@ -8,7 +8,7 @@ import { faultOf } from '../../domain/outages/outage-cause.ts';
 
 export class LastCopies {
   readonly #world: World;
-  readonly #times: { event: Fact; from: SimMs; to: SimMs | null }[] = [];
+  readonly #times: { event: Fact; from: SimMs; to: SimMs | null; isRepaired?: boolean }[] = [];
   /** The latest event that can have taken copies away. */
   #event: Fact | undefined;
 
@@ -30,15 +30,23 @@ export class LastCopies {
     const last = this.#times.at(-1);
     if (isAtLast && this.#event && last?.to !== null)
       this.#times.push({ event: this.#event, from: now, to: null });
-    if (!isAtLast && last?.to === null) last.to = now;
+    if (!isAtLast && last?.to === null)
+      Object.assign(last, {
+        to: now,
+        isRepaired: Object.values(luns).every(({ inPool }) => inPool?.state !== 'detached'),
+      });
   }
 
-  /** A time that lasts is in the head. */
   noteOn(event: Fact): string {
     const time = this.#times.find(
       (it) =>
-        it.event === event && it.to !== null && it.to - it.from >= MINUTE && it.from - event.at < 2 * MINUTE,
+        it.event === event &&
+        (it.to ?? this.#world.now) - it.from >= MINUTE &&
+        it.from - event.at < 2 * MINUTE,
     );
-    return time ? `That left some data with only one copy for ${formatDuration(time.to! - time.from)}.` : '';
+    if (!time) return '';
+    return time.isRepaired
+      ? `Some data had only one copy for ${formatDuration(time.to! - time.from)}.`
+      : 'Some data was then down to its last copy.';
   }
 }

@@ -3,7 +3,7 @@ import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts'
 import { warningLine } from '../../domain/diagnosis/warning-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized, clauses, type Words, sentences, aboutText } from '../../domain/diagnosis/wording.ts';
-import type { ClusterId, NodeId } from '../../domain/ids.ts';
+import type { ClusterId, NodeId, HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -32,6 +32,9 @@ export const PASSING: ReadonlySet<Warning['kind']> = new Set(['booting', 'restar
 /** A node is also left out if the one that was cut off has kept quorum. */
 export const isCutItself = (it: Warning): boolean =>
   'host' in it && it.causes.some((fact) => faultOf(fact) === 'partition' && fact.ids.host === it.host);
+
+export const lacksDirectory = (it: Warning): it is Warning & { host: HostId } =>
+  (it.kind === 'serviceRestarting' || it.kind === 'joining') && it.obstacle === 'noDirectory';
 
 export const lineOf = (it: Warning, words: Words) => ({
   ...warningLine(it, words),
@@ -73,7 +76,19 @@ export const lineOf = (it: Warning, words: Words) => ({
     ofSeveral: 'are out of the cluster',
   }),
   ...(it.kind === 'serviceRestarting' &&
+    !it.obstacle && {
+      gist: 'is out of the cluster until its cluster service has restarted',
+      text: 'is out of the cluster until its cluster service has restarted',
+      detail: '',
+    }),
+  ...(it.kind === 'serviceRestarting' &&
     isCutItself(it) && { text: 'is cut off', gist: 'is cut off', ofSeveral: 'are cut off' }),
+  ...(lacksDirectory(it) && { gist: 'cannot rejoin the cluster', detail: 'it needs a domain controller' }),
+  ...(it.kind === 'cutOff' &&
+    !it.isForced && {
+      gist: 'has dropped out of the cluster',
+      detail: 'the other side of the split has kept quorum',
+    }),
   ...(it.kind === 'joining' &&
     it.obstacle === 'cutOff' &&
     (isCutItself(it)
@@ -130,6 +145,22 @@ const remedyFor = ({ arrays }: World, it: Warning): string => {
   return hasDrivesOut ? 'The drives of a drained node are out of use until it is resumed.' : '';
 };
 
+const aboutToStop = (name: string): Line & { told: Warning[] } => ({
+  title: `${name} is about to stop.`,
+  detail: 'Without quorum, none of its machines can run.',
+  risk: { result: `${name} is about to lose quorum and stop`, isGrave: true },
+  told: [],
+});
+
+const missingText = (world: World, id: ClusterId): string => {
+  const names = new Set(
+    warningsIn(world).flatMap((it) =>
+      'host' in it && isMissing(world, it, id, false) ? nameIn(world)(it.host) : [],
+    ),
+  );
+  return names.size > 0 ? `It is already without ${listed([...names], 3)}.` : '';
+};
+
 /** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
 const lossIn = (
   world: World,
@@ -139,6 +170,15 @@ const lossIn = (
   if (Object.values(world.sites).some(({ failover }) => failover?.endedAt === null)) return [];
   const members = component && world.components[component].members;
   const tolerance = members && isSettled(world, id, members) ? atOnce(toleranceOf(world, id)) : null;
+  if (tolerance?.awaits)
+    return [
+      {
+        title: `${name} has no node to spare until ${listed(tolerance.awaits.map(nameIn(world)), 3)} ${tolerance.awaits.length > 1 ? 'have' : 'has'} booted.`,
+        detail: '',
+        told: warningsIn(world).filter((it) => PASSING.has(it.kind)),
+      },
+    ];
+  if (tolerance?.limit?.hosts.length === 0 && !tolerance.limit.keepsQuorum) return [aboutToStop(name)];
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
@@ -150,7 +190,7 @@ const lossIn = (
       : [
           {
             title: `${name} has no node to spare${new Set(members!.map((node) => world.hosts[world.nodes[node].host].site)).size > 1 ? ` in ${nameIn(world)(world.hosts[limit.hosts[0]].site!)}` : ''}.`,
-            detail: '',
+            detail: missingText(world, id),
             told: [],
           },
         ];
@@ -204,9 +244,9 @@ const lossIn = (
       : []),
     ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} has been evicted`),
     ...Array.from(
-      alike.values(),
-      (own) =>
-        `${listed(own.map((it) => it.name))} ${own.length > 1 ? own[0].ofSeveral : (own[0].gist ?? own[0].text)}`,
+      Map.groupBy(alike.values(), (own) => listed(own.map((it) => it.name))),
+      ([who, states]) =>
+        `${who} ${listed(states.map((own) => (own.length > 1 ? own[0].ofSeveral! : (own[0].gist ?? own[0].text))))}`,
     ),
   ];
   const why = clauses(reasons);
@@ -309,12 +349,5 @@ export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): Retur
         later,
         isCalm && Object.values(copy.world.vms).every(({ outage }) => outage?.planned !== false),
       )
-    : [
-        {
-          title: `${later.name} is about to stop.`,
-          detail: '',
-          risk: { result: `${later.name} is about to stop` },
-          told: [],
-        },
-      ];
+    : [aboutToStop(later.name)];
 };

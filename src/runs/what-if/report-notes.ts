@@ -1,18 +1,19 @@
 /** What each event of a report did. It stands beside its event, where no reader can take it for the effect of another. */
-import { chainOf } from '../../engine/kernel/history.ts';
+import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { SideEffects } from './report-side-effects.ts';
 import type { FactId } from '../../domain/ids.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { formatCount, formatDuration } from '../../format/format.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import { faultOf, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Counted } from './report-harms.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { areUnreachable, wonAlone } from './report-reason.ts';
+import { wonAlone } from './report-reason.ts';
 import type { Tangle } from '../../domain/outages/report.ts';
-import { type SimMs, MINUTE } from '../../domain/units.ts';
+import { type SimMs, MINUTE, SECOND } from '../../domain/units.ts';
 import { eventOf } from './report-tangles.ts';
+import { rejoinOf, witnessBackAt } from '../../engine/answers/comebacks.ts';
 
 type Sources = { world: World; facts: readonly Fact[]; sideEffects: SideEffects; tangles: readonly Tangle[] };
 
@@ -21,7 +22,7 @@ const downtimeText = (world: World, own: readonly Counted[]): string => {
   const who = vms.size === 1 ? nameIn(world)(own[0].vm) : `${formatCount(vms.size)} machines`;
   if (own.every(({ planned }) => planned))
     return `That ${own.every(({ to }) => to === null) ? 'stopped' : 'interrupted'} ${who}.`;
-  return `That ${areUnreachable(world, own) ? 'cut off' : 'took down'} ${who}.`;
+  return `That ${own.every(({ because }) => factOf(world.history, because)?.kind === 'vmWithoutLink') ? 'cut off' : 'took down'} ${who}.`;
 };
 
 /** In a tangle, only the count at a time is certain: the most that were down before the next cause, if that is more than before. */
@@ -30,7 +31,8 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
     event.at + (event.kind === 'ordered' ? 5 * MINUTE : 0.75 * MINUTE),
     causes.find(({ at }) => at > event.at)?.at ?? Infinity,
   );
-  const countAt = (at: SimMs) => outages.filter(({ from, to }) => from <= at && at < (to ?? Infinity)).length;
+  const countAt = (at: SimMs) =>
+    outages.filter(({ from, to }) => from <= at && at + SECOND < (to ?? Infinity)).length;
   // The effect of a cause just before may only now be showing.
   if (causes.some(({ at }) => at < event.at && event.at - at < MINUTE) && countAt(event.at - 1) === 0)
     return '';
@@ -38,13 +40,13 @@ const peakText = (event: Fact, { causes }: Tangle, outages: readonly Counted[]):
   if (event.kind === 'ordered' && countAt(event.at - 1) > 1) return '';
   const starts = new Set(outages.flatMap(({ from }) => (event.at <= from && from < until ? from : [])));
   const most = Math.max(0, ...Array.from(starts, countAt));
-  return most > Math.max(1, countAt(event.at - 1))
-    ? countAt(event.at - 1) > 0
-      ? `Soon afterward, ${formatCount(most)} machines were down at the same time.`
-      : event.kind === 'ordered'
-        ? `That interrupted ${formatCount(most)} machines.`
-        : `Soon afterward, ${formatCount(most)} machines were down.`
-    : '';
+  const before = countAt(event.at - 1);
+  if (most <= Math.max(1, before)) return '';
+  const who = `${formatCount(most)} machines`;
+  if (before === 0 && event.kind === 'ordered') return `That interrupted ${who}.`;
+  const ms = Math.min(...[...starts].filter((at) => countAt(at) === most)) - event.at;
+  if (ms >= SECOND) return `After ${formatDuration(ms)}, ${who} were down${before > 0 ? ' in all' : ''}.`;
+  return before > 0 ? `With that, ${who} were down in all.` : `That took down ${who}.`;
 };
 
 /** A witness also goes with its network or its site. */
@@ -54,11 +56,39 @@ const tookWitness = ({ world, facts }: Sources, event: Fact): boolean =>
 
 const rejoinText = ({ world, facts }: Sources, event: Fact): string => {
   if (faultOf(event) !== 'clusterServiceKill') return '';
-  const joined = facts.find(
-    ({ id, kind, ids }) =>
-      id > event.id && kind === 'nodeJoined' && ids.node === world.hosts[event.ids.host!]?.node,
-  );
+  const joined = rejoinOf(world, event, facts);
   return joined ? `The node rejoined after ${formatDuration(joined.at - event.at)}.` : '';
+};
+
+/** Machines that were only cut off lose their memory through a later fault. */
+const crashText = (
+  { world: { history }, facts }: Sources,
+  event: Fact,
+  outages: readonly Counted[],
+): string => {
+  const running = outages.filter(
+    ({ from, to, because, memory }) =>
+      memory === 'lost' &&
+      from < event.at &&
+      event.at < (to ?? Infinity) &&
+      factOf(history, because)?.kind === 'vmWithoutLink',
+  );
+  if (running.length === 0) return '';
+  const crashed = new Set(
+    facts.flatMap(({ id, kind, ids }) =>
+      (kind === 'vmDied' || kind === 'vmVolumeLost') && chainOf(history, id).at(0)?.id === event.id
+        ? ids.vm
+        : [],
+    ),
+  );
+  const { length } = running.filter(({ vm }) => crashed.has(vm));
+  return length > 0 ? `That crashed ${formatQuantity(length, 'unreachable machine')}.` : '';
+};
+
+const witnessText = ({ world, facts }: Sources, event: Fact): string => {
+  const ms = (witnessBackAt(world, event, facts) ?? event.at) - event.at;
+  if (ms === Infinity) return 'It has not come back online.';
+  return ms < MINUTE ? '' : `It came back online only ${formatDuration(ms)} later.`;
 };
 
 /** Returns a function that tells what the events of one mark did. `explained`: why the outages of some events took so long. */
@@ -79,7 +109,8 @@ export const notesIn = (
       (it) => it.parts.length === 0 && events.some(({ id }) => it.events.includes(id)),
     );
     const downtime = tangle
-      ? !event.ids.vm && peakText(event, tangle, outages)
+      ? !event.ids.vm &&
+        (peakText(event, tangle, outages) || (own.length === 1 && faultOf(event) && downtimeText(world, own)))
       : isNews && downtimeText(world, own);
     return sentences(
       downtime,
@@ -88,9 +119,15 @@ export const notesIn = (
       ...(events.length > 1
         ? []
         : [
+            crashText(sources, event, failures),
             tookWitness(sources, event) && 'The witness went offline.',
-            sideEffects.noteOn(event, failures, Boolean(tangle) && !downtime && !explained.has(event.id)),
+            sideEffects.noteOn(
+              event,
+              failures,
+              Boolean(tangle) && own.length === 0 && !downtime && !explained.has(event.id),
+            ),
             rejoinText(sources, event),
+            witnessText(sources, event),
           ]),
     );
   };

@@ -45,13 +45,25 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
       : named[i].steps[0].fault && named[i].steps[0].at === named[i - 1].steps[0].at
         ? ', and '
         : ', then ';
+  const waitBefore = (i: number) => {
+    const last = i > 0 ? named[i - 1].steps[0].at : now;
+    const ms = named[i].steps[0].at - last;
+    return ms < MINUTE / 2 ? '' : ` after ${last - now < MINUTE / 2 ? 'about' : 'another'} ${aboutText(ms)}`;
+  };
   const steps = named
     .map(
-      ({ text, steps: [{ at }] }, i) =>
-        `${i > 0 ? jointOf(i) : ''}${text[0].toLowerCase()}${text.slice(1)}${at - now < MINUTE / 2 ? '' : ` after about ${aboutText(at - now)}`}`,
+      ({ text }, i) => `${i > 0 ? jointOf(i) : ''}${text[0].toLowerCase()}${text.slice(1)}${waitBefore(i)}`,
     )
     .join('');
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
+};
+
+/** A count is enough only if all machines need a start. */
+const withNames = (world: World, stage: ReturnType<typeof stagesOf>[number], all: number) => {
+  const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
+  return names.length > NAMED_IN_STEP && names.length < all
+    ? { ...stage, text: `Start ${listed(names, MOST_STARTS)}` }
+    : stage;
 };
 
 const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
@@ -113,10 +125,13 @@ const otherWay = (world: World, plan: RecoveryPlan): string => {
     const out = Object.values(world.hosts).filter(
       (it) => it.site === site.to && it.node && (it.power.kind !== 'on' || world.nodes[it.node].paused),
     );
+    const hasOwnFault = Object.values(world.faults).some(
+      ({ fault }) => 'lun' in fault && left.some((vm) => world.vms[vm].luns.includes(fault.lun)),
+    );
     return sentences(
       siteWayText({ ...site, isQuicker: false }, plan.at, words),
       left.length > 0 &&
-        `${out.length > 0 ? `With ${listed(out.map(({ name }) => name))} out of service, ` : ''}${listed(left.map(words.nameOf), 3)} would stay down.`,
+        `${out.length > 0 && !hasOwnFault ? `With ${listed(out.map(({ name }) => name))} out of service, ` : ''}${listed(left.map(words.nameOf), 3)} would stay down.`,
     );
   }
   const replicas = atOnce(replicaWayIn(world, plan));
@@ -165,6 +180,7 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
             !fault ||
             ('host' in fault && fault.host !== host.id) ||
             ('lun' in fault && !vm.luns.includes(fault.lun)) ||
+            'server' in fault ||
             'vm' in fault,
         ) &&
           obstacleOn(world, vm, host.id)))
@@ -234,7 +250,7 @@ export const outlookFor = (
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
   const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
-  const starts = plan.steps.flatMap((step) => (step.name === 'startVm' ? nameIn(world)(step.args.vm) : []));
+
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
     back.length === down.length
@@ -249,14 +265,19 @@ export const outlookFor = (
     ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan.leftAlone.length === 0)) ||
       `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started manually.`);
   const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
-  const more = Object.values(world.jobs).some(({ endedAt }) => endedAt === null)
-    ? 'The work in progress will interrupt more machines.'
-    : 'More machines will go down for a time.';
+  const others = plan.interrupted.length - plan.unnoticed.length;
+  // The plan is played only to the first calm, which an update has after each node.
+  const isUpdating = Object.values(world.clusters).some(({ updateRun }) => updateRun);
+  const more =
+    others > 0 &&
+    (isUpdating
+      ? 'The update will interrupt more machines.'
+      : `${formatQuantity(others, 'more machine')} will go down for a time.`);
   if (stages.length === 0)
     return {
       outlook: sentences(
-        plan.interrupted.length > plan.unnoticed.length
-          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}`
+        more
+          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more} ${isUpdating ? '' : ` That will be over ${within}.`}`
           : wereStarted(world, back)
             ? `${who} ${back.length > 1 ? 'are' : 'is'} starting, and will be back ${within}.`
             : `${who} will be back automatically ${within}${back.every((vm) => isInLostSite(world, vm)) ? ', in the other site' : ''}.`,
@@ -264,25 +285,28 @@ export const outlookFor = (
       ),
       needsOnlyStarts: false,
     };
+  const spares =
+    plan.spared.length > 0
+      ? `keep ${formatQuantity(plan.spared.length, 'more machine')} from going down`
+      : '';
+  const isPrevention = spares && alone.length === down.length;
   return {
     outlook: sentences(
       deadlineText(world),
-      plan.spared.length > 0 &&
-        `Unless an administrator acts now, ${formatQuantity(plan.spared.length, 'more machine')} will go down.`,
+
       isOptional
         ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
-      `To recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}, ${stepsText(stages, plan.at)}`,
+      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
+        stages.map((it) => withNames(world, it, back.length)),
+        plan.at,
+      )}`,
       elsewhereText(world, plan),
-      starts.length > NAMED_IN_STEP &&
-        plan.steps.length < back.length &&
-        alone.length + kept.length === 0 &&
-        plan.steps.every(({ name }) => name !== 'moveGroup') &&
-        `Only ${listed([...new Set(starts)], MOST_STARTS)} must be started manually.`,
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${plan.interrupted.length > plan.unnoticed.length ? `${more} The machines` : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ', including that wait'}.`,
+      `${more && !isUpdating ? `${more} All of these` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}.`,
+      isUpdating && more,
 
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,

@@ -6,6 +6,7 @@ import { formatQuantity, formatCount } from '../../format/format.ts';
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
+import type { Host } from '../../domain/records/hardware.ts';
 
 export const withoutSpareEsx = ({ hosts }: World): Remark[] =>
   [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
@@ -43,18 +44,23 @@ export const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
   });
 
 /** Machines do not move back by themselves, so a host that has returned can stand empty. */
-export const crowded = ({ hosts, vms }: World): Remark[] => {
-  const { length } = Object.keys(vms);
-  const host = Object.values(hosts).find((it) => it.cluster && length > 2 && it.vms.length === length);
-  return host && host.vms.some((vm) => !vms[vm].outage)
-    ? [
-        {
-          title: `All ${formatCount(length)} machines are now on ${host.name}.`,
-          detail: 'Until some are moved, its failure interrupts all of them.',
-        },
-      ]
-    : [];
-};
+export const crowdedHosts = ({ hosts, vms }: World): Host[] =>
+  [...Map.groupBy(Object.values(hosts), ({ cluster }) => cluster)].flatMap(([cluster, own]) => {
+    const busy = own.filter((it) => it.vms.length > 0);
+    const isCrowded =
+      cluster &&
+      own.length > 1 &&
+      busy.length === 1 &&
+      busy[0].vms.length > 2 &&
+      Object.values(vms).every(({ outage }) => !outage);
+    return isCrowded && own.some((it) => it !== busy[0] && it.site === busy[0].site) ? busy : [];
+  });
+
+export const crowded = (world: World): Remark[] =>
+  crowdedHosts(world).map(({ name, vms, cluster }) => ({
+    title: `All ${formatCount(vms.length)} machines ${vms.length < Object.keys(world.vms).length ? `of ${world.clusters[cluster!].name} ` : ''}are now on ${name}.`,
+    detail: 'Its failure would interrupt all of them.',
+  }));
 
 export const evicted = (world: World): Remark[] =>
   absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) =>

@@ -110,6 +110,7 @@ const told = (
     ({ vm, to }) => to === null && world.vms[vm].phase.kind === 'saved' && world.vms[vm].migration === null,
   );
   return {
+    event: eventOf(world, outages[0]),
     names: [...new Set(outages.map(({ vm }) => nameIn(world)(vm)))],
     from: stop ? stop.at : Math.min(...outages.map(({ from }) => from)),
     ms: outages[0].ms,

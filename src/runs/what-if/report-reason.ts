@@ -57,7 +57,7 @@ export const unusedCopies = ({ arrays, history, vms, faults }: World, harm: Harm
     Object.values(arrays).some(({ site, replication }) => replication && site === root.ids.site) ||
     Object.values(vms).some(({ replica }) => replica);
   return hadCopies && !hasFailedOver(history)
-    ? 'The other site had copies, but no failover to them was started.'
+    ? 'The other site had copies, but the machines were not failed over to them.'
     : '';
 };
 
@@ -68,7 +68,8 @@ const frozenFirst = (world: World, outages: readonly Counted[]): string => {
   if (!root || !['arrayDown', 'lunLost', 'hostStorageLoss'].includes(faultOf(root) ?? '')) return '';
   const own = outages.filter((it) => rootOf(history, it) === root.id && it.from >= root.at);
   // One that was being stopped went down sooner.
-  const ms = Math.min(...own.flatMap((it) => (hasTurned(world, it) ? [] : it.from))) - root.at;
+  if (outages.some((it) => hasTurned(world, it))) return '';
+  const ms = Math.min(...own.map(({ from }) => from)) - root.at;
   return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
     ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
     : '';
@@ -90,12 +91,25 @@ const unnoticed = ({ history }: World, harm: Harm | undefined): string =>
         ? 'Nothing monitored the guest, so it was not restarted automatically.'
         : '';
 
-export const areUnreachable = ({ history }: World, outages: readonly Counted[]): boolean =>
+const areUnreachable = ({ history }: World, outages: readonly Counted[]): boolean =>
   outages.every(({ because, memory }) => !memory && factOf(history, because)?.kind === 'vmWithoutLink');
 
 const unreachable = (world: World, outages: readonly Counted[]): string =>
   outages.length > 1 && outages[0].to !== null && areUnreachable(world, outages)
     ? 'The machines kept running, but users could not reach them.'
+    : '';
+
+const movedMeanwhile = ({ history }: World, outages: readonly Counted[]): string =>
+  outages.length === 1 &&
+  outages[0].memory === 'lost' &&
+  allFacts(history).some(
+    ({ kind, ids, at }) =>
+      kind === 'migrationStarted' &&
+      ids.vm === outages[0].vm &&
+      outages[0].from < at &&
+      at < (outages[0].to ?? 0),
+  )
+    ? 'Before it was back, a quick migration interrupted it too.'
     : '';
 
 /** Even a brief power cut costs minutes. */
@@ -123,6 +137,7 @@ export const reasonFor = (
     longest ||
     afterPowerCut(world, harm) ||
     unnoticed(world, harm) ||
+    movedMeanwhile(world, outages) ||
     unreachable(world, outages) ||
     frozenFirst(world, outages)
   );

@@ -18,6 +18,7 @@ import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { expectedStretches } from '../../engine/business/services/states.ts';
 import type { Counted } from './report-harms.ts';
+import type { Fact } from '../../domain/facts.ts';
 
 export const servicesDownIn = (world: World, outages: readonly Counted[]): Report['services'] => {
   const { now, servers, guestClusters } = world;
@@ -39,12 +40,20 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
       ((Object.hasOwn(servers, member) && !outages.some((it) => it.from === from && !it.planned)) ||
         (Object.hasOwn(guestClusters, member) && !lostNode(member, from))),
   );
+  const isOfDisk = (it: Fact, { member, from }: (typeof withoutVm)[number]) =>
+    faultOf(it) === 'lunLost' &&
+    Object.hasOwn(guestClusters, member!) &&
+    world.luns[it.ids.lun!]?.vms.length === 0 &&
+    !world.luns[it.ids.lun!].witness &&
+    it.at <= from &&
+    from - it.at < 2 * MINUTE;
   // "Directory is down because the directory service is" would explain nothing.
   const causeText = (outage: (typeof withoutVm)[number] | undefined): string => {
     const fault =
       outage &&
       allFacts(world.history).find(
-        (it) => faultOf(it) && it.at === outage.from && it.ids.server === outage.member,
+        (it) =>
+          faultOf(it) && (it.ids.server === outage.member ? it.at === outage.from : isOfDisk(it, outage)),
       );
     return fault ? causeOf([fault], nameIn(world))!.text : (outage?.cause ?? '');
   };
@@ -96,12 +105,21 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
   const names = all.flatMap((it) =>
     (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
   );
-  return { names, ms, isOpen: to === null, cause: outages.some(({ vm }) => vm === member) ? '' : cause };
+  const controller = allFacts(world.history).findLast(
+    ({ at, data }) => at <= from && data?.kind === 'controllerFailover',
+  );
+  const circumstance = cause && controller?.kind === 'faultInjected' ? ' after the loss of a controller' : '';
+  return {
+    names,
+    ms,
+    isOpen: to === null,
+    cause: outages.some(({ vm }) => vm === member) ? '' : cause + circumstance,
+  };
 };
 
 /** The recovery plan of the machines leaves these out. */
 export const serverRepairsIn = (world: World, services: Report['services']): string => {
-  const names = services.flatMap(({ name, needsRepair }) => (needsRepair ? name : []));
+  const names = services.flatMap(({ name, needsRepair, cause }) => (needsRepair && cause ? name : []));
   const steps = Object.values(world.faults).flatMap(({ fault }) =>
     'server' in fault ? lowered(repairText(fault, { nameOf: nameIn(world) })) : [],
   );

@@ -9,7 +9,7 @@ import { frozenIn, diagnoseAmong } from '../../engine/answers/diagnosis/diagnose
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { VmOutage } from './replay.ts';
-import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
+import { troubledClusters, hasTwoClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
@@ -17,6 +17,15 @@ import { chainOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { LastCopies } from './report-last-copies.ts';
+import { clusterOfFact, isWitnessBack } from '../../engine/answers/comebacks.ts';
+import { jobLabel } from '../../domain/actions.ts';
+
+const hasOtherPaths = (world: World, fault: Fact): boolean => {
+  const own = warningsIn(world).flatMap((it) =>
+    it.kind === 'storagePaths' && it.causes.some(({ id }) => id === fault.id) ? it.up : [],
+  );
+  return own.length > 0 && !own.includes(0);
+};
 
 /** `world` is as it was in the instant of the fault. */
 const whyHarmless = (world: World, fact: Fact): string => {
@@ -47,6 +56,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
     case 'nicFailure':
     case 'networkDown':
       if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
+      if (hasOtherPaths(world, fact)) return 'I/O continued over another path';
       return networks[network!].purpose === 'parent' &&
         Object.values(networks).some(({ purpose }) => purpose === 'guest') &&
         host
@@ -70,6 +80,19 @@ const missingVotes = (world: World, { id, ids }: Fact, hadNoWitness: boolean): s
   );
   const names = [...hosts, ...(found.stop.witness || hadNoWitness ? ['its witness'] : [])];
   return names.length > 1 ? `It was without ${listed(names)}.` : '';
+};
+
+/** Explains how the loss of one host of a healthy cluster can take down every machine. */
+const heldAll = ({ hosts, vms }: World, fault: Fact): string => {
+  if (!['nodePowerLoss', 'blueScreen'].includes(faultOf(fault)!)) return '';
+  const { id, cluster } = hosts[fault.ids.host!];
+  const all = Object.values(vms);
+  return cluster &&
+    all.length > 2 &&
+    all.every(({ lastHost, outage }) => lastHost === id && outage?.from === fault.at) &&
+    Object.values(hosts).every((it) => it.id === id || it.power.kind === 'on')
+    ? 'All machines were running on that host.'
+    : '';
 };
 
 /** A cluster can take a while to stop after a fault. */
@@ -100,12 +123,13 @@ export class SideEffects {
   readonly #world: World;
   readonly #lastCopies: LastCopies;
   readonly #notes = new Map<Fact, string>();
-  readonly #stops = new Map<Fact, string>();
+  readonly #circumstances = new Map<Fact, string>();
   /** `ms` is null while machines are frozen. */
   readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
 
   #last: Fact | undefined;
-  /** As it was at the last fault: a stopped cluster no longer knows. */
+  #force: Fact | undefined;
+  /** As it was before a stop: a stopped cluster no longer knows. */
   #withoutWitness = new Set<ClusterId>();
   /** The times in which nothing could be replicated. */
   readonly #gaps: { fault: Fact; from: SimMs; to: SimMs | null }[] = [];
@@ -124,9 +148,19 @@ export class SideEffects {
         warningsIn(this.#world).flatMap((it) => (it.kind === 'witnessFailed' ? it.cluster : [])),
       );
     for (const fact of facts)
-      if (fact.kind === 'clusterDown')
-        this.#stops.set(fact, missingVotes(this.#world, fact, this.#withoutWitness.has(fact.ids.cluster!)));
-    for (const fault of faults) this.#notes.set(fault, whyHarmless(this.#world, fault));
+      if (isWitnessBack(fact)) this.#withoutWitness.delete(clusterOfFact(this.#world, fact)!);
+      else if (fact.kind === 'clusterDown')
+        this.#circumstances.set(
+          fact,
+          missingVotes(this.#world, fact, this.#withoutWitness.has(fact.ids.cluster!)),
+        );
+    for (const fault of faults) {
+      this.#notes.set(fault, whyHarmless(this.#world, fault));
+      this.#circumstances.set(fault, heldAll(this.#world, fault));
+    }
+    this.#force = facts.find(({ data }) => data?.command === jobLabel('forceQuorum')) ?? this.#force;
+    if (this.#force && hasTwoClusters(this.#world))
+      this.#circumstances.set(this.#force, 'That started a second cluster beside the one with quorum.');
     const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
     this.#last = last;
     const gap = this.#gaps.at(-1);
@@ -154,7 +188,7 @@ export class SideEffects {
         ? `${formatQuantity(freeze.count, 'machine')} froze for ${formatDuration(freeze.ms!)}`
         : this.#notes.get(event);
     return sentences(
-      this.#stops.get(event),
+      this.#circumstances.get(event),
       this.#lastCopies.noteOn(event),
       freeze &&
         !isHarmless(event, failures) &&

@@ -1,6 +1,6 @@
 /** Finds the outages of different causes that ran into each other. A report tells them as one. */
 import { rootOf } from '../../engine/answers/incident-list.ts';
-import { factOf } from '../../engine/kernel/history.ts';
+import { factOf, allFacts } from '../../engine/kernel/history.ts';
 import type { Tangle } from '../../domain/outages/report.ts';
 import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { plannedChain, originsIn } from '../../engine/answers/outage-origin.ts';
@@ -14,6 +14,8 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
+import { earlyAmong } from './report-endings.ts';
+import { cutsAfter } from './report-weakened.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 16;
@@ -61,7 +63,10 @@ const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
           .flatMap(({ circumstances, setbacks }) => [
             ...circumstances.filter((it) => faultOf(it) ?? it.kind === 'ordered'),
             ...setbacks,
-          ]),
+          ])
+          .concat(
+            root.ids.host && faultOf(root) ? cutsAfter(world, root, sample, allFacts(world.history)) : [],
+          ),
       };
     });
 };
@@ -119,6 +124,17 @@ const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
     .sort((a, b) => b.names.length - a.names.length);
 };
 
+const isTotal = ({ arrays }: World, fact: Fact): boolean =>
+  faultOf(fact) === 'sitePowerLoss' || (faultOf(fact) === 'arrayDown' && Object.keys(arrays).length === 1);
+
+const duringWork = (world: World, causes: readonly Fact[]): string => {
+  if (causes.length !== 2) return '';
+  const [order, fault] = causes;
+  const job = Object.values(world.jobs).find(({ because }) => because === order.id);
+  const noun = job && faultOf(fault) && fault.at <= (job.endedAt ?? Infinity) && actionNoun(order);
+  return noun ? `${clauseOf(world, fault)} during ${noun}` : '';
+};
+
 const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
   const [nameOf, outages] = [nameIn(world), groups.flatMap((it) => it.outages)];
 
@@ -141,32 +157,31 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     .filter((it) => before.every(({ root }) => root !== it))
     .sort((a, b) => a.id - b.id);
   const at = Math.min(...rest.map(({ from }) => from));
-  const lengths = Array.from(
-    Map.groupBy(
-      rest.flatMap((it) => it.outages),
-      ({ vm }) => vm,
-    ).values(),
-    (own) => Math.max(...own.map(({ ms }) => ms)),
-  );
   return {
     events: [...new Set(groups.flatMap(({ root, origins }) => [root, ...origins]))].map(({ id }) => id),
     shared:
       new Set(causes.map(faultOf)).size === 1 &&
       faultOf(causes[0]) &&
+      causes.at(-1)!.at - causes[0].at < 5 * MINUTE &&
       new Set(causes.map(({ ids }) => ids.host)).size === causes.length
         ? causesClause(
             causes.map((it) => [it]),
             titleIn(world),
           )
-        : '',
+        : duringWork(world, causes),
     parts: partsOf(world, groups),
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,
     size,
-    ms: Math.max(...lengths),
-    shortestMs: Math.min(...lengths),
-    causes: causes.map((it) => ({ event: it.id, at: it.at, text: clauseOf(world, it) })),
+    ms: Math.max(...rest.map((it) => it.outages[0].ms)),
+    early: earlyAmong(outages),
+    causes: causes.map((it) => ({
+      event: it.id,
+      at: it.at,
+      text: clauseOf(world, it),
+      isEnough: isTotal(world, it) && large.some(({ root }) => root === it),
+    })),
     before: before.map(({ root, from, outages: [{ vm }] }) => ({
       name: nameOf(vm),
       at: from,

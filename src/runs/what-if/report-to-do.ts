@@ -15,6 +15,7 @@ import type { HostId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import type { Fault } from '../../domain/faults.ts';
+import { crowdedHosts } from './report-placement.ts';
 
 const MOST_TASKS = 6;
 
@@ -48,6 +49,12 @@ const faultsToRepair = (world: World, plan: RecoveryPlan | null): Fault[] => {
       : !((it.kind === 'guestHang' || it.kind === 'appCrash') && plan?.back.includes(it.vm)),
   );
 };
+
+/** What hosts need in order to start, to join, or to run a machine. */
+const comesFirst = ({ hosts, servers }: World, it: Fault): boolean =>
+  ['arrayDown', 'siteLinkLoss', 'lunLost'].includes(it.kind) ||
+  (it.kind === 'partition' && hosts[it.host]?.power.kind === 'on') ||
+  (it.kind === 'dcDown' && !servers[it.server].vm);
 
 const staysOff = (world: World, host: HostId): boolean => {
   if (hostAbsence(world, host) !== 'noPower') return false;
@@ -86,7 +93,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
     const waits =
       repairs.length > 0 || faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
     return {
-      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' to restore the name of the cluster' : ''}`,
+      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : ''}`,
       waits,
     };
   });
@@ -108,18 +115,21 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
   };
   const tasks = [
     ...new Set([
-      ...faults.flatMap((it) =>
-        (it.kind === 'arrayDown' || (it.kind === 'dcDown' && !world.servers[it.server].vm)) &&
-        !faults.some(isOfSite)
-          ? repairText(it, words)
+      ...warnings.flatMap((it) =>
+        it.kind === 'cutOff' && it.isForced
+          ? `Stop the cluster service on ${words.nameOf(it.host)} before its connection returns`
           : [],
+      ),
+      ...faults.flatMap((it) =>
+        comesFirst(world, it) && !faults.some(isOfSite) ? repairText(it, words) : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
       ...faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a)).map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
       ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) => {
         if (end || busy.has(host)) return [];
-        if (why === 'evicted') return `Add ${words.nameOf(host)} or another host to the cluster`;
+        if (why === 'evicted' && !plan?.steps.some(({ name }) => name === 'addNode'))
+          return `Add ${words.nameOf(host)} or another host to the cluster`;
         // While it has no power, no warning says that it will stay off.
         return why === 'off' && staysOff(world, host)
           ? actionText({ name: 'startHost', args: { host } }, words)
@@ -132,10 +142,15 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ),
       ...(stale.length > 0 ? [`Resynchronize the replicas${faults.length > 0 ? ' afterward' : ''}`] : []),
       ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
-        ? ['Run the update again']
+        ? [
+            `Run the update again${warnings.some(({ kind }) => kind === 'pool') ? ' once the pool is healthy' : ''}`,
+          ]
         : []),
       ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
         ? ['Take no other server down until the pool has repaired its data']
+        : []),
+      ...(warnings.length + faults.length === 0
+        ? crowdedHosts(world).map(({ name }) => `Move some machines off ${name}`)
         : []),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
     ]),

@@ -25,6 +25,7 @@ import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
+import { MINUTE } from '../../domain/units.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -131,6 +132,10 @@ const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boole
   (it.kind === 'replica' && it.why === 'interrupted' && it.vms.every((vm) => world.vms[vm].outage)) ||
   (it.kind === 'serviceRestarting' && world.clusters[world.hosts[it.host].cluster!]?.component === null) ||
   (it.kind === 'joining' && !it.isClusterUp && !it.obstacle) ||
+  (it.kind === 'pool' &&
+    it.why === 'stale' &&
+    ((it.until ?? Infinity) < world.now + MINUTE ||
+      all.some((other) => other.kind === 'pool' && ['detached', 'noQuorum'].includes(other.why)))) ||
   (it.kind === 'pool' && it.why === 'degraded' && all.some(isAtLastCopy));
 
 /** Each costs a play for every node. */
@@ -185,6 +190,8 @@ export const unprotectedIn = (
   const openRoots = new Set(
     [...byRoot].flatMap(([root, own]) => (own.some(({ to }) => to === null) ? root : [])),
   );
+  const isDormant = ({ ids, data }: Fact) =>
+    data?.kind !== 'nodePowerLoss' && world.hosts[ids.host!]?.power.kind === 'off';
   const weightOf = ({ id, ids, data }: Fact) =>
     data?.kind === 'sitePowerLoss'
       ? Number.MAX_SAFE_INTEGER
@@ -200,7 +207,7 @@ export const unprotectedIn = (
             : 0.5);
   const open = faults
     .flatMap(({ because }) => factOf(world.history, because) ?? [])
-    .sort((a, b) => weightOf(b) - weightOf(a))
+    .sort((a, b) => Number(isDormant(a)) - Number(isDormant(b)) || weightOf(b) - weightOf(a))
     .map((fact) => {
       const [line, outages] = [openFault(world, fact, present), byRoot.get(fact.id)];
       const lack = outages && lackOf(world, outages);
@@ -208,6 +215,7 @@ export const unprotectedIn = (
         ...line,
         detail: line.detail || (lack ? `It ${lack.text}.` : ''),
         id: fact.id,
+        isDormant: isDormant(fact),
 
         at: fact.at,
         text: `${causeOf([fact], titleIn(world))!.text}${isRepeated(world, fact) ? ' again' : ''}`,
@@ -267,7 +275,7 @@ export const unprotectedIn = (
     ...linesOf(
       warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
       true,
-    ).map((it) => ({ ...it, risk: { ...it.risk!, isOfData: true as const } })),
+    ).map((it) => ({ ...it, risk: { ...it.risk!, isGrave: true as const } })),
     ...unexplained.filter((it) => (openRoots.has(it.id) && it === open[0]) || isSite(it)),
     ...ofCopies.flatMap((it) =>
       it.kind === 'pool' && isAtLastCopy(it)
@@ -275,7 +283,7 @@ export const unprotectedIn = (
             ...line,
             risk: {
               result: line.risk!.result,
-              isOfData: true as const,
+              isGrave: true as const,
               why: `the data copies on ${namesOf(it.hosts, words)} are not current`,
             },
           }))
@@ -315,11 +323,14 @@ export const unprotectedIn = (
           PASSING.has(it.kind) && !reasons.has(idOf(it)) && clusters.every(({ component }) => component),
       ),
     ),
-    ...(risks.every(({ loss }) => !loss) ? [...crowded(world), ...evicted(world)] : []),
+    ...(risks.length === 0 ? crowded(world) : []),
+    ...(risks.every(({ loss }) => !loss) && present.every(({ kind }) => kind !== 'evicted')
+      ? evicted(world)
+      : []),
     ...(isCalm && risks.length === 0 && present.length === 0 ? nearThreshold(world) : []),
   ];
   const next = risks.find(({ loss }) => loss);
-  const worst = all.find(({ risk }) => risk);
+  const worst = all.find(({ risk }) => risk?.isGrave) ?? all.find(({ risk }) => risk);
 
   const distinct = Map.groupBy(all, ({ title }) => title).values();
 
@@ -333,6 +344,7 @@ export const unprotectedIn = (
         state,
 
         isSite: isSite(first),
+        isDormant: first.isDormant,
         isOfNextLoss: next?.told.some(({ causes }) => causes.some(({ id }) => id === first.id)) ?? false,
         event: first.id,
         at: first.at,

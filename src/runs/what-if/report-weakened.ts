@@ -13,7 +13,8 @@ import type { VmOutage } from './replay.ts';
 /** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
 export const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
   const { hosts, history } = world;
-  const cluster = root && faultOf(root) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
+  const cluster =
+    root && (faultOf(root) ?? root.ids.host) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
   if (!cluster) return [];
   return absencesIn(world, facts)
     .filter(({ why, begin, end }) => why === 'off' && begin.id < root.id && root.id < (end?.id ?? Infinity))

@@ -168,7 +168,9 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
         ({ causes, isOpen, setbacks }) =>
           isOpen &&
           (causes.includes(because) ||
-            (fault.kind !== 'networkDown' && setbacks?.some(({ event }) => event === because))),
+            (fault.kind !== 'networkDown' &&
+              fault.kind !== 'lunLost' &&
+              setbacks?.some(({ event }) => event === because))),
       )
         ? fault.kind
         : [],

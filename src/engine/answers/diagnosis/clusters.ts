@@ -13,6 +13,7 @@ import { accepts } from '../offers/refusal.ts';
 import { setsAmong, sideOf, sidesAmong } from '../../checks/sides.ts';
 import { splitOf } from './split.ts';
 import { diagnoseStopped } from '../../checks/stopped-cluster.ts';
+import type { World } from '../../kernel/world.ts';
 
 type Cluster = ReadWorld['clusters'][string];
 
@@ -59,3 +60,7 @@ export const diagnoseCluster = (world: ReadWorld, id: ClusterId): ClusterDiagnos
   const cluster = world.clusters[id];
   return cluster.component === null ? diagnoseStopped(world, id) : diagnoseRunning(world, cluster);
 };
+
+/** Nodes with forced quorum run beside nodes with quorum. */
+export const hasTwoClusters = ({ clusters }: World): boolean =>
+  Object.values(clusters).some(({ forced, component }) => forced && component && forced !== component);

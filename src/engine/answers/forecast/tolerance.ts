@@ -108,14 +108,32 @@ const awaitsSite = (world: World, id: VmId): boolean =>
 
 const UNKNOWN: Tolerance = { nodes: null, limit: null };
 
+const trialAfter = ({ up, after }: Ending, cluster: ClusterId): Trial => ({
+  cluster,
+  vms: up,
+  unserved: new Set(up.filter((vm) => !isServing(after.vms[vm]))),
+  work: MOST_WORK,
+});
+
+/** Whether the loss of the fullest host is survived only because its machines wait for these to boot. */
+function* countsOn(
+  world: World,
+  trial: Trial,
+  running: readonly HostId[],
+  booting: readonly HostId[],
+): Sliced<boolean> {
+  const fullest = running.find((host) => !booting.includes(host));
+  const ending = fullest && (yield* withoutHosts(world, trial, [...booting, fullest]));
+  return Boolean(ending && ending.up.length < trial.vms.length);
+}
+
 function* search(
   world: World,
   cluster: ClusterId,
   running: readonly HostId[],
   idle: Ending,
 ): Sliced<Tolerance> {
-  const unserved = new Set(idle.up.filter((vm) => !isServing(idle.after.vms[vm])));
-  const trial = { cluster, vms: idle.up, unserved };
+  const trial = trialAfter(idle, cluster);
   let work = MOST_WORK - idle.work;
   for (let size = 1; size <= running.length; size += 1) {
     const untried = { nodes: size === 1 ? null : size - 1, limit: null };
@@ -151,6 +169,7 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
     .filter(({ power }) => power.kind !== 'off')
     .toSorted((a, b) => b.vms.length - a.vms.length)
     .map(({ id }) => id);
+  const booting = all.flatMap(({ id, power }) => (power.kind === 'booting' ? id : []));
   const roles = groups.flatMap((group) => vmsOf(world, group));
   // What stays down anyway is not the fault of a loss.
   const idle = yield* withoutHosts(
@@ -163,9 +182,13 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   const found = yield* search(world, cluster, running, idle);
   // Until a partition is decided, a play may be survived only by the side that is losing it.
   if (found.nodes !== 0 && componentsOf(world, cluster).length > 1) return UNKNOWN;
-  return roles.some((vm) => staysDown(idle.after, vm) || awaitsSite(world, vm))
-    ? { ...found, isMoot: true }
-    : found;
+  if (roles.some((vm) => staysDown(idle.after, vm) || awaitsSite(world, vm)))
+    return { ...found, isMoot: true };
+  const awaits =
+    found.nodes &&
+    booting.length > 0 &&
+    (yield* countsOn(world, trialAfter(idle, cluster), running, booting));
+  return awaits ? { ...found, awaits: booting } : found;
 }
 
 /** The datacenter once it has settled after the loss of these hosts. */

@@ -351,7 +351,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,
     servedAt: outcome.servedAt,
-    spared: inOrder(new Set([...(untouched?.hit ?? []), ...(untouched?.down ?? [])])).filter(
+    spared: inOrder(new Set([...(untouched?.noticed ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),
     lost,

@@ -18,7 +18,7 @@ import { flowOf } from '../../manage/replica/sharing.ts';
 import { poolsIn } from '../../hardware/pools.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
-import { troubledClusters } from '../diagnosis/clusters.ts';
+import { troubledClusters, hasTwoClusters } from '../diagnosis/clusters.ts';
 import { followChanges, inOrder, suspectsIn, type Suspects } from '../diagnosis/suspects.ts';
 import { warningOf } from '../diagnosis/warnings/warning.ts';
 import { warningsAmong, warningsIn } from '../diagnosis/warnings/warnings.ts';
@@ -40,6 +40,10 @@ const comesFirst = ({ faults, servers, vms }: World, fault: Fault): boolean => {
   const { vm } = servers[fault.server];
   return vm === null || isServing(vms[vm]);
 };
+
+/** The cluster service of a forced side must be stopped before it meets the nodes with quorum. */
+const joinsTwoClusters = (world: World, { kind }: Fault): boolean =>
+  ['partition', 'split', 'siteLinkLoss'].includes(kind) && hasTwoClusters(world);
 
 /** An administrator who follows the plan, and from `from` on also attends to warnings. No action is tried for `hopeless` topics. */
 class Protector {
@@ -170,6 +174,7 @@ class Protector {
     return Object.values(play.world.faults).some(({ id, fault }) => {
       if (
         !isDue(fault) ||
+        joinsTwoClusters(play.world, fault) ||
         'vm' in fault ||
         fault.kind === 'diskFailure' ||
         !this.plan.leftAlone.some((it) => same(it, fault))
@@ -196,7 +201,7 @@ class Protector {
     const isHopeless = warning.repairs.length === 0 && topics.every((topic) => this.hopeless.has(topic));
     if (!needsHelp(warning) || isHopeless) return false;
     const step = nextStepFor(warning, at);
-    if (step === null) return false;
+    if (step === null || (step.fault && joinsTwoClusters(play.world, step.fault))) return false;
     const isAlike = ({ name, args }: AnyStep) => name === step.name && same(args, step.args);
     const tries = this.added.filter((it) => isAlike(it.step));
     if (tries.length >= MOST_TRIES || tries.at(-1)?.step.at === at) return false;
@@ -297,7 +302,10 @@ const quickened = (plan: RecoveryPlan, { added, play }: Protector): Partial<Reco
     back: plan.back.filter(isHit),
     awaited: plan.awaited.filter(isHit),
     interrupted: plan.interrupted.filter(isHit),
-    spared: inOrder([...plan.spared, ...plan.back.filter((vm) => !isHit(vm))]),
+    spared: inOrder([
+      ...plan.spared,
+      ...plan.back.filter((vm) => !isHit(vm) && !plan.unnoticed.includes(vm)),
+    ]),
   };
 };
 

@@ -1,0 +1,27 @@
+/** Obstacles that one sentence can tell. Told apart, the first would seem to concern only some of the machines. */
+import type { Obstacle } from '../diagnosis.ts';
+import type { LunId } from '../ids.ts';
+
+/** `luns`: all volumes of a pool that have it. `isLeast`: some machines need more. */
+export type Joined = { luns?: LunId[]; isLeast?: true };
+
+export const obstacleKey = (it: Obstacle): string =>
+  JSON.stringify({
+    ...it,
+    ramMB: undefined,
+    needMB: undefined,
+    ...(it.kind === 'pool' && it.why === 'copies' && { lun: undefined }),
+  });
+
+const needOf = (it: Obstacle): number => ('needMB' in it ? it.needMB : 0);
+
+/** For obstacles with the same key. */
+export const joinedObstacle = (all: readonly Obstacle[]): Obstacle & Joined => {
+  const [least] = all.toSorted((a, b) => needOf(a) - needOf(b));
+  const luns = [...new Set(all.flatMap((it) => (it.kind === 'pool' ? it.lun : [])))].sort();
+  return {
+    ...least,
+    ...(luns.length > 1 && { luns }),
+    ...(all.some((it) => needOf(it) > needOf(least)) && { isLeast: true }),
+  };
+};

@@ -1,0 +1,39 @@
+/** When a part was in use again, which can be long after its repair. */
+import type { World } from '../kernel/world.ts';
+import { WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import type { SimMs } from '../../domain/units.ts';
+import type { ClusterId } from '../../domain/ids.ts';
+import type { Fact } from '../../domain/facts.ts';
+import { warningsIn } from './diagnosis/warnings/warnings.ts';
+
+export const isWitnessBack = ({ kind }: Fact): boolean =>
+  kind === 'witnessClaimed' || kind === 'witnessReady';
+
+export const isComeback = (it: Fact): boolean =>
+  it.kind === 'nodeJoined' || isWitnessBack(it) || WITNESS_LOSSES.has(it.kind);
+
+export const clusterOfFact = ({ nodes }: World, { ids }: Fact): ClusterId | undefined =>
+  ids.cluster ?? nodes[ids.node!]?.cluster;
+
+export const rejoinOf = ({ hosts }: World, fault: Fact, facts: readonly Fact[]): Fact | undefined =>
+  facts.find(
+    ({ id, kind, ids }) =>
+      id > fault.id && kind === 'nodeJoined' && ids.node === hosts[fault.ids.host!]?.node,
+  );
+
+/** For the repair of a witness that had lost its vote. Infinity if it has not got it back. */
+export const witnessBackAt = (world: World, repair: Fact, facts: readonly Fact[]): SimMs | undefined => {
+  const { id, kind, ids, data } = repair;
+  if (kind !== 'faultHealed' || !['witnessDiskFail', 'witnessShareDown'].includes(String(data!.kind)))
+    return undefined;
+  const own = facts.filter((it) => clusterOfFact(world, it) === ids.cluster);
+  const last = own.findLast((it) => it.id < id && (WITNESS_LOSSES.has(it.kind) || isWitnessBack(it)));
+  if (!last || isWitnessBack(last)) return undefined;
+  const next = own.find(
+    (it) => it.id > id && (isWitnessBack(it) || it.data?.kind === data!.kind || it.kind === 'clusterDown'),
+  );
+  if (next) return isWitnessBack(next) ? next.at : undefined;
+  return warningsIn(world).some((it) => it.kind === 'witnessFailed' && it.cluster === ids.cluster)
+    ? Infinity
+    : undefined;
+};

@@ -190,8 +190,8 @@ export type Blocker =
   | { kind: 'unnoticed' }
   /** `hostStaysOn`: only the service is terminated at `until` (R-1452). */
   | { kind: 'serviceHung'; host: HostId; until: SimMs; hostStaysOn: boolean }
-  /** `owners` are its possible owners, none of which can take it. */
-  | { kind: 'noOwner'; owners: Absent[] }
+  /** `owners` are its possible owners, none of which can take it. `site`: they are all nodes of the site of its disks. */
+  | { kind: 'noOwner'; owners: Absent[]; site?: SiteId }
   /** Its disks are in `site`, where no node can run it. `copyIn` has a copy that a failover would make writable;
    * with `isAutomatic`, the cluster will do that. */
   | {

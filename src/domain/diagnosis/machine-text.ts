@@ -88,13 +88,13 @@ const ofDecision = ({ cluster: id, step, host, nodes }: Of<'deciding'>, context:
   return { reason, next: cluster ? aboutToStopText(cluster, context) : '' };
 };
 
-const ofOwners = ({ owners }: Of<'noOwner'>, context: Context): Explanation => {
+const ofOwners = ({ owners, site }: Of<'noOwner'>, context: Context): Explanation => {
   const { subject, v, one } = context;
   if (owners.length === 0)
     return { reason: `${subject} ${v.has} no possible owner.`, next: 'Add a possible owner.' };
   const paused = owners.filter(({ why }) => why === 'paused').map(({ host }) => host);
   return {
-    reason: `${subject} ${v.cannot} start because none of ${v.its} possible owners ${one.is} available: ${absentText(owners, context)}.`,
+    reason: `${subject} ${v.cannot} start because ${site ? `${v.its} disks ${verbsFor(2, context).is} in ${context.nameOf(site)}, where no node` : `none of ${v.its} possible owners`} ${one.is} available: ${absentText(owners, context)}.`,
     // While other owners are missing, too, the recovery plan knows what helps most.
     next:
       paused.length === 0 || owners.some(({ why }) => why === 'cutOff')

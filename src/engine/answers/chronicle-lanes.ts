@@ -215,6 +215,7 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
   if (members > 1 && degraded > 0 && outages.length === 0) return `${formatCount(degraded)} degraded`;
   const worstMs = outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0);
   if (degraded > 0 && outages.length === 0) return 'Degraded';
+  if (members > 1 && degraded > 0) return `${formatCount(degraded)} still degraded`;
   return outages.length === 0 ? `${members > 1 ? 'Were' : 'Was'} degraded` : formatDuration(worstMs);
 };
 

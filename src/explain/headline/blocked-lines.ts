@@ -9,6 +9,7 @@ import {
   partsOf,
   sentences,
   verbsFor,
+  type Words,
 } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -66,7 +67,7 @@ const sharesStep = ({ told }: Reason): boolean => {
 };
 
 /** The first reason in full, and the others if they fit. */
-const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Reason[] } => {
+const reasonsText = (all: readonly Reason[], words: Words): { text: string; told: readonly Reason[] } => {
   const [first, ...others] = all;
   // A sentence or a step that several reasons share follows the last of them.
   const last = new Map(all.flatMap((it) => [...partsOf(it), it.next].map((part) => [part, it])));
@@ -77,11 +78,15 @@ const reasonsText = (all: readonly Reason[]): { text: string; told: readonly Rea
     ]),
   );
   if (text.length <= DETAIL || others.length === 0) return { text, told: all };
-  const waiting = others.flatMap(({ told }) => (told?.blocker.kind === 'unmonitored' ? told.vms : []));
+  const waiting = others.flatMap(({ told }) =>
+    told?.blocker.kind === 'unmonitored'
+      ? { vms: told.vms, hosts: [told.blocker.host, ...(told.alike ?? [])] }
+      : [],
+  );
   const rest =
     first.told?.blocker.kind === 'unmonitored' &&
     waiting.length > 0 &&
-    `${formatQuantity(waiting.length, 'more machine is', 'more machines are')} Unmonitored too.`;
+    `${formatQuantity(waiting.flatMap(({ vms }) => vms).length, 'more is', 'more are')} waiting for ${namesOf([...new Set(waiting.flatMap(({ hosts }) => hosts))], words)}.`;
   return { text: sentences(first.reason, first.next, rest), told: [first] };
 };
 
@@ -206,6 +211,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     isDoomed
       ? reasonsIn(state).map((it) => ({ ...it, next: '' }))
       : reasonsIn(state, between ? undefined : who),
+    wordsOf(state),
   );
   const detail = sentences(
     between,

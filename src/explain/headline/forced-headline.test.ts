@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { accepted } from '../../engine/testing/run.ts';
 import { openDatacenter } from '../testing/datacenter.ts';
+import { answer } from '../../engine/answers/queries.ts';
 
 it('given quorum forced beside a running cluster, then the headline tells of two clusters, also after they met', () => {
   const lab = openDatacenter('cloud-witness');
@@ -14,6 +15,7 @@ it('given quorum forced beside a running cluster, then the headline tells of two
     sentence: `${name} is running as two clusters.`,
     detail: expect.stringContaining(`Quorum was forced on ${host.name},`),
   });
+  expect(answer(lab.engine, 'recoveryPlan', {}).stages).toEqual([]);
   accepted(lab.engine, 'healFault', { fault: 'fault:1' });
   for (const ms of [10_000, 110_000, 600_000]) {
     lab.after(ms);

@@ -33,8 +33,13 @@ const useIsUnpriced = (free: Incident | null): boolean => {
   const { data } = useAnswer('services', { enabled: free !== null });
   const items = data?.items ?? [];
   const served = new Set<string>(items.flatMap(({ machines }) => machines));
-  const lacksService = useDatacenter(({ tables: { vms } }) =>
-    free?.vms.some((id) => vms.has(id) && !served.has(vms.get(id)!.guestCluster ?? id)),
+  const lacksService = useDatacenter(({ tables: { servers, vms } }) =>
+    free?.vms.some(
+      (id) =>
+        vms.has(id) &&
+        !served.has(vms.get(id)!.guestCluster ?? id) &&
+        [...servers.values()].every(({ vm }) => vm !== id),
+    ),
   );
   if (data && lacksService) return true;
   const hit = new Set<string>(free?.vms);

@@ -27,7 +27,7 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item => {
   // A far larger outage shares the headline with what is still down, or with that of one machine.
   const isLarger = worst.harm
     ? worst.harm.isOpen
-      ? names.length > report.down && size > worst.harm.ms * report.down
+      ? names.length >= report.down && cause !== worst.harm.cause && size > worst.harm.ms * report.down
       : worst.harm.names.length === 1 && names.length > 2
     : worst.about.includes(report.stopped) && report.stopped?.back === 0 && names.length >= report.down;
   return {

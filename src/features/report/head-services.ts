@@ -88,7 +88,7 @@ export const longerServiceText = ({ services }: Report, { at, ms }: Pick<Harm, '
     (it) => !it.isOpen && !it.cause && at <= it.from && it.from < at + ms && it.ms > ms + 10 * SECOND,
   );
   const worst = longer.at(0);
-  if (!worst || worst.ms > ms + 2.5 * MINUTE) return null;
+  if (!worst?.reconnects || worst.ms > ms + 2.5 * MINUTE) return null;
   const names = namesIn(longer.filter((it) => worst.ms - it.ms < SECOND / 2));
-  return `${capitalized(named(names))} ${names.length > 1 ? 'were' : 'was'} down for ${formatDuration(worst.ms)}${worst.reconnects ? ', including the time to reconnect' : ''}.`;
+  return `${capitalized(named(names))} ${names.length > 1 ? 'were' : 'was'} down for ${formatDuration(worst.ms)}, including the time to reconnect.`;
 };

@@ -101,7 +101,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         `${clauses((head.parts ?? [head]).map((it) => `${who(it.names)} went down${it.cause && ` after ${it.cause}`}`))}.`,
       !stopped &&
         Boolean(head.back) &&
-        head.backMs! < head.ms / 2 &&
+        head.backMs! < head.ms - 2 * MINUTE &&
         `${head.back === 1 ? 'The other one was' : `The other ${formatCount(head.back!)} were`} back within ${formatDuration(head.backMs!)}.`,
       ...whyTexts(head, report),
       !head.back &&

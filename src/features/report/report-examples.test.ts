@@ -5,6 +5,8 @@ import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 import { ARRAY_LOSS, fault, guestNetworkOf, pageOf, POWER_LOSS, REPAIR, SITE_LOSS } from './testing/pages.ts';
 import { headRows } from './report-head.ts';
 
+const WITNESS_LOSS = fault(MINUTE, { kind: 'witnessDiskFail', cluster: 'cluster:1' });
+
 it.each<[string, string, JournalEntry[], number, RegExp]>([
   [
     'two faults whose machines are still down',
@@ -353,6 +355,54 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     [POWER_LOSS, fault(150 * SECOND, { kind: 'nodePowerLoss', host: 'host:3' })],
     HOUR,
     /^8 of 12 /,
+  ],
+  [
+    'a witness disk that waits for its retry',
+    'two-node',
+    [WITNESS_LOSS, REPAIR],
+    2 * HOUR,
+    /came back online only 41 min/,
+  ],
+  ['a repaired witness disk', 'two-node', [WITNESS_LOSS, REPAIR], 30 * MINUTE, /repaired, but still offline/],
+  [
+    'a dynamic witness that fails twice',
+    'three-nodes',
+    [WITNESS_LOSS, REPAIR, { ...WITNESS_LOSS, at: 2 * HOUR }],
+    3 * HOUR,
+    /^(?!.*has not come back).*still without its witness/,
+  ],
+  [
+    'machines that crash while they are cut off',
+    'two-node',
+    [
+      fault(MINUTE, {
+        kind: 'nicFailure',
+        host: 'host:2',
+        network: guestNetworkOf('two-node'),
+        adapter: 'all',
+      }),
+      fault(8 * MINUTE, { kind: 'hostStorageLoss', host: 'host:2' }),
+    ],
+    HOUR,
+    /paths\. That crashed 2 unreachable machines/,
+  ],
+  [
+    'a node without a domain controller',
+    'reference',
+    [
+      fault(MINUTE, { kind: 'dcDown', server: 'server:1' }),
+      fault(8 * MINUTE, { kind: 'clusterServiceKill', host: 'host:3' }),
+    ],
+    15 * MINUTE,
+    /HVNODE03 cannot rejoin the cluster: it needs a domain controller/,
+  ],
+  ['a host that is back, but empty', 'two-node', [POWER_LOSS, REPAIR], HOUR, /Move some machines off NODE1/],
+  [
+    'the loss of the array of the replicas',
+    'replica',
+    [fault(MINUTE, { kind: 'arrayDown', array: 'array:2' }), REPAIR],
+    2 * HOUR,
+    /Nothing was replicated for 19 min/,
   ],
 ])('given %s, then the page says so', (_, sample, actions, to, expected) => {
   const { text, report: told } = pageOf(sample, actions, to);

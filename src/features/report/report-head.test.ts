@@ -116,7 +116,7 @@ it('given a cut that the cluster has not noticed, then its outcome is not told a
   const { report } = pageOf('replica', [fault(MINUTE, { kind: 'partition', host: 'host:2' })], 65 * SECOND);
   expect([report.nextLoss, report.unprotected[0].title]).toEqual([
     null,
-    'CLUSTER-A is split, and has not yet decided which nodes stay.',
+    'CLUSTER-A is split, and running machines are about to go down.',
   ]);
 });
 

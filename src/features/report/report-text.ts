@@ -52,7 +52,7 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
     value: lengthText(report.longestOutage),
-    caption: `${isOpen && names.length > 1 ? 'so far' : who(names)}, ${planned && !(isOpen && report.blocker && report.harms.at(0)?.importance !== 'stillDown') ? 'planned, ' : ''}${isOpen ? 'since' : report.harms.at(0)?.importance === 'stillDown' && from + ms < report.harms[0].at ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
+    caption: `${isOpen && names.length > 1 ? 'so far' : who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'since' : report.harms.at(0)?.importance === 'stillDown' && from + ms < report.harms[0].at ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };

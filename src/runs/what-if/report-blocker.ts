@@ -1,7 +1,7 @@
 /** One sentence on what holds most of the virtual machines that are down at the end of a report. */
-import { isTrouble, type Absent } from '../../domain/diagnosis.ts';
+import { isTrouble } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, namesOf, absentText, sentences } from '../../domain/diagnosis/wording.ts';
+import { machinesText, namesOf, absentText, sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { same } from '../../domain/same.ts';
@@ -11,12 +11,12 @@ import { obstacleKey } from '../../domain/diagnosis/alike-obstacles.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { networksPhrase } from '../../domain/clusters/network-phrase.ts';
 
-/** The nodes of another site cannot reach the disks. */
-const siteText = ({ hosts, sites }: World, owners: readonly Absent[]): string => {
-  const { site } = hosts[owners[0].host];
-  return site && owners.every(({ host }) => hosts[host].site === site)
-    ? ` in ${sites[site].name}, where the disks are`
-    : '';
+/** Memory can be short only because these take no machines. */
+const pausedText = ({ nodes }: World, words: Words): string => {
+  const paused = Object.values(nodes).flatMap((it) =>
+    it.paused ? { host: it.host, why: 'paused' as const } : [],
+  );
+  return paused.length > 0 ? `, and ${absentText(paused, words)}` : '';
 };
 
 export const holdingText = (
@@ -25,6 +25,11 @@ export const holdingText = (
   { told, needsSteps, world }: { needsSteps: boolean; told: readonly FaultKind[]; world: World },
 ): string => {
   const words = wordsIn(world);
+  if (
+    vms.length > 0 &&
+    vms.every((vm) => findings.get(vm)?.blocked.blocker.kind === 'stopped' && !world.vms[vm].outage!.planned)
+  )
+    return `An administrator has stopped ${machinesText(vms, words)}, so ${vms.length > 1 ? 'they stay' : 'it stays'} down.`;
   const groups = [...Map.groupBy(vms, (vm) => findings.get(vm))].filter(
     ([it]) => it && isTrouble(it.blocked),
   );
@@ -42,7 +47,7 @@ export const holdingText = (
     groups.every(([it]) => it!.blocked.blocker.kind === 'noOwner') &&
     groups.flatMap(([, own]) => own).length === vms.length
   )
-    return `The ${vms.length > 1 ? 'machines have' : 'machine has'} no available host${siteText(world, blocker.owners)}: ${absentText(blocker.owners, words)}.`;
+    return `The ${vms.length > 1 ? 'machines have' : 'machine has'} no available host${blocker.site ? ` in ${words.nameOf(blocker.site)}, where the disks are` : ''}: ${absentText(blocker.owners, words)}.`;
   if (isUndetected(blocker)) return 'The cluster has not yet detected the failure.';
   const { cluster } = reasonOf(finding);
   const networks =
@@ -112,7 +117,7 @@ export const holdingText = (
     return `No available node has enough free memory for ${machinesText(
       short.flatMap(([, own]) => own),
       words,
-    )}.`;
+    )}${pausedText(world, words)}.`;
   // The wait does not explain the machines of other hosts.
   if (blocker.kind === 'unmonitored' && groups.some(([it]) => it!.blocked.blocker.kind === 'obstacle'))
     return '';

@@ -58,11 +58,7 @@ export const lineOf = (it: Warning, words: Words) => ({
         detail: `bring it online, or the cluster will try again within ${aboutText(it.retryAt - words.now)}`,
       }),
   }),
-  ...(it.kind === 'replica' &&
-    it.why === 'missed' && {
-      gist: 'had a gap in replication',
-      detail: 'replication works again, and the health warning only counts missed cycles',
-    }),
+
   ...(it.kind === 'pool' &&
     it.why === 'stale' && {
       gist: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
@@ -152,13 +148,17 @@ const aboutToStop = (name: string): Line & { told: Warning[] } => ({
   told: [],
 });
 
-const missingText = (world: World, id: ClusterId): string => {
-  const names = new Set(
-    warningsIn(world).flatMap((it) =>
-      'host' in it && isMissing(world, it, id, false) ? nameIn(world)(it.host) : [],
-    ),
+/** One clause for each host, or for all hosts in the same state. */
+const statesOf = (world: World, warnings: readonly Warning[]): string[] => {
+  const alike = Map.groupBy(
+    warnings.map((it) => lineOf(it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it, wordsIn(world))),
+    (it) => it.ofSeveral ?? it,
   );
-  return names.size > 0 ? `It is already without ${listed([...names], 3)}.` : '';
+  return Array.from(
+    Map.groupBy(alike.values(), (own) => listed(own.map((it) => it.name))),
+    ([who, states]) =>
+      `${who} ${listed(states.map((own) => (own.length > 1 ? own[0].ofSeveral! : (own[0].gist ?? own[0].text))))}`,
+  );
 };
 
 /** `told`: the warnings that it gives as its reason. While machines are down, the nodes that they need depend on where they start. */
@@ -182,16 +182,19 @@ const lossIn = (
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
+  const missing = warningsIn(world)
+    .filter((it) => it.kind !== 'noLink' && isMissing(world, it, id, false))
+    .slice(0, 3);
   if (!isCalm && !isOfVotes)
     return Object.values(world.vms).every(({ outage }) => outage) ||
-      (!warningsIn(world).some((it) => it.kind !== 'noLink' && isMissing(world, it, id, false)) &&
+      (missing.length === 0 &&
         !allFacts(world.history).some(({ kind, ids }) => kind === 'nodeEvicted' && ids.cluster === id))
       ? []
       : [
           {
             title: `${name} has no node to spare${new Set(members!.map((node) => world.hosts[world.nodes[node].host].site)).size > 1 ? ` in ${nameIn(world)(world.hosts[limit.hosts[0]].site!)}` : ''}.`,
-            detail: missingText(world, id),
-            told: [],
+            detail: missing.length > 0 ? `${clauses(statesOf(world, missing))}.` : '',
+            told: missing,
           },
         ];
   // A host that has booted stays out for as long as the nodes cannot reach each other.
@@ -216,10 +219,6 @@ const lossIn = (
         ),
     )
     .slice(0, 3);
-  const alike = Map.groupBy(
-    told.map((it) => lineOf(it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it, wordsIn(world))),
-    (it) => it.ofSeveral ?? it,
-  );
   const evicted = allFacts(world.history).flatMap(({ kind, ids }) =>
     kind === 'nodeEvicted' &&
     ids.cluster === id &&
@@ -243,11 +242,7 @@ const lossIn = (
         ]
       : []),
     ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} has been evicted`),
-    ...Array.from(
-      Map.groupBy(alike.values(), (own) => listed(own.map((it) => it.name))),
-      ([who, states]) =>
-        `${who} ${listed(states.map((own) => (own.length > 1 ? own[0].ofSeveral! : (own[0].gist ?? own[0].text))))}`,
-    ),
+    ...statesOf(world, told),
   ];
   const why = clauses(reasons);
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();
@@ -333,12 +328,15 @@ export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): Retur
   // The outcome of a split would read as the present state.
   const { members } = world.components[component];
   if (later.component && members.every((node) => world.hosts[world.nodes[node].host].power.kind === 'on')) {
-    const result = `${later.name} is split, and has not yet decided which nodes stay`;
+    const isHarmful = Object.values(copy.world.vms).some(
+      (vm) => vm.outage?.planned === false && !world.vms[vm.id]?.outage,
+    );
+    const result = `${later.name} is split, and ${isHarmful ? 'running machines are about to go down' : 'has not yet decided which nodes stay'}`;
     return [
       {
         title: `${result}.`,
-        detail: 'Machines on a node that is removed can go down.',
-        risk: { result },
+        detail: '',
+        risk: { result, ...(isHarmful && { isGrave: true as const }) },
         told: [],
       },
     ];

@@ -58,8 +58,14 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
-/** A count is enough only if all machines need a start. */
-const withNames = (world: World, stage: ReturnType<typeof stagesOf>[number], all: number) => {
+/** A count is enough only if all machines need a start. A second controller is no condition of the recovery. */
+const reworded = (world: World, stage: ReturnType<typeof stagesOf>[number], all: number) => {
+  const [{ fault }] = stage.steps;
+  if (
+    fault?.kind === 'controllerFailover' &&
+    Object.values(world.faults).filter((it) => it.fault.kind === fault.kind).length === 1
+  )
+    return { ...stage, text: `${stage.text} (only for speed)` };
   const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
   return names.length > NAMED_IN_STEP && names.length < all
     ? { ...stage, text: `Start ${listed(names, MOST_STARTS)}` }
@@ -186,6 +192,7 @@ const elsewhereText = (world: World, { steps, at }: RecoveryPlan): string => {
           obstacleOn(world, vm, host.id)))
     );
   });
+  if (moved.length > 1 && moved.length === vms.length) return 'They will run on another host.';
   return moved.length > 0
     ? `${listed(
         moved.map(({ name }) => name),
@@ -244,7 +251,7 @@ export const outlookFor = (
   const hasRest =
     alone.length > 0 &&
     alone.length < down.length &&
-    down.every((vm) => !world.vms[vm].outage!.planned) &&
+    down.every((vm) => !world.vms[vm].outage!.planned || alone.includes(vm)) &&
     (alone.length > 2 || plan.steps.every(({ name }) => name !== 'moveGroup')) &&
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
@@ -295,17 +302,17 @@ export const outlookFor = (
       deadlineText(world),
 
       isOptional
-        ? `Without any action, the outage will end within ${aboutText(Math.max(...ends))}.`
+        ? `Without any action, the ${down.length > 1 ? 'machines' : 'machine'} will be back within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
-        stages.map((it) => withNames(world, it, back.length)),
+        stages.map((it) => reworded(world, it, back.length)),
         plan.at,
       )}`,
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !isUpdating ? `${more} All of these` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}.`,
+      `${more && !isUpdating ? `${more} All of these` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
       isUpdating && more,
 
       plan.steps.some(({ fault }) => fault) && otherWay(world, plan),

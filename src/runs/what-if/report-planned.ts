@@ -46,7 +46,7 @@ const whyDown = (world: World, chain: readonly Fact[]): string => {
   const { host, vm } = chain[0].ids;
   const paused = host && !vm ? pausedAt(world, chain[0], allFacts(history)) : [];
   if (paused.length > 0 && paused.length + 1 === world.clusters[world.hosts[host!].cluster!]?.nodes.length)
-    return `No other node could take the machines of ${nameIn(world)(host!)}, because ${listed(paused.map(nameIn(world)))} ${paused.length > 1 ? 'were' : 'was'} paused.`;
+    return `The machines could not be moved off ${nameIn(world)(host!)} first, because ${listed(paused.map(nameIn(world)))} ${paused.length > 1 ? 'were' : 'was'} paused.`;
   return !vm && chain.some(({ kind }) => kind === 'migrationStarted')
     ? 'Quick migration interrupts each machine that it moves.'
     : '';
@@ -72,7 +72,10 @@ const causesText = (world: World, outages: readonly Counted[]): string => {
         STOPS.some(([kind]) => jobLabel(kind) === factOf(world.history, eventOf(world, it))?.data?.command),
     )
   )
-    return 'An administrator stopped them.';
+    return `An administrator stopped ${listed(
+      outages.map(({ vm }) => nameIn(world)(vm)),
+      3,
+    )}.`;
   return parts.length === 2 && parts.every(Boolean) ? `${clauses(parts)}.` : '';
 };
 

@@ -19,6 +19,7 @@ import type { ClusterId } from '../../domain/ids.ts';
 import { LastCopies } from './report-last-copies.ts';
 import { clusterOfFact, isWitnessBack } from '../../engine/answers/comebacks.ts';
 import { jobLabel } from '../../domain/actions.ts';
+import { lacksStorage } from './report-weakened.ts';
 
 const hasOtherPaths = (world: World, fault: Fact): boolean => {
   const own = warningsIn(world).flatMap((it) =>
@@ -45,7 +46,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
       return ifEmpty();
     case 'storagePathLoss':
       return warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === host && it.up > 0)
-        ? 'I/O continued over another path'
+        ? 'Another path remained'
         : '';
     case 'lunLost':
       return luns[lun!]?.vms.length === 0 &&
@@ -56,7 +57,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
     case 'nicFailure':
     case 'networkDown':
       if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
-      if (hasOtherPaths(world, fact)) return 'I/O continued over another path';
+      if (hasOtherPaths(world, fact)) return 'Another path to storage remained';
       return networks[network!].purpose === 'parent' &&
         Object.values(networks).some(({ purpose }) => purpose === 'guest') &&
         host
@@ -99,7 +100,8 @@ const heldAll = ({ hosts, vms }: World, fault: Fact): string => {
 const isHarmless = ({ at }: Fact, failures: readonly VmOutage[]): boolean =>
   failures.every(({ from, to }) => at + 2 * MINUTE <= from || (to !== null && to <= at));
 
-const cannotReplicate = ({ arrays, faults, hosts, nextId, sites, vms }: World): boolean => {
+const cannotReplicate = (world: World): boolean => {
+  const { arrays, faults, hosts, nextId, sites, vms } = world;
   if (Object.values(arrays).some(({ down, replication }) => !down && replication?.interrupted)) return true;
   if (nextId.replica === undefined) return false;
   const isCut =
@@ -111,6 +113,7 @@ const cannotReplicate = ({ arrays, faults, hosts, nextId, sites, vms }: World): 
     replicated.every(
       ({ replica, lastHost }) =>
         hosts[replica!.host]?.power.kind !== 'on' ||
+        lacksStorage(world, replica!.host) ||
         (isCut && hosts[replica!.host].site !== hosts[lastHost]?.site),
     )
   );

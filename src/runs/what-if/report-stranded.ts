@@ -5,6 +5,7 @@ import { atOnce } from '../../domain/slices.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import { afterLossOf } from '../../engine/answers/forecast/tolerance.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { factOf } from '../../engine/kernel/history.ts';
 
 const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
   if (it.kind === 'noOwner' && it.owners.some(({ why }) => why === 'paused')) return '';
@@ -14,6 +15,7 @@ const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
     (it.kind === 'obstacle' && it.obstacle.kind === 'otherSite')
   )
     return hasOtherSite ? 'because the storage does not fail over to the other site automatically' : '';
+
   if (it.kind === 'obstacle')
     return it.obstacle.kind === 'memory'
       ? 'for lack of memory'
@@ -30,8 +32,9 @@ export const strandedBy = (
   hosts: readonly HostId[],
 ): { vms: VmId[]; ending: string; isMisplaced: boolean } => {
   const isNew = (vm: VmId) => world.vms[vm]?.group && !world.vms[vm].outage;
-  const blocked = hosts
-    .flatMap((host) => diagnose(atOnce(afterLossOf(world, cluster, [host]))).machines)
+  const afterward = hosts.map((host) => atOnce(afterLossOf(world, cluster, [host])));
+  const blocked = afterward
+    .flatMap((it) => diagnose(it).machines)
     .filter(({ vms, blocker }) => blocker.kind !== 'stopped' && vms.some(isNew));
   const sites = new Set(
     Object.values(world.hosts)
@@ -45,9 +48,19 @@ export const strandedBy = (
       ),
     ),
   ];
+  const stranded = blocked.flatMap(({ vms }) => vms.filter(isNew));
+  const isOfStorage = (vm: VmId) =>
+    world.vms[vm].lastHost !== hosts[0] &&
+    ['vmVolumeLost', 'vmPausedWithoutStorage'].includes(
+      factOf(afterward[0].history, afterward[0].vms[vm].outage?.because ?? 0)?.kind ?? '',
+    );
   return {
-    vms: blocked.flatMap(({ vms }) => vms.filter(isNew)),
-    ending: endings.length === 1 ? endings[0] : '',
+    vms: stranded,
+    ending:
+      (endings.length === 1 && endings[0]) ||
+      (hosts.length === 1 && stranded.length > 0 && stranded.every(isOfStorage)
+        ? 'because their shared volume depends on that node'
+        : ''),
     isMisplaced:
       blocked.length > 0 &&
       blocked.every(({ blocker }) => blocker.kind === 'wrongOwner' && blocker.lacksMemory),

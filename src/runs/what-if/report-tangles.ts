@@ -136,7 +136,11 @@ const duringWork = (world: World, causes: readonly Fact[]): string => {
 };
 
 const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
-  const [nameOf, outages] = [nameIn(world), groups.flatMap((it) => it.outages)];
+  const nameOf = nameIn(world);
+  const failedAt = Math.min(...groups.flatMap(({ isPlanned, from }) => (isPlanned ? [] : from)));
+  // Planned stops that were over before the failure are no part of it.
+  const isPart = ({ planned, to }: Counted) => !planned || to === null || to > failedAt;
+  const outages = groups.flatMap((it) => it.outages).filter(isPart);
 
   const size = sumOf(outages, ({ ms }) => ms);
   const large = groups.filter((it) => it.outages.length > 1 && !it.isPlanned);
@@ -174,7 +178,7 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,
     size,
-    ms: Math.max(...rest.map((it) => it.outages[0].ms)),
+    ms: Math.max(...rest.map((it) => it.outages.find(isPart)?.ms ?? 0)),
     early: earlyAmong(outages),
     causes: causes.map((it) => ({
       event: it.id,

@@ -4,7 +4,6 @@ import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
 import { idOf, type Warning } from '../../domain/diagnosis/warnings.ts';
 import { aboutText, capitalized, namesOf } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import type { HostId } from '../../domain/ids.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -26,6 +25,7 @@ import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
 import { MINUTE } from '../../domain/units.ts';
+import { lacksStorage } from './report-weakened.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -125,6 +125,8 @@ const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy
 /** A worse line says all that matters: that the cluster or the machine is stopped, or that the pool is at its last copy. */
 const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boolean =>
   PASSING.has(it.kind) ||
+  // Cycles that were late in the past leave a replica current.
+  (it.kind === 'replica' && it.why === 'missed') ||
   (it.kind === 'lunAccess' &&
     it.how === 'disconnected' &&
     !it.action &&
@@ -150,13 +152,12 @@ const stopped = (world: World, { id, name }: Cluster): Remark => {
 };
 
 /** A replica reports no trouble until it has missed a cycle, but is of no use from the moment that its host or its storage is off. */
-const withoutReplica = ({ vms, hosts, arrays }: World, behind: number): Line[] => {
-  const lacksStorage = (host: HostId) => {
-    const own = Object.values(arrays).filter(({ site }) => site && site === hosts[host]?.site);
-    return own.length > 0 && own.every(({ down }) => down);
-  };
+const withoutReplica = (world: World, behind: number): Line[] => {
+  const { vms, hosts } = world;
+
   const count = Object.values(vms).filter(
-    ({ replica }) => replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(replica.host)),
+    ({ replica }) =>
+      replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(world, replica.host)),
   ).length;
   return count > 0 && count >= behind
     ? [
@@ -265,10 +266,7 @@ export const unprotectedIn = (
   const isSite = ({ id }: Pick<Fact, 'id'>) =>
     ['siteLoss', 'siteLinkLoss'].includes(faultOf(factOf(world.history, id)!)!);
   const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
-  // Cycles that were late in the past leave a replica current.
-  const stale = ofCopies.filter(
-    (it) => it.kind === 'noCopy' || (it.kind === 'replica' && it.why !== 'missed'),
-  );
+  const stale = ofCopies.filter(({ kind }) => kind !== 'pool');
   const behind = new Set(stale.flatMap((it) => (it.kind === 'replica' ? it.vms : [])));
   const all: Line[] = [
     ...clusters.flatMap((it) => (it.component === null ? stopped(world, it) : [])),

@@ -91,3 +91,8 @@ export const pausedAt = (world: World, { id, ids }: Fact, facts: readonly Fact[]
       ? host
       : [],
   );
+
+export const lacksStorage = ({ arrays, hosts }: World, host: HostId): boolean => {
+  const own = Object.values(arrays).filter(({ site }) => site && site === hosts[host]?.site);
+  return own.length > 0 && own.every(({ down }) => down);
+};

@@ -131,14 +131,15 @@ const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): F
   );
 };
 
-/** Planned downtime from which a machine cannot return is drawn as a failure. */
+/** Planned downtime from which a machine cannot return is shown as a failure. */
 const asDrawn = (world: World, outages: readonly Counted[]): Counted[] => {
   const stuck = new Set(
     diagnose(world)
       .machines.filter(isTrouble)
       .flatMap(({ vms }) => vms),
   );
-  return outages.map((it) => (it.to === null && stuck.has(it.vm) ? { ...it, planned: false } : it));
+  const starts = new Set(outages.flatMap(({ vm, from, to }) => (to === null && stuck.has(vm) ? from : [])));
+  return outages.map((it) => (it.to === null && starts.has(it.from) ? { ...it, planned: false } : it));
 };
 
 export function* report(history: History, names: VmNames = {}): Work<Report> {
@@ -219,7 +220,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     tangles,
     down: down.length,
     unreachable: down.filter((vm) => isUnplugged(world.vms[vm])).length,
-    longestOutage: longestOf(world, noticed),
+    longestOutage: longestOf(world, asDrawn(world, noticed)),
     longestFailure: longestOf(world, failures),
     ...plannedIn(
       world,

@@ -23,6 +23,7 @@ import { obstacleOn, obstructedOn } from '../../checks/obstacles.ts';
 import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/blockers.ts';
 import { ofClosedVolume, ofIsolation } from './waiting.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
+import { lunElsewhere } from '../../cluster/storage/site-storage.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Group = ReadWorld['groups'][string];
@@ -55,12 +56,19 @@ const ofUnclustered = (world: ReadWorld, vm: Machine): Blocker => {
   );
 };
 
-const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => ({
-  kind: 'noOwner',
-  owners: world.clusters[cluster].nodes
+const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => {
+  const { nodes } = world.clusters[cluster];
+  const owners = nodes
     .filter((node) => isPossibleOwner(world, id, node))
-    .map((node): Absent => ({ host: world.nodes[node].host, why: memberAbsence(world, node) ?? 'paused' })),
-});
+    .map((node): Absent => ({ host: world.nodes[node].host, why: memberAbsence(world, node) ?? 'paused' }));
+  const near = nodes.filter((node) => lunElsewhere(world, id, world.nodes[node].host) === null);
+  const site =
+    owners.length > 0 &&
+    owners.length === near.length &&
+    near.length < nodes.length &&
+    world.hosts[owners[0].host].site;
+  return { kind: 'noOwner', owners, ...(site && { site }) };
+};
 
 /** No group changes its owner or starts anything until a lost node has been removed and quorum is decided. */
 const ofDecision = (world: ReadWorld, { cluster, owner, work }: Group): Blocker | null => {

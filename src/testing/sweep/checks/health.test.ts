@@ -156,6 +156,17 @@ describe('the nodes that a cluster of two can lose', () => {
     expect(toleranceIn(lab)?.isMoot).toBe(true);
   });
 
+  it('given that the only other node of a site is booting, then the spare node waits for it', () => {
+    const lab = openDatacenter('two-sites');
+    lab.inject({ kind: 'nodePowerLoss', host: 'host:1' });
+    lab.after(10 * MINUTE);
+    accepted(lab.engine, 'healEverything', {});
+    lab.after(10 * SECOND);
+    expect(toleranceIn(lab)).toMatchObject({ nodes: 1, awaits: ['host:1'] });
+    lab.after(10 * MINUTE);
+    expect(toleranceIn(lab)?.awaits).toBeUndefined();
+  });
+
   it('given machines that run, but that users cannot reach, then they count like any others', () => {
     const lab = openDatacenter('two-node');
     for (const { id: vm } of Object.values(lab.engine.world.vms)) lab.inject({ kind: 'appCrash', vm });

@@ -153,6 +153,7 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       needed = [],
       neededByVms = [],
       isMoot,
+      awaits,
     } = answer(engine, 'tolerance', { cluster: id })!;
     if (component === null || nodes === null) return skipped('the cluster is stopped, split or too large');
     const without = (hosts: readonly HostId[]) => {
@@ -191,6 +192,9 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       nodes === 0 && limit!.hosts.length > 0 ? hosts.filter((host) => harmOf([host]) === 'quorum') : [];
     return judged('cluster', [
       ...differs('the nodes that quorum needs', needed.toSorted(), fatal.toSorted()),
+      ...(awaits && hosts.every((host) => harmOf([...awaits, host]) === 0)
+        ? [`no need to wait for a boot: ${awaits.join()}`]
+        : []),
       ...neededByVms.flatMap((host) => (harmOf([host]) === 0 ? `no machine needs it: ${host}` : [])),
       ...(nodes === 0 && limit!.keepsQuorum && needed.length === 0 && hosts.length <= 4
         ? hosts.flatMap((host) =>

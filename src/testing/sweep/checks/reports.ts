@@ -272,6 +272,35 @@ const ofRemainder = ({ told: { down, unreachable, outlook, to }, rows, world }: 
   ];
 };
 
+/** At least as many machines as the head says had an outage that short. */
+const ofEarlyReturns = ({ told, world, nameOf }: Case): string[] =>
+  joined(told).flatMap(({ early, names }) => {
+    if (!early) return [];
+    const { size } = new Set(
+      world.outages.past.flatMap(({ vm, from, to }) =>
+        names.includes(nameOf(vm)) && to - from <= early.ms ? vm : [],
+      ),
+    );
+    return differs(
+      'machines that were back early',
+      early.count,
+      Math.min(early.count, size, names.length - 1),
+    );
+  });
+
+/** A repaired witness counts as offline only until an event says otherwise. */
+const ofWitness = ({ told: { pastFaults }, facts }: Case): string[] =>
+  pastFaults.flatMap(({ isOffline, event, at, ms }) => {
+    const cluster = facts.find(({ id }) => id === event)?.ids.cluster;
+    const isBack = facts.some(
+      (it) =>
+        it.at > at + (ms ?? 0) &&
+        it.ids.cluster === cluster &&
+        ['witnessClaimed', 'witnessReady'].includes(it.kind),
+    );
+    return isOffline && isBack ? ['witness in the report: it has come online'] : [];
+  });
+
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
   facts.flatMap(({ kind, at, ids, data }) => {
@@ -321,6 +350,8 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofCourse,
       ofRemainder,
       ofTimeline,
+      ofEarlyReturns,
+      ofWitness,
       ofMigrations,
     ].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),

@@ -404,6 +404,33 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     2 * HOUR,
     /Nothing was replicated for 19 min/,
   ],
+  [
+    'a second host that boots only after the recovery',
+    'cloud-witness',
+    [
+      fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
+      { ...POWER_LOSS, at: 21 * MINUTE },
+      { at: 28 * MINUTE, name: 'healFault', args: { fault: 'fault:2' } },
+      { ...REPAIR, at: 31 * MINUTE },
+    ],
+    HOUR,
+    /already off\. The power supply of HVNODE02 was repaired at 08:28/,
+  ],
+  [
+    'a site failover that loses its target',
+    'four-in-two-sites',
+    [
+      fault(MINUTE, { kind: 'partition', host: 'host:4' }),
+      {
+        at: 8 * MINUTE,
+        name: 'failOverSite',
+        args: { site: 'site:1', to: null, forced: false, updateDns: true },
+      },
+      fault(580 * SECOND, { kind: 'nodePowerLoss', host: 'host:3' }),
+    ],
+    680 * SECOND,
+    /Every host in Site B, .* automatically within .*, in Site A\./,
+  ],
 ])('given %s, then the page says so', (_, sample, actions, to, expected) => {
   const { text, report: told } = pageOf(sample, actions, to);
   const events = told.chronicle.marks.map((it) => `${it.text}. ${it.note}`);

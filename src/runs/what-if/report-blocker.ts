@@ -3,7 +3,7 @@ import { isTrouble } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import { machinesText, namesOf, absentText, sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { VmId, SiteId } from '../../domain/ids.ts';
 import { same } from '../../domain/same.ts';
 import { SITE_POWER, type Finding, reasonOf, faultsBehind, isUndetected } from './findings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
@@ -19,6 +19,14 @@ const pausedText = ({ nodes }: World, words: Words): string => {
   return paused.length > 0 ? `, and ${absentText(paused, words)}` : '';
 };
 
+const isOut = ({ faults, hosts }: World, site: SiteId): boolean =>
+  Object.values(hosts).every(
+    ({ id, power, site: own }) =>
+      own !== site ||
+      power.kind === 'off' ||
+      Object.values(faults).some(({ fault }) => fault.kind === 'partition' && fault.host === id),
+  );
+
 export const holdingText = (
   findings: ReadonlyMap<VmId, Finding>,
   vms: readonly VmId[],
@@ -30,6 +38,9 @@ export const holdingText = (
     vms.every((vm) => findings.get(vm)?.blocked.blocker.kind === 'stopped' && !world.vms[vm].outage!.planned)
   )
     return `An administrator has stopped ${machinesText(vms, words)}, so ${vms.length > 1 ? 'they stay' : 'it stays'} down.`;
+  const first = findings.get(vms[0])?.blocked.blocker;
+  if (first?.kind === 'siteFailover' && isOut(world, first.to))
+    return `Every host in ${words.nameOf(first.to)}, the target of the failover, is off or cut off.`;
   const groups = [...Map.groupBy(vms, (vm) => findings.get(vm))].filter(
     ([it]) => it && isTrouble(it.blocked),
   );

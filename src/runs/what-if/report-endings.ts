@@ -24,9 +24,18 @@ export const repairBefore = (
         it.data!.kind === root.data?.kind &&
         it.data!.subject === root.data?.subject,
     );
-  return repair && isTold(repair) && outages.every(({ to }) => to !== null && to >= repair.at)
-    ? repair
-    : undefined;
+  if (!repair || !isTold(repair)) return undefined;
+  // A host helps only once it has booted.
+  const usableAt =
+    repair.data!.kind === 'nodePowerLoss'
+      ? (facts.find(
+          ({ id, kind, ids }) =>
+            id > repair.id &&
+            (kind === 'hostBooted' || kind === 'hostStarted') &&
+            ids.host === repair.ids.host,
+        )?.at ?? Infinity)
+      : repair.at;
+  return outages.every(({ to }) => to !== null && to >= usableAt) ? repair : undefined;
 };
 
 /** A cluster that started again before any repair owes that to a node that had booted. */

@@ -48,7 +48,9 @@ export const lineOf = (it: Warning, words: Words) => ({
               'is offline',
               ...it.repairs
                 .flatMap(({ fault }) =>
-                  fault.kind === 'networkDown' ? `without ${networkPhrase(words.nameOf(fault.network))}` : [],
+                  fault.kind === 'networkDown' && it.repairs.every((other) => other.fault.kind === fault.kind)
+                    ? `without ${networkPhrase(words.nameOf(fault.network))}`
+                    : [],
                 )
                 .slice(0, 1),
             ),

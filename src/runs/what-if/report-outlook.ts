@@ -206,6 +206,15 @@ const isInLostSite = ({ faults, hosts, vms }: World, vm: VmId): boolean =>
     ({ fault }) => fault.kind === 'siteLoss' && fault.site === hosts[vms[vm].lastHost].site,
   );
 
+/** A site failover that loses its target can end where it began. */
+const siteAfter = (world: World, { isFailingOver, back, backAt }: RecoveryPlan): string => {
+  if (!isFailingOver) return '';
+  const copy = withSeed(world, world.seed);
+  copy.runUntil(backAt);
+  const sites = [...new Set(back.map((vm) => copy.world.hosts[copy.world.vms[vm]?.lastHost]?.site))];
+  return sites.length === 1 && sites[0] ? `, in ${nameIn(world)(sites[0])}` : '';
+};
+
 const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean => {
   const starts = new Map(
     allFacts(history).flatMap(({ kind, data, ids, at, cause }) =>
@@ -287,7 +296,7 @@ export const outlookFor = (
           ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more} ${isUpdating ? '' : ` That will be over ${within}.`}`
           : wereStarted(world, back)
             ? `${who} ${back.length > 1 ? 'are' : 'is'} starting, and will be back ${within}.`
-            : `${who} will be back automatically ${within}${back.every((vm) => isInLostSite(world, vm)) ? ', in the other site' : ''}.`,
+            : `${who} will be back automatically ${within}${back.every((vm) => isInLostSite(world, vm)) ? ', in the other site' : siteAfter(world, plan)}.`,
         ofKept,
       ),
       needsOnlyStarts: false,

@@ -126,11 +126,10 @@ export const serverRepairsIn = (world: World, services: Report['services']): str
   return names.length > 0 ? `To restore ${listed(names)}, ${clauses(steps)}.` : '';
 };
 
-export const degradedNowIn = (world: World): string[] =>
-  atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
-    spans.some(
-      ({ kind, from, to }) => kind === 'degraded' && to === null && world.now - from > LONGEST_PAUSE_MS,
-    )
-      ? of
-      : [],
+/** Empty if only the pause of a live migration has degraded them. */
+export const degradedNowIn = (world: World): string[] => {
+  const all = atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
+    spans.flatMap(({ kind, from, to }) => (kind === 'degraded' && to === null ? { of, from } : [])),
   );
+  return all.some(({ from }) => world.now - from > LONGEST_PAUSE_MS) ? all.map(({ of }) => of) : [];
+};

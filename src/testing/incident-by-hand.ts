@@ -103,6 +103,15 @@ const groupsOf = (gaps: readonly Gap[]): Gap[][] => {
   );
 };
 
+const longestIn = (gaps: readonly Gap[]) => Math.max(...gaps.map(({ from, to }) => to! - from));
+
+const largerOf = (failure: Gap[] | undefined, plan: Gap[] = []): Gap[] | undefined =>
+  failure?.every(({ to }) => to !== null && plan.every(({ from }) => from >= to)) &&
+  plan.length >= failure.length &&
+  longestIn(plan) > 2 * longestIn(failure)
+    ? plan
+    : failure;
+
 const shownOf = (gaps: readonly Gap[]): Gap[] | undefined => {
   const failures = groupsOf(gaps.filter(({ planned }) => !planned));
   const plans = groupsOf(gaps.filter(({ planned }) => planned));
@@ -112,7 +121,7 @@ const shownOf = (gaps: readonly Gap[]): Gap[] | undefined => {
     plans.findLast((group) =>
       group.some(({ from, to, isLive }) => to === null && !isLive && from >= lastFailureAt),
     ) ??
-    failures.at(-1) ??
+    largerOf(failures.at(-1), groupsOf(gaps.filter(({ planned, to }) => planned && to !== null)).at(-1)) ??
     plans.at(-1)
   );
 };

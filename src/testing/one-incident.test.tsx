@@ -67,7 +67,7 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  expect(figures.replace(/Earlier|Unplanned/, 'Longest'), `in ${where}`).toContain(
+  expect(figures.replace(/Earlier|Unplanned/, isOver ? 'Longest' : 'Machine'), `in ${where}`).toContain(
     `${isOver ? 'Longest downtime' : 'Machine downtime'}${wait} `,
   );
   expect(figures.replace('No price', '$0'), `in ${where}`).toContain(

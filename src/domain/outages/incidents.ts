@@ -26,7 +26,7 @@ export type Incident = {
    * outages that have ended; `backMs` leaves out those that were deleted.
    */
   wait: { since: SimMs | null; ms: SimMs; backMs: SimMs };
-  /** `wait.ms` is the sum of several outages of one machine. */
+  /** Once it is over: `wait.ms` is the sum of several outages of one machine. */
   isSum?: true;
   /** The longest of its outages. */
   longest: { vm: VmId; from: SimMs };

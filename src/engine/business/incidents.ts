@@ -129,7 +129,7 @@ export const incidentOf = (world: World, outages: readonly AnyOutage[]): Inciden
       ms,
       backMs: longestSum(kept),
     },
-    ...(ms > waitOf(world, longest) && { isSum: true }),
+    ...(open.length === 0 && ms > waitOf(world, longest) && { isSum: true }),
     longest: { vm: longest.vm, from: longest.from },
     because: [...new Set(outages.map(({ because }) => because))].sort((a, b) => a - b),
     memoryLost: outages.every(({ memory }) => memory === 'lost'),
@@ -192,7 +192,7 @@ const restoreAfter = (world: World, from: SimMs): AnyOutage[] | undefined => {
       );
 };
 
-/** The last planned downtime, if it came after a failure and kept as many machines down for more than twice as long. */
+/** The last planned downtime, if it came after a failure and had as many outages, one of them more than twice as long. */
 const largerAfter = (world: World, failure: readonly AnyOutage[]): AnyOutage[] | undefined => {
   if (!world.outages.past.at(-1)?.planned || failure.some(({ to }) => to === null)) return undefined;
   const last = recentGroups(world, [], true).at(-1)!;

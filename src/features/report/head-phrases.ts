@@ -59,7 +59,8 @@ export const stoppedText = (report: Report): string | false => {
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
   if (!done && action && stopped.back > 0)
     return `${countOf(names.length + stopped.back, report.vms)} had planned downtime for ${action}, and ${fewOf(names)} ${is(names)} not back yet.`;
-  if (blocker || stopped.isStuck) return `${subject} still down after ${action || 'planned work'}.`;
+  if (blocker || stopped.isStuck)
+    return `${subject} still down ${stopped.isStuck ? 'after' : 'because of'} ${action || 'planned work'}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;

@@ -172,7 +172,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   if (to === null)
     return (
       <Figure
-        name={isPart ? `${planned ? 'Latest' : 'Unplanned'} downtime` : 'Machine downtime'}
+        name={isPart ? (planned ? 'Latest downtime' : 'Unplanned downtime') : 'Machine downtime'}
         value={text}
         tone={planned ? 'busy' : 'error'}
       >

@@ -41,9 +41,11 @@ const comesFirst = ({ faults, servers, vms }: World, fault: Fault): boolean => {
   return vm === null || isServing(vms[vm]);
 };
 
-/** The cluster service of a forced side must be stopped before it meets the nodes with quorum. */
+/** The cluster service of a forced side must be stopped before it meets the nodes with quorum. In a split brain of two sites, the step tells its risk instead. */
 const joinsTwoClusters = (world: World, { kind }: Fault): boolean =>
-  ['partition', 'split', 'siteLinkLoss'].includes(kind) && hasTwoClusters(world);
+  ['partition', 'split', 'siteLinkLoss'].includes(kind) &&
+  hasTwoClusters(world) &&
+  Object.values(world.sites).every(({ failover }) => failover?.twoTruths?.until !== null);
 
 /** An administrator who follows the plan, and from `from` on also attends to warnings. No action is tried for `hopeless` topics. */
 class Protector {

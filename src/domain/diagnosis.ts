@@ -120,7 +120,8 @@ export type StorageObstacle =
       why: 'off' | 'dataLost' | 'noController' | 'noReservations' | 'takeover';
     }
   | PoolObstacle
-  | { kind: 'lun'; lun: LunId; why: 'lost' | 'offline' | 'maintenance' }
+  /** `owner`: the host that would have to bring it online, if that has no path to it. */
+  | { kind: 'lun'; lun: LunId; why: 'lost' | 'offline' | 'maintenance'; owner?: HostId }
   /** File and printer sharing is off on the network to the coordinator of a shared volume. */
   | { kind: 'fileSharing'; network: NetworkId }
   | { kind: 'notPresented'; lun: LunId }
@@ -201,7 +202,8 @@ export type Blocker =
       copyIn: SiteId | null;
       isAutomatic?: true;
     }
-  | { kind: 'siteFailover'; site: SiteId; to: SiteId }
+  /** `lacksHosts`: every host of the target is off or cut off. */
+  | { kind: 'siteFailover'; site: SiteId; to: SiteId; lacksHosts?: true }
   | { kind: 'notClustered'; host: Absent; startsWithHost: boolean }
   /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */
   | { kind: 'guestHung'; isClustered: boolean; resetAt: SimMs | null; onEsx?: true }
@@ -241,7 +243,7 @@ export type Blocker =
         | 'paused';
     }
   /** It has failed on `host`, which cannot start it. Another node could. */
-  | { kind: 'wrongOwner'; host: HostId; lacksMemory: boolean }
+  | { kind: 'wrongOwner'; host: HostId; lacksMemory: boolean; isPaused?: true }
   /** An administrator wanted it so. */
   | { kind: 'stopped'; state: 'off' | 'saved' | 'paused' | 'being created' }
   /** It moves because `leader`, which is on the same LUN, is being migrated. */
@@ -262,6 +264,8 @@ export const REMEDIES = ['startVm', 'resumeVm', 'resetVm'] as const;
 
 /** Unavailable virtual machines that have the same blocker. */
 export type Blocked = {
+  /** Each of these failed machines could start, but a host has too little memory for all that it owns. */
+  isCrowded?: true;
   vms: VmId[];
   blocker: Blocker;
   /** What would stop them on every host, once the blocker is gone. */

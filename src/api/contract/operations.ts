@@ -223,6 +223,9 @@ const reads = {
           description:
             'If quorum needs no node: those without any one of which virtual machines stay down, if several were found',
         }),
+        stopped: z.number().optional().meta({
+          description: 'How many virtual machines are stopped on purpose and need no room, if several are',
+        }),
         awaits: z.array(hostId).optional().meta({
           description: 'Hosts that are still booting, and without which the cluster could lose no node',
         }),

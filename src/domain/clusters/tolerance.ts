@@ -20,4 +20,6 @@ export type Tolerance = {
   isMoot?: true;
   /** Hosts that are still booting, and without which the cluster could lose no node. */
   awaits?: HostId[];
+  /** How many virtual machines were stopped on purpose, if several were. They need no room, so the cluster may tolerate more than usual. */
+  stopped?: number;
 };

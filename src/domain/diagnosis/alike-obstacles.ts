@@ -2,15 +2,18 @@
 import type { Obstacle } from '../diagnosis.ts';
 import type { LunId } from '../ids.ts';
 
-/** `luns`: all volumes of a pool that have it. `isLeast`: some machines need more. */
+/** `luns`: all volumes that are offline. `isLeast`: some machines need more. */
 export type Joined = { luns?: LunId[]; isLeast?: true };
+
+const isOffline = (it: Obstacle): it is Obstacle & { lun: LunId } =>
+  (it.kind === 'pool' && it.why === 'copies') || (it.kind === 'lun' && it.owner !== undefined);
 
 export const obstacleKey = (it: Obstacle): string =>
   JSON.stringify({
     ...it,
     ramMB: undefined,
     needMB: undefined,
-    ...(it.kind === 'pool' && it.why === 'copies' && { lun: undefined }),
+    ...(isOffline(it) && { lun: undefined }),
   });
 
 const needOf = (it: Obstacle): number => ('needMB' in it ? it.needMB : 0);
@@ -18,7 +21,7 @@ const needOf = (it: Obstacle): number => ('needMB' in it ? it.needMB : 0);
 /** For obstacles with the same key. */
 export const joinedObstacle = (all: readonly Obstacle[]): Obstacle & Joined => {
   const [least] = all.toSorted((a, b) => needOf(a) - needOf(b));
-  const luns = [...new Set(all.flatMap((it) => (it.kind === 'pool' ? it.lun : [])))].sort();
+  const luns = [...new Set(all.flatMap((it) => (isOffline(it) ? it.lun : [])))].sort();
   return {
     ...least,
     ...(luns.length > 1 && { luns }),

@@ -151,7 +151,7 @@ const countText = (cluster: Stopped, words: Words): string => {
   return sentences(`${name} ${lack}${why}.`, witnessText(cluster, words));
 };
 
-const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
+const moreNodesText = ({ stop, absent, sides, model, need }: Stopped): string => {
   if (stop.nodesShort === null || (model === 'DO' && sides.length > 0)) return '';
   const booting = absent.filter(({ why }) => why === 'booting');
   // R-206. Without a witness disk, it matters which node comes back, and the recovery plan names it.
@@ -162,7 +162,7 @@ const moreNodesText = ({ stop, absent, sides, model }: Stopped): string => {
     return `Quorum requires ${formatQuantity(stop.nodesShort, more)} besides ${booting.length === 1 ? 'the one that is' : 'those that are'} booting.`;
   return stop.nodesShort === 1
     ? 'Bringing one node back is enough for quorum.'
-    : `Quorum requires ${formatQuantity(stop.nodesShort, more)}.`;
+    : `${model !== 'NM' && sides.length === 0 && stop.nodesShort === need ? 'Without the witness, quorum' : 'Quorum'} requires ${formatQuantity(stop.nodesShort, more)}.`;
 };
 
 const ofVotes = (cluster: Stopped, words: Words): Explanation => {

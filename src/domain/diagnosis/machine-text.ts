@@ -293,7 +293,7 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
       };
     case 'wrongOwner':
       return {
-        reason: `${subject} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${blocker.lacksMemory ? `${one.has} too little free memory for` : `${one.cannot} start`} ${v.them}.`,
+        reason: `${subject} ${v.is} in the Failed state on ${nameOf(blocker.host)}, which ${blocker.lacksMemory ? `${one.has} too little free memory for` : `${blocker.isPaused ? `${one.is} paused and ` : ''}${one.cannot} start`} ${v.them}.`,
         next: `Move ${v.them} to another node.`,
       };
     case 'idle':
@@ -374,6 +374,11 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
     };
   }
   if (words.isPast) return { ...told, next: '' };
+  if (blocked.isCrowded)
+    return {
+      reason: `${mentionOf(vms, words).subject} are still in the Failed state, and there is too little memory to start all of them where they are.`,
+      next: '',
+    };
   if (blocker.kind !== 'idle')
     return {
       ...told,

@@ -74,7 +74,7 @@ const ofPaths = ({ networks }: Of<'noPath'>, { disks, where, h, words }: Subject
   };
 };
 
-const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation => {
+const ofStorage = (obstacle: StorageObstacle & Joined, subjects: Subjects): Explanation => {
   if (obstacle.kind === 'array') return explainArray(obstacle, subjects.words);
   if (obstacle.kind === 'pool') return explainPool(obstacle, subjects.words);
   if (obstacle.kind === 'noPath') return ofPaths(obstacle, subjects);
@@ -100,6 +100,14 @@ const ofStorage = (obstacle: StorageObstacle, subjects: Subjects): Explanation =
       reason: `the shared volume ${lun}${needed(',')} ${one.is} in maintenance mode.`,
       next: `Turn off maintenance for ${lun}.`,
     };
+  if (obstacle.owner) {
+    const luns = obstacle.luns ?? [obstacle.lun];
+    const [names, { is, its, them }] = [namesOf(luns, words), verbsFor(luns.length, words)];
+    return {
+      reason: `${names}${needed(',')} ${is} offline, and ${its} owner ${words.nameOf(obstacle.owner)} ${one.has} no path to ${them}.`,
+      next: `Restore the path, then bring ${names} online.`,
+    };
+  }
   return obstacle.why === 'lost'
     ? {
         reason: `no host ${one.can} reach ${lun}${needed('')}.`,

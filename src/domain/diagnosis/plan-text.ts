@@ -289,7 +289,8 @@ const backText = (plan: WholePlan, words: Words): string => {
   const [interrupted, back] = [plan.interrupted, plan.back].map((vms) =>
     vms.filter((vm) => !unnoticed.has(vm)),
   );
-  const within = `within ${aboutText((servedAt > at ? servedAt : plan.backAt) - at)}`;
+  const firstBackAt = awaited.length > 0 && interrupted.length > 0 ? plan.firstBackAt : null;
+  const within = `within ${aboutText((firstBackAt ?? (servedAt > at ? servedAt : plan.backAt)) - at)}`;
   const anyway =
     protection.steps.length > 0 ? `${within}, with or without the plan` : `automatically ${within}`;
   // The last machine may be back no sooner, but one that only lacks a connection continues at once.
@@ -304,8 +305,10 @@ const backText = (plan: WholePlan, words: Words): string => {
   const who = `${awaited.length > 2 && isAll ? 'All ' : ''}${machinesText(awaited, words)}`;
   return sentences(
     `${who} will be back ${when}.`,
-    interrupted.length > 0 &&
-      `Before then, ${machinesText(interrupted, words, true)} will also be interrupted.`,
+    firstBackAt !== null
+      ? 'The update will interrupt more virtual machines.'
+      : interrupted.length > 0 &&
+          `Before then, ${machinesText(interrupted, words, true)} will also be interrupted.`,
   );
 };
 
@@ -443,7 +446,7 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
     isRestored &&
-      `Protection will be restored${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
+      `${protection.isAway ? 'The warnings will end' : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(

@@ -38,6 +38,9 @@ export const copiesNext = ({ copies }: Blocked, next: string, words: Words): str
     ? `Fail over to the copies of ${machinesText(copies.vms, words)} in ${words.nameOf(copies.to)}, which loses ${lossText(copies)}. Otherwise, ${lowered(next)}`
     : next;
 
+export const noTargetText = (site: string): string =>
+  `Every host in ${site}, the target of the failover, is off or cut off.`;
+
 export const explainFailover = (
   { site, to }: Extract<Blocker, { kind: 'siteFailover' }>,
   { subject, v, nameOf }: Context,

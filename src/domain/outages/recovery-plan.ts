@@ -68,6 +68,8 @@ export type RecoveryPlan = {
   backAt: SimMs;
   /** When the last outage ends. Between then and `backAt`, virtual machines only pause for live migrations. */
   servedAt: SimMs;
+  /** During a rolling update, which goes on to interrupt others: when those that are down now have each been back once. */
+  firstBackAt: SimMs | null;
   /** Of those in `back`, the ones that are down now although nobody wanted that, and the ones that are still available. */
   awaited: VmId[];
   interrupted: VmId[];
@@ -107,6 +109,8 @@ export type Protection = {
   isNearThreshold: boolean;
   /** The last warning to end is that of a replica, which can take hours. */
   endsWithReplicas: boolean;
+  /** The machines run in the other site, which may have less to spare although it has no warning. */
+  isAway?: boolean;
   /** The virtual machines that are unavailable for a while although they are back by then, as in a failback. */
   disturbed: VmId[];
   /** Its steps also bring virtual machines back sooner, or keep them up. */

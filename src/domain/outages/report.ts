@@ -3,7 +3,7 @@ import type { Change } from '../runs/changes.ts';
 import type { Pair } from '../runs/comparison.ts';
 import type { Blocker, ClusterDiagnosis } from '../diagnosis.ts';
 import type { Fact } from '../facts.ts';
-import type { FactId, VmId } from '../ids.ts';
+import type { FactId, VmId, ClusterId } from '../ids.ts';
 import type { ExplainedOutage } from '../records/outages.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
@@ -91,6 +91,8 @@ export type Harm = Weighed &
  * down already when the first of these hit them too.
  */
 export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size' | 'early'> & {
+  /** How many of its machines failed more than once. */
+  repeated: number;
   /** If two only came together: the machines that each keeps down, the most first. */
   parts: NonNullable<Harm['parts']>;
   /** One clause for all causes, if they are the same fault on different hosts, or a fault during planned work. */
@@ -131,6 +133,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first: what is still down, the lost work, and the three failures with the most downtime. */
   harms: Harm[];
   tangles: Tangle[];
+  /** The times in which a cluster was stopped while its machines were down. `missing`: the hosts and the witness that it lacked. */
+  stops: { cluster: ClusterId; name: string; from: SimMs; to: SimMs | null; missing: string[] }[];
   /** How many machines are down at the end, without those in the pause of a live migration. */
   down: number;
   /** How many of those are running without a link. */

@@ -204,7 +204,11 @@ const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] => {
   return BAR_KINDS.flatMap((kind) => bars.filter((it) => it.kind === kind));
 };
 
-const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spans }: Row): string => {
+const resultOf = (
+  group: ChronicleLane['group'],
+  { spans, members, outages = spans }: Row,
+  now: SimMs,
+): string => {
   if (group === 'Broken')
     return spans.some(lasts) ? 'Not repaired' : spans.find(({ pending }) => pending)?.pending || '';
 
@@ -215,7 +219,9 @@ const resultOf = (group: ChronicleLane['group'], { spans, members, outages = spa
   if (members > 1 && degraded > 0 && outages.length === 0) return `${formatCount(degraded)} degraded`;
   const worstMs = outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0);
   if (degraded > 0 && outages.length === 0) return 'Degraded';
-  if (members > 1 && degraded > 0) return `${formatCount(degraded)} still degraded`;
+
+  if (members > 1 && spans.some(({ from, to }) => to === null && now - from > 2 * worstMs))
+    return `${formatCount(degraded)} still degraded`;
   return outages.length === 0 ? `${members > 1 ? 'Were' : 'Was'} degraded` : formatDuration(worstMs);
 };
 
@@ -249,7 +255,7 @@ const lanesIn = (
     group,
     name: row.name,
     bars: barsOf(row, now),
-    result: resultOf(group, row),
+    result: resultOf(group, row, now),
     isOpen: row.spans.some(lasts),
   }));
 };

@@ -22,6 +22,7 @@ import type { ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
 import { arrayObstacle } from './arrays.ts';
 import { poolObstacle } from './pools.ts';
+import { diskOf } from '../cluster/resources/resource.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -51,6 +52,15 @@ export const pathObstacle = (world: ReadWorld, host: HostId, id: LunId): Storage
     : { kind: 'noPath', networks: networksToRepair(world, host) };
 };
 
+/** The host on which a shared volume rests offline. Null while it is mounted, or the cluster is working on it. */
+export const offlineOwner = (world: ReadWorld, id: LunId): HostId | null => {
+  const { kind, mountedOn } = world.luns[id];
+  const disk = kind === 'csv' && mountedOn === null ? diskOf(world, id) : null;
+  const group = disk && world.groups[world.resources[disk].group];
+  const host = group?.owner && group.work.kind === 'none' ? world.nodes[group.owner].host : null;
+  return host && world.hosts[host].power.kind === 'on' ? host : null;
+};
+
 /** A shared volume can be redirected, and goes offline with its coordinator. Any other disk is reserved by its owner. */
 const diskObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacle | null => {
   const lun = world.luns[id];
@@ -62,7 +72,9 @@ const diskObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacl
   const isReserved = lun.cluster !== null && lun.kind !== 'cluster-file-system' && lun.kind !== 'smb';
   if (isReserved && !canReserve(world, lun, host))
     return { kind: 'array', array: lun.array, why: 'noReservations' };
-  return how === 'lost' ? { kind: 'lun', lun: id, why: 'offline' } : null;
+  if (how !== 'lost') return null;
+  const owner = offlineOwner(world, id);
+  return { kind: 'lun', lun: id, why: 'offline', ...(owner && !hasPathTo(world, owner, lun) && { owner }) };
 };
 
 export const storageObstacle = (world: ReadWorld, vm: Machine, host: HostId): StorageObstacle | null => {
@@ -122,6 +134,10 @@ const ORDER: readonly Obstacle['kind'][] = [
   'savedState',
 ];
 
+/** Only a host with a path finds a shared volume offline. */
+const rankOf = (it: Obstacle): number =>
+  it.kind === 'lun' && it.why === 'offline' ? ORDER.indexOf('fileSharing') + 0.5 : ORDER.indexOf(it.kind);
+
 const roomOf = (obstacle: Obstacle): number => (obstacle.kind === 'memory' ? obstacle.freeMB : 0);
 
 /** Returns the obstacle of the host that comes closest, or null if one of the hosts has none. */
@@ -134,9 +150,7 @@ export const obstructedOn = (world: ReadWorld, vm: Machine, hosts: readonly Host
   }
   found.sort(
     ({ obstacle: a, host: one }, { obstacle: b, host: other }) =>
-      ORDER.indexOf(b.kind) - ORDER.indexOf(a.kind) ||
-      roomOf(b) - roomOf(a) ||
-      numberOf(one) - numberOf(other),
+      rankOf(b) - rankOf(a) || roomOf(b) - roomOf(a) || numberOf(one) - numberOf(other),
   );
   const [{ obstacle }] = found;
   const alike = found.filter((one) => one.obstacle.kind === obstacle.kind).map(({ host }) => host);

@@ -44,6 +44,7 @@ import {
 import type { Outage } from '../outages/outage.ts';
 import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
 import { wordsOf } from '../words.ts';
+import { sumOf } from '../../format/numbers.ts';
 
 /** The letters that fit into the two lines below the first. */
 const DETAIL = 230;
@@ -87,7 +88,16 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
     first.told?.blocker.kind === 'unmonitored' &&
     waiting.length > 0 &&
     `${formatQuantity(waiting.flatMap(({ vms }) => vms).length, 'more is', 'more are')} waiting for ${namesOf([...new Set(waiting.flatMap(({ hosts }) => hosts))], words)}.`;
-  return { text: sentences(first.reason, first.next, rest), told: [first] };
+  // The step of the first reason must not seem to bring back all.
+  const untold = sumOf(others, ({ told }) => told?.vms.length ?? 0);
+  const more =
+    first.next !== '' &&
+    untold > 0 &&
+    `That does not cover ${formatCount(untold)} of the unavailable machines.`;
+  return {
+    text: sentences(first.reason, first.next, rest || (first.told?.blocker.kind === 'idle' && more)),
+    told: [first],
+  };
 };
 
 /** These keep users from reaching virtual machines, or machines from starting, so they are not why one restarts. */

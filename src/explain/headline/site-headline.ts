@@ -10,6 +10,7 @@ import type { Trouble } from '../problems/trouble.ts';
 import { wordsOf } from '../words.ts';
 import { losesAnything, lossText } from '../../domain/replication/loss.ts';
 import { isHandOver } from '../../domain/sites/failover.ts';
+import { noTargetText } from '../../domain/diagnosis/site-text.ts';
 
 const OUTCOME_SHOWN_MS = 30 * MINUTE;
 const GOOD_NEWS_MS = 10 * SECOND;
@@ -46,6 +47,12 @@ export const withFailover = (
     );
     if (isStuck)
       return { ...usual, detail: sentences(usual.detail, `The failover to ${to} is running.`, detail) };
+    if (state.diagnosis.machines.some(({ blocker }) => blocker.kind === 'siteFailover' && blocker.lacksHosts))
+      return {
+        tone: 'error',
+        sentence: noTargetText(to),
+        detail: sentences('No virtual machine can start there until one is back.', detail),
+      };
     const newer = problems.find(
       ({ remedy, since }) => remedy?.name === 'healFault' && (since ?? 0) > failover.startedAt,
     );

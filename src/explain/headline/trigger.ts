@@ -113,6 +113,11 @@ const ofStopped = ({ stop, absent }: Stopped, outage: Began, state: DatacenterSt
     return loss && (why === 'noPower' || (isBackSoon(why) && loss.at >= outage.since)) ? loss.id : [];
   });
   const causes = losses.length === absent.length ? causesAt(losses, state) : [];
+  // A node whose service is restarting is not absent, but its loss is what stopped the cluster.
+  if (
+    outage.causes.some(({ id, fault }) => fault === 'clusterServiceKill' && causes.every((it) => it.id < id))
+  )
+    return [];
   // A host that had lost power before its whole site did has added nothing.
   const isCovered = ({ fault, ids: { host } }: Cause) =>
     fault === 'nodePowerLoss' &&

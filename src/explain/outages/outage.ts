@@ -2,9 +2,9 @@
 import type { Cause } from '../../domain/outages/causes.ts';
 import { heartbeatsText } from '../../domain/diagnosis/machine-text.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
-import type { HostId, NodeId, VmId } from '../../domain/ids.ts';
+import type { HostId, NodeId, VmId, ClusterId } from '../../domain/ids.ts';
 import type { Incident } from '../../domain/outages/incidents.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import { clusterHealthIn } from '../../store/cluster-health.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
@@ -130,8 +130,17 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
           facts,
         )
       : [...because, ...laterBlows(hit, begins, state)];
+  const clusters = new Set(
+    hit.map((vm) => tables.hosts.get(tables.vms.get(vm)?.lastHost ?? 'host:0')?.cluster),
+  );
+  const concerns = (cluster?: ClusterId | null) => hit.length === 0 || clusters.has(cluster);
+  // A node that is lost later without a machine has no part in the outage, unless the cluster stops.
+  const isPart =
+    loss &&
+    concerns(tables.hosts.get(loss.ids.host!)?.cluster) &&
+    (hit.length === 0 || loss.at - begins < MINUTE || hasStartedAgain(facts, begins));
   const causes = causesAt(
-    loss && (isDeciding || (open.length === 0 && hit.length !== 1)) ? [...blows, loss.id] : blows,
+    loss && (isDeciding || (isPart && open.length === 0 && hit.length !== 1)) ? [...blows, loss.id] : blows,
     state,
   );
   const all = open.length > 0 && open.length < hit.length ? causesAt([...because, ...blows], state) : [];
@@ -152,10 +161,11 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
     quorum: isDeciding
       ? heartbeatsText(nameOfIn(tables)(lostNode), watchersOf(lostNode, tables), {})
       : decision &&
+          concerns(decision.ids.cluster) &&
           !(host !== null && tables.hosts.get(host)?.esx) &&
           (host !== null ||
             decision.kind !== 'quorumKept' ||
-            causes.some(({ fault }) => !OF_STORAGE.has(fault)))
+            causes.some(({ fault, ids }) => !OF_STORAGE.has(fault) && !ids.vm))
         ? quorumText(decision, state)
         : '',
     causes,

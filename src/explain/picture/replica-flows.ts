@@ -28,7 +28,7 @@ const rankOf = ({ replica }: Vm, { hosts }: Tables): number => {
   const { mode, health, trouble, firstCopy } = replica!;
   if (mode === 'Replica') return trouble === 'twoCopies' ? 1 : trouble === 'removed' ? 2 : 3;
   if (health === 'Critical') return 0;
-  if (health === 'Normal') return hosts.get(replica!.host)?.power.kind === 'off' ? 6 : 7;
+  if (health === 'Normal') return (hosts.get(replica!.host)?.power.kind ?? 'on') === 'on' ? 7 : 6;
   if (firstCopy?.step === 'exported') return 4;
   return trouble === 'firstCopy' || trouble === 'resynchronizing' ? 5 : 4;
 };

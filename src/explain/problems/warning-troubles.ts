@@ -39,6 +39,12 @@ const weightOf = (
   { at, diagnosis }: DatacenterState,
 ): Partial<Trouble> => ({
   isOfReplica: true,
+  // Late cycles matter little beside a replica that gets none.
+  ...(why === 'missed' &&
+    diagnosis.warnings.some((it) => it.kind === 'replica' && it.why !== why) && {
+      severity: 'note',
+      since: null,
+    }),
   ...(why === 'twoCopies' && !isStuck(diagnosis) && { isGrave: true }),
   ...((why === 'old' || missingDisks !== undefined || at - (lastCopyAt ?? at) > HOUR) && { isPinned: true }),
 });

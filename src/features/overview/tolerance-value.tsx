@@ -19,10 +19,11 @@ type Props = { cluster: ClusterHealth };
 /** `isDown`: some of its machines are. */
 type NoteProps = Props & Tolerance & { isDown: boolean };
 
-function Note({ cluster, nodes, limit, needed, neededByVms, awaits, isDown }: NoteProps) {
+function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isDown }: NoteProps) {
   const nameOf = useNameOf();
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (awaits) return `once ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
+  if (stopped) return `with ${stopped} machines stopped`;
   if (limit === null) return 'or more';
   if (nodes !== 0 && limit.keepsQuorum) return `losing ${limit.hosts.length} leaves machines down`;
   if (nodes !== 0) return cluster.members < cluster.nodes && <>limited by {quorum}</>;

@@ -13,7 +13,7 @@ import {
   BRIEF_MS,
 } from './head-phrases.ts';
 import { serviceOutageText, longerServiceText } from './head-services.ts';
-import { clauses } from '../../domain/diagnosis/wording.ts';
+import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 
 export const plannedHead = (report: Report): Worst => {
   const planned = report.planned!;
@@ -47,11 +47,13 @@ const ofSurvived = (report: Report): Worst => {
   if (nextLoss?.why && !risk && (open || report.starting.length === 0))
     return told(`, but ${nextLoss.result}`, [nextLoss], `That is because ${nextLoss.why}.`);
   if (open) return told(`, but ${open.state}`, [open]);
+  const warning = report.unprotected.at(0);
   const texts = [...new Set(pastFaults.map(({ text }) => text))];
   if (texts.length === 0)
     return told(
       '',
       [],
+      !risk && !nextLoss && report.absent.length === 0 && warning && sentences(warning.title, warning.detail),
       !planned && machines.length > 0 && `Live migration moved ${who(machines.map(({ name }) => name))}.`,
     );
   const past = pastFaults.length === 1 ? pastFaultText(pastFaults[0]) : clauses(texts);

@@ -6,6 +6,7 @@ import { lossText } from '../../domain/replication/loss.ts';
 import { formatDuration, formatQuantity, formatCount } from '../../format/format.ts';
 import { is, countOf, who, LONGEST_CAUSES, fewOf, sentence, minuteOf, type Text } from './head-phrases.ts';
 import { MINUTE } from '../../domain/units.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 const partText = ({ names, cause }: Pick<Harm, 'names' | 'cause'>): string =>
   `${fewOf(names)} after ${cause}`;
@@ -14,6 +15,8 @@ export const harmText = (harm: Harm, all?: number): string => {
   const { importance, names, ms, cause, missingDisks, back = 0 } = harm;
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
+  if (harm.parts?.every((it) => it.cause === harm.parts![0].cause && it.names.length === 1))
+    return `${listed(names)} are still down, each after ${harm.parts[0].cause}`;
   if (harm.parts) return `${subject} are still down: ${clauses(harm.parts.map(partText))}`;
   if (importance === 'stillDown' && back > 0)
     return cause.length > LONGEST_CAUSES / 2
@@ -62,6 +65,10 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
     cause: fits ? chain : (main?.text ?? `a series of ${causes.length} events`),
     causes: [...events, ...causes.map(({ event }) => event)],
     background: sentences(
+      !isOpen &&
+        fits &&
+        tangle.repeated > 0 &&
+        `Of these machines, ${formatCount(tangle.repeated)} went down more than once.`,
       !fits &&
         causes.length <= 4 &&
         sentence(

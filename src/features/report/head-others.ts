@@ -10,6 +10,8 @@ import {
   type Item,
   type Worst,
   BRIEF_MS,
+  stopsText,
+  stopsDuring,
 } from './head-phrases.ts';
 import { firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
 import { degradedText, ownOutagesIn, longerServiceText } from './head-services.ts';
@@ -20,29 +22,37 @@ const MOST_FAULTS = 2;
 /** Beside a failure, a harmless fault is told only if it lasted longer. */
 const LONG_MS = 10 * MINUTE;
 
-const ofHarm = (harm: Harm, report: Report, worst: Worst): Item => {
+const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
   const { names, cause, setbacks, at, size, causes } = harm;
   const blow = cause && names.length > 1 && setbacks?.find(({ isOfLongest }) => isOfLongest);
   const text = `${harmText(harm, names.length === report.vms ? report.vms : 0)}${blow ? `, and then ${blow.text}` : ''} (from ${minuteOf(report, at)}).`;
   // A far larger outage shares the headline with what is still down, or with that of one machine.
   const isLarger = worst.harm
     ? worst.harm.isOpen
-      ? names.length >= report.down && cause !== worst.harm.cause && size > worst.harm.ms * report.down
+      ? names.length >= report.down &&
+        cause !== worst.harm.cause &&
+        size > worst.harm.ms * (report.down + (worst.harm.back ?? 0))
       : worst.harm.names.length === 1 && names.length > 2
     : worst.about.includes(report.stopped) && report.stopped?.back === 0 && names.length >= report.down;
-  return {
-    about: harm,
-    text: sentences(
-      text,
-      earlyText(harm),
-      !worst.harm?.isOpen && causes.includes(report.delay?.event ?? -1) && delayText(report),
-    ),
-    asHeadline:
-      isLarger &&
-      report.harms.every((it) => it.isOpen || it.event === worst.harm?.event || it.size <= size) &&
-      !blow &&
-      `In another outage, ${harmText(harm)}.`,
-  };
+  const stops = stopsDuring(report, harm).filter(
+    (it) => !worst.harm || !stopsDuring(report, worst.harm).includes(it),
+  );
+  const why = sentences(
+    names.length > 1 && stops.length > 0 && stopsText(report, stops),
+    !worst.harm?.isOpen && causes.includes(report.delay?.event ?? -1) && delayText(report),
+  );
+  return [
+    {
+      about: harm,
+      text: sentences(text, earlyText(harm)),
+      asHeadline:
+        isLarger &&
+        report.harms.every((it) => it.isOpen || it.event === worst.harm?.event || it.size <= size) &&
+        !blow &&
+        `In another outage, ${harmText(harm)}.`,
+    },
+    { about: harm, text: why },
+  ];
 };
 
 export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): Item[] => {
@@ -51,14 +61,14 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     .filter(
       (it) =>
         !it.isMinor &&
-        (it.isSite || !worst.harm || ((it.ms ?? 0) > LONG_MS && !worst.harm.isOpen)) &&
+        (it.isSite || !worst.harm || ((it.ms ?? Infinity) > LONG_MS && !worst.harm.isOpen)) &&
         !worst.about.includes(it) &&
         !isNamedIn([...harms, ...report.harms], it.event) &&
         it.text !== freeze?.cause,
     )
     .sort((a, b) => Number(b.isSite) - Number(a.isSite));
   return [
-    ...harms.map((it) => ofHarm(it, report, worst)),
+    ...harms.flatMap((it) => ofHarm(it, report, worst)),
     {
       about: planned,
       isAside: report.down > 2 && planned !== null && planned.ms < BRIEF_MS,

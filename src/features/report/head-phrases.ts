@@ -71,6 +71,18 @@ export const sentence = (clause: string): string => clause && `${capitalized(cla
 export const delayText = (report: Report): string | null =>
   report.delay && `From ${minuteOf(report, report.delay.from)} on, ${report.delay.text}.`;
 
+export const stopsDuring = ({ stops }: Report, { at, ms, isOpen }: Harm): Report['stops'] =>
+  stops.filter(({ from }) => at - MINUTE <= from && (isOpen || from <= at + ms));
+
+/** For the stops of the first cluster among these. */
+export const stopsText = (report: Report, stops: Report['stops']): string => {
+  const [{ cluster, name, from, missing }] = stops;
+  const own = stops.filter((it) => it.cluster === cluster);
+  const { to } = own.at(-1)!;
+  const when = own.length > 1 ? `${own.length === 2 ? 'twice' : `${own.length} times`}, first at` : 'at';
+  return `The whole cluster ${name} stopped ${when} ${minuteOf(report, from)}${missing.length > 1 ? `, with ${listed(missing, 4)} unavailable` : ''}${to === null ? '' : `, and was back ${own.length > 1 ? `at ${minuteOf(report, to)}` : `${formatDuration(to - from)} later`}`}.`;
+};
+
 export const frozenText = ({ frozen }: Report): string =>
   `${frozen.length === 2 ? listed(frozen) : who(frozen)} ${is(frozen)} frozen, waiting for storage.`;
 

@@ -11,6 +11,7 @@ import {
   type Worst,
   who,
   LONGEST_HEADLINE,
+  shortened,
 } from './head-phrases.ts';
 import { clauses, firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesNow } from './head-services.ts';
@@ -76,7 +77,7 @@ export const presentOf = (report: Report, worst: Worst): Item[] => {
       about: frozen,
       text:
         (frozen.length > down ? firstSentence(blocker) !== firstSentence(whyFrozen) : !blocker) &&
-        firstSentence(whyFrozen),
+        shortened(whyFrozen),
     },
     {
       about: stopped,

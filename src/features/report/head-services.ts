@@ -4,7 +4,7 @@ import { minuteOf, is, sentence, type Text, type Item, type Worst } from './head
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 
 const MOST_SERVICES = 4;
 
@@ -57,6 +57,9 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
   const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects));
   const cause = degraded?.isOpen && down === 0 && degraded.cause;
   const text = sentences(
+    down > 0 &&
+      report.withoutService + open.length + degradedNow.length + frozen.length === 0 &&
+      'All services are available.',
     missed.length > 0 && `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}.`,
     reconnecting.length > 0 &&
       `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
@@ -79,6 +82,15 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
       text: first && `${listed(theirs, 3)} failed at ${minuteOf(report, first.from)}, when ${first.cause}.`,
     },
     { about: degradedNow, text: rest, isAside: open.length > 0 },
+    {
+      about: degradedNow,
+      text:
+        down > 0 &&
+        open.length === 0 &&
+        degraded?.isOpen &&
+        degraded.cause &&
+        `${listed(degraded.names, 3)} ${is(degraded.names)} affected because ${degraded.cause}.`,
+    },
   ];
 };
 
@@ -90,5 +102,8 @@ export const longerServiceText = ({ services }: Report, { at, ms }: Pick<Harm, '
   const worst = longer.at(0);
   if (!worst?.reconnects || worst.ms > ms + 2.5 * MINUTE) return null;
   const names = namesIn(longer.filter((it) => worst.ms - it.ms < SECOND / 2));
-  return `${capitalized(named(names))} ${names.length > 1 ? 'were' : 'was'} down for ${formatDuration(worst.ms)}, including the time to reconnect.`;
+  const length = `${formatDuration(worst.ms)}, including the time to reconnect`;
+  return services.length > names.length
+    ? `Users waited longest for ${listed(names, 3)}: ${length}.`
+    : `Users were without ${named(names)} for ${length}.`;
 };

@@ -13,6 +13,8 @@ import {
   type Worst,
   isNamedIn,
   sentence,
+  stopsDuring,
+  stopsText,
 } from './head-phrases.ts';
 import { longerServiceText, ownOutagesIn } from './head-services.ts';
 import { calmHead, plannedHead } from './calm-head.ts';
@@ -21,6 +23,14 @@ import { harmText, twinsText, mixedText, earlyText } from './harm-text.ts';
 import { clauses } from '../../domain/diagnosis/wording.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { FactId } from '../../domain/ids.ts';
+
+/** The blocker tells a stop that lasts. */
+const stopIn = (harm: Harm, report: Report) => {
+  const stops = stopsDuring(report, harm);
+  return stops.length === 0 || (report.blocker && stops.at(-1)!.to === null)
+    ? []
+    : [{ at: stops[0].from, text: stopsText(report, stops) }];
+};
 
 /** What happened during the outages of a harm, in order. */
 const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): string[] =>
@@ -35,6 +45,7 @@ const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): st
         at,
         text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt && report.openFaults.every((it) => it.text !== `${text} again`) ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}${lostMemory > 0 ? `, and ${formatQuantity(lostMemory, 'machine')} lost unsaved work` : ''}.`,
       })),
+    ...stopIn(harm, report),
     ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
     ...(report.delay && harm.causes.includes(report.delay.event) && !(harm.isOpen && report.blocker)
       ? [
@@ -75,7 +86,8 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
     !stopped &&
     head.setbacks?.find(
       ({ isOfLongest, event }) =>
-        isOfLongest && openFaults.some((it, i) => it.event === event && (repair !== null || i === 0)),
+        isOfLongest &&
+        openFaults.some((it, i) => it.event === event && (repair !== null || i === 0 || it.isSite)),
     );
   const failed = lasting ? withSetback(head, lasting) : head;
   const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < 0.7 * LONGEST_CAUSES;
@@ -107,7 +119,11 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       !head.back &&
         returned > 0 &&
         `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
-      ...courseOf(failed, repair ?? (blocker ? null : head.repair), report),
+      ...courseOf(
+        failed,
+        blocker || (repair && repair.at > (head.repair?.at ?? 0)) ? repair : head.repair,
+        report,
+      ),
       lasting &&
         repair &&
         repair.at < lasting.at &&
@@ -127,9 +143,12 @@ const areTwins = (head: Harm, other: Harm): boolean =>
   `${other.cause}${head.cause}`.length < 1.5 * LONGEST_CAUSES &&
   Math.min(other.names.length, head.names.length) > 1;
 
-const returnText = ({ names, moved, repair, isAutomatic }: Harm, { down, frozenBefore }: Report): Text =>
+const returnText = (
+  { names, moved, repair, isAutomatic }: Harm,
+  { down, frozenBefore, risk, stops }: Report,
+): Text =>
   isAutomatic &&
-  `${names.length === 1 ? names[0] : down > 0 || frozenBefore ? `The ${formatCount(names.length)} machines` : 'The machines'} ${moved === 'restarted' && !repair ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+  `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
 
 const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
   const [head, next] = [harms[0], harms.at(1)];
@@ -157,6 +176,7 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
           ),
         ),
         twice.length > 0 && `${who(twice)} ${twice.length > 1 ? 'were' : 'was'} hit both times.`,
+        report.stops.length > 0 && stopsText(report, report.stops),
         head.isAutomatic && next.isAutomatic && 'Both times, the machines came back automatically.',
         delayText(report),
         longerServiceText(report, next.ms > head.ms ? next : head),

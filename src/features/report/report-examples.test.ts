@@ -316,7 +316,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(100 * SECOND, { kind: 'nodePowerLoss', host: 'host:1' }),
     ],
     HOUR,
-    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* without HVNODE01 and its witness/,
+    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* HVNODE01 and the witness were both unavailable/,
   ],
   [
     'an array that fails during a failover',
@@ -414,7 +414,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       { ...REPAIR, at: 31 * MINUTE },
     ],
     HOUR,
-    /already off\. The power supply of HVNODE02 was repaired at 08:28/,
+    /already off\. The whole cluster [^.]*\. The power supply of HVNODE02 was repaired at 08:28/,
   ],
   [
     'a site failover that loses its target',

@@ -168,7 +168,9 @@ it('given a witness that stayed offline after a repair, then the stop of the clu
     ],
     HOUR,
   );
-  expect(report.chronicle.marks.map(({ note }) => note)).toContain('It was without NODE1 and its witness.');
+  expect(report.chronicle.marks.map(({ note }) => note)).toContain(
+    'NODE1 and the witness were both unavailable.',
+  );
 });
 
 it('given that the array fails after the network, then the machines are not said to be running', () => {
@@ -262,4 +264,37 @@ it('given two hosts without power, then they share a task', () => {
     HOUR,
   );
   expect(text.toDo).toBe('Restore power to HVNODE02 and HVNODE03.');
+});
+
+it('given a second lost node of three, then the lead has the stop of the cluster and both nodes', () => {
+  const { text } = pageOf(
+    'r2-shared-volumes',
+    [POWER_LOSS, fault(20 * MINUTE, { kind: 'blueScreen', host: 'host:3' })],
+    40 * MINUTE,
+  );
+  expect(text.lead.join(' ')).toMatch(
+    /R2CLUSTER01 stopped at 08:20, with R2NODE02 and R2NODE03 unavailable, and was back [56] min/,
+  );
+});
+
+it('given planned downtime in the headline, then the first figure is about it too', () => {
+  const { text } = pageOf(
+    'cloud-witness',
+    [POWER_LOSS, { at: 20 * MINUTE, name: 'shutDownHost', args: { host: 'host:1' } }],
+    60 * MINUTE,
+  );
+  expect(text.figures[0]).toMatchObject({ value: '40 min' });
+});
+
+it('given stale replicas and an unrelated fault, then the resynchronization does not wait for that', () => {
+  const { text } = pageOf(
+    'replica',
+    [
+      POWER_LOSS,
+      REPAIR,
+      fault(28 * MINUTE, { kind: 'controllerFailover', array: 'array:1', controller: 'A' }),
+    ],
+    30 * MINUTE,
+  );
+  expect(text.toDo).toMatch(/^Resynchronize the replicas and replace/);
 });

@@ -13,6 +13,8 @@ import { type Item, LONGEST_HEADLINE } from './head-phrases.ts';
 /** The lists have the most important sentence first. `asides`: those of the rows that a full page leaves out first. */
 export type Head = {
   headline: string;
+  /** The headline is about planned downtime. */
+  isPlanned: boolean;
   lead: string[];
   now: string[];
   toDo: string;
@@ -20,13 +22,17 @@ export type Head = {
   asides: string[];
 };
 
+/** An explanation stays with its fact. */
+const isGrave = ({ about }: Item, all: readonly Item[]): boolean =>
+  all.some((it) => it.about === about && it.asHeadline);
+
 export const headOf = (report: Report): Head => {
   const harms = joined(report);
   const worst = worstOf(report, harms);
   const [now, others] = [presentOf(report, worst), othersOf(report, harms, worst)].map((all) =>
     all
       .filter(({ about, text }) => text && !worst.about.includes(about))
-      .sort((a, b) => Number(!a.asHeadline) - Number(!b.asHeadline)),
+      .sort((a, b) => Number(isGrave(b, all)) - Number(isGrave(a, all))),
   );
   const second = [...now, ...others].find(
     ({ asHeadline }) => asHeadline && `${worst.headline}${asHeadline}`.length < LONGEST_HEADLINE,
@@ -34,6 +40,7 @@ export const headOf = (report: Report): Head => {
   const textsOf = (all: readonly Item[]) => all.flatMap((it) => (it !== second && it.text) || []);
   return {
     headline: sentences(worst.headline, second?.asHeadline),
+    isPlanned: [report.stopped, report.planned].some((it) => it === worst.about[0]),
     lead: [
       ...worst.lead,
       !report.isFaithful && 'This version replays the history differently than it first ran.',

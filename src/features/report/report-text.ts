@@ -24,9 +24,9 @@ const DATE = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UT
 const lengthText = ({ ms, isOpen }: NonNullable<Report['longestOutage']>): string =>
   (isOpen ? formatElapsed : formatDuration)(ms);
 
-/** A machine that was stopped on purpose must not hide a failure. */
-const failureFigure = ({ longestOutage: all, longestFailure: failure, harms }: Report): Figure | null =>
-  all?.planned && failure && failure.ms > LONGEST_PAUSE_MS && harms[0].names.length >= all.names.length
+/** A machine that was stopped on purpose must not hide the failure of the headline. */
+const failureFigure = ({ longestOutage: all, longestFailure: failure }: Report): Figure | null =>
+  all?.planned && failure && failure.ms > LONGEST_PAUSE_MS
     ? {
         label: failure.isOpen ? 'Longest failure so far' : 'Longest failure of a machine',
         value: lengthText(failure),
@@ -148,28 +148,31 @@ const costFigure = (
   };
 };
 
-export const reportText = (report: Report, cost: PeriodCost): ReportText => ({
-  ...headOf(report),
-  period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${minuteOf(report, 0)} to ${minuteOf(report, report.to)}`,
+export const reportText = (report: Report, cost: PeriodCost): ReportText => {
+  const head = headOf(report);
+  return {
+    ...head,
+    period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${minuteOf(report, 0)} to ${minuteOf(report, report.to)}`,
 
-  figures: [
-    failureFigure(report) ?? {
-      label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
-        ? 'Longest outage of a machine'
-        : 'Longest outage',
-      ...outageFigure(report),
-    },
-    { label: 'Saved work lost', ...lossFigure(report) },
-    {
-      label:
-        !report.longestOutage && report.services.length === 0 && report.degraded
-          ? 'Cost of degraded services'
-          : 'Cost of the outages',
-      ...costFigure(report, cost),
-      isBad: false,
-    },
-  ],
-});
+    figures: [
+      (head.isPlanned ? null : failureFigure(report)) ?? {
+        label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
+          ? 'Longest outage of a machine'
+          : 'Longest outage',
+        ...outageFigure(report),
+      },
+      { label: 'Saved work lost', ...lossFigure(report) },
+      {
+        label:
+          !report.longestOutage && report.services.length === 0 && report.degraded
+            ? 'Cost of degraded services'
+            : 'Cost of the outages',
+        ...costFigure(report, cost),
+        isBad: false,
+      },
+    ],
+  };
+};
 
 /** Among several outages, it names the one that the bars compare. */
 export const adviceDetail = ({ detail, outage }: Advice, report: Report): string =>

@@ -3,13 +3,14 @@ import { isTrouble } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import { machinesText, namesOf, absentText, sentences, type Words } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import type { VmId, SiteId } from '../../domain/ids.ts';
+import type { VmId } from '../../domain/ids.ts';
 import { same } from '../../domain/same.ts';
 import { SITE_POWER, type Finding, reasonOf, faultsBehind, isUndetected } from './findings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { obstacleKey } from '../../domain/diagnosis/alike-obstacles.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { networksPhrase } from '../../domain/clusters/network-phrase.ts';
+import { noTargetText } from '../../domain/diagnosis/site-text.ts';
 
 /** Memory can be short only because these take no machines. */
 const pausedText = ({ nodes }: World, words: Words): string => {
@@ -18,14 +19,6 @@ const pausedText = ({ nodes }: World, words: Words): string => {
   );
   return paused.length > 0 ? `, and ${absentText(paused, words)}` : '';
 };
-
-const isOut = ({ faults, hosts }: World, site: SiteId): boolean =>
-  Object.values(hosts).every(
-    ({ id, power, site: own }) =>
-      own !== site ||
-      power.kind === 'off' ||
-      Object.values(faults).some(({ fault }) => fault.kind === 'partition' && fault.host === id),
-  );
 
 export const holdingText = (
   findings: ReadonlyMap<VmId, Finding>,
@@ -39,8 +32,7 @@ export const holdingText = (
   )
     return `An administrator has stopped ${machinesText(vms, words)}, so ${vms.length > 1 ? 'they stay' : 'it stays'} down.`;
   const first = findings.get(vms[0])?.blocked.blocker;
-  if (first?.kind === 'siteFailover' && isOut(world, first.to))
-    return `Every host in ${words.nameOf(first.to)}, the target of the failover, is off or cut off.`;
+  if (first?.kind === 'siteFailover' && first.lacksHosts) return noTargetText(words.nameOf(first.to));
   const groups = [...Map.groupBy(vms, (vm) => findings.get(vm))].filter(
     ([it]) => it && isTrouble(it.blocked),
   );
@@ -99,15 +91,17 @@ export const holdingText = (
     );
     return `${machinesText(stopped, words)} ${stopped.length > 1 ? 'were' : 'was'} stopped by planned work, and will not start automatically.`;
   }
+
   const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
   if (
     blocker.kind === 'idle' &&
+    !finding.blocked.isCrowded &&
     blocker.why === 'failed' &&
     vms.length > 2 &&
     idle[0][1].length === vms.length
   )
     return 'The machines could run now, but the cluster has left them in the Failed state.';
-  if (blocker.kind === 'idle' && idle.length > 1)
+  if (blocker.kind === 'idle' && idle.length > 1 && !finding.blocked.isCrowded)
     return `${machinesText(
       idle.flatMap(([, own]) => own),
       words,

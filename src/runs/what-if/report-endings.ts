@@ -39,11 +39,11 @@ export const repairBefore = (
 };
 
 /** A cluster that started again before any repair owes that to a node that had booted. */
-export const quorumBack = (
+export const wasBackWithout = (
   circumstances: readonly Fact[],
   facts: readonly Fact[],
-  repair: Fact | undefined,
-): Harm['repair'] => {
+  repair: Fact,
+): boolean => {
   const stop = circumstances.find(({ kind }) => kind === 'clusterDown');
   const start =
     stop &&
@@ -52,13 +52,8 @@ export const quorumBack = (
   const isOnlyRepair = !facts.some(
     (it) => it.kind === 'faultHealed' && it !== repair && it.id > (stop?.id ?? 0) && it.id < (start?.id ?? 0),
   );
-  const bootMs = repair?.data!.kind === 'nodePowerLoss' && isOnlyRepair ? 3 * MINUTE : 0;
-  if (
-    !start ||
-    (repair && (repair.at + bootMs <= start.at || !(String(repair.data!.kind) in FAULTS_OF_VOTES)))
-  )
-    return undefined;
-  return { at: start.at, text: 'The cluster stopped, and regained quorum' };
+  const bootMs = repair.data!.kind === 'nodePowerLoss' && isOnlyRepair ? 3 * MINUTE : 0;
+  return start !== undefined && start.at < repair.at + bootMs && String(repair.data!.kind) in FAULTS_OF_VOTES;
 };
 
 export const takeover = (
@@ -69,7 +64,7 @@ export const takeover = (
   const fact = facts.find(
     ({ kind, at, ids }) =>
       from <= at &&
-      at <= (to ?? 0) &&
+      at <= (to ?? Infinity) &&
       ((kind === 'copyMadeWritable' &&
         world.vms[vm]?.luns.some(
           (lun) =>

@@ -19,7 +19,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
-import { repairBefore, quorumBack, takeover, hasMoved, earlyAmong } from './report-endings.ts';
+import { repairBefore, takeover, hasMoved, earlyAmong, wasBackWithout } from './report-endings.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter, pausedAt } from './report-weakened.ts';
 
@@ -300,8 +300,9 @@ export const harmsOf = (
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair:
         takeover(world, outages[0], facts) ??
-        quorumBack(explained.circumstances, facts, repair) ??
-        (repair && { at: repair.at, text: momentText(repair, world) }),
+        (repair && !wasBackWithout(explained.circumstances, facts, repair)
+          ? { at: repair.at, text: momentText(repair, world) }
+          : undefined),
       setbacks: [
         ...new Set(
           [...newer, ...stoppers, ...sample.flatMap((it) => explain(it).setbacks)].filter(

@@ -270,11 +270,12 @@ const lossIn = (
       ? 'running machine'
       : 'machine',
   );
+  const isMoving = Object.values(world.hosts).some(({ evacuation }) => evacuation);
   const machines =
     vms.length > 2 &&
     vms.length === hosts.length * Object.values(world.vms).filter(({ outage }) => !outage).length
       ? `all ${counted}`
-      : hosts.length > 1
+      : hosts.length > 1 || isMoving
         ? 'some machines'
         : isNamed
           ? listed(vms.map(nameIn(world)))
@@ -343,11 +344,19 @@ export const nextLoss = (world: World, cluster: Cluster, isCalm: boolean): Retur
       },
     ];
   }
-  return later.component
-    ? lossIn(
-        copy.world,
-        later,
-        isCalm && Object.values(copy.world.vms).every(({ outage }) => outage?.planned !== false),
-      )
-    : [aboutToStop(later.name)];
+  if (!later.component) return [aboutToStop(later.name)];
+  const lines = lossIn(
+    copy.world,
+    later,
+    isCalm && Object.values(copy.world.vms).every(({ outage }) => outage?.planned !== false),
+  );
+  // Until dynamic quorum has taken away a vote, the cluster needs that node too.
+  const losesVote = copy.world.components[later.component].members.some(
+    (node) => !votersOf(later).includes(node),
+  );
+  return lines.map((it) =>
+    losesVote && it.loss?.why
+      ? { ...it, title: `${later.name} has no node to spare.`, detail: `${capitalized(it.loss.why)}.` }
+      : it,
+  );
 };

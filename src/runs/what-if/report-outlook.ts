@@ -13,7 +13,7 @@ import { atOnce } from '../../domain/slices.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
-import { replicaWayIn, siteWayIn } from '../../engine/answers/recovery/other-site.ts';
+import { replicaWayIn, siteWayIn, blockedWayText } from '../../engine/answers/recovery/other-site.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
@@ -22,6 +22,8 @@ import type { Fault } from '../../domain/faults.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { toDoIn } from './report-to-do.ts';
+import { shownStages } from '../../engine/answers/recovery/stages.ts';
+import { withProtection } from '../../engine/answers/recovery/protection.ts';
 
 const MOST_STEPS = 5;
 /** A step only counts more machines than this. */
@@ -58,14 +60,8 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
-/** A count is enough only if all machines need a start. A second controller is no condition of the recovery. */
+/** A count is enough only if all machines need a start.  */
 const reworded = (world: World, stage: ReturnType<typeof stagesOf>[number], all: number) => {
-  const [{ fault }] = stage.steps;
-  if (
-    fault?.kind === 'controllerFailover' &&
-    Object.values(world.faults).filter((it) => it.fault.kind === fault.kind).length === 1
-  )
-    return { ...stage, text: `${stage.text} (only for speed)` };
   const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
   return names.length > NAMED_IN_STEP && names.length < all
     ? { ...stage, text: `Start ${listed(names, MOST_STARTS)}` }
@@ -146,17 +142,23 @@ const otherWay = (world: World, plan: RecoveryPlan): string => {
         replicaWayText({ ...replicas, isQuicker: false }, plan.at, words),
         'Only an administrator can start it.',
       )
-    : '';
+    : atOnce(blockedWayText(world, plan));
 };
 
 /** The times of the plan are those of machines that only have to continue. */
 const deadlineText = (world: World): string => {
-  const ends = diagnose(world).machines.flatMap(
-    ({ blocker }) => (blocker.kind === 'obstacle' && blocker.offAt) || [],
+  const blockers = diagnose(world).machines.map(({ blocker }) => blocker);
+  const end = Math.min(...blockers.flatMap((it) => (it.kind === 'obstacle' && it.offAt) || []));
+  if (end === Infinity) return '';
+  const sooner = blockers
+    .flatMap((it) => (it.kind === 'unmonitored' && it.isPaused && it.until < end ? it : []))
+    .sort((a, b) => a.until - b.until)
+    .at(0);
+  return sentences(
+    sooner &&
+      `The cluster will give up the paused machines of ${nameIn(world)(sooner.host)} unless that node rejoins within ${leftText(sooner.until - world.now)}.`,
+    `If storage is not back within ${leftText(end - world.now)}, the ${sooner ? 'other ' : ''}machines that wait for it will be turned off.`,
   );
-  return ends.length > 0
-    ? `If storage is not back within ${leftText(Math.min(...ends) - world.now)}, the machines that wait for it will be turned off.`
-    : '';
 };
 
 /** The plan takes a step that saves seconds, which a report would pass off as necessary. Infinity for those that are still down at `until`. */
@@ -226,11 +228,21 @@ const wereStarted = ({ history, vms }: World, down: readonly VmId[]): boolean =>
   return down.every((vm) => (starts.get(vm) ?? -1) >= vms[vm].outage!.from);
 };
 
+/** The Overview's plan also has the repairs for protection, which can save time. */
+const soonerText = (world: World, plan: RecoveryPlan): string => {
+  if (plan.leftAlone.length === 0 || plan.firstBackAt !== null) return '';
+  const whole = atOnce(withProtection(world, plan));
+  const [sooner, usual] = [whole, plan].map(({ servedAt, at }) => aboutText(servedAt - at));
+  return plan.at < whole.servedAt && whole.servedAt < plan.servedAt && sooner !== usual
+    ? ` (${sooner} with all repairs)`
+    : '';
+};
+
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
   plan: RecoveryPlan | null,
-): Pick<Report, 'outlook' | 'needsOnlyStarts'> => {
+): Pick<Report, 'outlook' | 'needsOnlyStarts'> & { alternative?: string } => {
   const returning = new Set(plan?.back);
   const back = down.filter((vm) => returning.has(vm));
   if (!plan || back.length === 0) {
@@ -265,7 +277,9 @@ export const outlookFor = (
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
-  const stages = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
+  const stages = atOnce(
+    shownStages(world, plan, stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) })),
+  );
 
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
@@ -278,22 +292,27 @@ export const outlookFor = (
   const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm));
   const ofKept =
     kept.length > 0 &&
-    ((kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan.leftAlone.length === 0)) ||
-      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started manually.`);
-  const within = `within ${aboutText((plan.servedAt > plan.at ? plan.servedAt : plan.backAt) - plan.at)}`;
+    ((!plan.isFailingOver &&
+      kept.every((vm) => !failed.includes(vm)) &&
+      keptText(world, kept, plan.leftAlone.length === 0)) ||
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started manually${plan.leftAlone.length > 0 ? ' after all repairs' : ' afterward'}.`);
   const others = plan.interrupted.length - plan.unnoticed.length;
+  const backAt =
+    (others > 0 ? plan.firstBackAt : null) ?? (plan.servedAt > plan.at ? plan.servedAt : plan.backAt);
+  const within = `within ${aboutText(backAt - plan.at)}`;
   // The plan is played only to the first calm, which an update has after each node.
   const isUpdating = Object.values(world.clusters).some(({ updateRun }) => updateRun);
+  const isEmptying = plan.interrupted.every((vm) => world.hosts[world.vms[vm].lastHost].evacuation);
   const more =
     others > 0 &&
     (isUpdating
       ? 'The update will interrupt more machines.'
-      : `${formatQuantity(others, 'more machine')} will go down for a time.`);
+      : `Meanwhile, ${formatQuantity(others, 'more machine')} will be interrupted${isEmptying ? ' by the move off a host' : ''}.`);
   if (stages.length === 0)
     return {
       outlook: sentences(
         more
-          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more} ${isUpdating ? '' : ` That will be over ${within}.`}`
+          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}${isUpdating ? '' : ` That will be over ${within}.`}`
           : wereStarted(world, back)
             ? `${who} ${back.length > 1 ? 'are' : 'is'} starting, and will be back ${within}.`
             : `${who} will be back automatically ${within}${back.every((vm) => isInLostSite(world, vm)) ? ', in the other site' : siteAfter(world, plan)}.`,
@@ -305,6 +324,16 @@ export const outlookFor = (
     plan.spared.length > 0
       ? `keep ${formatQuantity(plan.spared.length, 'more machine')} from going down`
       : '';
+  const starts = plan.steps.filter(({ name }) => name === 'startVm').length;
+  const startsSome =
+    !hasRest &&
+    starts > 0 &&
+    starts < down.length - 1 &&
+    stages.length <= MOST_STEPS &&
+    plan.steps.every(
+      ({ name, args, fault }) =>
+        name === 'startVm' || !('vm' in args || 'group' in args || (fault && 'vm' in fault)),
+    );
   const isPrevention = spares && alone.length === down.length;
   return {
     outlook: sentences(
@@ -321,12 +350,12 @@ export const outlookFor = (
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !isUpdating ? `${more} All of these` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? 'The machines' : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' in all'}.`,
+      `${more && !isUpdating ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}${soonerText(world, plan)}.`,
       isUpdating && more,
 
-      plan.steps.some(({ fault }) => fault) && otherWay(world, plan),
       ofKept,
     ),
+    alternative: plan.steps.some(({ fault }) => fault) ? otherWay(world, plan) : '',
     needsOnlyStarts:
       back.length === down.length &&
       stages.every(({ steps, risk }) => risk === null && steps.every(({ fault }) => !fault)),

@@ -20,6 +20,7 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { pausedAt } from './report-weakened.ts';
+import type { SideEffects } from './report-side-effects.ts';
 
 const STOPS = [
   ['shutDownVm', 'shut it down'],
@@ -36,14 +37,21 @@ const laterStop = ({ history }: World, { vm, because, to }: Counted) =>
       kind === 'ordered' && ids.vm === vm && STOPS.some(([it]) => jobLabel(it) === data!.command),
   );
 
-const whyDown = (world: World, chain: readonly Fact[]): string => {
+type Sources = { world: World; reasons: Reasons; sideEffects: SideEffects };
+
+const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): string => {
   const { history } = world;
   const stop = factsSince(history, Math.max(history.from, chain[0].id)).find(
     ({ id, kind }) => kind === 'clusterDown' && chainOf(history, id)[0].id === chain[0].id,
   );
-  if (stop && chain[0].ids.host)
-    return `${nameIn(world)(stop.ids.cluster!)} depended on ${nameIn(world)(chain[0].ids.host)}, and ${world.clusters[stop.ids.cluster!]?.component ? 'was stopped for a time' : 'stopped with it'}.`;
   const { host, vm } = chain[0].ids;
+  if (stop && host) {
+    const [cluster, name] = [stop.ids.cluster!, host].map(nameIn(world));
+    const others = sideEffects.missing.get(stop.id)?.filter((it) => it !== name) ?? [];
+    return others.length > 0
+      ? `${cluster} stopped with ${name}, because ${listed(others)} ${others.length > 1 ? 'were' : 'was'} unavailable too.`
+      : `${cluster} stopped because it could not run without ${name}.`;
+  }
   const paused = host && !vm ? pausedAt(world, chain[0], allFacts(history)) : [];
   if (paused.length > 0 && paused.length + 1 === world.clusters[world.hosts[host!].cluster!]?.nodes.length)
     return `The machines could not be moved off ${nameIn(world)(host!)} first, because ${listed(paused.map(nameIn(world)))} ${paused.length > 1 ? 'were' : 'was'} paused.`;
@@ -90,12 +98,8 @@ const fallbackText = (world: World, { vm, from }: Counted): string => {
     : '';
 };
 
-const told = (
-  world: World,
-  outages: readonly Counted[],
-  reasons: Reasons,
-  back = 0,
-): PlannedDowntime | null => {
+const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedDowntime | null => {
+  const { world, reasons } = sources;
   if (outages.length === 0) return null;
   const stop = outages.length === 1 && laterStop(world, outages[0]);
   const chain = stop ? [stop] : explanationIn(world)(outages[0]).chain;
@@ -124,7 +128,7 @@ const told = (
           chain[0].data!.command === jobLabel('startMaintenanceMode') &&
           !chain.some(({ kind }) => kind === 'migrationStarted')
           ? 'The machines on that host were saved instead of moved.'
-          : whyDown(world, chain)
+          : whyDown(sources, chain)
         : causesText(world, outages)),
     back,
     held: outages[0].to === null ? '' : reasons.obstacleOf(outages) || fallback,
@@ -149,21 +153,20 @@ const told = (
 
 /** `outages`: the longest first. */
 export const plannedIn = (
-  world: World,
+  sources: Sources,
   outages: readonly Counted[],
-  reasons: Reasons,
 ): Pick<Report, 'stopped' | 'planned'> => {
+  const { world } = sources;
   const all = outages.filter(({ planned }) => planned);
   const byCause = [...Map.groupBy(all, (it) => eventOf(world, it)).values()];
   const ended = byCause.filter((own) => own.every(({ to }) => to !== null)).slice(0, 3);
-  const over = ended.map((own) => told(world, own, reasons)!);
+  const over = ended.map((own) => told(sources, own)!);
   const names = [...new Set(over.flatMap((it) => it.names))];
   const areMoves = over.length > 1 && !over[0].held && over.every((it) => it.action && !it.done);
   return {
     stopped: told(
-      world,
+      sources,
       all.filter(({ to }) => to === null),
-      reasons,
       new Set(
         byCause
           .filter((own) => own.some(({ to }) => to === null))

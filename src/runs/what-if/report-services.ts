@@ -94,14 +94,16 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
 export const degradedIn = (world: World, outages: readonly Counted[]): Report['degraded'] => {
   const troubles = atOnce(serviceOutages(world));
   const wasDown = troubles.some(({ unavailableMs }) => unavailableMs > LONGEST_PAUSE_MS);
-  const least = 3 * MINUTE + (wasDown ? (outages.at(0)?.ms ?? 0) : 0);
+  const least =
+    3 * MINUTE + (wasDown ? (outages.find(({ planned, to }) => !planned || to !== null)?.ms ?? 0) : 0);
   const all = troubles
     .filter(({ member }) => !member || !Object.hasOwn(world.servers, member))
     .filter(({ state, degradedMs }) => state === 'Degraded' && degradedMs > least)
+    .filter(({ member }) => !wasDown || outages.every(({ vm, ms }) => vm !== member || ms < least))
     .sort((a, b) => b.degradedMs - a.degradedMs);
   if (all.length === 0) return null;
   const [{ from, to, degradedMs: ms, cause, member }] = all;
-  if (wasDown && outages.some(({ vm }) => vm === member)) return null;
+
   const names = all.flatMap((it) =>
     (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
   );
@@ -113,7 +115,9 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     names,
     ms,
     isOpen: to === null,
-    cause: outages.some(({ vm }) => vm === member) ? '' : cause + circumstance,
+    cause: outages.some((it) => it.vm === member && it.from <= from && from <= (it.to ?? Infinity))
+      ? ''
+      : cause + circumstance,
   };
 };
 

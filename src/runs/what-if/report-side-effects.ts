@@ -15,7 +15,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
-import type { ClusterId } from '../../domain/ids.ts';
+import type { ClusterId, FactId } from '../../domain/ids.ts';
 import { LastCopies } from './report-last-copies.ts';
 import { clusterOfFact, isWitnessBack } from '../../engine/answers/comebacks.ts';
 import { jobLabel } from '../../domain/actions.ts';
@@ -46,7 +46,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
       return ifEmpty();
     case 'storagePathLoss':
       return warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === host && it.up > 0)
-        ? 'Another path remained'
+        ? `I/O continued over another path${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', after a brief pause' : ''}`
         : '';
     case 'lunLost':
       return luns[lun!]?.vms.length === 0 &&
@@ -69,18 +69,17 @@ const whyHarmless = (world: World, fact: Fact): string => {
 };
 
 /** `world` is as it was when the cluster stopped. Empty if the last fault left its host running, or if the running nodes were not on one side. */
-const missingVotes = (world: World, { id, ids }: Fact, hadNoWitness: boolean): string => {
+const missingVotes = (world: World, { id, ids }: Fact, hadNoWitness: boolean): string[] => {
   const last = chainOf(world.history, id).at(0)?.ids.host;
-  if (last && world.hosts[last].power.kind === 'on') return '';
+  if (last && world.hosts[last].power.kind === 'on') return [];
   const { clusters } = diagnoseAmong(world, { clusters: troubledClusters(world), vms: new Set(), luns: [] });
   const found = clusters.find(({ cluster }) => cluster === ids.cluster);
   if (!found?.stop || found.sides.length > 1 || (found.sides.length === 0 && !last) || found.total === 1)
-    return '';
+    return [];
   const hosts = found.absent.flatMap(({ host }) =>
     world.hosts[host].power.kind === 'on' ? [] : world.hosts[host].name,
   );
-  const names = [...hosts, ...(found.stop.witness || hadNoWitness ? ['its witness'] : [])];
-  return names.length > 1 ? `It was without ${listed(names)}.` : '';
+  return [...hosts, ...(found.stop.witness || hadNoWitness ? ['the witness'] : [])];
 };
 
 /** Explains how the loss of one host of a healthy cluster can take down every machine. */
@@ -127,6 +126,8 @@ export class SideEffects {
   readonly #lastCopies: LastCopies;
   readonly #notes = new Map<Fact, string>();
   readonly #circumstances = new Map<Fact, string>();
+  /** The hosts and the witness that were down at each stop of a cluster. */
+  readonly missing = new Map<FactId, string[]>();
   /** `ms` is null while machines are frozen. */
   readonly #freezes: { fault: Fact; from: SimMs; count: number; ms: SimMs | null }[] = [];
 
@@ -153,8 +154,8 @@ export class SideEffects {
     for (const fact of facts)
       if (isWitnessBack(fact)) this.#withoutWitness.delete(clusterOfFact(this.#world, fact)!);
       else if (fact.kind === 'clusterDown')
-        this.#circumstances.set(
-          fact,
+        this.missing.set(
+          fact.id,
           missingVotes(this.#world, fact, this.#withoutWitness.has(fact.ids.cluster!)),
         );
     for (const fault of faults) {
@@ -190,8 +191,10 @@ export class SideEffects {
       : freeze
         ? `${formatQuantity(freeze.count, 'machine')} froze for ${formatDuration(freeze.ms!)}`
         : this.#notes.get(event);
+    const missing = this.missing.get(event.id) ?? [];
     return sentences(
       this.#circumstances.get(event),
+      missing.length > 1 && `${listed(missing)} were ${missing.length > 2 ? 'all' : 'both'} unavailable.`,
       this.#lastCopies.noteOn(event),
       freeze &&
         !isHarmless(event, failures) &&

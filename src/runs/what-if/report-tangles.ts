@@ -180,6 +180,12 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     size,
     ms: Math.max(...rest.map((it) => it.outages.find(isPart)?.ms ?? 0)),
     early: earlyAmong(outages),
+    repeated: [
+      ...Map.groupBy(
+        outages.filter(({ planned }) => !planned),
+        ({ vm }) => vm,
+      ).values(),
+    ].filter(({ length }) => length > 1).length,
     causes: causes.map((it) => ({
       event: it.id,
       at: it.at,

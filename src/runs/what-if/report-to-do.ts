@@ -16,6 +16,8 @@ import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import type { Fault } from '../../domain/faults.ts';
 import { crowdedHosts } from './report-placement.ts';
+import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { PASSING } from './report-next-loss.ts';
 
 const MOST_TASKS = 6;
 
@@ -88,20 +90,46 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       (repairs.length > 0 && action.name === 'startClusterService')
     )
       return [];
+    // A volume is online by the time that the plan has brought back its machines.
+    if (
+      warning.kind === 'lunAccess' &&
+      warning.luns.some((lun) => world.luns[lun].vms.some((vm) => plan?.back.includes(vm)))
+    )
+      return [];
     const host = 'host' in action.args && action.args.host;
+    if (
+      warning.kind === 'paused' &&
+      warning.now === 'draining' &&
+      Object.values(world.jobs).some(
+        (it) => it.kind === 'evacuateNode' && it.host === host && it.endedAt === null,
+      )
+    )
+      return { text: `${actionText(action, words)} when the work on it is done`, waits: true };
     if (host && busy.has(host) && !(warning.kind === 'paused' && warning.now === 'away')) return [];
     const waits =
       repairs.length > 0 || faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
     return {
-      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : ''}`,
+      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : warning.kind === 'witnessAway' ? ' so that its site keeps quorum if the link is cut' : warning.kind === 'paused' && warning.now === 'away' ? ' once it is back' : ''}`,
       waits,
     };
   });
-  const stale = warnings.filter(
-    (it) => it.kind === 'replica' && (it.why === 'needsResync' || it.action?.name === 'resyncVmReplication'),
+  const stale = warnings.flatMap((it) =>
+    it.kind === 'replica' && (it.why === 'needsResync' || it.action?.name === 'resyncVmReplication')
+      ? it
+      : [],
   );
+  const canResync = stale.every(
+    ({ vms, ready, repairs }) => repairs.length === 0 && ready.length === vms.length,
+  );
+  const crashed = [
+    ...new Set(
+      allFacts(world.history).flatMap((it) =>
+        ['blueScreen', 'guestBugcheck'].includes(faultOf(it) ?? '') ? (it.ids.vm ?? it.ids.host!) : [],
+      ),
+    ),
+  ];
   const isLeft = (task: string) =>
-    ![' ', ',', '.', ';'].some((end) => recovery.includes(lowered(task) + end));
+    ![' ', ',', '.', ';'].some((end) => recovery.toLowerCase().includes(task.toLowerCase() + end));
   const off = faults.flatMap((it) =>
     it.kind === 'nodePowerLoss' && isLeft(repairText(it, words)) ? it.host : [],
   );
@@ -124,12 +152,13 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
         comesFirst(world, it) && !faults.some(isOfSite) ? repairText(it, words) : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
+      ...(stale.length > 0 && canResync ? ['Resynchronize the replicas'] : []),
       ...faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a)).map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
-      ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, end }) => {
+      ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, begin, end }) => {
         if (end || busy.has(host)) return [];
         if (why === 'evicted' && !plan?.steps.some(({ name }) => name === 'addNode'))
-          return `Add ${words.nameOf(host)} or another host to the cluster`;
+          return `Add ${words.nameOf(host)} or another host to ${words.nameOf(begin.ids.cluster!)}`;
         // While it has no power, no warning says that it will stay off.
         return why === 'off' && staysOff(world, host)
           ? actionText({ name: 'startHost', args: { host } }, words)
@@ -137,22 +166,26 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       }),
       ...warnings.flatMap((it) =>
         it.kind === 'noCopy' && it.isSuspended
-          ? `Resynchronize from ${words.nameOf(it.array)} to ${words.nameOf(it.to)}${faults.length > 0 ? ' afterward' : ''}`
+          ? `Resynchronize from ${words.nameOf(it.array)} to ${words.nameOf(it.to)}${it.repairs.length > 0 ? ' afterward' : ''}`
           : [],
       ),
-      ...(stale.length > 0 ? [`Resynchronize the replicas${faults.length > 0 ? ' afterward' : ''}`] : []),
+      ...(!canResync ? ['Resynchronize the replicas once both copies are available'] : []),
       ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
         ? [
-            `Run the update again${warnings.some(({ kind }) => kind === 'pool') ? ' once the pool is healthy' : ''}`,
+            `Run the update again${warnings.some(({ kind }) => kind === 'pool') ? ' once the pool is healthy' : warnings.some(({ kind }) => PASSING.has(kind)) || faults.length > 0 ? ' once all nodes are healthy' : ''}`,
           ]
         : []),
-      ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
-        ? ['Take no other server down until the pool has repaired its data']
-        : []),
+
       ...(warnings.length + faults.length === 0
         ? crowdedHosts(world).map(({ name }) => `Move some machines off ${name}`)
         : []),
+      ...(crashed.length > 0 && !plan?.steps.length
+        ? [`Find the cause of the stop error${crashed.length > 1 ? 's' : ''} on ${namesOf(crashed, words)}`]
+        : []),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
+      ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
+        ? ['Take no other server down until the pool has repaired its data']
+        : []),
     ]),
   ]
     .filter(isLeft)

@@ -26,6 +26,7 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { lacksStorage } from './report-weakened.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -55,10 +56,9 @@ const repeats = (warning: Warning, kind: FaultKind): boolean => {
     case 'isolated':
       return kind === 'siteLinkLoss' || (kind === 'partition' && isCutItself(warning));
     case 'lunAccess':
-      return (
-        warning.luns.length === 1 &&
-        (kind === 'witnessDiskFail' || (kind === 'lunLost' && warning.how === 'lost'))
-      );
+      return kind === 'lunLost'
+        ? warning.how === 'lost'
+        : kind === 'witnessDiskFail' && warning.luns.length === 1;
     default:
       return PER_HOST.has(warning.kind);
   }
@@ -69,7 +69,7 @@ const OF_COPIES: ReadonlySet<Warning['kind']> = new Set(['replica', 'noCopy', 'p
 
 /** If one of these faults took machines down by itself, its part has no spare. */
 const WITHOUT_SPARE: Partial<Record<FaultKind, [of: 'network' | 'host' | 'array', lack: string]>> = {
-  networkDown: ['network', 'has only one switch'],
+  networkDown: ['network', 'has no spare switch'],
   nicFailure: ['host', 'has an adapter without a spare'],
   arrayDown: ['array', 'is a single point of failure'],
 };
@@ -157,7 +157,8 @@ const withoutReplica = (world: World, behind: number): Line[] => {
 
   const count = Object.values(vms).filter(
     ({ replica }) =>
-      replica && (hosts[replica.host]?.power.kind === 'off' || lacksStorage(world, replica.host)),
+      replica &&
+      (['off', 'booting'].includes(hosts[replica.host]?.power.kind) || lacksStorage(world, replica.host)),
   ).length;
   return count > 0 && count >= behind
     ? [
@@ -177,6 +178,15 @@ const withoutStandby = ({ arrays, hosts, nodes, sites }: World): Line[] =>
       own.length > 0 &&
       own.every(({ power, node }) => power.kind === 'off' || nodes[node!].paused)
       ? riskLine(`${sites[site].name} has no host that could take over`)
+      : [];
+  });
+
+const withoutPartner = ({ guestClusters, vms }: World): Line[] =>
+  Object.values(guestClusters).flatMap(({ id, name }) => {
+    const nodes = Object.values(vms).filter(({ guestCluster }) => guestCluster === id);
+    const up = nodes.filter(isServing);
+    return nodes.length > 1 && up.length === 1
+      ? { title: `The guest cluster ${name} has only ${up[0].name} left.`, detail: '' }
       : [];
   });
 
@@ -303,6 +313,7 @@ export const unprotectedIn = (
     ),
     ...linesOf(ofCopies),
     ...withoutSpareEsx(world),
+    ...withoutPartner(world),
     ...busyInMaintenance(world),
     ...unexplained,
     ...[...byRoot].flatMap(([root, outages]) =>

@@ -39,6 +39,7 @@ import { isTrouble } from '../../domain/diagnosis.ts';
 import { startingIn, whyFrozen, failedJobIn, pastFaultsIn, absentIn } from './report-asides.ts';
 import { toDoIn } from './report-to-do.ts';
 import { isUnplugged } from '../../engine/hyperv/virtual-machine.ts';
+import { stopsIn } from './report-stops.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -179,7 +180,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     Boolean(plan?.steps.length),
   );
   const services = servicesDownIn(world, outages);
-  const { outlook, needsOnlyStarts } = outlookFor(world, down, plan);
+  const { outlook, alternative, needsOnlyStarts } = outlookFor(world, down, plan);
   const recovery = sentences(
     outlook,
     !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
@@ -218,20 +219,26 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm)).length,
     harms: harms.map((harm) => ({ ...harm, outages: undefined })),
     tangles,
+    stops: stopsIn(run, noticed),
     down: down.length,
-    unreachable: down.filter((vm) => isUnplugged(world.vms[vm])).length,
+    unreachable: down
+      .map((vm) => world.vms[vm])
+      .filter(
+        (vm) =>
+          isUnplugged(vm) ||
+          (!vm.connected && vm.phase.kind === 'running' && vm.phase.guest.kind === 'applicationFailed'),
+      ).length,
     longestOutage: longestOf(world, asDrawn(world, noticed)),
     longestFailure: longestOf(world, failures),
     ...plannedIn(
-      world,
+      run,
       noticed.filter((it) => !tangled.has(eventOf(world, it))),
-      reasons,
     ),
     repair: repairOf(run, harms.at(0)),
     blocker,
     delay,
     needsOnlyStarts,
-    outlook: sentences(recovery, toDoIn(world, recovery, plan)),
+    outlook: sentences(recovery, toDoIn(world, recovery, plan), alternative),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     failedJob: failedJobIn(run),

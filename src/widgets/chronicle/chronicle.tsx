@@ -18,7 +18,7 @@ const BADGE = 23;
 const LETTER = 8;
 
 /** States differ in height too, for gray print. */
-const HEIGHTS: Record<Bar['kind'], number> = { failure: 16, broken: 10, degraded: 8, planned: 5 };
+const HEIGHTS: Record<Bar['kind'], number> = { failure: 16, broken: 10, degraded: 8, planned: 6 };
 
 const percent = (place: number): string => `${place.toFixed(2)}%`;
 
@@ -34,7 +34,7 @@ const spread = (places: readonly number[], room: number): number[] => {
 function Shape({ from, to, kind, share }: Bar) {
   const across = { x: percent(from), width: percent(Math.max(to - from, 0.5)) };
   const isPart = kind === 'failure' && share < 1;
-  const height = isPart ? 2 + 12 * share : HEIGHTS[kind] * (kind === 'degraded' ? Math.max(0.2, share) : 1);
+  const height = isPart ? 2 + 12 * share : Math.max(2, HEIGHTS[kind] * share);
   return (
     <>
       {isPart && <rect className="chronicle-whole" {...across} height={16} />}

@@ -12,13 +12,16 @@ import { pausesWithoutStorage } from '../../hyperv/storage-pause.ts';
 import { lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { readAll } from '../../kernel/small-tables.ts';
-import { serves } from '../../hardware/lun-access.ts';
+import { serves, hasPathTo } from '../../hardware/lun-access.ts';
 import { accepts } from '../offers/refusal.ts';
 import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
 import { runningBlocker } from './running-machine.ts';
 import { withSiteCopies } from './site-copies.ts';
 import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';
 import { asPlayed, unplayed } from './promises.ts';
+import { keptMB } from '../../../domain/hosts/memory.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import { freeMemoryMB } from '../../hardware/free-memory.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Lun = ReadWorld['luns'][string];
@@ -75,6 +78,17 @@ const volumeRetryOf = (world: ReadWorld, { luns }: Machine, blocker: Blocker): S
   return times.length === 0 ? null : Math.max(...times);
 };
 
+const withCrowding = (world: ReadWorld, blocked: Blocked): Blocked => {
+  const { blocker, vms } = blocked;
+  if (blocker.kind !== 'idle' || blocker.why !== 'failed' || vms.length < 2) return blocked;
+  const byOwner = Map.groupBy(vms, (vm) => world.groups[world.vms[vm].group!]?.owner);
+  const isCrowded = [...byOwner].some(
+    ([owner, own]) =>
+      owner && sumOf(own, (vm) => keptMB(world.vms[vm])) > freeMemoryMB({ world }, world.nodes[owner].host),
+  );
+  return isCrowded ? { ...blocked, isCrowded } : blocked;
+};
+
 /** Returns these unavailable virtual machines, grouped by their blockers. */
 export const blockedAmong = (world: ReadWorld, ids: readonly VmId[], when = unplayed): Blocked[] => {
   const groups = new Map<string, Blocked>();
@@ -90,7 +104,9 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[], when = unpl
     group.vms.push(id);
     if (retryAt !== null) group.retryAt = Math.max(retryAt, group.retryAt!);
   }
-  return [...groups.values()].map((blocked) => withSiteCopies(world, withBackups(world, blocked)));
+  return [...groups.values()].map((blocked) =>
+    withSiteCopies(world, withBackups(world, withCrowding(world, blocked))),
+  );
 };
 
 /** Whether a host holds the I/O to this LUN, or has given it up. Its virtual machines may not have noticed yet. */
@@ -98,9 +114,17 @@ const isHeld = ({ frozen, access }: Lun): boolean =>
   frozen !== null || access.some(({ how }) => how === 'waiting' || how === 'lost');
 
 /** The time is in the past if the volume is already dismounted. */
-const heldUntil = (lun: Lun, vm: Machine): SimMs | null => {
+const heldUntil = (world: ReadWorld, lun: Lun, vm: Machine): SimMs | null => {
   const access = lun.access.find(({ host }) => host === vm.lastHost);
   if (access === undefined) return lun.mountedOn === vm.lastHost ? (lun.frozen?.until ?? null) : null;
+  // Hosts wait longer for another coordinator, but if none has a path, the disk fails before then.
+  if (
+    lun.kind === 'csv' &&
+    access.how === 'waiting' &&
+    access.until !== null &&
+    !lun.access.some(({ host }) => hasPathTo(world, host, lun))
+  )
+    return Math.min(access.until, lun.frozen?.until ?? access.since);
   return access.how === 'waiting' || access.how === 'lost' ? (access.until ?? access.since) : null;
 };
 
@@ -133,7 +157,7 @@ export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] =
   const seen = new Set<VmId>();
   for (const id of luns.filter((one) => isHeld(world.luns[one])))
     for (const vm of world.luns[id].vms.map((one) => world.vms[one])) {
-      const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world.luns[id], vm) : null;
+      const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world, world.luns[id], vm) : null;
       const obstacle = until === null ? null : holdOn(world, world.luns[id], vm.lastHost);
       if (until === null || obstacle === null) continue;
       seen.add(vm.id);

@@ -24,6 +24,7 @@ import { failoverBlocker, isLeftOff, siteBlocker } from '../../manage/sites/bloc
 import { ofClosedVolume, ofIsolation } from './waiting.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
 import { lunElsewhere } from '../../cluster/storage/site-storage.ts';
+import { accepts } from '../offers/refusal.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Group = ReadWorld['groups'][string];
@@ -117,6 +118,9 @@ const ofRest = (world: ReadWorld, vm: Machine, group: Group): Blocker | null => 
   if (isBusy(world, group)) return null;
   const obstacle = owner && obstacleOn(world, vm, owner.host);
   if (obstacle) return { kind: 'wrongOwner', host: owner.host, lacksMemory: obstacle.kind === 'memory' };
+  // A paused node starts nothing, and the next attempt may not get past the failover threshold.
+  if (owner?.paused && !accepts(world, 'startVm', { vm: vm.id }))
+    return { kind: 'wrongOwner', host: owner.host, lacksMemory: false, isPaused: true };
   return { kind: 'idle', why: 'failed' };
 };
 

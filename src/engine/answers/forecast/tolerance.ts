@@ -188,7 +188,9 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
     found.nodes &&
     booting.length > 0 &&
     (yield* countsOn(world, trialAfter(idle, cluster), running, booting));
-  return awaits ? { ...found, awaits: booting } : found;
+  if (awaits) return { ...found, awaits: booting };
+  const stopped = roles.filter((vm) => idle.after.vms[vm]?.outage && !idle.up.includes(vm)).length;
+  return found.nodes && stopped > 1 ? { ...found, stopped } : found;
 }
 
 /** The datacenter once it has settled after the loss of these hosts. */

@@ -1,17 +1,22 @@
 /** A failover of a site, or to replicas, as the other way back. Unless data is destroyed, it is no step of a plan, because it is a choice that can cost work. */
-import { lostIn } from '../../../domain/diagnosis/plan-text.ts';
-import type { VmId } from '../../../domain/ids.ts';
+import { lostIn, repairText } from '../../../domain/diagnosis/plan-text.ts';
+import type { VmId, FaultId } from '../../../domain/ids.ts';
 import { isActive, isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
 import type { RecoveryPlan, ReplicaWay, SiteWay } from '../../../domain/outages/recovery-plan.ts';
 import { joinedFlaws, joinedLoss } from '../../../domain/replication/loss.ts';
 import type { Sliced } from '../../../domain/slices.ts';
-import type { SimMs } from '../../../domain/units.ts';
+import { type SimMs, MINUTE } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { forecastFailover } from '../forecast/site.ts';
 import { MOMENT_MS } from './plan.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { isOutOfService } from '../diagnosis/warnings/replicas.ts';
 import { forecastReplicas } from '../forecast/replica.ts';
+import { lowered } from '../../../domain/diagnosis/wording.ts';
+import { nameIn } from '../../checks/names.ts';
+import { same } from '../../../domain/same.ts';
+import { otherCopiesName } from '../../../domain/replica/diagnosis-text.ts';
+import { Rehearsal } from './rehearsal.ts';
 
 /** The failover is foretold with usual durations, so a lead of a moment proves nothing. */
 const beats = (plan: RecoveryPlan, back: readonly VmId[], backAt: SimMs): boolean =>
@@ -99,4 +104,38 @@ export function* replicaWayIn(world: World, plan: RecoveryPlan): Sliced<ReplicaW
     ...loss,
     isQuicker: beats(plan, back, backAt),
   };
+}
+
+/** Long enough for a host to boot and join. */
+const SETTLE_MS = 10 * MINUTE;
+/** Each costs a play and a forecast. */
+const MOST_REPAIRS = 3;
+
+/** Where a failover would lead after this repair, or without any. Empty if none would work. */
+function* targetAfter(world: World, plan: RecoveryPlan, fault?: FaultId): Sliced<string> {
+  const play = new Rehearsal(world, new Set());
+  if (fault) play.take({ name: 'healFault', args: { fault } });
+  while (play.world.now < world.now + SETTLE_MS) yield play.runUntil(play.world.now + MINUTE);
+  const site = yield* siteWayIn(play.world, plan);
+  if (site) return nameIn(world)(site.to);
+  const replicas = yield* replicaWayIn(play.world, plan);
+  return replicas ? otherCopiesName(replicas.back, replicas.former) : '';
+}
+
+/** Names the repair that would make a failover possible. Without this, the repair of a lost site would seem the only way back. */
+export function* blockedWayText(world: World, plan: RecoveryPlan): Sliced<string> {
+  const hasCopies =
+    world.nextId.replica !== undefined || Object.values(world.arrays).some(({ replication }) => replication);
+  if (!hasCopies || !plan.steps.some(({ fault }) => fault)) return '';
+  const others = Object.values(world.faults).filter(
+    (it) => !plan.steps.some(({ fault }) => same(fault, it.fault)),
+  );
+  for (const { id, fault } of others.slice(0, MOST_REPAIRS)) {
+    const target = yield* targetAfter(world, plan, id);
+    if (target)
+      return (yield* targetAfter(world, plan))
+        ? ''
+        : `A failover to ${target} is another way back, but only after you ${lowered(repairText(fault, { nameOf: nameIn(world) }))}.`;
+  }
+  return '';
 }

@@ -319,6 +319,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     back: [],
     backAt: at,
     servedAt: at,
+    firstBackAt: null,
     awaited: [],
     interrupted: [],
     unnoticed: [],
@@ -339,6 +340,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = inOrder(hit).filter((vm) => !down.has(vm));
   const isFailingOver = Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
+  const isUpdating = Object.values(outcome.world.clusters).some(({ updateRun }) => updateRun);
   const lost = isFailingOver ? HEALTHY : lostIn(outcome, best.outcome);
   const explained = new Set(lost.machines.flatMap(({ vms }) => vms));
   const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
@@ -351,6 +353,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,
     servedAt: outcome.servedAt,
+    firstBackAt: isUpdating && outcome.firstBackAt > at ? outcome.firstBackAt : null,
     spared: inOrder(new Set([...(untouched?.noticed ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),

@@ -26,6 +26,7 @@ import { givesWayToBackup } from './from-backup.ts';
 import { MOMENT_MS, SLACK_MS } from './plan.ts';
 import { isOfSite, nextLook } from './plays.ts';
 import { CALM_MS, PATIENCE_MS, Rehearsal } from './rehearsal.ts';
+import { isAwayFromHome } from '../../../domain/replication/replication.ts';
 
 /** The queue entries for one play. */
 const MOST_WORK = 50_000;
@@ -355,12 +356,16 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
   return {
     ...whole,
     servedAt: Math.max(whole.servedAt, protector.play.servedAt(whole.backAt)),
+    firstBackAt: whole.firstBackAt && protector.play.outcome().firstBackAt,
     leftAlone: plan.leftAlone.filter((fault) =>
       Object.values(protector.play.world.faults).some((it) => same(it.fault, fault)),
     ),
     protection: {
       ...resultOf(protector, warnings, plan.at),
       isPlayed: true,
+      isAway: Object.values(world.arrays).some(
+        ({ replication, site }) => replication && isAwayFromHome(replication, world.sites[site!]?.failover),
+      ),
       steps,
       disturbed: inOrder(new Set(disturbed)),
       quickens: better !== null && better.backAt! <= first.backAt,

@@ -36,13 +36,14 @@ import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { distinctNameIn, nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
-import { heldByTests, replicaWayIn, siteWayIn } from './other-site.ts';
+import { heldByTests, replicaWayIn, siteWayIn, blockedWayText } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { wayHomeIn, wayHomeText } from './way-home.ts';
 import { betterBackupText, restoreText, riskOf } from './risks.ts';
+import { shownStages } from './stages.ts';
 
 /** A start or a new attempt would be accepted while a fault is still in the way, but it would only fail. */
 const isReady = (world: World, step: AnyStep, steps: readonly AnyStep[]): boolean => {
@@ -89,6 +90,7 @@ const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): W
   const down = plan.awaited.length > 0 ? plan.back.filter((vm) => !isServing(world.vms[vm])) : [];
   return {
     ...plan,
+    firstBackAt: frozen.size > 0 ? null : plan.firstBackAt,
     awaited: [...new Set([...plan.awaited, ...down, ...plan.interrupted.filter(isAwaited)])],
     interrupted: plan.interrupted.filter((vm) => !isAwaited(vm)),
     keptDown: plan.keptDown.filter((id) => {
@@ -110,7 +112,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
   const home = repairs.length + plan.back.length === 0 && isTried ? yield* wayHomeIn(world) : null;
   const steps = home?.steps ?? repairs;
   const words = { ...wordsIn(world), nameOf: namesFor(world, steps) };
-  const stages = stagesOf(steps, words).map((stage) => ({
+  const stages = (yield* shownStages(world, plan, stagesOf(steps, words))).map((stage) => ({
     ...stage,
     isReady: stage.steps.every((step) => isReady(world, step, steps)),
     risk: riskOf(world, stage.steps, steps) || stage.risk,
@@ -140,6 +142,7 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
       home && wayHomeText(home, words),
       failover && failover.text,
       replicaFailover?.text,
+      !siteWay && !replicaWay && (yield* blockedWayText(world, plan)),
       inTestText(heldByTests(world, plan), words),
     ),
     ...(seen && isTried && { protection: protectionClaim(seen) }),

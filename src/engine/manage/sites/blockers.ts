@@ -58,6 +58,14 @@ export const siteBlocker = (world: ReadWorld, group: GroupId): Blocker | null =>
 
 type Machine = ReadWorld['vms'][string];
 
+const hasNoHost = ({ faults, hosts }: ReadWorld, site: SiteId): boolean =>
+  allOf(hosts).every(
+    ({ id, power, site: own }) =>
+      own !== site ||
+      power.kind === 'off' ||
+      allOf(faults).some(({ fault }) => fault.kind === 'partition' && fault.host === id),
+  );
+
 /** A failover of its site is going to start it. */
 export const failoverBlocker = (world: ReadWorld, { group, resource }: Machine): Blocker | null => {
   if (group === null) return null;
@@ -71,7 +79,12 @@ export const failoverBlocker = (world: ReadWorld, { group, resource }: Machine):
         (lun) => world.arrays[world.luns[lun].array].site === site && copySite(world, lun) === failover.to,
       );
     if (isAwaited || failover.held.includes(resource!))
-      return { kind: 'siteFailover', site, to: failover.to };
+      return {
+        kind: 'siteFailover',
+        site,
+        to: failover.to,
+        ...(hasNoHost(world, failover.to) && { lacksHosts: true }),
+      };
   }
   return null;
 };

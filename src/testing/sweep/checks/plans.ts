@@ -112,6 +112,11 @@ export const checkPlan = (history: History): { wrong: string[]; missed: number; 
     plan.servedAt < plan.backAt
       ? waitingAt(history, orders, plan.servedAt).filter((vm) => plan.back.includes(vm))
       : [];
+  if (
+    plan.firstBackAt !== null &&
+    firstBackAt(history, orders, plan.backAt, [...down, ...leftAlone]) > plan.firstBackAt
+  )
+    late.push(...plan.awaited);
   const unnamed = downIn(history.engine).filter((vm) => ![...plan.back, ...lost, ...leftAlone].includes(vm));
   const delay = delayPastRetries(world, plan.backAt);
   const downIfLate = (some: readonly ScenarioOrder[]) =>

@@ -264,7 +264,10 @@ const ofRemainder = ({ told: { down, unreachable, outlook, to }, rows, world }: 
       'machines that run without a link',
       unreachable,
       Object.values(world.vms).filter(
-        ({ outage, phase }) => outage && phase.kind === 'running' && phase.guest.kind === 'ready',
+        ({ outage, phase, connected }) =>
+          outage &&
+          phase.kind === 'running' &&
+          (phase.guest.kind === 'ready' || (phase.guest.kind === 'applicationFailed' && !connected)),
       ).length,
     ),
     ...differs('machines that are down', down, clamp(down, least, open.length)),
@@ -299,6 +302,16 @@ const ofWitness = ({ told: { pastFaults }, facts }: Case): string[] =>
         ['witnessClaimed', 'witnessReady'].includes(it.kind),
     );
     return isOffline && isBack ? ['witness in the report: it has come online'] : [];
+  });
+
+/** A cluster is still stopped in the last instant of a stop that the head tells. */
+const ofStops = ({ told: { stops, to: end }, history }: Case): string[] =>
+  stops.flatMap(({ cluster, from, to }) => {
+    const last = to === null ? end : to - 1;
+    const scenario = { ...history.scenario, orders: [], randomFaults: [] };
+    return last > from && watched({ ...history, scenario }, last).world.clusters[cluster]?.component
+      ? ['stop in the report: the cluster was running']
+      : [];
   });
 
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
@@ -353,6 +366,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofEarlyReturns,
       ofWitness,
       ofMigrations,
+      ofStops,
     ].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),
   ];

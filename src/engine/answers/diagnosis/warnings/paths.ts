@@ -11,6 +11,7 @@ import type { ReadWorld } from '../../../kernel/context.ts';
 import { hidesLun, keepsFromLun, stopsArray, takesLink, takesPath } from './in-the-way.ts';
 import { warningOf } from './warning.ts';
 import { isOffline } from '../../../../domain/pools/pool.ts';
+import { offlineOwner } from '../../../checks/obstacles.ts';
 
 type Lun = ReadWorld['luns'][string];
 
@@ -115,11 +116,13 @@ export const lunWarnings = (world: ReadWorld, ids: readonly LunId[]): Warning[] 
   return [...alike.values()].map((some) => {
     const [{ how, hosts, since = null, because, back }] = some;
     const luns = some.map(({ id }) => id);
+    // To come online, a volume needs only the paths of its owner.
+    const owner = back && offlineOwner(world, luns[0]);
     const isInTheWay = (fault: Fault) =>
       luns.some((lun) =>
         how === 'lost'
           ? hidesLun(world, fault, lun)
-          : hosts.some((host) => keepsFromLun(world, fault, host, lun)),
+          : (owner ? [owner] : hosts).some((host) => keepsFromLun(world, fault, host, lun)),
       );
     const retryAt = back && volumeRetryAt(world, luns[0]);
     return warningOf(

@@ -1,0 +1,35 @@
+/** The steps of a plan as they are shown. */
+import type { Sliced } from '../../../domain/slices.ts';
+import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
+import type { World } from '../../kernel/world.ts';
+import { Rehearsal, PATIENCE_MS } from './rehearsal.ts';
+import { follow } from './plays.ts';
+import type { RecoveryPlan, AnyStep } from '../../../domain/outages/recovery-plan.ts';
+
+/**
+ * A plan replaces a failed controller if the guests boot much faster with two. Nobody must wait for the spare part, so
+ * this plays whether the other steps are enough.
+ */
+function* isOnlyForSpeed(world: World, plan: RecoveryPlan, step: AnyStep): Sliced<boolean> {
+  const others = plan.steps.filter((it) => it !== step);
+  if (step.fault?.kind !== 'controllerFailover' || others.length === plan.steps.length) return false;
+  const play = new Rehearsal(world, new Set(plan.keptDown));
+  yield* follow(play, others, { until: plan.backAt + PATIENCE_MS, work: Infinity });
+  const { down, hit } = play.outcome();
+  return !plan.back.some((vm) => down.has(vm)) && !plan.spared.some((vm) => hit.has(vm));
+}
+
+export function* shownStages(
+  world: World,
+  plan: RecoveryPlan,
+  stages: ReturnType<typeof stagesOf>,
+): Sliced<typeof stages> {
+  const shown: typeof stages = [];
+  for (const stage of stages)
+    shown.push(
+      (yield* isOnlyForSpeed(world, plan, stage.steps[0]))
+        ? { ...stage, text: `${stage.text} (optional, for a faster start)` }
+        : stage,
+    );
+  return shown;
+}

@@ -1,0 +1,110 @@
+import { expect, it } from 'vitest';
+import { toldDiagnosis } from '../../engine/answers/recovery/told.ts';
+import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
+import { openDatacenter, type Opened } from '../testing/datacenter.ts';
+import { MINUTE, HOUR, SECOND } from '../../domain/units.ts';
+import { toleranceOf } from '../../engine/answers/forecast/tolerance.ts';
+import { atOnce } from '../../domain/slices.ts';
+
+const planOf = ({ engine }: Opened) => toldDiagnosis(engine.world).plan;
+const downIn = ({ engine }: Opened) => Object.values(engine.world.vms).filter(({ outage }) => outage);
+
+it.each(['host:1', 'host:2', 'host:3'] as const)(
+  'given offline volumes and no path on %s, then the path is asked for only if they stay offline without it',
+  (host) => {
+    const lab = openDatacenter('r2-shared-volumes');
+    lab.inject({ kind: 'arrayDown', array: 'array:1' });
+    lab.after(4 * MINUTE);
+    accepted(lab.engine, 'healEverything', {});
+    lab.after(20 * MINUTE);
+    lab.inject({ kind: 'hostStorageLoss', host });
+    lab.after(2 * MINUTE);
+    const { detail } = lab.headline();
+    for (const { name, args } of planOf(lab).stages.flatMap(({ steps }) => steps))
+      if (name === 'onlineGroup') lab.engine.order(name, args);
+    lab.after(10 * MINUTE);
+    expect(detail).toMatch(/Volume1.*Volume2.* offline/);
+    expect(detail.includes('Restore the path')).toBe(downIn(lab).length > 0);
+  },
+);
+
+it('given a site failover whose target has lost its hosts, then that is the headline', () => {
+  const lab = openDatacenter('four-in-two-sites');
+  lab.inject({ kind: 'partition', host: hostNamed(lab.engine, 'HV-B2') });
+  lab.after(7 * MINUTE);
+  accepted(lab.engine, 'failOverSite', { site: 'site:1', to: null, forced: false, updateDns: true });
+  lab.after(100 * SECOND);
+  lab.inject({ kind: 'nodePowerLoss', host: hostNamed(lab.engine, 'HV-B1') });
+  lab.after(MINUTE);
+  expect(lab.headline().sentence).toBe(
+    'Every host in Site B, the target of the failover, is off or cut off.',
+  );
+});
+
+it('given a controller that the plan calls optional, then the other steps bring back all machines', () => {
+  const lab = openDatacenter('fuel-company');
+  lab.inject({ kind: 'controllerFailover', array: 'array:1', controller: 'A' });
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(20 * MINUTE);
+  const { stages } = planOf(lab);
+  const needed = stages.filter(({ text }) => !text.includes('optional'));
+  expect(needed).toHaveLength(stages.length - 1);
+  for (const { name, args } of needed.flatMap(({ steps }) => steps)) lab.engine.order(name, args);
+  lab.after(15 * MINUTE);
+  expect(downIn(lab)).toEqual([]);
+});
+
+it('given a hung guest during an update, then the plan gives the time of its reset, and not of the drain', () => {
+  const lab = openDatacenter('two-sites');
+  lab.inject({ kind: 'guestHang', vm: vmNamed(lab.engine, 'VM-SQL01') });
+  accepted(lab.engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
+  lab.after(10 * SECOND);
+  expect(planOf(lab).outlook).toMatch(/back within [12] min.* The update will interrupt more/);
+});
+
+it('given a lost site and no volume for its replicas, then the plan names the repair that allows a failover', () => {
+  const lab = openDatacenter('replica');
+  lab.inject({ kind: 'siteLoss', site: 'site:1' });
+  const { id } = Object.values(lab.engine.world.luns).find(({ name }) => name === 'CSV-B')!;
+  lab.inject({ kind: 'lunLost', lun: id });
+  lab.after(2 * MINUTE);
+  expect(planOf(lab).outlook).toContain('only after you present CSV-B');
+  accepted(lab.engine, 'healFault', { fault: 'fault:2' });
+  lab.after(MINUTE);
+  expect(planOf(lab).replicaFailover?.back).toHaveLength(5);
+});
+
+it('given failed machines on a paused node, then the advice is to move them, and not to wait', () => {
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(HOUR);
+  accepted(lab.engine, 'startMaintenanceMode', { host: 'host:2', machines: 'migrate' });
+  lab.after(7 * MINUTE);
+  accepted(lab.engine, 'healEverything', {});
+  lab.after(20 * MINUTE);
+  expect(lab.headline().detail).toContain('HVNODE02, which is paused and cannot start them. Move them');
+});
+
+it('given the saved machines of a host in maintenance mode, then the spare nodes come with their count', () => {
+  const { engine, after } = openDatacenter('fuel-company');
+  const { length } = engine.world.hosts['host:3'].vms;
+  accepted(engine, 'startMaintenanceMode', { host: 'host:3', machines: 'save' });
+  after(7 * MINUTE);
+  expect(atOnce(toleranceOf(engine.world, 'cluster:1'))).toMatchObject({ stopped: length });
+});
+
+it.each(['r2-shared-volumes', 'reference', 'two-node', 'vmware-beside-hyper-v'] as const)(
+  'given frozen machines in %s, then a repair just before their deadline saves them, and one soon after it does not',
+  (name) => {
+    const failedWith = (lateMs: number) => {
+      const lab = openDatacenter(name);
+      lab.inject({ kind: 'arrayDown', array: 'array:1' });
+      lab.after(5 * SECOND);
+      lab.engine.runUntil(lab.state().diagnosis.stalled[0].until + lateMs);
+      accepted(lab.engine, 'healEverything', {});
+      lab.after(20 * SECOND);
+      return downIn(lab).length > 0;
+    };
+    expect([-SECOND, 10 * SECOND].map(failedWith)).toEqual([false, true]);
+  },
+);

@@ -1,6 +1,6 @@
 /** The steps of a plan as they are shown. */
 import type { Sliced } from '../../../domain/slices.ts';
-import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
+import type { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import type { World } from '../../kernel/world.ts';
 import { Rehearsal, PATIENCE_MS } from './rehearsal.ts';
 import { follow } from './plays.ts';

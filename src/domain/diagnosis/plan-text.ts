@@ -289,7 +289,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   const [interrupted, back] = [plan.interrupted, plan.back].map((vms) =>
     vms.filter((vm) => !unnoticed.has(vm)),
   );
-  const firstBackAt = awaited.length > 0 && interrupted.length > 0 ? plan.firstBackAt : null;
+  const firstBackAt = awaited.length > 0 ? plan.firstBackAt : null;
   const within = `within ${aboutText((firstBackAt ?? (servedAt > at ? servedAt : plan.backAt)) - at)}`;
   const anyway =
     protection.steps.length > 0 ? `${within}, with or without the plan` : `automatically ${within}`;
@@ -305,7 +305,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   const who = `${awaited.length > 2 && isAll ? 'All ' : ''}${machinesText(awaited, words)}`;
   return sentences(
     `${who} will be back ${when}.`,
-    firstBackAt !== null
+    firstBackAt !== null && interrupted.length > 0
       ? 'The update will interrupt more virtual machines.'
       : interrupted.length > 0 &&
           `Before then, ${machinesText(interrupted, words, true)} will also be interrupted.`,

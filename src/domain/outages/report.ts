@@ -54,7 +54,7 @@ export type Harm = Weighed &
     /** The machines of each of two causes that have nothing to do with each other. */
     parts?: { names: string[]; cause: string }[];
     /** How many machines were back far sooner than the others, and within what time. */
-    early?: { count: number; ms: SimMs } | undefined;
+    early?: { count: number; late: string[]; ms: SimMs } | undefined;
     /** The events that `cause` tells. */
     causes: FactId[];
     /** The other events that contributed, including later ones. */
@@ -134,7 +134,14 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   harms: Harm[];
   tangles: Tangle[];
   /** The times in which a cluster was stopped while its machines were down. `missing`: the hosts and the witness that it lacked. */
-  stops: { cluster: ClusterId; name: string; from: SimMs; to: SimMs | null; missing: string[] }[];
+  stops: {
+    cluster: ClusterId;
+    name: string;
+    from: SimMs;
+    to: SimMs | null;
+    missing: string[];
+    cause: string;
+  }[];
   /** How many machines are down at the end, without those in the pause of a live migration. */
   down: number;
   /** How many of those are running without a link. */

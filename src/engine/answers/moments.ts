@@ -177,8 +177,11 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     done === 'evacuated' &&
     orders.length === 1 &&
     Object.values(world.vms).some(
-      ({ lastHost, outage }) =>
-        lastHost === first.ids.host && outage && !outage.planned && outage.from < first.at,
+      ({ lastHost, outage, group }) =>
+        (world.nodes[world.groups[group!]?.owner ?? 'node:0']?.host ?? lastHost) === first.ids.host &&
+        outage &&
+        !outage.planned &&
+        outage.from < first.at,
     )
   )
     return `${subject} was paused, and its stopped machines stayed on it`;

@@ -26,7 +26,9 @@ const areMoving = (down: readonly Vm[], { diagnosis }: DatacenterState): boolean
       blocker.kind === 'underWay' && blocker.doing === 'moving' ? vms : [],
     ),
   );
-  return down.every((vm) => moving.has(vm.id) || keepsMemory(vm));
+  return down.every(
+    (vm) => moving.has(vm.id) || (vm.migration !== null && !vm.outage?.memory) || keepsMemory(vm),
+  );
 };
 
 const outlookOf = (

@@ -56,7 +56,12 @@ const ofSurvived = (report: Report): Worst => {
       !risk && !nextLoss && report.absent.length === 0 && warning && sentences(warning.title, warning.detail),
       !planned && machines.length > 0 && `Live migration moved ${who(machines.map(({ name }) => name))}.`,
     );
-  const past = pastFaults.length === 1 ? pastFaultText(pastFaults[0]) : clauses(texts);
+  const past =
+    pastFaults.length === 1
+      ? pastFaultText(pastFaults[0])
+      : pastFaults.length === 2 && texts[1] === `${texts[0]} again`
+        ? `${texts[0]} twice`
+        : clauses(texts);
   return texts.length > 1 && past.length > LONGEST_CAUSES
     ? told(`, although ${pastFaults.length} faults occurred`, pastFaults, texts.length <= 3 && sentence(past))
     : told(`, although ${past}`, pastFaults);

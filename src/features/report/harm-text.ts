@@ -33,7 +33,7 @@ export const harmText = (harm: Harm, all?: number): string => {
 
 export const earlyText = ({ early }: Harm): Text =>
   early &&
-  `${early.count > 1 ? `${formatCount(early.count)} of them were` : 'One of them was'} down for no more than ${formatDuration(early.ms)}.`;
+  `${early.late.length <= 2 ? `Only ${listed(early.late)} took that long; the other ${early.count > 1 ? `${formatCount(early.count)} were` : 'one was'}` : early.count > 1 ? `${formatCount(early.count)} of them were` : 'One of them was'} down for no more than ${formatDuration(early.ms)}.`;
 
 /** `harm` is the worst of those that the tangle consists of. */
 const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {

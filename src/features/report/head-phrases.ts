@@ -78,9 +78,11 @@ export const stopsDuring = ({ stops }: Report, { at, ms, isOpen }: Harm): Report
 export const stopsText = (report: Report, stops: Report['stops']): string => {
   const [{ cluster, name, from, missing }] = stops;
   const own = stops.filter((it) => it.cluster === cluster);
-  const { to } = own.at(-1)!;
-  const when = own.length > 1 ? `${own.length === 2 ? 'twice' : `${own.length} times`}, first at` : 'at';
-  return `The whole cluster ${name} stopped ${when} ${minuteOf(report, from)}${missing.length > 1 ? `, with ${listed(missing, 4)} unavailable` : ''}${to === null ? '' : `, and was back ${own.length > 1 ? `at ${minuteOf(report, to)}` : `${formatDuration(to - from)} later`}`}.`;
+  const last = own.at(-1)!;
+  const first = `The whole cluster ${name} stopped at ${minuteOf(report, from)}${missing.length > 1 ? `, with ${listed(missing, 4)} unavailable` : ''}`;
+  if (own.length > 1)
+    return `${first}, and again at ${minuteOf(report, last.from)}${last.cause && `, after ${last.cause}`}.`;
+  return `${first}${last.to === null ? '' : `, and was back ${formatDuration(last.to - from)} later`}.`;
 };
 
 export const frozenText = ({ frozen }: Report): string =>

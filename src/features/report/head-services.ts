@@ -70,7 +70,7 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
       ? `A physical server is providing ${listed(degradedNow, 3)}.`
       : frozen.length === 0 &&
         sentence(
-          `${named(degradedNow)} ${is(degradedNow)} ${open.length > 0 ? '' : 'available, but '}degraded${cause ? ` because ${cause}` : ''}`,
+          `${named(degradedNow)} ${is(degradedNow)} ${open.length + down > 0 ? '' : 'available, but '}degraded${cause ? ` because ${cause}` : ''}`,
         ));
   const first = own.length === 0 && down < vms && failed.find(({ cause }) => cause);
   const theirs = first ? namesIn(failed.filter(({ cause }) => cause === first.cause)) : [];
@@ -104,6 +104,6 @@ export const longerServiceText = ({ services }: Report, { at, ms }: Pick<Harm, '
   const names = namesIn(longer.filter((it) => worst.ms - it.ms < SECOND / 2));
   const length = `${formatDuration(worst.ms)}, including the time to reconnect`;
   return services.length > names.length
-    ? `Users waited longest for ${listed(names, 3)}: ${length}.`
+    ? `${worst === services[0] ? 'Users' : 'In that outage, users'} waited longest for ${listed(names, 3)}: ${length}.`
     : `Users were without ${named(names)} for ${length}.`;
 };

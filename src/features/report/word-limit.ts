@@ -5,6 +5,7 @@ import { headRows } from './report-head.ts';
 import { sentence, isNamedIn } from './head-phrases.ts';
 import { joined } from './harm-text.ts';
 import type { Report, Remark } from '../../domain/outages/report.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 
 const MOST_WORDS = 325;
 /** Headings, the key and the footer. */
@@ -57,7 +58,10 @@ const warningsOf = (report: Report): Remark[] => {
 
 const fitted = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
-  const warnings = warningsOf(page.report);
+  const told = new Set([...page.text.lead, ...page.text.now]);
+  const warnings = warningsOf(page.report).filter(
+    ({ title, detail }) => !detail || !told.has(sentences(title, detail)),
+  );
   const unprotected = warnings.slice(0, UNPROTECTED.most);
   const head = structuredClone(page.text);
   const marks = page.report.chronicle.marks.map((it) => ({ ...it, note: it.note ?? '' }));
@@ -90,9 +94,10 @@ const fitted = (page: Page) => {
     dropAside,
     dropNote,
     beyond(1, unprotected),
-    beyond(2, head.lead, -2),
+    beyond(3, head.lead, -2),
     beyond(1, head.now),
     beyond(1, head.others),
+    beyond(2, head.lead, -2),
     beyond(0, unprotected),
     beyond(0, head.others),
     beyond(0, head.now),

@@ -78,7 +78,7 @@ export const takeover = (
       at: fact.at,
       text: fact.ids.vm
         ? 'An administrator failed over to the replicas'
-        : `The storage failed over to its copy on ${nameIn(world)(fact.ids.array!)}`,
+        : `The storage failed over to its copy on ${nameIn(world)(fact.ids.array!)} in ${nameIn(world)(world.arrays[fact.ids.array!].site!)}`,
     }
   );
 };
@@ -93,7 +93,7 @@ export const hasMoved = ({ history }: World, { vm, because, endedBy }: VmOutage)
 const FAR = { factor: 3, ms: 2 * MINUTE };
 
 /** "Up to an hour" would hide that most machines were back in minutes. Each machine counts with its longest outage. */
-export const earlyAmong = (outages: readonly VmOutage[]): Harm['early'] => {
+export const earlyAmong = (world: World, outages: readonly VmOutage[]): Harm['early'] => {
   if (outages.some(({ to }) => to === null)) return undefined;
   const lengths = Array.from(Map.groupBy(outages, ({ vm }) => vm).values(), (own) =>
     Math.max(...own.map(({ from, to }) => to! - from)),
@@ -101,5 +101,7 @@ export const earlyAmong = (outages: readonly VmOutage[]): Harm['early'] => {
   const last = lengths.findLastIndex(
     (ms, i) => (lengths.at(i + 1) ?? 0) > Math.max(FAR.factor * ms, ms + FAR.ms),
   );
-  return last < 0 ? undefined : { count: last + 1, ms: lengths[last] };
+  if (last < 0) return undefined;
+  const late = new Set(outages.flatMap(({ vm, from, to }) => (to! - from > lengths[last] ? vm : [])));
+  return { count: last + 1, ms: lengths[last], late: [...late].map(nameIn(world)) };
 };

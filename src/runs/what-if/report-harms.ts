@@ -21,7 +21,16 @@ import type { VmOutage } from './replay.ts';
 import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, takeover, hasMoved, earlyAmong, wasBackWithout } from './report-endings.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { standingAt, bootingAt, hostsAwayAt, pathlessAt, cutsAfter, pausedAt } from './report-weakened.ts';
+import {
+  standingAt,
+  bootingAt,
+  hostsAwayAt,
+  pathlessAt,
+  cutsAfter,
+  pausedAt,
+  outOfSiteAt,
+  witnessStateAt,
+} from './report-weakened.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -251,8 +260,17 @@ export const harmsOf = (
           .filter((it) => !contributing.includes(it))
           .map(({ ids }) => `${nameOf(ids.host!)} had no storage path`),
       );
-    if (stop && root?.ids.host && explained.circumstances.some(({ kind }) => WITNESS_LOSSES.has(kind)))
-      states.push('the witness was offline');
+    if (
+      stop &&
+      root?.ids.host &&
+      explained.circumstances.some(
+        ({ id, kind }) => WITNESS_LOSSES.has(kind) && (id < event || faultOf(root) !== 'hostStorageLoss'),
+      )
+    )
+      states.push(witnessStateAt(root, facts));
+    for (const host of outOfSiteAt(world, chainOf(world.history, outages[0].because), facts))
+      if (!contributing.some((it) => it.ids.host === host && faultOf(it)))
+        states.push(`${nameOf(host)} was already down`);
     for (const { id, kind, ids } of stop && root?.ids.host && !contributing.some((it) => it.ids.siteLink)
       ? facts
       : [])
@@ -266,12 +284,13 @@ export const harmsOf = (
     if (
       root?.ids.host &&
       !root.ids.vm &&
-      !stop &&
+      (!stop || faultOf(root) === 'hostStorageLoss') &&
       states.length === 0 &&
       outages[0].memory === 'lost' &&
       (outages[0].ms > LONGEST_FAILOVER_MS || outages.length === Object.keys(world.vms).length)
     )
       states.push(...pausedAt(world, root, facts).map((host) => `${nameOf(host)} was paused`));
+
     const crashed = outages.filter(({ memory }) => memory === 'lost');
     const whole = sentences(cause, states.length > 0 && `while ${listed([...new Set(states)])}`);
     return {
@@ -296,7 +315,7 @@ export const harmsOf = (
         outages.every((it) => hasMoved(world, it)) &&
         (outages.some(({ memory }) => memory) ? 'restarted' : 'running'),
 
-      early: earlyAmong(outages),
+      early: earlyAmong(world, outages),
       isEven: outages.every(({ ms }) => outages[0].ms - ms < SECOND),
       repair:
         takeover(world, outages[0], facts) ??

@@ -245,6 +245,15 @@ const lossIn = (
       : []),
     ...Array.from(new Set(evicted), (host) => `${nameIn(world)(host)} has been evicted`),
     ...statesOf(world, told),
+    // A host has no warning of its paths until it runs.
+    ...Object.values(world.faults).flatMap(({ fault }) =>
+      !isOfVotes &&
+      fault.kind === 'hostStorageLoss' &&
+      told.some((it) => PASSING.has(it.kind) && 'host' in it && it.host === fault.host) &&
+      world.hosts[fault.host].power.kind !== 'on'
+        ? `${told.length > 1 ? nameIn(world)(fault.host) : 'it'} has no storage path`
+        : [],
+    ),
   ];
   const why = clauses(reasons);
   const hosts = (needed ?? neededByVms ?? limit.hosts).map(nameIn(world)).sort();

@@ -14,6 +14,7 @@ import type { Tangle } from '../../domain/outages/report.ts';
 import { type SimMs, MINUTE, SECOND } from '../../domain/units.ts';
 import { eventOf } from './report-tangles.ts';
 import { rejoinOf, witnessBackAt } from '../../engine/answers/comebacks.ts';
+import { hasTurned, originsIn } from '../../engine/answers/outage-origin.ts';
 
 type Sources = { world: World; facts: readonly Fact[]; sideEffects: SideEffects; tangles: readonly Tangle[] };
 
@@ -100,6 +101,11 @@ export const notesIn = (
   const { world, sideEffects } = sources;
   const byRoot = Map.groupBy(outages, (it) => eventOf(world, it));
   const failures = outages.filter(({ planned }) => !planned);
+  // A count for such an action would leave out the machines that a fault caught on their way.
+  const originOf = originsIn(world);
+  const spoiled = new Set(
+    failures.flatMap((it) => (hasTurned(world, it) ? (originOf(it).at(0)?.id ?? []) : [])),
+  );
   return (events: readonly Fact[]): string => {
     const own = events.flatMap(({ id }) => byRoot.get(id) ?? []);
     // The headline has the only outage, and the event of a machine has named that one.
@@ -111,7 +117,11 @@ export const notesIn = (
     const downtime = tangle
       ? !event.ids.vm &&
         (peakText(event, tangle, outages) || (own.length === 1 && faultOf(event) && downtimeText(world, own)))
-      : isNews && downtimeText(world, own);
+      : isNews &&
+        !spoiled.has(event.id) &&
+        (own.length > 1 && own.some(({ from }) => from < event.at)
+          ? `With that, ${formatCount(new Set(own.map(({ vm }) => vm)).size)} machines were down.`
+          : downtimeText(world, own));
     return sentences(
       downtime,
       events.map(({ id }) => explained.get(id)).find(Boolean) ??

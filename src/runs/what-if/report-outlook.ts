@@ -24,6 +24,9 @@ import { jobLabel } from '../../domain/actions.ts';
 import { toDoIn } from './report-to-do.ts';
 import { shownStages } from '../../engine/answers/recovery/stages.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';
+import { candidatesOf } from '../../engine/answers/diagnosis/stopped-machine.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
+import { accepts } from '../../engine/answers/offers/refusal.ts';
 
 const MOST_STEPS = 5;
 /** A step only counts more machines than this. */
@@ -79,7 +82,10 @@ const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean =>
 };
 
 /** Empty if these steps would not help. */
-const keptText = (world: World, down: readonly VmId[], isRepaired = false): string => {
+const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPlan): string => {
+  const isRepaired = plan?.leftAlone.length === 0;
+  const isStarted = (host: HostId) =>
+    plan?.steps.some((it) => it.name === 'startHost' && it.args.host === host);
   const hosts = down.map((id) => {
     const { group, lastHost } = world.vms[id];
     const owner = group && world.groups[group].owner;
@@ -89,7 +95,7 @@ const keptText = (world: World, down: readonly VmId[], isRepaired = false): stri
     warningsIn(world).some((it) => it.kind === 'shutDown' && it.host === host),
   );
   const prepared = [...new Set(hosts)].flatMap((host) => [
-    ...(off.includes(host) ? [`start ${nameIn(world)(host)}, then `] : []),
+    ...(off.includes(host) && !isStarted(host) ? [`start ${nameIn(world)(host)}, then `] : []),
     ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
   ]);
   const repairs = Object.values(world.faults).flatMap(({ fault }) => {
@@ -117,6 +123,19 @@ const keptText = (world: World, down: readonly VmId[], isRepaired = false): stri
       : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
 
   return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
+};
+
+/** For one stopped machine that only another node can start. */
+const movedText = (world: World, down: readonly VmId[]): string => {
+  const vm = world.vms[down[0]];
+  const host =
+    down.length === 1 &&
+    vm.group &&
+    vmHost(vm.phase) === null &&
+    candidatesOf(world, vm).find(
+      (to) => !obstacleOn(world, vm, to) && accepts(world, 'moveGroup', { group: vm.group!, to }),
+    );
+  return host ? `To end the planned downtime, move ${vm.name} to ${nameIn(world)(host)} and start it.` : '';
 };
 
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
@@ -156,7 +175,7 @@ const deadlineText = (world: World): string => {
     .at(0);
   return sentences(
     sooner &&
-      `The cluster will give up the paused machines of ${nameIn(world)(sooner.host)} unless that node rejoins within ${leftText(sooner.until - world.now)}.`,
+      `In ${leftText(sooner.until - world.now)}, the cluster will stop waiting for ${nameIn(world)(sooner.host)}, and try to restart its paused machines elsewhere.`,
     `If storage is not back within ${leftText(end - world.now)}, the ${sooner ? 'other ' : ''}machines that wait for it will be turned off.`,
   );
 };
@@ -250,6 +269,7 @@ export const outlookFor = (
     return {
       outlook: isKept
         ? keptText(world, down) ||
+          movedText(world, down) ||
           sentences(
             toDoIn(world),
             `The stopped ${down.length > 1 ? 'machines' : 'machine'} must then be started.`,
@@ -292,13 +312,10 @@ export const outlookFor = (
   const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm));
   const ofKept =
     kept.length > 0 &&
-    ((!plan.isFailingOver &&
-      kept.every((vm) => !failed.includes(vm)) &&
-      keptText(world, kept, plan.leftAlone.length === 0)) ||
+    ((!plan.isFailingOver && kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan)) ||
       `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started manually${plan.leftAlone.length > 0 ? ' after all repairs' : ' afterward'}.`);
   const others = plan.interrupted.length - plan.unnoticed.length;
-  const backAt =
-    (others > 0 ? plan.firstBackAt : null) ?? (plan.servedAt > plan.at ? plan.servedAt : plan.backAt);
+  const backAt = plan.firstBackAt ?? (plan.servedAt > plan.at ? plan.servedAt : plan.backAt);
   const within = `within ${aboutText(backAt - plan.at)}`;
   // The plan is played only to the first calm, which an update has after each node.
   const isUpdating = Object.values(world.clusters).some(({ updateRun }) => updateRun);

@@ -46,7 +46,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
       return ifEmpty();
     case 'storagePathLoss':
       return warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === host && it.up > 0)
-        ? `I/O continued over another path${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', after a brief pause' : ''}`
+        ? `Another path remained${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', and the switch to it paused I/O' : ''}`
         : '';
     case 'lunLost':
       return luns[lun!]?.vms.length === 0 &&

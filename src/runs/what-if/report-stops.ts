@@ -6,10 +6,11 @@ import { nameIn } from '../../engine/checks/names.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { faultOf, causesClause } from '../../domain/outages/outage-cause.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 
-/** After these, a stop is no news. */
+/** After these, a stop is news only if it takes down further machines. */
 const OF_SITES: ReadonlySet<unknown> = new Set<FaultKind>(['sitePowerLoss', 'siteLoss']);
 
 export const stopsIn = (
@@ -17,8 +18,9 @@ export const stopsIn = (
   outages: readonly VmOutage[],
 ): Report['stops'] =>
   facts.flatMap(({ id, kind, at, ids: { cluster } }) => {
-    if (kind !== 'clusterDown' || chainOf(world.history, id).some((it) => OF_SITES.has(faultOf(it))))
-      return [];
+    if (kind !== 'clusterDown') return [];
+    const loss = chainOf(world.history, id).find((it) => OF_SITES.has(faultOf(it)));
+    if (loss && (loss.at === at || outages.every(({ from }) => from !== at))) return [];
     const start = facts.find(
       (it) =>
         it.id > id &&
@@ -38,6 +40,7 @@ export const stopsIn = (
           name: nameIn(world)(cluster!),
           from: at,
           to: start?.at ?? null,
+          cause: causesClause([chainOf(world.history, id)], titleIn(world)),
           missing: sideEffects.missing.get(id) ?? [],
         }
       : [];

@@ -93,11 +93,9 @@ const areTangled = (a: Group, b: Group): boolean => {
   if (a.isPlanned || b.isPlanned)
     return (
       Math.min(a.outages.length, b.outages.length) > 1 &&
-      Math.min(a.to, b.to) - Math.max(a.from, b.from) > MINUTE &&
+      Math.min(a.to, b.to) === Infinity &&
       (Math.abs(a.from - b.from) < 5 * MINUTE ||
-        (a.to === Infinity &&
-          [...a.outages, ...b.outages].some(({ to, planned }) => planned && to !== null))) &&
-      (a.to === Infinity) === (b.to === Infinity)
+        [...a.outages, ...b.outages].some(({ to, planned }) => planned && to !== null))
     );
   return Math.min(a.to, b.to) === Infinity || Math.min(a.outages.length, b.outages.length) > 1;
 };
@@ -179,7 +177,7 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
     at,
     size,
     ms: Math.max(...rest.map((it) => it.outages.find(isPart)?.ms ?? 0)),
-    early: earlyAmong(outages),
+    early: earlyAmong(world, outages),
     repeated: [
       ...Map.groupBy(
         outages.filter(({ planned }) => !planned),

@@ -74,6 +74,8 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
   const busy = new Set(
     Object.values(world.jobs).flatMap(({ host, endedAt }) => (endedAt === null && host) || []),
   );
+  const isLeft = (task: string) =>
+    ![' ', ',', '.', ';'].some((end) => recovery.toLowerCase().includes(task.toLowerCase() + end));
   const actions = warnings.flatMap((warning) => {
     const { repairs } = warning;
     const action =
@@ -86,6 +88,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       repairs.length === 0;
     if (
       !action ||
+      !isLeft(actionText(action, words)) ||
       !(ROUTINE.has(action.name) || isOfWitness) ||
       (repairs.length > 0 && action.name === 'startClusterService')
     )
@@ -128,8 +131,6 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ),
     ),
   ];
-  const isLeft = (task: string) =>
-    ![' ', ',', '.', ';'].some((end) => recovery.toLowerCase().includes(task.toLowerCase() + end));
   const off = faults.flatMap((it) =>
     it.kind === 'nodePowerLoss' && isLeft(repairText(it, words)) ? it.host : [],
   );
@@ -155,6 +156,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ...(stale.length > 0 && canResync ? ['Resynchronize the replicas'] : []),
       ...faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a)).map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
+
       ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, begin, end }) => {
         if (end || busy.has(host)) return [];
         if (why === 'evicted' && !plan?.steps.some(({ name }) => name === 'addNode'))
@@ -180,7 +182,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
         ? crowdedHosts(world).map(({ name }) => `Move some machines off ${name}`)
         : []),
       ...(crashed.length > 0 && !plan?.steps.length
-        ? [`Find the cause of the stop error${crashed.length > 1 ? 's' : ''} on ${namesOf(crashed, words)}`]
+        ? [`Find the cause of the crash${crashed.length > 1 ? 'es' : ''} of ${namesOf(crashed, words)}`]
         : []),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
       ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')

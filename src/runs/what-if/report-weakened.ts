@@ -9,6 +9,8 @@ import { repairBefore } from './report-endings.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { VmOutage } from './replay.ts';
+import type { FaultKind } from '../../domain/faults.ts';
+import { isWitnessBack } from '../../engine/answers/comebacks.ts';
 
 /** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
 export const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
@@ -43,7 +45,7 @@ export const standingAt = (world: World, fault: Fact, root: Fact, facts: readonl
   if (root.at - fault.at < 1.5 * MINUTE) return '';
   const [kind, nameOf, { host, site }] = [faultOf(fault), nameIn(world), fault.ids];
   const isRepaired = (repairBefore([], fault, facts)?.id ?? Infinity) < root.id;
-  if (kind && FAULTS_OF_VOTES[kind] === 'witness') return 'the witness was offline';
+  if (kind && FAULTS_OF_VOTES[kind] === 'witness') return witnessStateAt(root, facts);
   if (host && host === root.ids.host) return '';
   if (kind === 'nodePowerLoss')
     return `${nameOf(host!)} was ${isRepaired ? 'recovering from a power loss' : 'already off'}`;
@@ -95,4 +97,30 @@ export const pausedAt = (world: World, { id, ids }: Fact, facts: readonly Fact[]
 export const lacksStorage = ({ arrays, hosts }: World, host: HostId): boolean => {
   const own = Object.values(arrays).filter(({ site }) => site && site === hosts[host]?.site);
   return own.length > 0 && own.every(({ down }) => down);
+};
+
+/** The hosts whose votes a site lacked when it lost quorum through the cut of its link. */
+export const outOfSiteAt = (world: World, chain: readonly Fact[], facts: readonly Fact[]): HostId[] => {
+  const site = world.hosts[chain.findLast(({ ids }) => ids.host)?.ids.host ?? 'host:0']?.site;
+  if (!site || faultOf(chain[0]) !== 'siteLinkLoss' || chain.every(({ kind }) => kind !== 'quorumLost'))
+    return [];
+  const isDown = new Map<HostId, boolean>();
+  for (const it of facts.filter(({ id }) => id < chain[0].id))
+    if (it.kind === 'hostBooted' || it.kind === 'hostStarted') isDown.set(it.ids.host!, false);
+    else if (
+      it.kind === 'hostShuttingDown' ||
+      faultOf(it) === 'nodePowerLoss' ||
+      faultOf(it) === 'blueScreen'
+    )
+      isDown.set(it.ids.host!, true);
+  return [...isDown].flatMap(([host, is]) => (is && world.hosts[host]?.site === site ? host : []));
+};
+
+/** A repair does not bring a witness online. */
+export const witnessStateAt = (root: Fact, facts: readonly Fact[]): string => {
+  const last = facts.findLast(
+    (it) =>
+      it.id < root.id && (isWitnessBack(it) || FAULTS_OF_VOTES[it.data?.kind as FaultKind] === 'witness'),
+  );
+  return last?.kind === 'faultHealed' ? 'the repaired witness was still offline' : 'the witness was offline';
 };

@@ -3,7 +3,13 @@ import { lostIn, repairText } from '../../../domain/diagnosis/plan-text.ts';
 import type { VmId, FaultId } from '../../../domain/ids.ts';
 import { isActive, isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
 import type { RecoveryPlan, ReplicaWay, SiteWay } from '../../../domain/outages/recovery-plan.ts';
-import { joinedFlaws, joinedLoss } from '../../../domain/replication/loss.ts';
+import {
+  joinedFlaws,
+  joinedLoss,
+  type CopyLoss,
+  losesAnything,
+  lossText,
+} from '../../../domain/replication/loss.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { type SimMs, MINUTE } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
@@ -111,15 +117,19 @@ const SETTLE_MS = 10 * MINUTE;
 /** Each costs a play and a forecast. */
 const MOST_REPAIRS = 3;
 
-/** Where a failover would lead after this repair, or without any. Empty if none would work. */
-function* targetAfter(world: World, plan: RecoveryPlan, fault?: FaultId): Sliced<string> {
+/** Where a failover would lead after this repair, or without any, and what it would lose. Null if none would work. */
+function* targetAfter(
+  world: World,
+  plan: RecoveryPlan,
+  fault?: FaultId,
+): Sliced<{ name: string; loss: CopyLoss } | null> {
   const play = new Rehearsal(world, new Set());
   if (fault) play.take({ name: 'healFault', args: { fault } });
   while (play.world.now < world.now + SETTLE_MS) yield play.runUntil(play.world.now + MINUTE);
   const site = yield* siteWayIn(play.world, plan);
-  if (site) return nameIn(world)(site.to);
+  if (site) return { name: nameIn(world)(site.to), loss: site };
   const replicas = yield* replicaWayIn(play.world, plan);
-  return replicas ? otherCopiesName(replicas.back, replicas.former) : '';
+  return replicas && { name: otherCopiesName(replicas.back, replicas.former), loss: replicas };
 }
 
 /** Names the repair that would make a failover possible. Without this, the repair of a lost site would seem the only way back. */
@@ -135,7 +145,7 @@ export function* blockedWayText(world: World, plan: RecoveryPlan): Sliced<string
     if (target)
       return (yield* targetAfter(world, plan))
         ? ''
-        : `A failover to ${target} is another way back, but only after you ${lowered(repairText(fault, { nameOf: nameIn(world) }))}.`;
+        : `A failover to ${target.name} is another way back, but only after you ${lowered(repairText(fault, { nameOf: nameIn(world) }))}.${losesAnything(target.loss) ? ` It would lose ${lossText(target.loss, plan.awaited.length)}.` : ''}`;
   }
   return '';
 }

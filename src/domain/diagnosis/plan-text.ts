@@ -306,7 +306,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   return sentences(
     `${who} will be back ${when}.`,
     firstBackAt !== null && interrupted.length > 0
-      ? 'The update will interrupt more virtual machines.'
+      ? 'The planned work will interrupt more virtual machines.'
       : interrupted.length > 0 &&
           `Before then, ${machinesText(interrupted, words, true)} will also be interrupted.`,
   );

@@ -68,7 +68,7 @@ export type RecoveryPlan = {
   backAt: SimMs;
   /** When the last outage ends. Between then and `backAt`, virtual machines only pause for live migrations. */
   servedAt: SimMs;
-  /** During a rolling update, which goes on to interrupt others: when those that are down now have each been back once. */
+  /** During an update or an evacuation, which goes on to interrupt others: when those that are down now have each been back once. */
   firstBackAt: SimMs | null;
   /** Of those in `back`, the ones that are down now although nobody wanted that, and the ones that are still available. */
   awaited: VmId[];

@@ -118,6 +118,8 @@ export type PlannedDowntime = {
   why: string;
   /** Its machines have failed to start again. */
   isStuck: boolean;
+  /** How many of its machines cannot return. */
+  stuck: number;
   /** What kept them from starting again for long. Can be empty. */
   held: string;
   /** How many others of the same action are back. */
@@ -230,6 +232,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     isSite: boolean;
     /** It is in a host that has no power. */
     isDormant: boolean;
+    /** The name of its host, for a loss of power. */
+    powerless: string | null;
     /** It is a reason of `nextLoss`. */
     isOfNextLoss: boolean;
   }[];

@@ -229,6 +229,15 @@ export const momentText = (fact: Fact, world: World): string => {
     return `The storage failed over from ${fact.data!.source} to its copy on ${nameOf(fact.ids.array!)}, and ${fact.data!.lost === lossText({ workLostMs: 0 }) ? 'no saved work' : fact.data!.lost} was lost`;
   if (fact.kind === 'vmStorageTimedOut')
     return `${nameOf(fact.ids.vm!)} was turned off after waiting for storage`;
+  if (
+    fact.kind === 'faultHealed' &&
+    fact.data!.kind === 'hostStorageLoss' &&
+    Object.values(world.faults).some(
+      ({ fault, because }) =>
+        fault.kind === 'storagePathLoss' && fault.host === fact.ids.host && because < fact.id,
+    )
+  )
+    return `${repairText(fact, nameOf)}, except one that had failed separately`;
   if (fact.kind === 'faultHealed') return repairText(fact, titleIn(world));
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };

@@ -343,8 +343,8 @@ const usualHeadline = (
   const unplanned = problems.filter(
     ({ severity, remedy }) => severity === 'serious' || remedy?.name === 'healFault',
   );
-  const lead = leadOf(unplanned, state);
   const grave = problems.filter(({ isGrave }) => isGrave);
+  const lead = leadOf(unplanned, state) ?? grave.at(0);
   const update = updateLines(state, !lead);
   if (update && !(lead && isNothingAvailable(state))) {
     const now = running.length > 0 ? ofMigrations(running, state).sentence : availability(state);

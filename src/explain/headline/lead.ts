@@ -19,6 +19,7 @@ import { briefly, briefPauseText } from './headline-parts.ts';
 import { hasNoSpare, headlineOf, isAnyOnItsWay, weakestOf, type Headline } from './headline.ts';
 import { endedHeadline, recap } from './outage-headline.ts';
 import { restoredText } from './restoring.ts';
+import { idOf } from '../../domain/diagnosis/warnings.ts';
 
 /** `opening` stands before the warning, which would otherwise read as the cause. */
 type Candidate = Headline & Pick<Weighed, 'importance'> & { opening?: string };
@@ -110,7 +111,18 @@ const warningText = (state: DatacenterState, problems: readonly Trouble[]): stri
     remedy?.name === 'healFault' && causes.has(state.tables.faults.get(remedy.args.fault)!.because);
   const worst = problems.find((it) => !it.isDormant && !isCause(it));
   const weakest = weakestOf(clusterHealthIn(state));
-  return sentences(worst && briefly(worst), weakest?.up && hasNoSpare(weakest) && `${weakest.sentence}.`);
+  // Right after the cause of the outage, the state of a pool would read as its effect.
+  const isOfOther = state.diagnosis.warnings.some(
+    (it) =>
+      it.kind === 'pool' &&
+      it.why === 'degraded' &&
+      idOf(it) === worst?.id &&
+      it.causes.every(({ id }) => !causes.has(id)),
+  );
+  return sentences(
+    worst && (isOfOther ? `${worst.name} ${worst.text}.` : briefly(worst)),
+    weakest?.up && hasNoSpare(weakest) && `${weakest.sentence}.`,
+  );
 };
 
 export const leadingHeadline = (

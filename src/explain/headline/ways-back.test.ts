@@ -59,7 +59,7 @@ it('given a hung guest during an update, then the plan gives the time of its res
   lab.inject({ kind: 'guestHang', vm: vmNamed(lab.engine, 'VM-SQL01') });
   accepted(lab.engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
   lab.after(10 * SECOND);
-  expect(planOf(lab).outlook).toMatch(/back within [12] min.* The update will interrupt more/);
+  expect(planOf(lab).outlook).toMatch(/back within [12] min.* The planned work will interrupt more/);
 });
 
 it('given a lost site and no volume for its replicas, then the plan names the repair that allows a failover', () => {
@@ -108,3 +108,23 @@ it.each(['r2-shared-volumes', 'reference', 'two-node', 'vmware-beside-hyper-v'] 
     expect([-SECOND, 10 * SECOND].map(failedWith)).toEqual([false, true]);
   },
 );
+
+it('given a full LUN and a failed cluster name, then the files are deleted before the machine is resumed', () => {
+  const lab = openDatacenter('vmware-beside-hyper-v');
+  const { luns, networks } = lab.engine.world;
+  lab.inject({
+    kind: 'lunFill',
+    lun: Object.values(luns).find(({ name }) => name === 'LUN-FILE')!.id,
+    freeMB: 100,
+  });
+  lab.inject({
+    kind: 'networkDown',
+    network: Object.values(networks).find(({ name }) => name === 'LAN')!.id,
+  });
+  lab.after(20 * MINUTE);
+  expect(
+    planOf(lab)
+      .stages.map(({ text }) => text)
+      .join(),
+  ).toMatch(/Delete the files.*Resume HV-FILE.*Cluster Group/);
+});

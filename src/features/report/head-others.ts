@@ -33,7 +33,10 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
         cause !== worst.harm.cause &&
         size > worst.harm.ms * (report.down + (worst.harm.back ?? 0))
       : worst.harm.names.length === 1 && names.length > 2
-    : worst.about.includes(report.stopped) && report.stopped?.back === 0 && names.length >= report.down;
+    : worst.about.includes(report.stopped) &&
+      report.stopped?.back === 0 &&
+      names.length >= report.down &&
+      (names.length > 1 || 2 * harm.ms > report.stopped.ms);
   const stops = stopsDuring(report, harm).filter(
     (it) => !worst.harm || !stopsDuring(report, worst.harm).includes(it),
   );

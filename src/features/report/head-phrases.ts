@@ -57,7 +57,9 @@ export const stoppedText = (report: Report): string | false => {
   if (!stopped) return false;
   const { names, action, done, from } = stopped;
   const subject = `${names.length === 2 ? listed(names) : who(names, report.vms)} ${is(names)}`;
-  if (!done && action && stopped.back > 0)
+  if (blocker && !action && stopped.stuck > 0 && !stopped.isStuck)
+    return `${subject} still down, and ${formatCount(stopped.stuck)} of them failed to return from planned work.`;
+  if (!done && action && stopped.back > 0 && !stopped.isStuck)
     return `${countOf(names.length + stopped.back, report.vms)} had planned downtime for ${action}, and ${fewOf(names)} ${is(names)} not back yet.`;
   if (blocker || stopped.isStuck)
     return `${subject} still down ${stopped.isStuck ? 'after' : 'because of'} ${action || 'planned work'}.`;

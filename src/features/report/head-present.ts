@@ -21,16 +21,25 @@ import { listed } from '../../domain/text/listed.ts';
 const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
   const [risk, nextLoss] = report.risk?.isGrave ? [] : [report.risk, report.nextLoss];
   const { openFaults, starting, absent, down } = report;
-  if (((harm?.isOpen || report.blocker) && down > 2) || report.frozen.length > 0) return [];
-  const states = openFaults.flatMap((it) =>
+  if (((harm?.isOpen || (report.blocker && down === report.vms)) && down > 2) || report.frozen.length > 0)
+    return [];
+  const untold = openFaults.flatMap((it) =>
     it.isSite ||
     it.isDormant ||
     about.includes(it) ||
     (harm?.isOpen && isNamedIn([harm], it.event)) ||
     (nextLoss && it.isOfNextLoss)
       ? []
-      : it.state,
+      : it,
   );
+  const off = untold.flatMap(({ powerless }) => powerless ?? []);
+  const states = [
+    ...new Set(
+      untold.map((it) =>
+        it.powerless && off.length > 1 ? `${listed(off, 4)} still have no power` : it.state,
+      ),
+    ),
+  ];
   return [
     clauses([...states, ...(nextLoss?.why || down > 0 ? [] : absent)].slice(0, 3)),
     states.length === 0 &&
@@ -50,7 +59,9 @@ const protectionText = (report: Report, worst: Worst): string => {
   const [first = '', ...rest] = weaknessesIn(report, worst);
   const isServing = !worst.isCalm && down + frozen.length === 0 && services.every(({ isOpen }) => !isOpen);
   return sentences(
-    isServing ? `No machine is down${first && `, but ${first}`}.` : sentence(first),
+    isServing
+      ? `${services.some((it) => worst.about.includes(it)) ? 'All services are back' : 'No machine is down'}${first && `, but ${first}`}.`
+      : sentence(first),
     ...rest.map(sentence),
     // A part that is repaired need not be back in use.
     worst.isCalm &&

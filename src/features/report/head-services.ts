@@ -18,10 +18,10 @@ const namesIn = (services: Report['services']): string[] => services.map(({ name
 
 /** For outages of one cause, the longest first. */
 export const serviceOutageText = (report: Report, own: Report['services']): string => {
-  const [[{ isOpen, from, ms, cause, reconnects }], which] = [own, named(namesIn(own))];
+  const [[{ isOpen, from, ms, cause }], which] = [own, named(namesIn(own))];
   return isOpen
     ? `Users have been without ${which} since ${minuteOf(report, from)}${cause && `, when ${cause}`}.`
-    : `From ${minuteOf(report, from)}, users were without ${which} for ${own.length > 1 ? 'up to ' : ''}${formatDuration(ms)}${cause && ` after ${cause}`}${reconnects ? ', including the time to reconnect' : ''}.`;
+    : `From ${minuteOf(report, from)}, users were without ${which} for ${own.length > 1 ? 'up to ' : ''}${formatDuration(ms)}${cause && ` after ${cause}`}.`;
 };
 
 /** Services can fail without a virtual machine, for example with a physical domain controller. What lasts comes first. */

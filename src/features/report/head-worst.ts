@@ -115,6 +115,9 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         Boolean(head.back) &&
         head.backMs! < head.ms - 2 * MINUTE &&
         `${head.back === 1 ? 'The other one was' : `The other ${formatCount(head.back!)} were`} back within ${formatDuration(head.backMs!)}.`,
+      isMixed &&
+        Boolean(head.back) &&
+        `${formatQuantity(head.back!, 'more machine')} had failed too, and ${head.back! > 1 ? 'are' : 'is'} back.`,
       ...whyTexts(head, report),
       !head.back &&
         returned > 0 &&
@@ -127,6 +130,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       lasting &&
         repair &&
         repair.at < lasting.at &&
+        report.stops.length === 0 &&
         `The next fault came at ${minuteOf(report, lasting.at)}, before the outage had ended.`,
       shortened(blocker),
       !blocker && report.frozen.length === 0 && unreachableText(report),
@@ -148,7 +152,7 @@ const returnText = (
   { down, frozenBefore, risk, stops }: Report,
 ): Text =>
   isAutomatic &&
-  `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+  `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} machines of that outage` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
 
 const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
   const [head, next] = [harms[0], harms.at(1)];
@@ -216,7 +220,11 @@ const ofStopped = (report: Report, past: Harm | undefined): Worst | null => {
     ((length >= past.names.length || (length > 1 ? ms > past.ms : ms > 2 * past.size && !report.nextLoss)) &&
       services.some(({ isOpen, cause }) => isOpen && !cause));
   return isWorse
-    ? { about: [stopped], headline: stoppedText(report), lead: [shortened(blocker) || why] }
+    ? {
+        about: [stopped],
+        headline: stoppedText(report),
+        lead: [(!blocker || !stopped.action) && why, shortened(blocker)],
+      }
     : null;
 };
 
@@ -229,10 +237,12 @@ const ofService = (report: Report, past: Harm | undefined): Worst | null => {
 };
 
 /** Planned work that went wrong can cost far more than a failure. */
-const outweighs = ({ planned, delay }: Report, past: Harm): boolean =>
+const outweighs = ({ planned, delay, nextLoss }: Report, past: Harm): boolean =>
   planned !== null &&
   Boolean(
-    planned.held || delay?.isPlanned || (planned.ms > past.ms && planned.names.length > past.names.length),
+    planned.held ||
+    delay?.isPlanned ||
+    (planned.ms > (nextLoss ? 2 : 1) * past.ms && planned.names.length > past.names.length),
   ) &&
   planned.ms * planned.names.length > 2 * past.size;
 

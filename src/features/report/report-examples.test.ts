@@ -316,7 +316,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(100 * SECOND, { kind: 'nodePowerLoss', host: 'host:1' }),
     ],
     HOUR,
-    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* HVNODE01 and the witness were both unavailable/,
+    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* the vote of the witness is missing/,
   ],
   [
     'an array that fails during a failover',

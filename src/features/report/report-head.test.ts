@@ -168,9 +168,7 @@ it('given a witness that stayed offline after a repair, then the stop of the clu
     ],
     HOUR,
   );
-  expect(report.chronicle.marks.map(({ note }) => note)).toContain(
-    'NODE1 and the witness were both unavailable.',
-  );
+  expect(report.stops).toMatchObject([{ missing: ['NODE1', 'the witness'] }]);
 });
 
 it('given that the array fails after the network, then the machines are not said to be running', () => {
@@ -238,7 +236,7 @@ it('given a lost host and a stopped domain controller, then the controller is re
 
 it('given a hung guest that the cluster will restart, then no reset is asked for', () => {
   const { text } = pageOf('three-nodes', [fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' })], 105 * SECOND);
-  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\.$/);
+  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\. Still to do: find out why [^.,]*\.$/);
 });
 
 it('given a lost host beside a drained one, then its event tells the time on the last copy', () => {
@@ -297,4 +295,24 @@ it('given stale replicas and an unrelated fault, then the resynchronization does
     30 * MINUTE,
   );
   expect(text.toDo).toMatch(/^Resynchronize the replicas and replace/);
+});
+
+it('given a site that loses quorum with its link, then the headline has the host whose vote it lacked', () => {
+  const { text } = pageOf(
+    'two-sites',
+    [
+      fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
+      fault(15 * MINUTE, { kind: 'siteLinkLoss', siteLink: 'siteLink:1' }),
+      REPAIR,
+    ],
+    40 * MINUTE,
+  );
+  expect(text.headline).toContain('the WAN link was cut while HV-A1 was already down');
+});
+
+it('given paused machines on an isolated node, then waiting costs them their memory, as the report warns', () => {
+  const pageAt = (to: number) =>
+    pageOf('hyperconverged', [fault(MINUTE, { kind: 'partition', host: 'host:2' })], to);
+  expect(pageAt(4.5 * MINUTE).text.toDo).toContain('that takes a restart');
+  expect(pageAt(10 * MINUTE).report.machines.map(({ lostMemory }) => lostMemory)).toEqual([true, true, true]);
 });

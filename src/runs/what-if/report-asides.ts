@@ -22,6 +22,7 @@ import { joinedObstacle, obstacleKey } from '../../domain/diagnosis/alike-obstac
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { lacksDirectory } from './report-next-loss.ts';
 import { witnessBackAt } from '../../engine/answers/comebacks.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 type Past = { world: World; facts: readonly Fact[] };
 
@@ -99,9 +100,11 @@ export const failedJobIn = ({ world, facts }: Past): string => {
       ].includes(factOf(world.history, cause)?.kind ?? ''),
   );
   const updating = Object.values(world.clusters).find(({ updateRun }) => updateRun);
+  const failed = updating?.updateRun!.cau?.failed ?? [];
   return sentences(
     failure && `${momentText(failure, world)}.`,
-    updating && `The update of ${updating.name} is still running.`,
+    updating &&
+      `The update of ${updating.name} is still running${failed.length > 0 ? `, and has failed for ${listed(failed.map(nameIn(world)), 3)}` : ''}.`,
   );
 };
 

@@ -130,7 +130,7 @@ export const holdingText = (
     const hosts = groups.flatMap(([it]) =>
       it!.blocked.blocker.kind === 'unmonitored' ? it!.blocked.blocker.host : [],
     );
-    return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of restarting the machines at once.`;
+    return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of restarting the ${vms.length > 1 ? 'machines' : 'machine'} at once.`;
   }
   // The diagnosis has an entry for each host.
   const alike = groups.flatMap(([it, own]) => {

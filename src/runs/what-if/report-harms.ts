@@ -14,7 +14,7 @@ import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { momentText, isTold } from '../../engine/answers/moments.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { chainOf, factOf } from '../../engine/kernel/history.ts';
+import { chainOf, factOf, allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { VmOutage } from './replay.ts';
@@ -89,6 +89,12 @@ export const ownCause = (
   { names, event, cause }: Pick<Harm, 'names' | 'event' | 'cause'>,
 ): string => {
   const root = factOf(world.history, event);
+  if (
+    root?.kind === 'faultHealed' &&
+    root.ids.host &&
+    allFacts(world.history).some(({ id, kind }) => id < root.id && kind === 'clusterForced')
+  )
+    return `${nameIn(world)(root.ids.host)} was reconnected while a cluster was running with forced quorum`;
   const own = root?.ids.vm && names.length === 1 && causeOf([root], nameIn(world));
   if (!own || own.text !== cause || own.name !== names[0]) return cause;
   if (own.fault === 'appCrash') return 'its application crashed';
@@ -346,7 +352,7 @@ export const harmsOf = (
                 crashed.length <= MOST_EXPLAINED &&
                 it.ids.host &&
                 !root?.ids.host &&
-                crashed.every((one) => explain(one).setbacks.includes(it))
+                crashed.every((one) => explain(one).setbacks.findLast(({ ids }) => ids.host) === it)
                   ? crashed.length
                   : 0,
               isOfLongest: [...newer, ...explained.setbacks].includes(it),

@@ -313,7 +313,9 @@ const lossIn = (
           `With two nodes left, ${nameIn(world)(voteless[0])} has no vote (dynamic quorum).`,
         !isOfVotes &&
           !ending &&
-          members!.some((node) => !sites.includes(world.hosts[world.nodes[node].host].site)) &&
+          members!.some(
+            (node) => !world.nodes[node].paused && !sites.includes(world.hosts[world.nodes[node].host].site),
+          ) &&
           'The other site would not take over automatically.',
         carrier && `If ${carrier} fails, machines will stay down.`,
         // A node that is starting has no room yet.

@@ -1,5 +1,5 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
-import { replicaWayText, siteWayText, stagesOf, repairText } from '../../domain/diagnosis/plan-text.ts';
+import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 
 import { nameIn } from '../../engine/checks/names.ts';
@@ -7,8 +7,8 @@ import { withSeed } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { namesFor } from '../../engine/answers/recovery/told.ts';
-import { aboutText, leftText, sentences, lowered } from '../../domain/diagnosis/wording.ts';
-import type { VmId, HostId } from '../../domain/ids.ts';
+import { aboutText, leftText, sentences } from '../../domain/diagnosis/wording.ts';
+import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -16,17 +16,13 @@ import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import { replicaWayIn, siteWayIn, blockedWayText } from '../../engine/answers/recovery/other-site.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
-import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
-import type { Fault } from '../../domain/faults.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { toDoIn } from './report-to-do.ts';
 import { shownStages } from '../../engine/answers/recovery/stages.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';
-import { candidatesOf } from '../../engine/answers/diagnosis/stopped-machine.ts';
-import { vmHost } from '../../domain/machines/vm-status.ts';
-import { accepts } from '../../engine/answers/offers/refusal.ts';
+import { keptText, movedText } from './report-kept-down.ts';
 
 const MOST_STEPS = 5;
 /** A step only counts more machines than this. */
@@ -71,73 +67,6 @@ const reworded = (world: World, stage: ReturnType<typeof stagesOf>[number], all:
     : stage;
 };
 
-const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
-  if (fault.kind === 'lunLost' || fault.kind === 'lunFill') return world.vms[vm].luns.includes(fault.lun);
-  if (fault.kind === 'hostStorageLoss')
-    return fault.host === host && Boolean(obstacleOn(world, world.vms[vm], host));
-  return (
-    (fault.kind === 'networkDown' || (fault.kind === 'nicFailure' && fault.host === host)) &&
-    world.networks[fault.network].purpose === 'guest'
-  );
-};
-
-/** Empty if these steps would not help. */
-const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPlan): string => {
-  const isRepaired = plan?.leftAlone.length === 0;
-  const isStarted = (host: HostId) =>
-    plan?.steps.some((it) => it.name === 'startHost' && it.args.host === host);
-  const hosts = down.map((id) => {
-    const { group, lastHost } = world.vms[id];
-    const owner = group && world.groups[group].owner;
-    return owner ? world.nodes[owner].host : lastHost;
-  });
-  const off = [...new Set(hosts)].filter((host) =>
-    warningsIn(world).some((it) => it.kind === 'shutDown' && it.host === host),
-  );
-  const prepared = [...new Set(hosts)].flatMap((host) => [
-    ...(off.includes(host) && !isStarted(host) ? [`start ${nameIn(world)(host)}, then `] : []),
-    ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
-  ]);
-  const repairs = Object.values(world.faults).flatMap(({ fault }) => {
-    const held = down.filter((vm, i) => isInWay(world, fault, vm, hosts[i]));
-    const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
-    return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
-  });
-  const isObstructed = (vm: VmId, host: HostId) => {
-    const obstacle = obstacleOn(world, world.vms[vm], host);
-    return obstacle && !(isRepaired && obstacle.kind === 'array');
-  };
-  if (
-    hosts.some(
-      (host, i) =>
-        !off.includes(host) &&
-        (world.hosts[host].power.kind !== 'on' || (repairs.length === 0 && isObstructed(down[i], host))),
-    )
-  )
-    return '';
-
-  const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
-  const which =
-    down.length <= 3
-      ? listed(down.map(nameIn(world)))
-      : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
-
-  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
-};
-
-/** For one stopped machine that only another node can start. */
-const movedText = (world: World, down: readonly VmId[]): string => {
-  const vm = world.vms[down[0]];
-  const host =
-    down.length === 1 &&
-    vm.group &&
-    vmHost(vm.phase) === null &&
-    candidatesOf(world, vm).find(
-      (to) => !obstacleOn(world, vm, to) && accepts(world, 'moveGroup', { group: vm.group!, to }),
-    );
-  return host ? `To end the planned downtime, move ${vm.name} to ${nameIn(world)(host)} and start it.` : '';
-};
-
 /** The plan repairs what has failed, which is no help if a site is gone for good. */
 const otherWay = (world: World, plan: RecoveryPlan): string => {
   const [site, words] = [atOnce(siteWayIn(world, plan)), wordsIn(world)];
@@ -178,6 +107,16 @@ const deadlineText = (world: World): string => {
       `In ${leftText(sooner.until - world.now)}, the cluster will stop waiting for ${nameIn(world)(sooner.host)}, and try to restart its paused machines elsewhere.`,
     `If storage is not back within ${leftText(end - world.now)}, the ${sooner ? 'other ' : ''}machines that wait for it will be turned off.`,
   );
+};
+
+/** "Back automatically" must not invite a wait that costs paused machines their memory. */
+const restartText = (world: World): string => {
+  const waits = diagnose(world).machines.flatMap(({ blocker: it }) =>
+    it.kind === 'unmonitored' && it.isPaused && !it.rejoins && !it.isUnsure && !it.offAt ? it : [],
+  );
+  return waits.length === 1
+    ? `Unless ${nameIn(world)(waits[0].host)} is reconnected within ${leftText(waits[0].until - world.now)}, that takes a restart, which loses unsaved work.`
+    : '';
 };
 
 /** The plan takes a step that saves seconds, which a report would pass off as necessary. Infinity for those that are still down at `until`. */
@@ -253,7 +192,7 @@ const soonerText = (world: World, plan: RecoveryPlan): string => {
   const whole = atOnce(withProtection(world, plan));
   const [sooner, usual] = [whole, plan].map(({ servedAt, at }) => aboutText(servedAt - at));
   return plan.at < whole.servedAt && whole.servedAt < plan.servedAt && sooner !== usual
-    ? ` (${sooner} with all repairs)`
+    ? ` (${sooner} if everything is repaired)`
     : '';
 };
 
@@ -278,15 +217,28 @@ export const outlookFor = (
       needsOnlyStarts: false,
     };
   }
+  const others = plan.interrupted.length - plan.unnoticed.length;
+  // The plan is played only to the first calm, which an update has after each node.
+  const workGoesOn =
+    plan.firstBackAt !== null || Object.values(world.clusters).some(({ updateRun }) => updateRun);
+  const more =
+    others > 0 &&
+    (workGoesOn
+      ? 'The planned work will interrupt more machines.'
+      : `Meanwhile, ${formatQuantity(others, 'more machine')} will be interrupted.`);
   const ends =
     plan.steps.length > 0
       ? backAloneMs(world, down, Math.max(plan.backAt + MINUTE, world.now + SOON_MS))
       : [];
   const alone = down.filter((_, i) => ends[i] < Infinity);
   const isOptional = alone.length === down.length && plan.spared.length === 0;
-  if (isOptional && Math.max(...ends) <= plan.backAt + MINUTE - world.now)
+  if (isOptional && Math.max(...ends) <= (plan.firstBackAt ?? plan.backAt) + MINUTE - world.now)
     return {
-      outlook: `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(Math.max(...ends))}.`,
+      outlook: sentences(
+        `${down.length === 1 ? nameIn(world)(down[0]) : 'The machines'} will be back automatically within ${aboutText(Math.max(...ends))}.`,
+        restartText(world),
+        workGoesOn && more,
+      ),
       needsOnlyStarts: plan.steps.every(({ fault }) => !fault),
     };
   const hasRest =
@@ -313,26 +265,20 @@ export const outlookFor = (
   const ofKept =
     kept.length > 0 &&
     ((!plan.isFailingOver && kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan)) ||
-      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started manually${plan.leftAlone.length > 0 ? ' after all repairs' : ' afterward'}.`);
-  const others = plan.interrupted.length - plan.unnoticed.length;
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and will not start automatically.`);
+
   const backAt = plan.firstBackAt ?? (plan.servedAt > plan.at ? plan.servedAt : plan.backAt);
   const within = `within ${aboutText(backAt - plan.at)}`;
-  // The plan is played only to the first calm, which an update has after each node.
-  const isUpdating = Object.values(world.clusters).some(({ updateRun }) => updateRun);
-  const isEmptying = plan.interrupted.every((vm) => world.hosts[world.vms[vm].lastHost].evacuation);
-  const more =
-    others > 0 &&
-    (isUpdating
-      ? 'The update will interrupt more machines.'
-      : `Meanwhile, ${formatQuantity(others, 'more machine')} will be interrupted${isEmptying ? ' by the move off a host' : ''}.`);
+
   if (stages.length === 0)
     return {
       outlook: sentences(
         more
-          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}${isUpdating ? '' : ` That will be over ${within}.`}`
+          ? `${who} will be back automatically within ${aboutText(Math.min(plan.backAt - plan.at, Math.max(...backAloneMs(world, back, plan.backAt))))}. ${more}${workGoesOn ? '' : ` That will be over ${within}.`}`
           : wereStarted(world, back)
             ? `${who} ${back.length > 1 ? 'are' : 'is'} starting, and will be back ${within}.`
             : `${who} will be back automatically ${within}${back.every((vm) => isInLostSite(world, vm)) ? ', in the other site' : siteAfter(world, plan)}.`,
+        !more && restartText(world),
         ofKept,
       ),
       needsOnlyStarts: false,
@@ -360,6 +306,7 @@ export const outlookFor = (
         ? `Without any action, the ${down.length > 1 ? 'machines' : 'machine'} will be back within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
+      isOptional && restartText(world),
       `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
         stages.map((it) => reworded(world, it, back.length)),
         plan.at,
@@ -367,8 +314,8 @@ export const outlookFor = (
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !isUpdating ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}${soonerText(world, plan)}.`,
-      isUpdating && more,
+      `${more && !workGoesOn ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}${soonerText(world, plan)}.`,
+      workGoesOn && more,
 
       ofKept,
     ),

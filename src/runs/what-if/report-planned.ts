@@ -98,6 +98,11 @@ const fallbackText = (world: World, { vm, from }: Counted): string => {
     : '';
 };
 
+const sitesText = (world: World, outages: readonly Counted[]): string => {
+  const sites = new Set(outages.flatMap(({ vm }) => world.hosts[world.vms[vm]?.lastHost]?.site ?? []));
+  return sites.size > 0 ? `The machines are in ${listed([...sites].map(nameIn(world)))}.` : '';
+};
+
 const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedDowntime | null => {
   const { world, reasons } = sources;
   if (outages.length === 0) return null;
@@ -113,6 +118,11 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
       .machines.filter(isTrouble)
       .flatMap(({ vms }) => vms),
   );
+  const isFutile =
+    isOrder &&
+    Object.values(world.jobs).some(
+      ({ because, kind, state }) => because === chain[0].id && kind === 'failOverSite' && state === 'failed',
+    );
   const isParked = outages.every(
     ({ vm, to }) => to === null && world.vms[vm].phase.kind === 'saved' && world.vms[vm].migration === null,
   );
@@ -122,6 +132,7 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
     from: stop ? stop.at : Math.min(...outages.map(({ from }) => from)),
     ms: outages[0].ms,
     why:
+      (isFutile && sitesText(world, outages)) ||
       fallback ||
       (isOrder
         ? isParked &&
@@ -133,8 +144,10 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
     back,
     held: outages[0].to === null ? '' : reasons.obstacleOf(outages) || fallback,
     isStuck: outages.every(({ vm, to }) => to === null && troubled.has(vm)),
+    stuck: outages.filter(({ vm, to }) => to === null && troubled.has(vm)).length,
     isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:
+      (isFutile && 'a site failover that did not complete') ||
       (isOrder &&
         actionNoun(
           chain[0],

@@ -2,7 +2,7 @@
 import type { Fact } from '../../domain/facts.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
-import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { faultOf, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { frozenIn, diagnoseAmong } from '../../engine/answers/diagnosis/diagnose.ts';
@@ -11,7 +11,6 @@ import type { World } from '../../engine/kernel/world.ts';
 import type { VmOutage } from './replay.ts';
 import { troubledClusters, hasTwoClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { listed } from '../../domain/text/listed.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
@@ -49,6 +48,15 @@ const whyHarmless = (world: World, fact: Fact): string => {
         ? `Another path remained${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', and the switch to it paused I/O' : ''}`
         : '';
     case 'lunLost':
+      if (
+        Object.values(vms).some(
+          ({ replica }) =>
+            replica &&
+            hosts[replica.host]?.cluster === luns[lun!]?.cluster &&
+            lacksStorage(world, replica.host),
+        )
+      )
+        return 'It holds the replicas';
       return luns[lun!]?.vms.length === 0 &&
         !luns[lun!].witness &&
         Object.values(vms).every(({ guestCluster }) => !guestCluster)
@@ -79,7 +87,14 @@ const missingVotes = (world: World, { id, ids }: Fact, hadNoWitness: boolean): s
   const hosts = found.absent.flatMap(({ host }) =>
     world.hosts[host].power.kind === 'on' ? [] : world.hosts[host].name,
   );
-  return [...hosts, ...(found.stop.witness || hadNoWitness ? ['the witness'] : [])];
+  return [
+    ...hosts,
+    ...(found.stop.witness ||
+    hadNoWitness ||
+    chainOf(world.history, id).some(({ kind }) => WITNESS_LOSSES.has(kind))
+      ? ['the witness']
+      : []),
+  ];
 };
 
 /** Explains how the loss of one host of a healthy cluster can take down every machine. */
@@ -191,10 +206,10 @@ export class SideEffects {
       : freeze
         ? `${formatQuantity(freeze.count, 'machine')} froze for ${formatDuration(freeze.ms!)}`
         : this.#notes.get(event);
-    const missing = this.missing.get(event.id) ?? [];
+
     return sentences(
       this.#circumstances.get(event),
-      missing.length > 1 && `${listed(missing)} were ${missing.length > 2 ? 'all' : 'both'} unavailable.`,
+
       this.#lastCopies.noteOn(event),
       freeze &&
         !isHarmless(event, failures) &&

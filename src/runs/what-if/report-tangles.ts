@@ -90,13 +90,7 @@ const areTangled = (a: Group, b: Group): boolean => {
   if (a.to <= b.from || b.to <= a.from || (a.isPlanned && b.isPlanned)) return false;
   if (isOld(a, b) || isOld(b, a)) return false;
   if (isHitBy(a, b) || isHitBy(b, a)) return true;
-  if (a.isPlanned || b.isPlanned)
-    return (
-      Math.min(a.outages.length, b.outages.length) > 1 &&
-      Math.min(a.to, b.to) === Infinity &&
-      (Math.abs(a.from - b.from) < 5 * MINUTE ||
-        [...a.outages, ...b.outages].some(({ to, planned }) => planned && to !== null))
-    );
+  if (a.isPlanned || b.isPlanned) return false;
   return Math.min(a.to, b.to) === Infinity || Math.min(a.outages.length, b.outages.length) > 1;
 };
 
@@ -188,7 +182,7 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
       event: it.id,
       at: it.at,
       text: clauseOf(world, it),
-      isEnough: isTotal(world, it) && large.some(({ root }) => root === it),
+      isEnough: isTotal(world, it) && large.some(({ root }) => root === it) && it.at <= start + MINUTE,
     })),
     before: before.map(({ root, from, outages: [{ vm }] }) => ({
       name: nameOf(vm),

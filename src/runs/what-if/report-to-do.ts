@@ -14,10 +14,12 @@ import { MINUTE } from '../../domain/units.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
-import type { Fault } from '../../domain/faults.ts';
+import type { Fault, FaultKind } from '../../domain/faults.ts';
 import { crowdedHosts } from './report-placement.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { PASSING } from './report-next-loss.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 
 const MOST_TASKS = 6;
 
@@ -53,8 +55,9 @@ const faultsToRepair = (world: World, plan: RecoveryPlan | null): Fault[] => {
 };
 
 /** What hosts need in order to start, to join, or to run a machine. */
-const comesFirst = ({ hosts, servers }: World, it: Fault): boolean =>
-  ['arrayDown', 'siteLinkLoss', 'lunLost'].includes(it.kind) ||
+const comesFirst = ({ hosts, servers, luns }: World, it: Fault): boolean =>
+  ['arrayDown', 'siteLinkLoss'].includes(it.kind) ||
+  (it.kind === 'lunLost' && luns[it.lun].vms.length > 0) ||
   (it.kind === 'partition' && hosts[it.host]?.power.kind === 'on') ||
   (it.kind === 'dcDown' && !servers[it.server].vm);
 
@@ -64,6 +67,23 @@ const staysOff = (world: World, host: HostId): boolean => {
   copy.order('healEverything', {});
   copy.runUntil(world.now + MINUTE);
   return hostAbsence(copy.world, host) === 'shutDown';
+};
+
+/** A restart ends these faults, but not their cause. */
+const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
+  'blueScreen',
+  'guestBugcheck',
+  'clusterServiceKill',
+  'appCrash',
+  'guestHang',
+]);
+
+const investigations = (world: World): string[] => {
+  const all = allFacts(world.history).filter((it) => UNEXPLAINED.has(faultOf(it)));
+  if (all.length <= 1) return all.map((it) => `Find out why ${causeOf([it], nameIn(world))!.text}`);
+  return [
+    `Find the causes of the failures on ${namesOf([...new Set(all.map(({ ids }) => ids.vm ?? ids.host!))], wordsIn(world))}`,
+  ];
 };
 
 /** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What hosts need in order to start comes first, then what needs no repair, and what `recovery` has is left out. */
@@ -124,13 +144,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
   const canResync = stale.every(
     ({ vms, ready, repairs }) => repairs.length === 0 && ready.length === vms.length,
   );
-  const crashed = [
-    ...new Set(
-      allFacts(world.history).flatMap((it) =>
-        ['blueScreen', 'guestBugcheck'].includes(faultOf(it) ?? '') ? (it.ids.vm ?? it.ids.host!) : [],
-      ),
-    ),
-  ];
+
   const off = faults.flatMap((it) =>
     it.kind === 'nodePowerLoss' && isLeft(repairText(it, words)) ? it.host : [],
   );
@@ -181,9 +195,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ...(warnings.length + faults.length === 0
         ? crowdedHosts(world).map(({ name }) => `Move some machines off ${name}`)
         : []),
-      ...(crashed.length > 0 && !plan?.steps.length
-        ? [`Find the cause of the crash${crashed.length > 1 ? 'es' : ''} of ${namesOf(crashed, words)}`]
-        : []),
+      ...(plan?.steps.length ? [] : investigations(world)),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
       ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
         ? ['Take no other server down until the pool has repaired its data']

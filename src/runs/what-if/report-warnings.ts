@@ -226,6 +226,7 @@ export const unprotectedIn = (
         ...line,
         detail: line.detail || (lack ? `It ${lack.text}.` : ''),
         id: fact.id,
+        powerless: faultOf(fact) === 'nodePowerLoss' ? words.nameOf(fact.ids.host!) : null,
         isDormant: isDormant(fact),
 
         at: fact.at,
@@ -354,6 +355,7 @@ export const unprotectedIn = (
 
         isSite: isSite(first),
         isDormant: first.isDormant,
+        powerless: first.powerless,
         isOfNextLoss: next?.told.some(({ causes }) => causes.some(({ id }) => id === first.id)) ?? false,
         event: first.id,
         at: first.at,

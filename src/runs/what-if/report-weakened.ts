@@ -16,7 +16,13 @@ import { isWitnessBack } from '../../engine/answers/comebacks.ts';
 export const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
   const { hosts, history } = world;
   const cluster =
-    root && (faultOf(root) ?? root.ids.host) && (root.ids.cluster ?? hosts[root.ids.host!]?.cluster);
+    root &&
+    (faultOf(root) ?? root.ids.host) &&
+    (root.ids.cluster ??
+      hosts[root.ids.host!]?.cluster ??
+      (root.ids.network &&
+        facts.find(({ id, kind }) => kind === 'clusterDown' && chainOf(history, id).at(0)?.id === root.id)
+          ?.ids.cluster));
   if (!cluster) return [];
   return absencesIn(world, facts)
     .filter(({ why, begin, end }) => why === 'off' && begin.id < root.id && root.id < (end?.id ?? Infinity))
@@ -94,7 +100,11 @@ export const pausedAt = (world: World, { id, ids }: Fact, facts: readonly Fact[]
       : [],
   );
 
-export const lacksStorage = ({ arrays, hosts }: World, host: HostId): boolean => {
+export const lacksStorage = ({ arrays, hosts, luns }: World, host: HostId): boolean => {
+  const volumes = Object.values(luns).filter(
+    ({ cluster, witness }) => cluster && cluster === hosts[host]?.cluster && !witness,
+  );
+  if (volumes.length > 0 && volumes.every(({ lost }) => lost)) return true;
   const own = Object.values(arrays).filter(({ site }) => site && site === hosts[host]?.site);
   return own.length > 0 && own.every(({ down }) => down);
 };

@@ -1,7 +1,7 @@
 /** Runs a history again for a report. The simulation itself drops old events and outages, but a report needs them all. */
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
-import { isNeverStarted } from '../../domain/machines/vm-status.ts';
+import { isNeverStarted, vmHost } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
@@ -118,7 +118,12 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
       facts.findLast(({ data }) => data?.kind === fault.data!.kind && data.subject === fault.data!.subject)!,
     )
     .find((last) => last.kind === 'faultHealed' && isTold(last) && last.id > harm.event);
-  return repair ? { at: repair.at, text: momentText(repair, world) } : null;
+  // The machines are starting elsewhere, so they owe nothing to it.
+  const isIdle =
+    repair?.data!.kind === 'nodePowerLoss' &&
+    world.hosts[repair.ids.host!]?.power.kind === 'booting' &&
+    Object.values(world.vms).every(({ outage, phase }) => !outage || vmHost(phase) !== null);
+  return repair && !isIdle ? { at: repair.at, text: momentText(repair, world) } : null;
 };
 
 /** A controller only makes the recovery faster. */

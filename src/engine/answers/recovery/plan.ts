@@ -32,6 +32,7 @@ import { omissionsIn, repairsIn } from './moves.ts';
 import { follow, improvise, type Limits, type Means } from './plays.ts';
 import { CALM_MS, Rehearsal, type Outcome } from './rehearsal.ts';
 import { delayPastRetries, delayedBy } from './retries.ts';
+import type { Vm } from '../../../domain/records/virtual-machines.ts';
 
 /** The queue entries that all plays of a plan may work through. */
 const MOST_WORK = 250_000;
@@ -307,6 +308,9 @@ function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
   return inOrder(new Set([...stopped, ...stopping, ...(later ? stoppedIn(later.world) : [])]));
 }
 
+const hasFailedSince = (vm: Vm | undefined, at: SimMs): boolean =>
+  [vm?.outage, ...(vm?.pastOutages ?? [])].some((it) => it && !it.planned && it.from > at);
+
 export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const { now: at } = world;
   const { clusters, machines } = diagnose(world);
@@ -340,7 +344,9 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const untouched = steps.length === 0 ? null : yield* planner.follow([], at);
   const back = inOrder(hit).filter((vm) => !down.has(vm));
   const isFailingOver = Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
-  const isUpdating = Object.values(outcome.world.clusters).some(({ updateRun }) => updateRun);
+  const isBusy =
+    Object.values(outcome.world.clusters).some(({ updateRun }) => updateRun) ||
+    runningJobs(world).some(({ kind }) => kind === 'evacuateNode');
   const lost = isFailingOver ? HEALTHY : lostIn(outcome, best.outcome);
   const explained = new Set(lost.machines.flatMap(({ vms }) => vms));
   const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
@@ -353,7 +359,12 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,
     servedAt: outcome.servedAt,
-    firstBackAt: isUpdating && outcome.firstBackAt > at ? outcome.firstBackAt : null,
+    firstBackAt:
+      isBusy &&
+      outcome.firstBackAt > (steps.at(-1)?.at ?? at) &&
+      [...outcome.noticed].every((vm) => !hasFailedSince(outcome.world.vms[vm], at))
+        ? outcome.firstBackAt
+        : null,
     spared: inOrder(new Set([...(untouched?.noticed ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),

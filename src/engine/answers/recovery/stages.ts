@@ -5,6 +5,7 @@ import type { World } from '../../kernel/world.ts';
 import { Rehearsal, PATIENCE_MS } from './rehearsal.ts';
 import { follow } from './plays.ts';
 import type { RecoveryPlan, AnyStep } from '../../../domain/outages/recovery-plan.ts';
+import { diskOf } from '../../cluster/resources/resource.ts';
 
 /**
  * A plan replaces a failed controller if the guests boot much faster with two. Nobody must wait for the spare part, so
@@ -19,13 +20,28 @@ function* isOnlyForSpeed(world: World, plan: RecoveryPlan, step: AnyStep): Slice
   return !plan.back.some((vm) => down.has(vm)) && !plan.spared.some((vm) => hit.has(vm));
 }
 
+/** Files can be deleted only from a volume that is online. Within one instant, the order changes nothing else. */
+const inWorkingOrder = (world: World, stages: ReturnType<typeof stagesOf>): typeof stages => {
+  const placeOf = (stage: (typeof stages)[number]) => {
+    const [{ fault, at }] = stage.steps;
+    const disk =
+      fault?.kind === 'lunFill' && world.luns[fault.lun].kind === 'csv' && diskOf(world, fault.lun);
+    const online = stages.findIndex(
+      ({ steps: [it] }) =>
+        disk && it.name === 'onlineGroup' && it.at === at && it.args.group === world.resources[disk].group,
+    );
+    return Math.max(stages.indexOf(stage), online + 0.5);
+  };
+  return stages.toSorted((a, b) => placeOf(a) - placeOf(b));
+};
+
 export function* shownStages(
   world: World,
   plan: RecoveryPlan,
   stages: ReturnType<typeof stagesOf>,
 ): Sliced<typeof stages> {
   const shown: typeof stages = [];
-  for (const stage of stages)
+  for (const stage of inWorkingOrder(world, stages))
     shown.push(
       (yield* isOnlyForSpeed(world, plan, stage.steps[0]))
         ? { ...stage, text: `${stage.text} (optional, for a faster start)` }

@@ -1,0 +1,83 @@
+/** The steps that end planned downtime, which the recovery plan leaves alone. */
+import { repairText } from '../../domain/diagnosis/plan-text.ts';
+
+import { nameIn } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { lowered } from '../../domain/diagnosis/wording.ts';
+import type { VmId, HostId } from '../../domain/ids.ts';
+import { formatCount } from '../../format/format.ts';
+import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import { obstacleOn } from '../../engine/checks/obstacles.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { candidatesOf } from '../../engine/answers/diagnosis/stopped-machine.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
+import { accepts } from '../../engine/answers/offers/refusal.ts';
+
+const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
+  if (fault.kind === 'lunLost' || fault.kind === 'lunFill') return world.vms[vm].luns.includes(fault.lun);
+  if (fault.kind === 'hostStorageLoss')
+    return fault.host === host && Boolean(obstacleOn(world, world.vms[vm], host));
+  return (
+    (fault.kind === 'networkDown' || (fault.kind === 'nicFailure' && fault.host === host)) &&
+    world.networks[fault.network].purpose === 'guest'
+  );
+};
+
+/** Empty if these steps would not help. */
+export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPlan): string => {
+  const isRepaired = plan?.leftAlone.length === 0;
+  const isStarted = (host: HostId) =>
+    plan?.steps.some((it) => it.name === 'startHost' && it.args.host === host);
+  const hosts = down.map((id) => {
+    const { group, lastHost } = world.vms[id];
+    const owner = group && world.groups[group].owner;
+    return owner ? world.nodes[owner].host : lastHost;
+  });
+  const off = [...new Set(hosts)].filter((host) =>
+    warningsIn(world).some((it) => it.kind === 'shutDown' && it.host === host),
+  );
+  const prepared = [...new Set(hosts)].flatMap((host) => [
+    ...(off.includes(host) && !isStarted(host) ? [`start ${nameIn(world)(host)}, then `] : []),
+    ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
+  ]);
+  const repairs = Object.values(world.faults).flatMap(({ fault }) => {
+    const held = down.filter((vm, i) => isInWay(world, fault, vm, hosts[i]));
+    const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
+    return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
+  });
+  const isObstructed = (vm: VmId, host: HostId) => {
+    const obstacle = obstacleOn(world, world.vms[vm], host);
+    return obstacle && !(isRepaired && obstacle.kind === 'array');
+  };
+  if (
+    hosts.some(
+      (host, i) =>
+        !off.includes(host) &&
+        (world.hosts[host].power.kind !== 'on' || (repairs.length === 0 && isObstructed(down[i], host))),
+    )
+  )
+    return '';
+
+  const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
+  const which =
+    down.length <= 3
+      ? listed(down.map(nameIn(world)))
+      : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
+
+  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
+};
+
+/** For one stopped machine that only another node can start. */
+export const movedText = (world: World, down: readonly VmId[]): string => {
+  const vm = world.vms[down[0]];
+  const host =
+    down.length === 1 &&
+    vm.group &&
+    vmHost(vm.phase) === null &&
+    candidatesOf(world, vm).find(
+      (to) => !obstacleOn(world, vm, to) && accepts(world, 'moveGroup', { group: vm.group!, to }),
+    );
+  return host ? `To end the planned downtime, move ${vm.name} to ${nameIn(world)(host)} and start it.` : '';
+};

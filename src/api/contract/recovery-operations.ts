@@ -75,6 +75,10 @@ const blocked = z.object({
   blocker: described(ofKind, 'What keeps them unavailable now. The other fields depend on the kind'),
   retryAt: time('When the cluster will have tried all of them again, or their failed volumes').nullable(),
   remedy: described(z.enum(REMEDIES).nullable(), 'The action that would bring each of them back now'),
+  isCrowded: described(
+    z.literal(true).optional(),
+    'Each could start, but a host lacks the memory for all that it owns',
+  ),
 });
 
 const warning = z.object({

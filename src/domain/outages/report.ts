@@ -187,7 +187,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */
   failedJob: string;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
-  degraded: { names: string[]; ms: SimMs; isOpen: boolean; cause: string } | null;
+  degraded: { isSum: boolean; names: string[]; ms: SimMs; isOpen: boolean; cause: string } | null;
 
   degradedNow: string[];
   /** The times in which a service was unavailable, the longest first. `cause` is empty unless a physical server or a guest cluster has failed. */

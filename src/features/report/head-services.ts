@@ -40,9 +40,9 @@ export const ownOutagesIn = (report: Report) =>
     }),
   ).sort((a, b) => Number(b.about.isOpen) - Number(a.about.isOpen));
 
-export const degradedText = ({ names, ms, cause }: NonNullable<Report['degraded']>): string =>
+export const degradedText = ({ names, ms, isSum, cause }: NonNullable<Report['degraded']>): string =>
   sentence(
-    `${named(names)} ${names.length > 1 ? 'were degraded for up to' : 'was degraded for'} ${formatDuration(ms)} because ${cause}`,
+    `${named(names)} ${names.length > 1 ? 'were degraded for up to' : 'was degraded for'} ${formatDuration(ms)}${isSum ? ' in all' : ''} because ${cause}`,
   );
 
 export const servicesNow = (report: Report, worst: Worst): Item[] => {

@@ -152,7 +152,7 @@ const returnText = (
   { down, frozenBefore, risk, stops }: Report,
 ): Text =>
   isAutomatic &&
-  `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} machines of that outage` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+  `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} affected machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
 
 const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
   const [head, next] = [harms[0], harms.at(1)];

@@ -2,6 +2,9 @@ import { expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR, guestNetworkOf, SITE_LOSS } from './testing/pages.ts';
+import { joined } from './harm-text.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
+import { createEngine } from '../../engine/engine.ts';
 
 const SAVE: JournalEntry = { at: 0, name: 'saveVm', args: { vm: 'vm:3' } };
 const EVACUATION: JournalEntry = { at: 0, name: 'evacuateNode', args: { host: 'host:1' } };
@@ -236,7 +239,7 @@ it('given a lost host and a stopped domain controller, then the controller is re
 
 it('given a hung guest that the cluster will restart, then no reset is asked for', () => {
   const { text } = pageOf('three-nodes', [fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' })], 105 * SECOND);
-  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\. Still to do: find out why [^.,]*\.$/);
+  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\.$/);
 });
 
 it('given a lost host beside a drained one, then its event tells the time on the last copy', () => {
@@ -315,4 +318,36 @@ it('given paused machines on an isolated node, then waiting costs them their mem
     pageOf('hyperconverged', [fault(MINUTE, { kind: 'partition', host: 'host:2' })], to);
   expect(pageAt(4.5 * MINUTE).text.toDo).toContain('that takes a restart');
   expect(pageAt(10 * MINUTE).report.machines.map(({ lostMemory }) => lostMemory)).toEqual([true, true, true]);
+});
+
+it('given a saved machine on a node that is being updated, then the report does not ask for a start there', () => {
+  const { id: vm } = Object.values(createEngine(productDatacenter('r2-shared-volumes')).world.vms).find(
+    ({ name }) => name === 'R2-EX01',
+  )!;
+  const { text } = pageOf(
+    'r2-shared-volumes',
+    [
+      { at: MINUTE, name: 'saveVm', args: { vm } },
+      {
+        at: 21 * MINUTE,
+        name: 'updateCluster',
+        args: { cluster: 'cluster:1', updates: 'next', afterward: 'spread' },
+      },
+    ],
+    43 * MINUTE,
+  );
+  expect(text.toDo).toMatch(/move R2-EX01 to R2NODE0[13] and start it/);
+});
+
+it('given two faults during a site failover, then the headline counts every machine that is down', () => {
+  const { report } = pageOf(
+    'two-sites',
+    [
+      { at: 0, name: 'failOverSite', args: { site: 'site:1', to: null, forced: false, updateDns: true } },
+      fault(7 * MINUTE, { kind: 'clusterServiceKill', host: 'host:3' }),
+      fault(9 * MINUTE, { kind: 'nodePowerLoss', host: 'host:4' }),
+    ],
+    9 * MINUTE + 1,
+  );
+  expect(joined(report)[0].names).toHaveLength(report.down);
 });

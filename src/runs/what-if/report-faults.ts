@@ -57,7 +57,8 @@ const stateOf = (world: World, fault: Fault): string | false => {
       return `${nameOf(fault.lun)} is still unreachable`;
     case 'lunFill':
       return (
-        Object.hasOwn(world.luns, fault.lun) && `${nameOf(fault.lun)} ${spaceLeftText(world.luns[fault.lun])}`
+        Object.hasOwn(world.luns, fault.lun) &&
+        `${nameOf(fault.lun)} ${world.luns[fault.lun].space === 'enough' ? 'still has the files that filled it' : spaceLeftText(world.luns[fault.lun])}`
       );
     case 'witnessDiskFail':
       return `${nameOf(fault.cluster)} is still without its witness disk`;

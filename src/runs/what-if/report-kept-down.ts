@@ -61,6 +61,9 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
     return '';
 
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
+  const isAtOnce = prepared.length + repairs.length + (plan?.steps.length ?? 0) === 0;
+  const isRefused = (vm: VmId) => vmHost(world.vms[vm].phase) === null && !accepts(world, 'startVm', { vm });
+  if (isAtOnce && down.some(isRefused)) return '';
   const which =
     down.length <= 3
       ? listed(down.map(nameIn(world)))

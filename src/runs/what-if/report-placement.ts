@@ -7,6 +7,7 @@ import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts'
 import { allFacts } from '../../engine/kernel/history.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import type { Host } from '../../domain/records/hardware.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 
 export const withoutSpareEsx = ({ hosts }: World): Remark[] =>
   [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
@@ -55,6 +56,21 @@ export const crowdedHosts = ({ hosts, vms }: World): Host[] =>
       Object.values(vms).every(({ outage }) => !outage);
     return isCrowded && own.some((it) => it !== busy[0] && it.site === busy[0].site) ? busy : [];
   });
+
+/** Whether another node of its site is in order, and nothing is wrong beyond single hosts. */
+export const hasHealthyPeer = (world: World, { id, cluster, site }: Host): boolean => {
+  const troubles = [...warningsIn(world), ...Object.values(world.faults).map(({ fault }) => fault)];
+  return (
+    !world.clusters[cluster!].updateRun &&
+    Object.values(world.hosts).some(
+      (peer) =>
+        peer.id !== id &&
+        peer.cluster === cluster &&
+        peer.site === site &&
+        troubles.every((it) => 'host' in it && it.host !== peer.id),
+    )
+  );
+};
 
 export const crowded = (world: World): Remark[] =>
   crowdedHosts(world).map(({ name, vms, cluster }) => ({

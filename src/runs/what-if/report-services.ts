@@ -19,6 +19,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { expectedStretches } from '../../engine/business/services/states.ts';
 import type { Counted } from './report-harms.ts';
 import type { Fact } from '../../domain/facts.ts';
+import { sumOf } from '../../format/numbers.ts';
 
 export const servicesDownIn = (world: World, outages: readonly Counted[]): Report['services'] => {
   const { now, servers, guestClusters } = world;
@@ -102,7 +103,7 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     .filter(({ member }) => !wasDown || outages.every(({ vm, ms }) => vm !== member || ms < least))
     .sort((a, b) => b.degradedMs - a.degradedMs);
   if (all.length === 0) return null;
-  const [{ from, to, degradedMs: ms, cause, member }] = all;
+  const [{ from, to, cause, member }] = all;
 
   const names = all.flatMap((it) =>
     (it.to === null) === (to === null) && Math.abs(it.from - from) < MINUTE ? it.name : [],
@@ -111,9 +112,13 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     ({ at, data }) => at <= from && data?.kind === 'controllerFailover',
   );
   const circumstance = cause && controller?.kind === 'faultInjected' ? ' after the loss of a controller' : '';
+  const spells = troubles.filter(
+    (it) => it.name === all[0].name && it.member === member && it.state === 'Degraded',
+  );
   return {
     names,
-    ms,
+    ms: sumOf(spells, ({ degradedMs }) => degradedMs),
+    isSum: spells.length > 1,
     isOpen: to === null,
     cause: outages.some((it) => it.vm === member && it.from <= from && from <= (it.to ?? Infinity))
       ? ''

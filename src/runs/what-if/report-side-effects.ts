@@ -45,7 +45,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
       return ifEmpty();
     case 'storagePathLoss':
       return warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === host && it.up > 0)
-        ? `Another path remained${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', and the switch to it paused I/O' : ''}`
+        ? `Another path remained${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', so I/O only paused briefly' : ''}`
         : '';
     case 'lunLost':
       if (

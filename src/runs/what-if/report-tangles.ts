@@ -199,5 +199,10 @@ export const tanglesIn = (world: World, outages: readonly Counted[]): Tangle[] =
     const met = sets.filter((set) => set.some((it) => areTangled(it, group)));
     sets = [...sets.filter((set) => !met.includes(set)), [...met.flat(), group]];
   }
+  // The headline has room for one failure that lasts, and must count the machines of all.
+  const open = sets.filter(
+    (set) => set.some(({ to }) => to === Infinity) && set.some(({ isPlanned }) => !isPlanned),
+  );
+  if (open.length > 1) sets = [...sets.filter((set) => !open.includes(set)), open.flat()];
   return sets.filter((set) => set.length > 1 || isSpoiled(set[0])).map((set) => tangleOf(world, set));
 };

@@ -15,7 +15,7 @@ import type { HostId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import type { Fault, FaultKind } from '../../domain/faults.ts';
-import { crowdedHosts } from './report-placement.ts';
+import { crowdedHosts, hasHealthyPeer } from './report-placement.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { PASSING } from './report-next-loss.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
@@ -69,20 +69,27 @@ const staysOff = (world: World, host: HostId): boolean => {
   return hostAbsence(copy.world, host) === 'shutDown';
 };
 
-/** A restart ends these faults, but not their cause. */
+/** The end of these faults does not end their cause. */
 const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
   'blueScreen',
   'guestBugcheck',
   'clusterServiceKill',
   'appCrash',
   'guestHang',
+  'sitePowerLoss',
+  'arrayDown',
 ]);
 
 const investigations = (world: World): string[] => {
-  const all = allFacts(world.history).filter((it) => UNEXPLAINED.has(faultOf(it)));
-  if (all.length <= 1) return all.map((it) => `Find out why ${causeOf([it], nameIn(world))!.text}`);
+  const active = new Set(Object.values(world.faults).map(({ because }) => because));
+  const texts = new Set(
+    allFacts(world.history).flatMap((it) =>
+      UNEXPLAINED.has(faultOf(it)) && !active.has(it.id) ? causeOf([it], nameIn(world))!.text : [],
+    ),
+  );
+  if (texts.size === 0) return [];
   return [
-    `Find the causes of the failures on ${namesOf([...new Set(all.map(({ ids }) => ids.vm ?? ids.host!))], wordsIn(world))}`,
+    texts.size > 2 ? 'Find the causes of these failures' : `Find out why ${[...texts].join(' and why ')}`,
   ];
 };
 
@@ -192,9 +199,9 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           ]
         : []),
 
-      ...(warnings.length + faults.length === 0
-        ? crowdedHosts(world).map(({ name }) => `Move some machines off ${name}`)
-        : []),
+      ...crowdedHosts(world).flatMap((host) =>
+        hasHealthyPeer(world, host) ? `Move some machines off ${host.name}` : [],
+      ),
       ...(plan?.steps.length ? [] : investigations(world)),
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
       ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')

@@ -27,6 +27,7 @@ import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } f
 import { MINUTE } from '../../domain/units.ts';
 import { lacksStorage } from './report-weakened.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
+import { same } from '../../domain/same.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -98,7 +99,7 @@ const lackOf = (world: World, outages: readonly VmOutage[]): { name: string; tex
 const weakPointOf = (world: World, outages: readonly VmOutage[]): Remark[] => {
   const lack = lackOf(world, outages);
   return lack
-    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault would cause another outage.' }]
+    ? [{ title: `${lack.name} ${lack.text}.`, detail: 'The same fault can cause another outage.' }]
     : [];
 };
 
@@ -137,7 +138,12 @@ const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boole
   (it.kind === 'pool' &&
     it.why === 'stale' &&
     ((it.until ?? Infinity) < world.now + MINUTE ||
-      all.some((other) => other.kind === 'pool' && ['detached', 'noQuorum'].includes(other.why)))) ||
+      all.some(
+        (other) =>
+          other.kind === 'pool' &&
+          (['detached', 'noQuorum'].includes(other.why) ||
+            (other.why === 'rebuilding' && same(other.hosts, it.hosts))),
+      ))) ||
   (it.kind === 'pool' && it.why === 'degraded' && all.some(isAtLastCopy));
 
 /** Each costs a play for every node. */

@@ -57,6 +57,13 @@ const votesOf = ({ cluster, model, total, need, sides }: ClusterDiagnosis): Clus
   canRetryWitness: false,
 });
 
+const withoutCauses = ({ blocker, ...rest }: Blocked): Blocked => ({
+  ...rest,
+  blocker:
+    blocker.kind === 'siteFailover' ? { kind: blocker.kind, site: blocker.site, to: blocker.to } : blocker,
+  behind: undefined,
+});
+
 /** Says which virtual machines are stuck, as one group: even their grouping would point to a cause. */
 const symptomsOf = ({ clusters, machines, warnings }: Diagnosis): Diagnosis => {
   const vms = machines.flatMap((blocked) => (isVisible(blocked) ? [] : blocked.vms));
@@ -66,7 +73,7 @@ const symptomsOf = ({ clusters, machines, warnings }: Diagnosis): Diagnosis => {
     retryAt: null,
     remedy: null,
   };
-  const visible = machines.filter(isVisible).map((blocked) => ({ ...blocked, behind: undefined }));
+  const visible = machines.filter(isVisible).map(withoutCauses);
   return {
     clusters: clusters.filter(isStopped).map(votesOf),
     machines: vms.length > 0 ? [stuck, ...visible] : visible,

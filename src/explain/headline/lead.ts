@@ -106,7 +106,8 @@ const ofServices = (
 
 /** The result names its causes, so their faults are not repeated. */
 const warningText = (state: DatacenterState, problems: readonly Trouble[]): string => {
-  const causes = new Set(outageOf(state, Infinity)?.causes.map(({ id }) => id));
+  const all = outageOf(state, Infinity)?.causes ?? [];
+  const causes = new Set(all.map(({ id }) => id));
   const isCause = ({ remedy }: Trouble) =>
     remedy?.name === 'healFault' && causes.has(state.tables.faults.get(remedy.args.fault)!.because);
   const worst = problems.find((it) => !it.isDormant && !isCause(it));
@@ -117,7 +118,7 @@ const warningText = (state: DatacenterState, problems: readonly Trouble[]): stri
       it.kind === 'pool' &&
       it.why === 'degraded' &&
       idOf(it) === worst?.id &&
-      it.causes.every(({ id }) => !causes.has(id)),
+      it.hosts.every((host) => all.every(({ ids }) => ids.host !== host)),
   );
   return sentences(
     worst && (isOfOther ? `${worst.name} ${worst.text}.` : briefly(worst)),

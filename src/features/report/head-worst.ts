@@ -124,7 +124,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
       ...courseOf(
         failed,
-        blocker || (repair && repair.at > (head.repair?.at ?? 0)) ? repair : head.repair,
+        blocker || (repair && repair.at > (head.repair?.at ?? -1)) ? repair : head.repair,
         report,
       ),
       lasting &&

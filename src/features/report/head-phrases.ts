@@ -83,7 +83,7 @@ export const stopsText = (report: Report, stops: Report['stops']): string => {
   const last = own.at(-1)!;
   const first = `The whole cluster ${name} stopped at ${minuteOf(report, from)}${missing.length > 1 ? `, with ${listed(missing, 4)} unavailable` : ''}`;
   if (own.length > 1)
-    return `${first}, and again at ${minuteOf(report, last.from)}${last.cause && `, after ${last.cause}`}.`;
+    return `${first}, and ${own.length > 2 ? `${own.length - 1} more times, last` : 'again'} at ${minuteOf(report, last.from)}${last.cause && `, after ${last.cause}`}.`;
   return `${first}${last.to === null ? '' : `, and was back ${formatDuration(last.to - from)} later`}.`;
 };
 

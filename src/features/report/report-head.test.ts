@@ -5,6 +5,7 @@ import { ARRAY_LOSS, fault, pageOf, POWER_LOSS, REPAIR, guestNetworkOf, SITE_LOS
 import { joined } from './harm-text.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { createEngine } from '../../engine/engine.ts';
+import { stopsText } from './head-phrases.ts';
 
 const SAVE: JournalEntry = { at: 0, name: 'saveVm', args: { vm: 'vm:3' } };
 const EVACUATION: JournalEntry = { at: 0, name: 'evacuateNode', args: { host: 'host:1' } };
@@ -350,4 +351,19 @@ it('given two faults during a site failover, then the headline counts every mach
     9 * MINUTE + 1,
   );
   expect(joined(report)[0].names).toHaveLength(report.down);
+});
+
+it('given three stops of a cluster, then they do not read as two', () => {
+  const { report } = pageOf('two-node', [], MINUTE);
+  const stops = [1, 2, 3].map((n) => ({
+    cluster: 'cluster:1' as const,
+    name: 'C',
+    from: n * HOUR,
+    to: n * HOUR + MINUTE,
+    missing: [],
+    cause: '',
+  }));
+  expect(stopsText(report, stops)).toBe(
+    'The whole cluster C stopped at 09:00, and 2 more times, last at 11:00.',
+  );
 });

@@ -91,6 +91,7 @@ export const ownCause = (
   const root = factOf(world.history, event);
   if (
     root?.kind === 'faultHealed' &&
+    root.data!.kind === 'partition' &&
     root.ids.host &&
     allFacts(world.history).some(({ id, kind }) => id < root.id && kind === 'clusterForced')
   )

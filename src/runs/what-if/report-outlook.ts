@@ -59,7 +59,7 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
-/** A count is enough only if all machines need a start.  */
+/** A count is enough only if all machines need a start. */
 const reworded = (world: World, stage: ReturnType<typeof stagesOf>[number], all: number) => {
   const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
   return names.length > NAMED_IN_STEP && names.length < all

@@ -89,7 +89,9 @@ const investigations = (world: World): string[] => {
   );
   if (texts.size === 0) return [];
   return [
-    texts.size > 2 ? 'Find the causes of these failures' : `Find out why ${[...texts].join(' and why ')}`,
+    texts.size > 2
+      ? 'Find the causes of the failures in the timeline'
+      : `Find out why ${[...texts].join(' and why ')}`,
   ];
 };
 

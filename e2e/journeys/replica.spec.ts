@@ -114,7 +114,7 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     const plan = page.getByRole('region', { name: 'Recovery plan' });
     await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan', exact: true }).click());
     await lab.advance(10 * MINUTE);
-    await expect(plan).toContainText('will be home and replicated again');
+    await expect(plan).toContainText('will be home, with a copy in the other site');
     await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan and risk data' }).click());
     await lab.advance(8 * 60 * MINUTE);
     await expect(page.getByRole('button', { name: /^\w+ on A\d/ })).toHaveCount(5);

@@ -446,7 +446,7 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
     isRestored &&
-      `${protection.isAway ? 'The warnings will end' : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}${endsWithReplicas ? ', when the health of all replicas is Normal' : ''}.`,
+      `${endsWithReplicas ? 'The health of all replicas will read Normal' : protection.isAway ? (hasSteps ? 'The plan will be complete' : 'The recovery will be complete') : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(

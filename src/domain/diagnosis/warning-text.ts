@@ -20,6 +20,13 @@ import {
 import { poolLine } from '../pools/diagnosis-text.ts';
 import { replicaLine, replicaSubject } from '../replica/diagnosis-text.ts';
 
+/** What began it is over, and only later faults of other parts remain. */
+const isOutlived = ({
+  causes = [],
+  since,
+}: Pick<Warning, 'kind'> & Partial<Pick<Warning, 'causes' | 'since'>>): boolean =>
+  causes.length > 0 && causes.every(({ at, ids }) => ids.host !== undefined && at > (since ?? Infinity));
+
 /** Serious: users have lost something. Warning: they may with the next failure. Note: an administrator wanted it so. */
 export type Severity = 'serious' | 'warning' | 'note';
 
@@ -176,7 +183,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
     case 'replica':
       return [it.why === 'twoCopies' ? 'serious' : 'warning', replicaLine(it, words)];
     case 'witnessFailed':
-      return ['warning', 'isRepaired' in it ? 'is still offline' : 'has failed'];
+      return ['warning', 'isRepaired' in it || isOutlived(it) ? 'is still offline' : 'has failed'];
     case 'witnessAway':
       return [
         'warning',
@@ -272,7 +279,10 @@ export const warningReason = (warning: Warning, words: Words): string => {
     obstacleText(warning, words),
     'lacksDirectory' in warning && warning.lacksDirectory && NO_DIRECTORY,
     causes.some(({ fault }) => !OBVIOUS[warning.kind]?.includes(fault!)) && `Cause: ${told(causes)}.`,
-    later.length > 0 && `Later, ${told(later)}.`,
+    later.length > 0 &&
+      (warning.kind === 'witnessFailed' && isOutlived(warning)
+        ? `Its own fault is over, but ${told(later)}.`
+        : `Later, ${told(later)}.`),
     (warning.isRepaired ??
       (warning.kind === 'witnessFailed' &&
         warning.repairs.length + warning.causes.length === 0 &&

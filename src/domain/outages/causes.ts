@@ -87,6 +87,9 @@ const ACTED: Partial<Record<FactName, string>> = {
   vmStaysDisconnected: '{vm} stayed unreachable: {why}',
 };
 
+/** After the name of a host. Its reconnection alone would take nothing down. */
+export const REJOINED_FORCED = 'was reconnected while a cluster was running with forced quorum';
+
 const ON_ESX: Partial<Record<FaultKind, string>> = {
   blueScreen: '{host} crashed with a purple diagnostic screen',
   patchDrift: '{host} received updates that the other hosts do not have',

@@ -51,7 +51,7 @@ export type Harm = Weighed &
 
     /** Sentences on the causes for which `cause` has no room. */
     background?: string;
-    /** The machines of each of two causes that have nothing to do with each other. */
+    /** The machines of each of several causes that have nothing to do with each other. */
     parts?: { names: string[]; cause: string }[];
     /** How many machines were back far sooner than the others, and within what time. */
     early?: { count: number; late: string[]; ms: SimMs } | undefined;
@@ -65,6 +65,10 @@ export type Harm = Weighed &
     /** How its machines came back, if all did so on other hosts. */
     moved?: false | 'restarted' | 'running';
 
+    /** The planned work that happened to move them, as a noun. */
+    mover?: string | undefined;
+    /** The later fault that happened to restart them, as a clause. */
+    restarter?: string | undefined;
     /** All were down for the same time. */
     isEven?: boolean;
     /** The repair, failover or start of the cluster that ended it. */
@@ -90,18 +94,24 @@ export type Harm = Weighed &
  * their roots. `down`: the machines that are not back. `causes` are in order, as clauses. `before`: the single machines that were
  * down already when the first of these hit them too.
  */
-export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size' | 'early'> & {
+export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size' | 'early' | 'isAutomatic' | 'repair'> & {
+  /** What had weakened the datacenter before, as a clause. Can be empty. */
+  weakness: string;
+  /** Some of its machines are still in planned downtime. */
+  hasPlanned: boolean;
+  /** The machine with the longest outage, if that was planned at first. Can be empty. */
+  caught: string;
   /** How many of its machines failed more than once. */
   repeated: number;
-  /** If two only came together: the machines that each keeps down, the most first. */
+  /** If two or three only came together: the machines that each keeps down, the most first. */
   parts: NonNullable<Harm['parts']>;
   /** One clause for all causes, if they are the same fault on different hosts, or a fault during planned work. */
   shared: string;
   events: FactId[];
   down: string[];
 
-  /** `isEnough`: it would have taken down all of them alone. */
-  causes: { event: FactId; at: SimMs; text: string; isEnough: boolean }[];
+  /** `isEnough`: it would have taken down all of them alone. `isIdle`: they would have been the same without it. */
+  causes: { event: FactId; at: SimMs; text: string; isEnough: boolean; isIdle: boolean }[];
   before: { name: string; at: SimMs; text: string }[];
 };
 
@@ -219,7 +229,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   machines: MachineDowntime[];
   /** The worst first. */
   unprotected: Remark[];
-  /** For the head, as a clause: the worst danger. `isGrave`: the last copy of data is in use, two clusters can write them, or a cluster is about to stop. */
+  /** For the head, as a clause: the worst danger. `isGrave`: the last copy of data is in use, two clusters can write them, a cluster is about to stop, or that of the replicas has. */
   risk: { result: string; why?: string; isGrave?: true } | null;
   /** What the loss of one more node would do, and why, as clauses. `why` can be empty. */
   nextLoss: { result: string; why: string } | null;

@@ -52,7 +52,7 @@ type Named = Record<'subject' | 'host' | 'array' | 'network', string>;
 
 /** The repairs that the event of their fault would make sound like a failure. A repaired part can still be without power. */
 const REPAIRED: Partial<Record<FaultKind, (named: Named) => string>> = {
-  nodePowerLoss: ({ host }) => `The power supply of ${host} was repaired`,
+  nodePowerLoss: ({ host }) => `Power was restored to ${host}`,
   sitePowerLoss: () => 'Power was restored to the datacenter',
   siteLoss: ({ subject }) => `${subject} was repaired`,
   siteLinkLoss: ({ subject }) => `${capitalized(linkPhrase(subject))} was repaired`,
@@ -104,10 +104,10 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const [root] = chainOf(world.history, cause);
   const fault = root?.kind === 'faultInjected' && causeOf([root], nameOf)!.text;
   if (reason?.kind === 'updateStopped')
-    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `with the message "${reason.data!.reason}"`}`;
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `with the message "${String(reason.data!.reason).length > LONGEST_REASON ? String(reason.data!.reason).split(':')[0] : reason.data!.reason}"`}`;
   if (reason?.kind === 'nodeNotEvacuated') {
     const [host, why] = [nameOf(reason.ids.host!), String(reason.data!.reason)];
-    const short = why.length > LONGEST_REASON ? 'not all machines could be moved' : why;
+    const short = why.length > LONGEST_REASON ? 'machines could not be moved' : why;
     return order && order.at === reason.at
       ? `An evacuation of ${host} was tried, but ${short === why ? why : 'no machine could be moved'}`
       : `The evacuation of ${host} ended early: ${short}`;
@@ -238,6 +238,18 @@ export const momentText = (fact: Fact, world: World): string => {
     )
   )
     return `${repairText(fact, nameOf)}, except one that had failed separately`;
+  // The host stays dark if its whole site has no power.
+  if (
+    fact.kind === 'faultHealed' &&
+    fact.data!.kind === 'nodePowerLoss' &&
+    allFacts(world.history).findLast(
+      ({ id, ids, data }) =>
+        id < fact.id &&
+        (data?.kind === 'sitePowerLoss' ||
+          (data?.kind === 'siteLoss' && ids.site === world.hosts[fact.ids.host!]?.site)),
+    )?.kind === 'faultInjected'
+  )
+    return `The power supply of ${nameOf(fact.ids.host!)} was repaired`;
   if (fact.kind === 'faultHealed') return repairText(fact, titleIn(world));
   return fact.kind === 'jobFailed' ? failureText(fact, world) : factSentence(fact, nameOf);
 };
@@ -258,6 +270,8 @@ export const sharedText = (facts: readonly Fact[], world: World): string => {
   if (facts.length === 1) return text;
   if (facts.every((it) => momentText(it, world) === text)) return `${text} (${facts.length} times)`;
   if (first.kind === 'ordered') return ordersText(facts, names, world);
+  if (facts.every(({ kind, data }) => kind === 'faultHealed' && data!.kind === 'nodePowerLoss'))
+    return repairText(first, () => subject);
   if (first.kind in OF_SEVERAL && names.length > 1) return `${subject} ${OF_SEVERAL[first.kind]}`;
   const { fault, name, several } = causeOf([first], nameOf)!;
   if (fault && name === names[0] && names.length > 1) return capitalized(several.join(subject));

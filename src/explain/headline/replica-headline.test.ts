@@ -106,7 +106,7 @@ it.each(['site:1', 'site:2'] as const)(
     accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site } });
     at(60);
     expect(answer(engine, 'recoveryPlan', {}).outlook).toMatch(
-      /Protection will be restored within .*, when the health of all replicas is Normal\./,
+      /The health of all replicas will read Normal within /,
     );
   },
 );

@@ -3,7 +3,7 @@
  * this. A headline names causes only if each of them leads to each present reason. `agreement.test.ts` checks the texts
  * on random histories.
  */
-import { causeOf, reworded, chainOf, type Cause } from '../../domain/outages/causes.ts';
+import { causeOf, reworded, chainOf, type Cause, REJOINED_FORCED } from '../../domain/outages/causes.ts';
 import { type Absent, type Blocked, type Obstacle, type Stopped } from '../../domain/diagnosis.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
@@ -181,13 +181,23 @@ export const causesAt = (ids: readonly FactId[], { facts, tables }: DatacenterSt
   const found = new Map<FactId, Cause>();
   for (const id of new Set(ids)) {
     const cause = causeOf(chainOf(facts, id), nameOfIn(tables));
-    if (cause) found.set(cause.id, asOutage(cause, tables));
+    if (cause) found.set(cause.id, asOutage(cause, tables, facts));
   }
   return [...found.values()].toSorted((a, b) => a.id - b.id);
 };
 
-/** The loss of a storage path takes virtual machines down if it was the last one. */
-const asOutage = (cause: Cause, { faults }: Tables): Cause => {
+/** The loss of a storage path takes virtual machines down if it was the last one, and a reconnection if quorum was forced. */
+const asOutage = (cause: Cause, tables: Tables, facts: readonly Fact[]): Cause => {
+  const { faults } = tables;
+  const before = cause.event === 'faultHealed' ? facts.filter(({ id }) => id <= cause.id) : [];
+  if (before.at(-1)?.data?.kind === 'partition' && before.some(({ kind }) => kind === 'clusterForced')) {
+    const name = nameOfIn(tables)(cause.ids.host!);
+    return reworded(
+      { ...cause, subject: name, name },
+      REJOINED_FORCED,
+      REJOINED_FORCED.replace('was', 'were'),
+    );
+  }
   const lost = [...faults.values()].filter(
     ({ fault }) => fault.kind === 'storagePathLoss' && fault.host === cause.ids.host,
   );
@@ -206,7 +216,12 @@ export const laterBlows = (
     at > since &&
     (STOPS.has(kind) || kind === 'migrationStarted') &&
     hit.has(ids.vm) &&
-    tables.vms.get(ids.vm!)?.pastOutages.some(({ planned, from, to }) => !planned && from < at && at < to!)
+    tables.vms
+      .get(ids.vm!)
+      ?.pastOutages.some(
+        ({ planned, memory, from, to }) =>
+          !planned && (STOPS.has(kind) || memory === 'lost') && from < at && at < to!,
+      )
       ? id
       : [],
   );

@@ -2,6 +2,8 @@
 import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { updateStageOf } from '../../store/updating.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 /** null if no update is in progress, or its node has failed. `isAlone`: nothing else is wrong. */
 export const updateLines = (
@@ -17,7 +19,7 @@ export const updateLines = (
     if (!stage) continue;
     const sentence =
       tables.jobs.get(run.job)?.state === 'running'
-        ? `${name} is being updated${isAlone ? ' as planned' : ''}: node ${run.turn + 1} of ${run.nodes.length}${run.cau?.failed.length ? `, with ${run.cau.failed.length} failed` : ''}.`
+        ? `${name} is being updated${isAlone && !run.cau?.failed.length ? ' as planned' : ''}: node ${run.turn + 1} of ${run.nodes.length}${run.cau?.failed.length ? `; the update of ${listed(run.cau.failed.map(nameOfIn(tables)), 2)} has failed` : ''}.`
         : `The update of ${name} was canceled, and ends after this node.`;
     return { sentence, doing: `${host.name} ${UPDATE_STAGES[stage].text}.` };
   }

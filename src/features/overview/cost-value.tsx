@@ -23,7 +23,9 @@ const noteOf = (
   if (!incident) return 'last service problem';
   if (incident.to !== null && hasOthers) return `${clock(from)} to ${clock(to)}`;
   // The figure beside it counts only from the oldest outage that lasts.
-  return hasOthers || from < (incident.wait.since ?? from)
+  return hasOthers ||
+    (incident.to === null && incident.backAt !== null && !incident.planned) ||
+    from < (incident.wait.since ?? from)
     ? `all outages since ${clock(from)}`
     : `${incident.to === null ? 'this' : 'last'} ${incident.planned ? 'downtime' : 'outage'}`;
 };

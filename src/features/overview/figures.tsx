@@ -19,6 +19,7 @@ import { Part } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CostValue } from './cost-value.tsx';
 import { ToleranceValue } from './tolerance-value.tsx';
+import { SECOND } from '../../domain/units.ts';
 
 /** So many fit into the one line below a figure, in a window of 1280 px. */
 const CAPTION_LETTERS = 28;
@@ -143,6 +144,20 @@ const isOutlasted = stableValue((state) => {
   );
 });
 
+const downBefore = recordsWhere('vms', ({ pastOutages }) => pastOutages.length > 0);
+
+/** An earlier incident had a longer outage. */
+const isSurpassed = stableValue((state) => {
+  const incident = shownIncident(state.incidents);
+  return (
+    incident !== null &&
+    incident.to !== null &&
+    downBefore(state).some(({ pastOutages }) =>
+      pastOutages.some(({ from, to }) => from < incident.from && to! - from > incident.wait.ms + SECOND),
+    )
+  );
+});
+
 function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const incident = useIncident();
   const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
@@ -157,6 +172,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
   const clock = useClockText();
   const frozen = useDerived(frozenOnly);
   const isPart = useDerived(isOutlasted);
+  const usualName = useDerived(isSurpassed) ? 'Latest downtime' : 'Longest downtime';
   const isEarlier = useDerived(hasStopped) || isPart;
   if (frozen > 0)
     return (
@@ -181,7 +197,7 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
     );
   return (
     <Figure
-      name={isPart && !planned ? 'Unplanned downtime' : isEarlier ? 'Earlier downtime' : 'Longest downtime'}
+      name={isPart && !planned ? 'Unplanned downtime' : isEarlier ? 'Earlier downtime' : usualName}
       value={text}
       tip={`Until ${clock(to)}`}
     >

@@ -21,8 +21,14 @@ type NoteProps = Props & Tolerance & { isDown: boolean };
 
 function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isDown }: NoteProps) {
   const nameOf = useNameOf();
+  const hasWitnessComing = useDatacenter(
+    ({ tables }) =>
+      tables.resources.get(tables.clusters.get(cluster.id)?.witness ?? 'resource:0')?.state ===
+      'OnlinePending',
+  );
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (awaits) return `once ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
+  if (nodes !== 0 && cluster.votes === cluster.need && hasWitnessComing) return 'once the witness is online';
   if (stopped) return `with ${stopped} machines stopped`;
   if (limit === null) return 'or more';
   if (nodes !== 0 && limit.keepsQuorum) return `losing ${limit.hosts.length} leaves machines down`;
@@ -70,11 +76,13 @@ function SpareNodes({ cluster }: Props) {
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && hasUpdate;
   const isAllDown = isDown && played !== null && !hasServing;
-  // A 0 holds whatever else is down or undecided.
+  // A 0 holds whatever else is undecided, unless it is about machines that are all down.
   const doubt =
     (isUpdating && 'during updates') ||
     (played && cluster.isSplit && 'during a split') ||
-    (played !== 0 && (data?.isMoot || isAllDown) && (isDown ? 'during an outage' : 'at the moment'));
+    ((played !== 0 || (isAllDown && data?.limit?.keepsQuorum && !data.needed)) &&
+      (data?.isMoot || isAllDown) &&
+      (isDown ? 'during an outage' : 'at the moment'));
   const isUncounted = played === null && hasSilent;
   if (isUncounted || (!isVeiled && doubt))
     return (

@@ -20,7 +20,7 @@ export const harmText = (harm: Harm, all?: number): string => {
   if (harm.parts) return `${subject} are still down: ${clauses(harm.parts.map(partText))}`;
   if (importance === 'stillDown' && back > 0)
     return cause.length > LONGEST_CAUSES / 2
-      ? `${subject} ${is(names)} still down (${formatCount(back)} more ${back > 1 ? 'are' : 'is'} back)${after}`
+      ? `${countOf(names.length + back, all)} went down${after}. ${names.length > 1 ? `Of those, ${formatCount(names.length)}` : names[0]} ${is(names)} still down`
       : `${countOf(names.length + back, all)} had an outage${after}, and ${fewOf(names)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')
@@ -37,7 +37,8 @@ export const earlyText = ({ early }: Harm): Text =>
 
 /** `harm` is the worst of those that the tangle consists of. */
 const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
-  const { names, down, causes, before, at, ms, early, size, events } = tangle;
+  const { names, down, before, at, ms, early, size, events, weakness } = tangle;
+  const causes = tangle.causes.filter(({ isIdle }) => !isIdle);
   const texts = causes.map(({ text }) => text);
 
   const chain =
@@ -51,7 +52,12 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
         : texts[0]);
   const main = causes.length > 2 ? causes.find(({ isEnough }) => isEnough) : undefined;
   const fits = !main && (texts.length <= 2 || chain.length <= LONGEST_CAUSES + 25);
-  const own = report.harms.filter(({ event }) => events.includes(event));
+
+  const hasRoom =
+    weakness !== '' &&
+    fits &&
+    (texts.length === 1 || tangle.shared !== '') &&
+    `${chain}${weakness}`.length < LONGEST_CAUSES + 25;
   const isOpen = down.length > 0;
   return {
     importance: isOpen ? 'stillDown' : 'outage',
@@ -62,9 +68,12 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
     isOpen,
     names: isOpen ? down : names,
     back: names.length - down.length,
-    cause: fits ? chain : (main?.text ?? `a series of ${causes.length} events`),
+    cause: fits
+      ? sentences(chain, hasRoom && `while ${weakness}`)
+      : (main?.text ?? `${causes.length} events, beginning when ${texts[0]}`),
     causes: [...events, ...causes.map(({ event }) => event)],
     background: sentences(
+      weakness && !hasRoom && `When the outage began, ${weakness}.`,
       !isOpen &&
         fits &&
         tangle.repeated > 0 &&
@@ -72,24 +81,22 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
       !fits &&
         causes.length <= 4 &&
         sentence(
-          `${main ? 'Also, ' : ''}${clauses(causes.flatMap((it) => (it === main ? [] : `${it.text}${causes.at(-1)!.at - causes[0].at < MINUTE ? '' : ` at ${minuteOf(report, it.at)}`}`)))}`,
+          `${main ? 'Also, ' : 'Then '}${clauses(causes.flatMap((it) => (it === (main ?? causes[0]) ? [] : `${it.text}${causes.at(-1)!.at - causes[0].at < MINUTE ? '' : ` at ${minuteOf(report, it.at)}`}`)))}`,
         ),
       ...before
         .slice(0, 2)
         .map((it) => `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}.`),
+      !isOpen &&
+        tangle.caught &&
+        `${tangle.caught} was already down for the planned work, and its time includes that.`,
     ),
     early,
     // A machine of a lost host may have restarted since, and now only lacks the network.
-    ...(!tangle.shared &&
+    ...((!tangle.shared || tangle.hasPlanned) &&
       report.unreachable < down.length &&
       tangle.parts.length > 0 && { parts: tangle.parts }),
-    isAutomatic: own.every(({ isAutomatic }) => isAutomatic),
-    repair: own
-      .flatMap(({ repair, names: hit }) =>
-        repair && 2 * hit.length >= names.length && causes.every((it) => it.at <= repair.at) ? repair : [],
-      )
-      .sort((a, b) => b.at - a.at)
-      .at(0),
+    isAutomatic: tangle.isAutomatic,
+    repair: tangle.repair,
   };
 };
 

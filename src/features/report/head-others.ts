@@ -47,7 +47,7 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
   return [
     {
       about: harm,
-      text: sentences(text, earlyText(harm)),
+      text: sentences(text, earlyText(harm), causes.length > 1 && harm.background),
       asHeadline:
         isLarger &&
         report.harms.every((it) => it.isOpen || it.event === worst.harm?.event || it.size <= size) &&
@@ -75,8 +75,10 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     {
       about: planned,
       isAside: report.down > 2 && planned !== null && planned.ms < BRIEF_MS,
+      // Brief stops for the action that caused the failure would read as a second figure for it.
       text:
         planned &&
+        !(planned.event === worst.harm?.event && planned.ms < worst.harm.ms) &&
         sentences(
           `${plannedText(planned)} (from ${minuteOf(report, planned.from)}).`,
           firstSentence(planned.held),

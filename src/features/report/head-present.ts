@@ -16,6 +16,7 @@ import {
 import { clauses, firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
 import { servicesNow } from './head-services.ts';
 import { listed } from '../../domain/text/listed.ts';
+import type { FactId } from '../../domain/ids.ts';
 
 /** Clauses on the open faults and the risks. During a larger outage, they would distract from it. */
 const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
@@ -32,11 +33,17 @@ const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
       ? []
       : it,
   );
+  // A fault that took nothing down is new to the reader.
+  const isNew = (event: FactId) => harm !== undefined && !isNamedIn(report.harms, event);
   const off = untold.flatMap(({ powerless }) => powerless ?? []);
   const states = [
     ...new Set(
       untold.map((it) =>
-        it.powerless && off.length > 1 ? `${listed(off, 4)} still have no power` : it.state,
+        it.powerless && off.length > 1
+          ? `${listed(off, 4)} still have no power`
+          : it.powerless && isNew(it.event)
+            ? `${it.powerless} has had no power since ${minuteOf(report, it.at)}`
+            : it.state,
       ),
     ),
   ];

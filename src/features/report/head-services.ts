@@ -48,13 +48,13 @@ export const degradedText = ({ names, ms, isSum, cause }: NonNullable<Report['de
 export const servicesNow = (report: Report, worst: Worst): Item[] => {
   const { services, degraded, degradedNow, down, vms, frozen } = report;
   const open = services.filter(({ isOpen }) => isOpen);
-  const failed = open.filter(({ reconnects }) => !(reconnects && down === 0));
+  const failed = open.filter(({ reconnects }) => !(reconnects && down + frozen.length === 0));
   // Beside other services that are down, their count would read as the total.
   const own = ownOutagesIn(report).filter(
     ({ about }) => about.isOpen && (worst.about.includes(about) || failed.every(({ cause }) => cause)),
   );
   const missed = namesIn(failed.filter(({ cause }) => !cause || own.length === 0));
-  const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects));
+  const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects && frozen.length === 0));
   const cause = degraded?.isOpen && down === 0 && degraded.cause;
   const text = sentences(
     down > 0 &&
@@ -95,12 +95,22 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
 };
 
 /** The service that was down for longer than the machines of an outage, if there is one. More than its time to reconnect would have another cause. */
-export const longerServiceText = ({ services }: Report, { at, ms }: Pick<Harm, 'at' | 'ms'>): Text => {
+export const longerServiceText = (
+  { services, chronicle }: Report,
+  { at, ms }: Pick<Harm, 'at' | 'ms'>,
+): Text => {
   const longer = services.filter(
     (it) => !it.isOpen && !it.cause && at <= it.from && it.from < at + ms && it.ms > ms + 10 * SECOND,
   );
   const worst = longer.at(0);
-  if (!worst?.reconnects || worst.ms > ms + 2.5 * MINUTE) return null;
+  if (!worst?.reconnects || worst.ms > ms + 5.5 * MINUTE) return null;
+  // A later outage of its machines would be laid on this one.
+  const isProlonged = chronicle.lanes.some(
+    ({ group, bars }) =>
+      group === 'Machines' &&
+      bars.some(({ from, to }) => from < worst.from + worst.ms && at + ms + MINUTE / 2 < to && at < from),
+  );
+  if (isProlonged) return null;
   const names = namesIn(longer.filter((it) => worst.ms - it.ms < SECOND / 2));
   const length = `${formatDuration(worst.ms)}, including the time to reconnect`;
   return services.length > names.length

@@ -77,6 +77,12 @@ const withSetback = (harm: Harm, { text, event }: { text: string; event: FactId 
   causes: [...harm.causes, event],
 });
 
+/** A second event within the first minute is a cause as much as the first. */
+const withBlow = (harm: Harm): Harm => {
+  const blow = harm.setbacks?.find(({ isOfLongest, at }) => isOfLongest && at - harm.at < MINUTE);
+  return blow && harm.names.length > 1 && harm.cause.length < LONGEST_CAUSES ? withSetback(harm, blow) : harm;
+};
+
 /** Lost work shares the headline with what is still down. */
 const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
   const { openFaults, stopped, blocker, repair } = report;
@@ -89,8 +95,8 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         isOfLongest &&
         openFaults.some((it, i) => it.event === event && (repair !== null || i === 0 || it.isSite)),
     );
-  const failed = lasting ? withSetback(head, lasting) : head;
-  const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < 0.7 * LONGEST_CAUSES;
+  const failed = lasting ? withSetback(head, lasting) : stopped ? head : withBlow(head);
+  const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < LONGEST_CAUSES;
   // The action that caused the failure can also have left machines on their way.
   const isMixed = stopped && !(stopped.isStuck && isNamedIn([head], stopped.event));
   const names = [...new Set([...head.names, ...(stopped?.names ?? [])])];
@@ -123,15 +129,11 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         returned > 0 &&
         `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
       ...courseOf(
-        failed,
+        lasting && repair && repair.at < lasting.at ? head : failed,
         blocker || (repair && repair.at > (head.repair?.at ?? -1)) ? repair : head.repair,
         report,
       ),
-      lasting &&
-        repair &&
-        repair.at < lasting.at &&
-        report.stops.length === 0 &&
-        `The next fault came at ${minuteOf(report, lasting.at)}, before the outage had ended.`,
+
       shortened(blocker),
       !blocker && report.frozen.length === 0 && unreachableText(report),
     ],
@@ -148,11 +150,15 @@ const areTwins = (head: Harm, other: Harm): boolean =>
   Math.min(other.names.length, head.names.length) > 1;
 
 const returnText = (
-  { names, moved, repair, isAutomatic }: Harm,
+  { names, moved, mover, restarter, repair, isAutomatic }: Harm,
   { down, frozenBefore, risk, stops }: Report,
 ): Text =>
-  isAutomatic &&
-  `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} affected machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+  restarter
+    ? `The outage ended only with the restart after ${restarter}.`
+    : mover
+      ? `The outage ended because ${mover} moved the ${names.length > 1 ? 'machines' : 'machine'} off that host.`
+      : isAutomatic &&
+        `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} affected machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
 
 const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
   const [head, next] = [harms[0], harms.at(1)];
@@ -183,12 +189,14 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
         report.stops.length > 0 && stopsText(report, report.stops),
         head.isAutomatic && next.isAutomatic && 'Both times, the machines came back automatically.',
         delayText(report),
-        longerServiceText(report, next.ms > head.ms ? next : head),
+        longerServiceText(
+          report,
+          harms.toSorted((a, b) => b.at - a.at).find(({ at }) => at <= (report.services.at(0)?.from ?? 0)) ??
+            head,
+        ),
       ],
     };
-  const blow = head.setbacks?.find(({ isOfLongest, at }) => isOfLongest && at - head.at < MINUTE);
-  const whole =
-    blow && head.names.length > 1 && head.cause.length < LONGEST_CAUSES ? withSetback(head, blow) : head;
+  const whole = withBlow(head);
   return {
     about: [head],
     harm: head,
@@ -242,6 +250,7 @@ const outweighs = ({ planned, delay, nextLoss }: Report, past: Harm): boolean =>
   Boolean(
     planned.held ||
     delay?.isPlanned ||
+    (past.names.length === 1 && planned.names.length > 4 && 2 * planned.ms > past.ms) ||
     (planned.ms > (nextLoss ? 2 : 1) * past.ms && planned.names.length > past.names.length),
   ) &&
   planned.ms * planned.names.length > 2 * past.size;

@@ -66,7 +66,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(41 * MINUTE, { kind: 'nodePowerLoss', host: 'host:1' }),
     ],
     HOUR,
-    /^All 16 .* HV-A1 lost power while HV-A2 was restarting for updates and the witness was offline\./,
+    /^All 16 .* HV-A1 lost power while the witness was offline and HV-A2 was being updated\./,
   ],
   [
     'a lost site of the witness, then another',
@@ -194,7 +194,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-node',
     [fault(0, { kind: 'witnessDiskFail', cluster: 'cluster:1' }), POWER_LOSS, { ...REPAIR, at: 2 * MINUTE }],
     HOUR,
-    /^(?!.*automatically).* was repaired at 08:02/,
+    /^(?!.*automatically).* were repaired at 08:02/,
   ],
   [
     'machines that nobody started after a repair',
@@ -229,7 +229,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'three-nodes',
     [POWER_LOSS, fault(30 * MINUTE, { kind: 'storagePathLoss', host: 'host:1', path: 'active' })],
     HOUR,
-    /Restore power to HVNODE02 and reconnect the storage path of HVNODE01/,
+    /Restore power to HVNODE02, and reconnect the storage path of HVNODE01/,
   ],
   [
     'a lost LUN on an array that is off',
@@ -274,7 +274,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       { ...REPAIR, at: 170 * SECOND },
     ],
     3 * MINUTE,
-    /^All 12 .* stop error, and the WAN link was cut/,
+    /^All 12 .* stop error, and then the WAN link was cut/,
   ],
   [
     'an eviction during an evacuation',
@@ -414,7 +414,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       { ...REPAIR, at: 31 * MINUTE },
     ],
     HOUR,
-    /already off\. The whole cluster [^.]*\. The power supply of HVNODE02 was repaired at 08:28/,
+    /without power\. The whole cluster [^.]*\. Power was restored to HVNODE02 at 08:28/,
   ],
   [
     'a site failover that loses its target',

@@ -42,7 +42,7 @@ it('given a paused node and a failed drive, then the step that needs no part com
     20 * MINUTE,
   );
   expect(report.outlook).toMatch(
-    /^Resume HVNODE01, replace the failed drive of HVNODE04, and take no other server down/,
+    /^Resume HVNODE01, and replace the failed drive of HVNODE04\. Take no other server down/,
   );
 });
 
@@ -216,7 +216,7 @@ it('given a shutdown whose machines cannot start, then their services are drawn 
 
 it('given a lost site after its failover, then the resynchronization follows its repair', () => {
   expect(pageOf('four-in-two-sites', [SITE_LOSS], HOUR).text.toDo).toBe(
-    'Restore Site A and resynchronize from FLASH-B to FLASH-A afterward.',
+    'Restore Site A, and resynchronize from FLASH-B to FLASH-A afterward.',
   );
 });
 
@@ -235,7 +235,7 @@ it('given a lost host and a stopped domain controller, then the controller is re
     [POWER_LOSS, fault(20 * MINUTE, { kind: 'dcDown', server: 'server:1' })],
     HOUR,
   );
-  expect(text.toDo).toBe('Start the directory service on DC1 and restore power to NODE2.');
+  expect(text.toDo).toBe('Start the directory service on DC1, and restore power to NODE2.');
 });
 
 it('given a hung guest that the cluster will restart, then no reset is asked for', () => {
@@ -298,7 +298,7 @@ it('given stale replicas and an unrelated fault, then the resynchronization does
     ],
     30 * MINUTE,
   );
-  expect(text.toDo).toMatch(/^Resynchronize the replicas and replace/);
+  expect(text.toDo).toMatch(/^Resynchronize the replicas, and replace/);
 });
 
 it('given a site that loses quorum with its link, then the headline has the host whose vote it lacked', () => {
@@ -311,7 +311,7 @@ it('given a site that loses quorum with its link, then the headline has the host
     ],
     40 * MINUTE,
   );
-  expect(text.headline).toContain('the WAN link was cut while HV-A1 was already down');
+  expect(text.headline).toContain('the WAN link was cut while HV-A1 was already without power');
 });
 
 it('given paused machines on an isolated node, then waiting costs them their memory, as the report warns', () => {

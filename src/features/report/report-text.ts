@@ -117,6 +117,12 @@ const costFigure = (
         ? `so far, ${rate}; no price for ${services}`
         : `excluding ${services}: no price set`,
     };
+  const hasPlanned =
+    harms.length > 0 &&
+    machines.some(({ plannedMs, outages }) => plannedMs > outages * LONGEST_PAUSE_MS) &&
+    chronicle.lanes.some(
+      ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
+    );
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {
@@ -133,13 +139,9 @@ const costFigure = (
   return {
     value,
     caption: isGrowing
-      ? `so far, ${rate}`
+      ? `${hasPlanned ? 'with planned downtime;' : 'so far,'} ${rate}`
       : isShown
-        ? harms.length > 0 &&
-          machines.some(({ plannedMs, outages }) => plannedMs > outages * LONGEST_PAUSE_MS) &&
-          chronicle.lanes.some(
-            ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
-          )
+        ? hasPlanned
           ? 'including planned downtime'
           : 'in working time and sales'
         : longestOutage && down.length === 0
@@ -192,7 +194,7 @@ export const adviceRows = (
   [left, right].map((value, i) => ({
     label: (measure === 'stayDown' ||
     (outage?.isOpen ?? ((stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)))
-      ? ['Projected', 'With change']
+      ? ['Unchanged', 'With change']
       : ['As it was', 'Replayed'])[i],
     share: value / left,
     text:

@@ -20,6 +20,7 @@ import { applyChange } from './changes/apply.ts';
 import { asPlanned, nodesWithoutPower } from './changes/evacuation.ts';
 import { actionFinder, Missing, sameChance } from './counterparts.ts';
 import type { Plan } from './replay.ts';
+import type { FactId } from '../../domain/ids.ts';
 
 export type History = Pick<Saved, 'actions' | 'at' | 'shown'> & { scenario: Scenario };
 
@@ -27,13 +28,16 @@ type Orderable = Pick<Engine, 'world' | 'order'>;
 
 type Finder = (changed: World) => JournalEntry[];
 
+/** An action that the original has accepted. `events`: the first that it caused at once, and the one after the last. */
+export type Taken = Plan['steps'][number] & { name: JournalEntry['name']; events: [FactId, FactId] };
+
 type Action = {
   at: SimMs;
   give: (engine: Orderable) => unknown;
   /** The timed action of the file that it is. */
   order?: ScenarioOrder;
   /** Known once the original has received the action. `text` is null if the original refused it. */
-  meaning?: { text: string | null; find: Finder; planned: Finder | null };
+  meaning?: { text: string | null; find: Finder; planned: Finder | null } & Pick<Taken, 'name' | 'events'>;
 };
 
 /**
@@ -65,6 +69,8 @@ const noting = (engine: Engine, action: Action, scenario: Scenario): Orderable =
     const fact = factOf(world.history, first);
     const planned = asPlanned(entry, before, nodesWithoutPower(world, scenario));
     action.meaning = {
+      name,
+      events: [first, world.nextFact],
       find,
       planned,
       text: reply.ok ? (fact ? factSentence(fact, nameIn(world)) : name) : null,
@@ -116,6 +122,8 @@ export type Plans = {
   changed: (change: Change, ...more: Change[]) => Plan | NotApplicable;
   /** The same for any other design. Timed actions that its file lacks are left out. */
   redesigned: (scenario: Scenario) => Redesigned;
+  /** The actions so far, to be repeated with some of them left out. */
+  taken: () => Taken[];
   /** False once the original has reached the end of the history with another result than the stored one. */
   isFaithful: () => boolean;
 };
@@ -143,6 +151,17 @@ export const plansOf = (history: History): Plans => {
   return {
     original: { scenario, steps: steps.toSorted((a, b) => a.at - b.at) },
     isFaithful: () => isFaithful,
+    taken: () =>
+      actions.flatMap((action) =>
+        action.meaning?.text
+          ? {
+              at: action.at,
+              name: action.meaning.name,
+              events: action.meaning.events,
+              take: (engine: Engine) => repeat(null, engine, action),
+            }
+          : [],
+      ),
     changed: (change, ...more) => {
       const changed = applyChange(scenario, change, ...more);
       return 'reason' in changed ? changed : planFor(changed, change, actions);

@@ -1,23 +1,37 @@
 /** One sentence on what holds most of the virtual machines that are down at the end of a report. */
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
-import { machinesText, namesOf, absentText, sentences, type Words } from '../../domain/diagnosis/wording.ts';
+import { machinesText, namesOf, absentText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
 import { same } from '../../domain/same.ts';
-import { SITE_POWER, type Finding, reasonOf, faultsBehind, isUndetected } from './findings.ts';
+import { SITE_POWER, type Finding, reasonOf, faultsBehind, isUndetected, OFFLINE } from './findings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { obstacleKey } from '../../domain/diagnosis/alike-obstacles.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { networksPhrase } from '../../domain/clusters/network-phrase.ts';
 import { noTargetText } from '../../domain/diagnosis/site-text.ts';
+import { formatCount } from '../../format/format.ts';
 
-/** Memory can be short only because these take no machines. */
-const pausedText = ({ nodes }: World, words: Words): string => {
-  const paused = Object.values(nodes).flatMap((it) =>
-    it.paused ? { host: it.host, why: 'paused' as const } : [],
+/** Memory can be short only because other nodes take no machines. */
+const shortageText = (world: World, vms: VmId[], { clusters }: Finding['diagnosis']): string => {
+  const [words, { cluster, site }] = [wordsIn(world), world.hosts[world.vms[vms[0]].lastHost]];
+  const nodes = Object.values(world.nodes).filter((it) => it.cluster === cluster);
+  const absent = clusters.find((it) => it.cluster === cluster)?.absent ?? [];
+  const out = nodes.flatMap(({ host, paused }) =>
+    world.hosts[host].site === site
+      ? (absent.find((it) => it.host === host) ?? (paused ? { host, why: 'paused' as const } : []))
+      : [],
   );
-  return paused.length > 0 ? `, and ${absentText(paused, words)}` : '';
+  const disks = world.arrays[world.luns[world.vms[vms[0]].luns[0]]?.array];
+  const where =
+    site &&
+    disks?.site === site &&
+    disks.replication &&
+    nodes.some(({ host }) => world.hosts[host].site !== site)
+      ? ` in ${words.nameOf(site)}, where the disks are,`
+      : '';
+  return `No available node${where} has enough free memory for ${vms.length > 2 ? `${formatCount(vms.length)} machines` : machinesText(vms, words)}${out.length > 0 ? ` while ${absentText(out, words)}` : ''}.`;
 };
 
 export const holdingText = (
@@ -81,6 +95,25 @@ export const holdingText = (
   );
   if (volumes.size > 1)
     return `${namesOf([...volumes], words)} are offline, because too few copies of their data are current.`;
+  const offline = new Set(
+    groups.flatMap(([it]) => {
+      const other = it!.blocked.blocker;
+      return it!.kind.startsWith(OFFLINE) && other.kind === 'obstacle' && 'lun' in other.obstacle
+        ? other.obstacle.lun
+        : [];
+    }),
+  );
+  if (finding.kind.startsWith(OFFLINE) && offline.size > 1)
+    return `${namesOf([...offline], words)} have not come back online.`;
+  const cramped = groups.filter(
+    ([it]) =>
+      it!.kind === 'memory' || (it!.blocked.blocker.kind === 'wrongOwner' && it!.blocked.blocker.lacksMemory),
+  );
+  if (cramped.length > 0 && groups.length > 1 && ['idle', 'wrongOwner'].includes(blocker.kind))
+    return `${machinesText(
+      cramped.flatMap(([, own]) => own),
+      words,
+    )} could not start for lack of memory.`;
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
   if (blocker.kind === 'idle' && blocker.why === 'hostStopped') {
@@ -119,10 +152,11 @@ export const holdingText = (
     )}.`;
   const short = groups.filter(([it]) => it!.kind === 'memory');
   if (finding.kind === 'memory' && short.length > 1)
-    return `No available node has enough free memory for ${machinesText(
+    return shortageText(
+      world,
       short.flatMap(([, own]) => own),
-      words,
-    )}${pausedText(world, words)}.`;
+      finding.diagnosis,
+    );
   // The wait does not explain the machines of other hosts.
   if (blocker.kind === 'unmonitored' && groups.some(([it]) => it!.blocked.blocker.kind === 'obstacle'))
     return '';
@@ -147,11 +181,15 @@ export const holdingText = (
       : [];
   });
   const paused = alike.filter((vm) => findings.get(vm)!.kind === finding.kind);
+  const absent = finding.diagnosis.clusters.flatMap((it) =>
+    it.cluster === world.hosts[world.vms[alike[0]].lastHost].cluster && told.length === 0 ? it.absent : [],
+  );
   const arrays = Object.values(world.faults).flatMap(({ fault }) =>
     fault.kind === 'arrayDown' && cluster?.stop?.array === null ? fault.array : [],
   );
   return sentences(
     explainMachines({ ...finding.blocked, vms: alike, paused }, finding.diagnosis, words).reason,
+    finding.kind === 'memory' && absent.length > 0 && `${absentText(absent, words)}.`,
     arrays.length === 1 && `${words.nameOf(arrays[0])} is down too.`,
   );
 };

@@ -1,13 +1,14 @@
 /** What ended the outages of one cause. */
 import type { Fact } from '../../domain/facts.ts';
-import { FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import type { Harm } from '../../domain/outages/report.ts';
-import { isTold } from '../../engine/answers/moments.ts';
+import { isTold, sharedText } from '../../engine/answers/moments.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import type { VmOutage } from './replay.ts';
 import { MINUTE } from '../../domain/units.ts';
+import type { Effect } from './report-trials.ts';
+import { actionNoun } from '../../domain/outages/action-text.ts';
 
 /** The repair of a fault, if all its outages lasted until then. */
 export const repairBefore = (
@@ -38,22 +39,26 @@ export const repairBefore = (
   return outages.every(({ to }) => to !== null && to >= usableAt) ? repair : undefined;
 };
 
-/** A cluster that started again before any repair owes that to a node that had booted. */
-export const wasBackWithout = (
-  circumstances: readonly Fact[],
-  facts: readonly Fact[],
-  repair: Fact,
-): boolean => {
-  const stop = circumstances.find(({ kind }) => kind === 'clusterDown');
-  const start =
-    stop &&
-    facts.find((it) => it.id > stop.id && it.kind === 'clusterFormed' && it.ids.cluster === stop.ids.cluster);
-  // A host needs minutes to boot after its repair.
-  const isOnlyRepair = !facts.some(
-    (it) => it.kind === 'faultHealed' && it !== repair && it.id > (stop?.id ?? 0) && it.id < (start?.id ?? 0),
+/** The last repair or start that the outages needed, with others like it of the same instant. */
+export const remedyAmong = (world: World, helped: readonly Effect[]): Harm['repair'] => {
+  const remedies = helped.flatMap(({ event, isMajor }) =>
+    isMajor && (event.kind === 'faultHealed' || (event.kind === 'ordered' && !actionNoun(event)))
+      ? event
+      : [],
   );
-  const bootMs = repair.data!.kind === 'nodePowerLoss' && isOnlyRepair ? 3 * MINUTE : 0;
-  return start !== undefined && start.at < repair.at + bootMs && String(repair.data!.kind) in FAULTS_OF_VOTES;
+  const last = remedies.findLast(({ kind }) => kind === 'faultHealed') ?? remedies.at(-1);
+  if (!last) return undefined;
+  const together = remedies.filter(
+    ({ at, kind, data }) => at === last.at && kind === last.kind && data!.command === last.data!.command,
+  );
+  const isAlike = together.every(({ data }) => data!.kind === last.data!.kind);
+  return {
+    at: last.at,
+    text:
+      isAlike && (together.length === 1 || last.kind === 'ordered' || last.data!.kind === 'nodePowerLoss')
+        ? sharedText(together, world)
+        : `${together.length} faults were repaired`,
+  };
 };
 
 export const takeover = (

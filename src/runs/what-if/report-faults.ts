@@ -126,8 +126,14 @@ const resultOf = (
   if ('lun' in fault && warnings.some(({ kind }) => kind === 'replica'))
     return 'That has stopped the replication.';
   if (fault.kind === 'networkDown' && Object.values(clusters).some(({ component }) => !component)) return '';
-  if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat')
-    return 'Cluster traffic depends on the remaining networks.';
+  if (fault.kind === 'networkDown' && networks[fault.network].purpose === 'heartbeat') {
+    const left = Object.values(networks).filter(
+      ({ id, role }) =>
+        role > 0 &&
+        !Object.values(faults).some(({ fault: it }) => it.kind === 'networkDown' && it.network === id),
+    );
+    return left.length === 1 ? `Cluster traffic depends on ${networkPhrase(left[0].name)} alone.` : '';
+  }
   if (
     fault.kind === 'networkDown' &&
     networks[fault.network].purpose === 'parent' &&

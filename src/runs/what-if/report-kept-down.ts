@@ -14,6 +14,12 @@ import type { Fault } from '../../domain/faults.ts';
 import { candidatesOf } from '../../engine/answers/diagnosis/stopped-machine.ts';
 import { vmHost } from '../../domain/machines/vm-status.ts';
 import { accepts } from '../../engine/answers/offers/refusal.ts';
+import { withSeed } from '../../engine/engine.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { same } from '../../domain/same.ts';
+import { follow } from '../../engine/answers/recovery/plays.ts';
+import { Rehearsal } from '../../engine/answers/recovery/rehearsal.ts';
+import { atOnce } from '../../domain/slices.ts';
 
 const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
   if (fault.kind === 'lunLost' || fault.kind === 'lunFill') return world.vms[vm].luns.includes(fault.lun);
@@ -23,6 +29,24 @@ const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean =>
     (fault.kind === 'networkDown' || (fault.kind === 'nicFailure' && fault.host === host)) &&
     world.networks[fault.network].purpose === 'guest'
   );
+};
+
+/** Each may fit on its host, although not all do. */
+const canAllStart = (
+  world: World,
+  down: readonly VmId[],
+  hosts: readonly HostId[],
+  plan?: RecoveryPlan,
+): boolean => {
+  if (down.some((vm) => vmHost(world.vms[vm].phase) !== null)) return true;
+  const play = new Rehearsal(world, new Set(down));
+  if (plan) atOnce(follow(play, plan.steps, { until: plan.backAt, work: Infinity }));
+  const copy = withSeed(play.world, world.seed);
+  for (const host of new Set(hosts)) copy.order('stopMaintenanceMode', { host });
+  copy.runUntil(copy.world.now + MINUTE);
+  for (const vm of down) copy.order('startVm', { vm });
+  copy.runUntil(copy.world.now + 10 * MINUTE);
+  return down.every((vm) => !copy.world.vms[vm]?.outage);
 };
 
 /** Empty if these steps would not help. */
@@ -43,10 +67,13 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
     ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
   ]);
   const repairs = Object.values(world.faults).flatMap(({ fault }) => {
+    if (plan?.steps.some((it) => same(it.fault, fault))) return [];
     const held = down.filter((vm, i) => isInWay(world, fault, vm, hosts[i]));
     const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
     return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
   });
+  const isCleared = (vm: VmId, host: HostId) =>
+    plan?.steps.some(({ fault }) => fault && isInWay(world, fault, vm, host));
   const isObstructed = (vm: VmId, host: HostId) => {
     const obstacle = obstacleOn(world, world.vms[vm], host);
     return obstacle && !(isRepaired && obstacle.kind === 'array');
@@ -55,7 +82,8 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
     hosts.some(
       (host, i) =>
         !off.includes(host) &&
-        (world.hosts[host].power.kind !== 'on' || (repairs.length === 0 && isObstructed(down[i], host))),
+        (world.hosts[host].power.kind !== 'on' ||
+          (repairs.length === 0 && !isCleared(down[i], host) && isObstructed(down[i], host))),
     )
   )
     return '';
@@ -69,7 +97,7 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
       ? listed(down.map(nameIn(world)))
       : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
 
-  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.`;
+  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.${verb === 'start' && off.length + repairs.length === 0 && !canAllStart(world, down, hosts, plan) ? ` ${down.length > 1 ? 'Some of them' : 'It'} will need another host first.` : ''}`;
 };
 
 /** For one stopped machine that only another node can start. */

@@ -129,7 +129,7 @@ const isSettled = (world: World, id: ClusterId, members: readonly NodeId[]): boo
   );
 };
 
-const holdsOnlyReplicas = ({ vms, hosts }: World, id: ClusterId): boolean =>
+export const holdsOnlyReplicas = ({ vms, hosts }: World, id: ClusterId): boolean =>
   Object.values(vms).some(({ replica }) => replica && hosts[replica.host]?.cluster === id) &&
   Object.values(vms).every(({ lastHost }) => hosts[lastHost]?.cluster !== id);
 

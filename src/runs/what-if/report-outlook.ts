@@ -1,6 +1,6 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
 import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/plan-text.ts';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs, SECOND } from '../../domain/units.ts';
 
 import { nameIn } from '../../engine/checks/names.ts';
 import { withSeed } from '../../engine/engine.ts';
@@ -17,12 +17,14 @@ import { replicaWayIn, siteWayIn, blockedWayText } from '../../engine/answers/re
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
-import { allFacts } from '../../engine/kernel/history.ts';
+import { allFacts, factsSince } from '../../engine/kernel/history.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { toDoIn } from './report-to-do.ts';
 import { shownStages } from '../../engine/answers/recovery/stages.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';
 import { keptText, movedText } from './report-kept-down.ts';
+import { follow } from '../../engine/answers/recovery/plays.ts';
+import { Rehearsal } from '../../engine/answers/recovery/rehearsal.ts';
 
 const MOST_STEPS = 5;
 /** A step only counts more machines than this. */
@@ -93,11 +95,20 @@ const otherWay = (world: World, plan: RecoveryPlan): string => {
     : atOnce(blockedWayText(world, plan));
 };
 
+const isTooLate = (world: World, plan: RecoveryPlan, until: SimMs): boolean => {
+  if (plan.backAt < until) return false;
+  const play = new Rehearsal(world, new Set(plan.keptDown));
+  atOnce(follow(play, plan.steps, { until: until + SECOND, work: Infinity }));
+  return factsSince(play.world.history, world.nextFact).some(({ kind }) => kind === 'vmStorageTimedOut');
+};
+
 /** The times of the plan are those of machines that only have to continue. */
-const deadlineText = (world: World): string => {
+const deadlineText = (world: World, plan: RecoveryPlan): string => {
   const blockers = diagnose(world).machines.map(({ blocker }) => blocker);
   const end = Math.min(...blockers.flatMap((it) => (it.kind === 'obstacle' && it.offAt) || []));
   if (end === Infinity) return '';
+  if (isTooLate(world, plan, end))
+    return `In ${leftText(end - world.now)}, before storage can be back, the machines that wait for it will be turned off.`;
   const sooner = blockers
     .flatMap((it) => (it.kind === 'unmonitored' && it.isPaused && it.until < end ? it : []))
     .sort((a, b) => a.until - b.until)
@@ -226,10 +237,7 @@ export const outlookFor = (
     (workGoesOn
       ? 'The planned work will interrupt more machines.'
       : `Meanwhile, ${formatQuantity(others, 'more machine')} will be interrupted.`);
-  const ends =
-    plan.steps.length > 0
-      ? backAloneMs(world, down, Math.max(plan.backAt + MINUTE, world.now + SOON_MS))
-      : [];
+  const ends = plan.steps.length > 0 ? backAloneMs(world, down, plan.backAt + SOON_MS) : [];
   const alone = down.filter((_, i) => ends[i] < Infinity);
   const isOptional = alone.length === down.length && plan.spared.length === 0;
   if (isOptional && Math.max(...ends) <= (plan.firstBackAt ?? plan.backAt) + MINUTE - world.now)
@@ -244,7 +252,7 @@ export const outlookFor = (
   const hasRest =
     alone.length > 0 &&
     alone.length < down.length &&
-    down.every((vm) => !world.vms[vm].outage!.planned || alone.includes(vm)) &&
+    down.every((vm) => !plan.keptDown.includes(vm)) &&
     (alone.length > 2 || plan.steps.every(({ name }) => name !== 'moveGroup')) &&
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
@@ -300,21 +308,21 @@ export const outlookFor = (
   const isPrevention = spares && alone.length === down.length;
   return {
     outlook: sentences(
-      deadlineText(world),
+      deadlineText(world, plan),
 
       isOptional
         ? `Without any action, the ${down.length > 1 ? 'machines' : 'machine'} will be back within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       isOptional && restartText(world),
-      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
+      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
         stages.map((it) => reworded(world, it, back.length)),
         plan.at,
       )}`,
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !workGoesOn ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} will then be back ${within}${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? '' : ' from now'}${soonerText(world, plan)}.`,
+      `${more && !workGoesOn ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
       workGoesOn && more,
 
       ofKept,

@@ -140,5 +140,5 @@ export const degradedNowIn = (world: World): string[] => {
   const all = atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
     spans.flatMap(({ kind, from, to }) => (kind === 'degraded' && to === null ? { of, from } : [])),
   );
-  return all.some(({ from }) => world.now - from > LONGEST_PAUSE_MS) ? all.map(({ of }) => of) : [];
+  return all.flatMap(({ of, from }) => (world.now - from > LONGEST_PAUSE_MS ? of : []));
 };

@@ -180,6 +180,13 @@ export class SideEffects {
     this.#force = facts.find(({ data }) => data?.command === jobLabel('forceQuorum')) ?? this.#force;
     if (this.#force && hasTwoClusters(this.#world))
       this.#circumstances.set(this.#force, 'That started a second cluster beside the one with quorum.');
+    else if (this.#force && this.#circumstances.has(this.#force)) {
+      this.#circumstances.set(
+        this.#force,
+        `A second cluster then ran beside the one with quorum, for ${formatDuration(this.#world.now - this.#force.at)}.`,
+      );
+      this.#force = undefined;
+    }
     const [{ now }, last] = [this.#world, faults.at(-1) ?? this.#last];
     this.#last = last;
     const gap = this.#gaps.at(-1);

@@ -16,6 +16,7 @@ const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
   )
     return hasOtherSite ? 'because the storage does not fail over to the other site automatically' : '';
 
+  if (it.kind === 'noLink') return 'because they fail over to a host without a network for them';
   if (it.kind === 'obstacle')
     return it.obstacle.kind === 'memory'
       ? 'for lack of memory'

@@ -3,10 +3,10 @@ import { rootOf } from '../../engine/answers/incident-list.ts';
 import { factOf, allFacts } from '../../engine/kernel/history.ts';
 import type { Tangle } from '../../domain/outages/report.ts';
 import { type SimMs, MINUTE } from '../../domain/units.ts';
-import { plannedChain, originsIn } from '../../engine/answers/outage-origin.ts';
+import { plannedChain, originsIn, hasTurned } from '../../engine/answers/outage-origin.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { type Counted, ownCause } from './report-harms.ts';
+import { type Counted, ownCause, type HarmSources } from './report-harms.ts';
 import { causesClause, faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { FactId } from '../../domain/ids.ts';
@@ -14,8 +14,9 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
-import { earlyAmong } from './report-endings.ts';
-import { cutsAfter } from './report-weakened.ts';
+import { earlyAmong, remedyAmong, takeover } from './report-endings.ts';
+import { cutsAfter, weaknessText } from './report-weakened.ts';
+import { verdictOn, type Inquiry } from './report-causes.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 16;
@@ -94,6 +95,14 @@ const areTangled = (a: Group, b: Group): boolean => {
   return Math.min(a.to, b.to) === Infinity || Math.min(a.outages.length, b.outages.length) > 1;
 };
 
+/** One machine was down already, and another outage did not prolong that. */
+const isApart = (inquiry: Inquiry, it: Group, other: Group): boolean =>
+  it.outages.length === 1 &&
+  !it.isPlanned &&
+  it.from < other.root.at &&
+  (other.to < it.to || (it.to < Infinity && other.root.at - it.from > 5 * MINUTE)) &&
+  verdictOn(inquiry, it.root, it.outages).harmed.every(({ event }) => event !== other.root);
+
 const clauseOf = (world: World, fact: Fact): string => {
   if (fact.kind !== 'ordered') return causesClause([[fact]], titleIn(world));
   const noun = actionNoun(fact);
@@ -102,8 +111,12 @@ const clauseOf = (world: World, fact: Fact): string => {
 
 const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
   if (
-    groups.length !== 2 ||
-    groups.some(({ to, origins, others }) => to < Infinity || origins.length + others.length > 0)
+    groups.length < 2 ||
+    groups.length > 3 ||
+    groups.some(
+      ({ to, origins, others }) =>
+        to < Infinity || others.length > 0 || origins.some((it) => groups.every(({ root }) => root !== it)),
+    )
   )
     return [];
   return groups
@@ -127,12 +140,16 @@ const duringWork = (world: World, causes: readonly Fact[]): string => {
   return noun ? `${clauseOf(world, fault)} during ${noun}` : '';
 };
 
-const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
+const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
+  const { world, facts, needed } = sources;
   const nameOf = nameIn(world);
   const failedAt = Math.min(...groups.flatMap(({ isPlanned, from }) => (isPlanned ? [] : from)));
   // Planned stops that were over before the failure are no part of it.
   const isPart = ({ planned, to }: Counted) => !planned || to === null || to > failedAt;
-  const outages = groups.flatMap((it) => it.outages).filter(isPart);
+  const outages = groups
+    .flatMap((it) => it.outages)
+    .filter(isPart)
+    .sort((a, b) => b.ms - a.ms);
 
   const size = sumOf(outages, ({ ms }) => ms);
   const large = groups.filter((it) => it.outages.length > 1 && !it.isPlanned);
@@ -149,9 +166,29 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
       ),
   );
   const rest = groups.filter((it) => !before.includes(it));
-  const causes = [...new Set(rest.flatMap(({ root, origins, others }) => [root, ...origins, ...others]))]
+  const roots = rest.flatMap(({ root, origins }) => [root, ...origins]).sort((a, b) => a.id - b.id);
+  const { harmed, helped, weaknesses } = verdictOn(sources, roots[0], outages);
+  const recorded = rest.flatMap(({ others }) => others);
+  const played = harmed.flatMap(({ event, isMajor }) =>
+    roots.includes(event) ||
+    (isMajor &&
+      (event.id > roots[0].id || recorded.includes(event)) &&
+      weaknesses.every((it) => it.event !== event))
+      ? event
+      : [],
+  );
+  const suspects = [...new Set([...roots, ...played, ...recorded.filter((it) => it.id > roots[0].id)])]
     .filter((it) => before.every(({ root }) => root !== it))
     .sort((a, b) => a.id - b.id);
+  const isOpen = outages.some(({ to }) => to === null);
+  const causes = suspects.filter(
+    (it) =>
+      it === roots[0] ||
+      it === roots.find(faultOf) ||
+      played.includes(it) ||
+      isTotal(world, it) ||
+      (isOpen && needed.includes(it)),
+  );
   const at = Math.min(...rest.map(({ from }) => from));
   return {
     events: [...new Set(groups.flatMap(({ root, origins }) => [root, ...origins]))].map(({ id }) => id),
@@ -178,7 +215,18 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
         ({ vm }) => vm,
       ).values(),
     ].filter(({ length }) => length > 1).length,
-    causes: causes.map((it) => ({
+    weakness: weaknessText(weaknesses.filter(({ event }) => before.every(({ root }) => root !== event))),
+    hasPlanned: outages.some(({ planned, to }) => planned && to === null),
+    caught:
+      hasTurned(world, outages[0]) &&
+      roots[0].kind === 'ordered' &&
+      outages.filter((it) => hasTurned(world, it)).length === 1
+        ? nameOf(outages[0].vm)
+        : '',
+    isAutomatic: !isOpen && helped.length === 0,
+    repair: takeover(world, outages[0], facts) ?? remedyAmong(world, helped),
+    causes: suspects.map((it) => ({
+      isIdle: !causes.includes(it),
       event: it.id,
       at: it.at,
       text: clauseOf(world, it),
@@ -193,10 +241,12 @@ const tangleOf = (world: World, groups: readonly Group[]): Tangle => {
 };
 
 /** `outages`: the longest first. */
-export const tanglesIn = (world: World, outages: readonly Counted[]): Tangle[] => {
+export const tanglesIn = (sources: HarmSources, outages: readonly Counted[]): Tangle[] => {
   let sets: Group[][] = [];
-  for (const group of groupsOf(world, outages)) {
-    const met = sets.filter((set) => set.some((it) => areTangled(it, group)));
+  for (const group of groupsOf(sources.world, outages)) {
+    const met = sets.filter((set) =>
+      set.some((it) => areTangled(it, group) && !isApart(sources, it, group) && !isApart(sources, group, it)),
+    );
     sets = [...sets.filter((set) => !met.includes(set)), [...met.flat(), group]];
   }
   // The headline has room for one failure that lasts, and must count the machines of all.
@@ -204,5 +254,5 @@ export const tanglesIn = (world: World, outages: readonly Counted[]): Tangle[] =
     (set) => set.some(({ to }) => to === Infinity) && set.some(({ isPlanned }) => !isPlanned),
   );
   if (open.length > 1) sets = [...sets.filter((set) => !open.includes(set)), open.flat()];
-  return sets.filter((set) => set.length > 1 || isSpoiled(set[0])).map((set) => tangleOf(world, set));
+  return sets.filter((set) => set.length > 1 || isSpoiled(set[0])).map((set) => tangleOf(sources, set));
 };

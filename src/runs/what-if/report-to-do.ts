@@ -4,7 +4,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { repairText, actionText } from '../../domain/diagnosis/plan-text.ts';
 import type { WarningAction } from '../../domain/diagnosis/warnings.ts';
 import { urgencyAmong, isOfSite } from '../../engine/answers/recovery/plays.ts';
-import { clauses, lowered, namesOf } from '../../domain/diagnosis/wording.ts';
+import { clauses, lowered, namesOf, sentences } from '../../domain/diagnosis/wording.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
@@ -16,7 +16,7 @@ import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import type { Fault, FaultKind } from '../../domain/faults.ts';
 import { crowdedHosts, hasHealthyPeer } from './report-placement.ts';
-import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { faultOf, causesClause } from '../../domain/outages/outage-cause.ts';
 import { PASSING } from './report-next-loss.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -82,16 +82,18 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
 
 const investigations = (world: World): string[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const texts = new Set(
-    allFacts(world.history).flatMap((it) =>
-      UNEXPLAINED.has(faultOf(it)) && !active.has(it.id) ? causeOf([it], nameIn(world))!.text : [],
+  const ended = allFacts(world.history).filter((it) => UNEXPLAINED.has(faultOf(it)) && !active.has(it.id));
+  const texts = Array.from(Map.groupBy(ended, (it) => causeOf([it], nameIn(world))!.one[1]).values(), (own) =>
+    causesClause(
+      own.map((it) => [it]),
+      nameIn(world),
     ),
   );
-  if (texts.size === 0) return [];
+  if (texts.length === 0) return [];
   return [
-    texts.size > 2
+    texts.length > 2
       ? 'Find the causes of the failures in the timeline'
-      : `Find out why ${[...texts].join(' and why ')}`,
+      : `Find out why ${texts.join(', and why ')}`,
   ];
 };
 
@@ -138,8 +140,25 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
     )
       return { text: `${actionText(action, words)} when the work on it is done`, waits: true };
     if (host && busy.has(host) && !(warning.kind === 'paused' && warning.now === 'away')) return [];
+    // A node that takes machines again helps at once only where another one is out.
+    const isMinor =
+      isOfWitness ||
+      (action.name !== 'startHost' &&
+        host &&
+        warnings.every(
+          (it) =>
+            it === warning ||
+            (it.kind !== 'pool' &&
+              !(
+                'host' in it &&
+                world.hosts[it.host].cluster === world.hosts[host].cluster &&
+                world.hosts[it.host].site === world.hosts[host].site
+              )),
+        ));
     const waits =
-      repairs.length > 0 || faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
+      isMinor ||
+      repairs.length > 0 ||
+      faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
     return {
       text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : warning.kind === 'witnessAway' ? ' so that its site keeps quorum if the link is cut' : warning.kind === 'paused' && warning.now === 'away' ? ' once it is back' : ''}`,
       waits,
@@ -160,11 +179,14 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
   const taskFor = (it: Fault) => {
     if (it.kind === 'nodePowerLoss' && off.includes(it.host))
       return `Restore power to ${namesOf(off, words)}`;
-    return it.kind === 'driveFailure' &&
-      faults.some((other) => other !== it && other.kind === it.kind && other.host === it.host)
-      ? `Replace the failed drives of ${words.nameOf(it.host)}`
+    const drives = faults.flatMap((other) =>
+      other.kind === 'driveFailure' && isLeft(repairText(other, words)) ? other.host : [],
+    );
+    return it.kind === 'driveFailure' && drives.length > 1
+      ? `Replace the failed drives of ${namesOf([...new Set(drives)], words)}`
       : repairText(it, words);
   };
+  const urgent = faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a));
   const tasks = [
     ...new Set([
       ...warnings.flatMap((it) =>
@@ -172,12 +194,12 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           ? `Stop the cluster service on ${words.nameOf(it.host)} before its connection returns`
           : [],
       ),
-      ...faults.flatMap((it) =>
+      ...urgent.flatMap((it) =>
         comesFirst(world, it) && !faults.some(isOfSite) ? repairText(it, words) : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
       ...(stale.length > 0 && canResync ? ['Resynchronize the replicas'] : []),
-      ...faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a)).map(taskFor),
+      ...urgent.map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
 
       ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, begin, end }) => {
@@ -204,22 +226,29 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ...crowdedHosts(world).flatMap((host) =>
         hasHealthyPeer(world, host) ? `Move some machines off ${host.name}` : [],
       ),
-      ...(plan?.steps.length ? [] : investigations(world)),
+
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
-      ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
-        ? ['Take no other server down until the pool has repaired its data']
-        : []),
     ]),
   ]
     .filter(isLeft)
     .map(lowered);
   const named =
     tasks.length > MOST_TASKS
-      ? [...tasks.slice(0, MOST_TASKS - 1), `${tasks.length - MOST_TASKS + 1} more tasks`]
+      ? [...tasks.slice(0, MOST_TASKS - 1), 'attend to the remaining warnings']
       : tasks;
-  if (tasks.length === 0) return '';
-  const text = named.length === 2 && off.length < 2 ? named.join(' and ') : clauses(named);
-  return recovery
-    ? `${hasSteps ? 'Also' : 'Still'} to do: ${text}.`
-    : `${text[0].toUpperCase()}${text.slice(1)}.`;
+  const text = clauses(named);
+  return sentences(
+    text &&
+      (recovery
+        ? `${hasSteps ? 'Also' : 'Still'} to do: ${text}.`
+        : `${text[0].toUpperCase()}${text.slice(1)}.`),
+    ...[
+      ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
+        ? ['Take no other server down until the pool has repaired its data']
+        : []),
+      ...(plan?.steps.length ? [] : investigations(world)),
+    ]
+      .filter(isLeft)
+      .map((it) => `${it}.`),
+  );
 };

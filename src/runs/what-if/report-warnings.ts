@@ -20,7 +20,7 @@ import { rootOf } from '../../engine/answers/incident-list.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { VmOutage } from './replay.ts';
-import { type Line, PASSING, isCutItself, lineOf, nextLoss } from './report-next-loss.ts';
+import { type Line, PASSING, isCutItself, lineOf, nextLoss, holdsOnlyReplicas } from './report-next-loss.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
@@ -28,6 +28,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { lacksStorage } from './report-weakened.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { same } from '../../domain/same.ts';
+import { isOfSite } from '../../engine/answers/recovery/plays.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -149,10 +150,17 @@ const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boole
 /** Each costs a play for every node. */
 const MOST_CLUSTERS = 4;
 
-const stopped = (world: World, { id, name }: Cluster): Remark => {
+const stopped = (world: World, { id, name }: Cluster): Line => {
   const at = diagnose(world).clusters.find(({ cluster }) => cluster === id)?.stop?.startsAt;
   return {
     title: `${name} is not running.`,
+    ...(holdsOnlyReplicas(world, id) &&
+      Object.values(world.faults).every(({ fault }) => !isOfSite(fault)) && {
+        risk: {
+          result: `${name} has stopped, so no machine can fail over to its replica there`,
+          isGrave: true as const,
+        },
+      }),
     detail: at ? `It will start automatically within ${aboutText(at - world.now)}.` : '',
   };
 };

@@ -1,74 +1,110 @@
 /** What had already weakened a cluster when a fault hit it. */
 import type { Fact } from '../../domain/facts.ts';
 import { faultOf, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
-import { MINUTE } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { repairBefore } from './report-endings.ts';
-import { absencesIn } from '../../engine/answers/absences.ts';
+import { absencesIn, type Absence } from '../../engine/answers/absences.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { VmOutage } from './replay.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import { isWitnessBack } from '../../engine/answers/comebacks.ts';
+import { isWitnessBack, rejoinOf, witnessBackAt } from '../../engine/answers/comebacks.ts';
+import { networkPhrase, linkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { jobLabel } from '../../domain/actions.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
+import { isUpdate } from '../../domain/outages/action-text.ts';
 
-/** The restarts and shutdowns that had taken other nodes away when a host or a witness failed, each with its action. */
-export const hostsAwayAt = (world: World, root: Fact | null | undefined, facts: readonly Fact[]) => {
-  const { hosts, history } = world;
-  const cluster =
-    root &&
-    (faultOf(root) ?? root.ids.host) &&
-    (root.ids.cluster ??
-      hosts[root.ids.host!]?.cluster ??
-      (root.ids.network &&
-        facts.find(({ id, kind }) => kind === 'clusterDown' && chainOf(history, id).at(0)?.id === root.id)
-          ?.ids.cluster));
-  if (!cluster) return [];
-  return absencesIn(world, facts)
-    .filter(({ why, begin, end }) => why === 'off' && begin.id < root.id && root.id < (end?.id ?? Infinity))
-    .filter(({ host }) => host !== root.ids.host && hosts[host].cluster === cluster)
-    .map(({ host, begin }) => ({ host, order: chainOf(history, begin.id).at(0) }));
+/** A part, and its state. "were" can replace a leading "was". */
+export type Weakness = { event: Fact; name: string; state: string };
+
+const UNTIL_REPAIR: Partial<Record<FaultKind, [of: keyof Fact['ids'], state: string]>> = {
+  nodePowerLoss: ['host', 'was already without power'],
+  partition: ['host', 'was already cut off'],
+  hostStorageLoss: ['host', 'had no storage path'],
+  storagePathLoss: ['host', 'had a failed storage path'],
+  nicFailure: ['host', 'had a failed adapter'],
+  driveFailure: ['host', 'had a failed drive'],
+  siteLoss: ['site', 'was already down'],
+  siteLinkLoss: ['siteLink', 'was cut'],
+  networkDown: ['network', 'was down'],
+  arrayDown: ['array', 'was down'],
+  controllerFailover: ['array', 'had a failed controller'],
+  lunLost: ['lun', 'was unreachable'],
+  lunFill: ['lun', 'was full'],
+  dcDown: ['server', 'was not working as a domain controller'],
 };
 
-/** The other nodes that had their power back, but had not booted, when `root` stopped their cluster. */
-export const bootingAt = ({ hosts }: World, root: Fact, stop: Fact, facts: readonly Fact[]): HostId[] => {
-  const last = new Map(
-    facts
-      .filter(
-        ({ id, kind }) => id < root.id && ['hostPoweredOn', 'hostPowerLost', 'hostBooted'].includes(kind),
-      )
-      .map(({ ids, kind }) => [ids.host!, kind]),
-  );
-  return [...last].flatMap(([host, kind]) =>
-    kind === 'hostPoweredOn' && host !== root.ids.host && hosts[host]?.cluster === stop.ids.cluster
-      ? host
-      : [],
-  );
+const ofFault = (world: World, event: Fact, root: Fact, facts: readonly Fact[]): Weakness[] => {
+  const [kind, nameOf, repair] = [faultOf(event)!, titleIn(world), repairBefore([], event, facts)];
+  const isRepaired = repair !== undefined && repair.id < root.id;
+  if (FAULTS_OF_VOTES[kind] === 'witness')
+    return isRepaired && (witnessBackAt(world, repair, facts) ?? 0) <= root.at
+      ? []
+      : [{ event, ...witnessStateAt(root, facts) }];
+  if (kind === 'clusterServiceKill')
+    return (rejoinOf(world, event, facts)?.id ?? Infinity) < root.id
+      ? []
+      : [{ event, name: nameOf(event.ids.host!), state: 'had not rejoined the cluster' }];
+  if (kind === 'blueScreen' || (kind === 'nodePowerLoss' && isRepaired)) {
+    const hasBooted = facts.some(
+      (it) =>
+        event.id < it.id &&
+        it.id < root.id &&
+        it.ids.host === event.ids.host &&
+        (it.kind === 'hostBooted' || it.kind === 'hostStarted'),
+    );
+    return hasBooted ? [] : [{ event, name: nameOf(event.ids.host!), state: 'had not finished booting' }];
+  }
+  if (isRepaired || !UNTIL_REPAIR[kind]) return [];
+  const [of, state] = UNTIL_REPAIR[kind];
+  const name = nameOf(event.ids[of]!);
+  return [
+    {
+      event,
+      name: of === 'network' ? networkPhrase(name) : of === 'siteLink' ? linkPhrase(name) : name,
+      state,
+    },
+  ];
 };
 
-/** A much older fault is told as the state in which `root` found things. Two events in a row would read as one incident. */
-export const standingAt = (world: World, fault: Fact, root: Fact, facts: readonly Fact[]): string => {
-  if (root.at - fault.at < 1.5 * MINUTE) return '';
-  const [kind, nameOf, { host, site }] = [faultOf(fault), nameIn(world), fault.ids];
-  const isRepaired = (repairBefore([], fault, facts)?.id ?? Infinity) < root.id;
-  if (kind && FAULTS_OF_VOTES[kind] === 'witness') return witnessStateAt(root, facts);
-  if (host && host === root.ids.host) return '';
-  if (kind === 'nodePowerLoss')
-    return `${nameOf(host!)} was ${isRepaired ? 'recovering from a power loss' : 'already off'}`;
-  if (isRepaired) return '';
-  if (kind === 'partition') return `${nameOf(host!)} was already cut off`;
-  return kind === 'siteLoss' ? `${nameOf(site!)} was already down` : '';
+const ABSENT = {
+  off: 'was shut down',
+  paused: 'was paused',
+  maintenance: 'was in maintenance mode',
+  evicted: 'was no longer in the cluster',
 };
 
-/** The faults that had taken all storage paths from other nodes of the cluster. */
-export const pathlessAt = ({ hosts }: World, root: Fact, facts: readonly Fact[]): Fact[] =>
-  facts.filter(
-    (it) =>
-      faultOf(it) === 'hostStorageLoss' &&
-      it.id < root.id &&
-      it.ids.host !== root.ids.host &&
-      hosts[it.ids.host!]?.cluster === hosts[root.ids.host!]?.cluster &&
-      root.id < (repairBefore([], it, facts)?.id ?? Infinity),
+const absentState = (why: Absence['why'], order: Fact, root: Fact): string => {
+  if (isUpdate(order)) return 'was being updated';
+  if (order.data!.command === jobLabel('restartHost')) return 'was restarting';
+  if (order.data!.command === jobLabel('startMaintenanceMode')) return ABSENT.maintenance;
+  return why === 'off' && root.kind === 'ordered' ? 'was already off' : ABSENT[why];
+};
+
+/** What earlier faults and actions had left broken or out of service at `root`, whether or not that mattered. */
+export const weaknessesAt = (world: World, root: Fact, facts: readonly Fact[]): Weakness[] => [
+  ...facts.flatMap((it) => (it.id < root.id && faultOf(it) ? ofFault(world, it, root, facts) : [])),
+  ...absencesIn(world, facts).flatMap(({ host, why, begin, end }) => {
+    const event = chainOf(world.history, begin.id).at(0);
+    const isAway = begin.id < root.id && root.id < (end?.id ?? Infinity) && host !== root.ids.host;
+    return isAway && event?.kind === 'ordered'
+      ? { event, name: nameIn(world)(host), state: absentState(why, event, root) }
+      : [];
+  }),
+];
+
+/** Can follow "while". Parts in the same state share their verb. */
+export const weaknessText = (all: readonly Omit<Weakness, 'event'>[]): string =>
+  listed(
+    Array.from(
+      Map.groupBy(all, ({ state }) => state),
+      ([state, own]) => {
+        const names = [...new Set(own.map(({ name }) => name))];
+        return `${listed(names, 3)} ${names.length > 1 ? state.replace(/^was/, 'were') : state}`;
+      },
+    ),
   );
 
 /** The cuts of the hosts of these outages that came while the cluster was deciding about `root`, and so share its events. */
@@ -109,28 +145,13 @@ export const lacksStorage = ({ arrays, hosts, luns }: World, host: HostId): bool
   return own.length > 0 && own.every(({ down }) => down);
 };
 
-/** The hosts whose votes a site lacked when it lost quorum through the cut of its link. */
-export const outOfSiteAt = (world: World, chain: readonly Fact[], facts: readonly Fact[]): HostId[] => {
-  const site = world.hosts[chain.findLast(({ ids }) => ids.host)?.ids.host ?? 'host:0']?.site;
-  if (!site || faultOf(chain[0]) !== 'siteLinkLoss' || chain.every(({ kind }) => kind !== 'quorumLost'))
-    return [];
-  const isDown = new Map<HostId, boolean>();
-  for (const it of facts.filter(({ id }) => id < chain[0].id))
-    if (it.kind === 'hostBooted' || it.kind === 'hostStarted') isDown.set(it.ids.host!, false);
-    else if (
-      it.kind === 'hostShuttingDown' ||
-      faultOf(it) === 'nodePowerLoss' ||
-      faultOf(it) === 'blueScreen'
-    )
-      isDown.set(it.ids.host!, true);
-  return [...isDown].flatMap(([host, is]) => (is && world.hosts[host]?.site === site ? host : []));
-};
-
 /** A repair does not bring a witness online. */
-export const witnessStateAt = (root: Fact, facts: readonly Fact[]): string => {
+export const witnessStateAt = (root: Fact, facts: readonly Fact[]): Omit<Weakness, 'event'> => {
   const last = facts.findLast(
     (it) =>
       it.id < root.id && (isWitnessBack(it) || FAULTS_OF_VOTES[it.data?.kind as FaultKind] === 'witness'),
   );
-  return last?.kind === 'faultHealed' ? 'the repaired witness was still offline' : 'the witness was offline';
+  return last?.kind === 'faultHealed'
+    ? { name: 'the repaired witness', state: 'was still offline' }
+    : { name: 'the witness', state: 'was offline' };
 };

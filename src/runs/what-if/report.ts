@@ -40,10 +40,17 @@ import { startingIn, whyFrozen, failedJobIn, pastFaultsIn, absentIn } from './re
 import { toDoIn } from './report-to-do.ts';
 import { isUnplugged } from '../../engine/hyperv/virtual-machine.ts';
 import { stopsIn } from './report-stops.ts';
+import { trialsOf } from './report-trials.ts';
 
 const LONGEST_EXPLAINED = 16;
 
-type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons; sideEffects: SideEffects };
+type Watched = Run & {
+  facts: Fact[];
+  losses: Loss[];
+  reasons: Reasons;
+  sideEffects: SideEffects;
+  instants: number;
+};
 
 function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   const replay = new Replay(plan);
@@ -52,13 +59,20 @@ function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   const work = reasons.run();
   const [notable, losses]: [Fact[], Loss[]] = [[], []];
   const sideEffects = new SideEffects(world);
-  for (;;) {
+  for (let instants = 0; ; instants += 1) {
     const first = world.nextFact;
     const next = work.next();
     if (next.done) {
       reasons.rename(names.apply(notable));
       const facts = [...new Set([...notable, ...allFacts(world.history)])].sort((a, b) => a.id - b.id);
-      return { ...next.value, facts, losses: [...losses, ...destroyedIn(world)], reasons, sideEffects };
+      return {
+        ...next.value,
+        facts,
+        losses: [...losses, ...destroyedIn(world)],
+        reasons,
+        sideEffects,
+        instants,
+      };
     }
     const facts = factsSince(world.history, first);
     names.follow(facts);
@@ -127,15 +141,14 @@ const repairOf = ({ world, facts }: Watched, harm: Harm | undefined): Report['re
 };
 
 /** A controller only makes the recovery faster. */
-const firstRepairOf = ({ faults, history }: World, plan: RecoveryPlan | null): Fact | undefined => {
-  const step = plan?.steps.at(0);
-  return (
-    (step?.name === 'healFault' &&
-      step.fault?.kind !== 'controllerFailover' &&
-      factOf(history, faults[step.args.fault].because)) ||
-    undefined
+const faultsIn = ({ faults, history }: World, plan: RecoveryPlan | null): Fact[] =>
+  (plan?.steps ?? []).flatMap(
+    (step) =>
+      (step.name === 'healFault' &&
+        step.fault?.kind !== 'controllerFailover' &&
+        factOf(history, faults[step.args.fault].because)) ||
+      [],
   );
-};
 
 /** Planned downtime from which a machine cannot return is shown as a failure. */
 const asDrawn = (world: World, outages: readonly Counted[]): Counted[] => {
@@ -165,8 +178,14 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const machines = machinesOf(run, outages);
   const down = noticed.flatMap(({ vm, to: end }) => (end === null ? vm : []));
   const plan = down.length > 0 ? atOnce(planRecovery(world)) : null;
-  const obstacle = firstRepairOf(world, plan);
-  const harms = harmsOf(world, failures, { ...run, obstacle });
+  const trial = trialsOf(
+    history,
+    plans.taken(),
+    run.instants + world.nextFact + 5 * Object.keys(world.vms).length,
+  );
+  const sources = { ...run, trial, needed: faultsIn(world, plan) };
+  const obstacle = sources.needed.at(0);
+  const harms = harmsOf(sources, failures);
 
   const blocker = reasons.holding(
     down,
@@ -201,7 +220,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       .at(0) ?? null;
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   const head = harms.at(0);
-  const tangles = tanglesIn(world, noticed);
+  const tangles = tanglesIn(sources, noticed);
   const tangled = new Set(tangles.flatMap(({ events }) => events));
   const reason =
     head &&
@@ -213,6 +232,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   // Beside machines that are still down, the head has no room for why an earlier outage took so long.
   if (delay && head?.importance === 'stillDown' && !head.causes.includes(delay.event))
     explained.set(delay.event, `Later, ${delay.text}.`);
+  const risks = unprotectedIn(world, failures);
   const noteOn = notesIn({ ...run, tangles }, noticed, explained);
   return {
     name: scenario.name,
@@ -243,7 +263,11 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     blocker,
     delay,
     needsOnlyStarts,
-    outlook: sentences(recovery, toDoIn(world, recovery, plan), alternative),
+    // Planned downtime can wait while data are down to their last copy.
+    outlook:
+      risks.risk?.isGrave && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
+        ? sentences(toDoIn(world), recovery)
+        : sentences(recovery, toDoIn(world, recovery, plan), alternative),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     failedJob: failedJobIn(run),
@@ -289,7 +313,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       .filter(isTold)
       .map((it) => ({ at: it.at, isFault: !isAction(it), text: momentText(it, world), note: noteOn([it]) })),
     machines,
-    ...unprotectedIn(world, failures),
+    ...risks,
     longest: worst.slice(0, LONGEST_EXPLAINED).flatMap((outage) => {
       const told = why(world, outage);
       return told?.outage ? { ...told, outage: told.outage, reasons: reasons.of(outage.vm) } : [];

@@ -22,7 +22,7 @@ import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { troubledClusters } from '../diagnosis/clusters.ts';
-import { diagnose, diagnoseAmong, unavailableIn } from '../diagnosis/diagnose.ts';
+import { diagnose, diagnoseAmong, unavailableIn, frozenIn } from '../diagnosis/diagnose.ts';
 import { blockedAmong } from '../diagnosis/machines.ts';
 import { inOrder } from '../diagnosis/suspects.ts';
 import { copy } from '../../kernel/copy.ts';
@@ -187,7 +187,10 @@ const countRisks = ({ steps }: Outcome): number => steps.filter(risksData).lengt
  * the cluster does not start. So it begins by adding one after another, until that has cost as much as the plays before it.
  * This takes 30,000 queue entries instead of 96,000 when 7 of 12 nodes are lost.
  */
-function* withFewRepairs(planner: Planner, from: SimMs, best: Attempt): Sliced<Outcome> {
+function* withFewRepairs(planner: Planner, world: World, best: Attempt): Sliced<Outcome> {
+  const from = world.now;
+  // A restart can be quick, but costs a frozen machine its memory.
+  const saved = [...frozenIn(world)].filter((vm) => !best.outcome.hit.has(vm) && !best.outcome.down.has(vm));
   let { means, outcome } = best;
   const by = outcome.at + Math.max(SLACK_MS, (outcome.at - from) / 4);
   const tried = new Set<string>();
@@ -198,6 +201,7 @@ function* withFewRepairs(planner: Planner, from: SimMs, best: Attempt): Sliced<O
     const fewer = { ...means, repairs };
     const next = yield* planner.improvise(fewer, by);
     if (!isAsGood(next, outcome, by) || countRisks(next) > countRisks(outcome)) return false;
+    if (saved.some((vm) => next.hit.has(vm))) return false;
     [means, outcome] = [fewer, next];
     return true;
   }
@@ -338,7 +342,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const planner = new Planner(world, new Set(keptDown));
   const best = yield* utmost(planner, world);
   if (best === null) return { ...nothing, isTried: false };
-  const short = yield* withFewSteps(planner, yield* withFewRepairs(planner, at, best));
+  const short = yield* withFewSteps(planner, yield* withFewRepairs(planner, world, best));
   const outcome = yield* withLateStarts(planner, yield* withoutAutomatic(planner, short));
   const { steps, down, hit } = outcome;
   const untouched = steps.length === 0 ? null : yield* planner.follow([], at);

@@ -149,7 +149,7 @@ export function* wayHomeIn(world: World): Sliced<WayHome | null> {
 
 export const wayHomeText = ({ vms, disks, normalAt, downtimeMs }: WayHome, words: Words): string =>
   sentences(
-    `${machinesText(vms, words)} will be home and replicated again within ${aboutText(normalAt - words.now)}.`,
+    `${machinesText(vms, words)} will be home, with a copy in the other site, within ${aboutText(normalAt - words.now)}.`,
     leftBehindText(disks),
     downtimeMs > 0 && `The planned failover interrupts users for about ${aboutText(downtimeMs)}.`,
   );

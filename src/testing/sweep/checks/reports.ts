@@ -3,10 +3,10 @@ import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Report } from '../../../domain/outages/report.ts';
-import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { SECOND, type SimMs, MINUTE } from '../../../domain/units.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
 import { createEngine, type Engine } from '../../../engine/engine.ts';
-import { factsSince } from '../../../engine/kernel/history.ts';
+import { factsSince, chainOf } from '../../../engine/kernel/history.ts';
 import { shownSum } from '../../../engine/kernel/shown-sum.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
@@ -314,6 +314,26 @@ const ofStops = ({ told: { stops, to: end }, history }: Case): string[] =>
       : [];
   });
 
+/** Machines that came back automatically do so too if nothing is repaired or started during their outage. */
+const ofAutomatic = ({ told, history, nameOf }: Case): string[] => {
+  const harm = told.harms.at(0);
+  if (!harm?.isAutomatic || history.journal.every(({ at }) => at <= harm.at)) return [];
+  const scenario = { ...history.scenario, orders: [], randomFaults: [] };
+  const journal = history.journal.filter(({ at }) => at <= harm.at);
+  const { world } = watched({ ...history, scenario, journal }, told.to + 15 * MINUTE);
+  return differs(
+    'machine that needs help',
+    Object.values(world.vms).flatMap(({ id, outage }) =>
+      outage &&
+      chainOf(world.history, outage.because).at(0)?.id === harm.event &&
+      harm.names.includes(nameOf(id))
+        ? id
+        : [],
+    ),
+    [],
+  );
+};
+
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
   facts.flatMap(({ kind, at, ids, data }) => {
@@ -367,6 +387,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofWitness,
       ofMigrations,
       ofStops,
+      ofAutomatic,
     ].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),
   ];

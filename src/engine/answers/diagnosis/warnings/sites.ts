@@ -59,7 +59,8 @@ const ofWitness = (world: ReadWorld, it: ReadWorld['clusters'][string]): Warning
     return votes >= need;
   };
   if (isEnough(false) || !isEnough(true) || world.nodes[holder].phase.kind !== 'active') return [];
-  const to = near.find((node) => !world.nodes[node].paused);
+  const usable = near.filter((node) => !world.nodes[node].paused);
+  const to = usable.find((node) => !hostOf(node).maintenance) ?? usable.at(0);
   const action = to && ({ name: 'moveGroup', args: { group, to: hostOf(to).id } } as const);
   const finding = {
     kind: 'witnessAway',

@@ -190,6 +190,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     isOffline: boolean;
   }[];
 
+  /** Power is back after a cut, and the machines need nothing else. */
+  isStartingUp: boolean;
   /** The hosts that are booting after a fault. */
   starting: string[];
   /** The hosts that an administrator has taken out of service, as clauses. */

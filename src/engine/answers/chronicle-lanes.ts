@@ -21,6 +21,10 @@ import { absencesIn, type Absence } from './absences.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { witnessBackAt } from './comebacks.ts';
 
+/** Only then can planned downtime that has just begun be a mere pause. */
+export const hasLiveMove = ({ migrations }: World): boolean =>
+  Object.values(migrations).some(({ live, endedAt }) => live && endedAt === null);
+
 /** `pending`: what a part that needs no repair has yet to do. */
 type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; pending?: string | false };
 /** `outages` differ from `spans` if one outage is drawn in several parts. */
@@ -281,8 +285,9 @@ export const lanesOf = (
   const rows = services.map(({ of, spans: all }) => {
     const spans = all.filter(
       ({ from, to, kind }) =>
-        (to ?? (kind === 'failure' ? Infinity : world.now)) - from > LONGEST_PAUSE_MS ||
-        all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to)),
+        (to ?? (kind === 'failure' || (kind === 'planned' && !hasLiveMove(world)) ? Infinity : world.now)) -
+          from >
+          LONGEST_PAUSE_MS || all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to)),
     );
     return { name: of, members: 1, spans, outages: wholeOutages(spans) };
   });

@@ -157,6 +157,8 @@ const DONE = [
   ['backUpVm', 'backed up'],
 ] as const;
 
+const MOVE_STARTS = new Set<FactName>(['migrationStarted', 'liveMigrationStarted']);
+
 const MOVES = [
   ['quickMigrate', 'quick migration'],
   ['liveMigrate', 'live migration'],
@@ -181,7 +183,14 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
         (world.nodes[world.groups[group!]?.owner ?? 'node:0']?.host ?? lastHost) === first.ids.host &&
         outage &&
         !outage.planned &&
-        outage.from < first.at,
+        outage.from < first.at &&
+        !allFacts(world.history).some(
+          ({ id, kind, ids }) =>
+            id > first.id &&
+            ids.vm &&
+            MOVE_STARTS.has(kind) &&
+            chainOf(world.history, id).at(0)?.id === first.id,
+        ),
     )
   )
     return `${subject} was paused, and its stopped machines stayed on it`;
@@ -211,7 +220,14 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
   if (!noun) return `An administrator chose "${first.data!.command}" for ${subject}`;
   // The job of a migration lasts longer than the move.
   const move = MOVES.find(([kind]) => jobLabel(kind) === first.data!.command);
-  if (move && isDone) return `An administrator moved ${subject} by ${move[1]}`;
+  const hasArrived =
+    orders.length === 1 &&
+    Object.values(world.migrations).some(
+      ({ vm, startedAt, endedAt, phase }) =>
+        vm === first.ids.vm && startedAt >= first.at && endedAt !== null && phase.kind !== 'failed',
+    ) &&
+    jobs[0]?.state === 'running';
+  if (move && (isDone || hasArrived)) return `An administrator moved ${subject} by ${move[1]}`;
   if (ms > 0 && orders.length === 1) return `${capitalized(noun)} took ${formatDuration(ms)}`;
   return `${capitalized(noun)} began${jobs.some((it) => it?.state === 'running') ? ' (still in progress)' : ''}`;
 };

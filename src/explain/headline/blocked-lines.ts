@@ -95,7 +95,17 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
     untold > 0 &&
     `That does not cover ${formatCount(untold)} of the unavailable machines.`;
   return {
-    text: sentences(first.reason, first.next, rest || (first.told?.blocker.kind === 'idle' && more)),
+    text: sentences(
+      first.reason,
+      first.next,
+      rest ||
+        (first.told !== null &&
+          others.every(({ next }) => next !== first.next) &&
+          others.some(
+            ({ told }) => told?.blocker.kind !== first.told!.blocker.kind || told.blocker.kind === 'idle',
+          ) &&
+          more),
+    ),
     told: [first],
   };
 };

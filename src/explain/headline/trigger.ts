@@ -92,6 +92,7 @@ const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
     case 'otherSubnet':
       return fault !== null;
     case 'idle':
+      if (blocker.why === 'paused') return fault === 'lunFill';
       // One that has failed was kept from starting by something that came later, and so was one that planned work stopped.
       return !['failed', 'hostStopped', 'failoverCanceled', 'volumeMaintenance'].includes(blocker.why);
     default:

@@ -68,7 +68,7 @@ it('given a lost site and no volume for its replicas, then the plan names the re
   const { id } = Object.values(lab.engine.world.luns).find(({ name }) => name === 'CSV-B')!;
   lab.inject({ kind: 'lunLost', lun: id });
   lab.after(2 * MINUTE);
-  expect(planOf(lab).outlook).toContain('only after you present CSV-B');
+  expect(planOf(lab).outlook).toContain('will be if you present CSV-B');
   accepted(lab.engine, 'healFault', { fault: 'fault:2' });
   lab.after(MINUTE);
   expect(planOf(lab).replicaFailover?.back).toHaveLength(5);

@@ -2,7 +2,7 @@
 import type { Cause } from '../../domain/outages/causes.ts';
 import { heartbeatsText } from '../../domain/diagnosis/machine-text.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
-import type { HostId, NodeId, VmId, ClusterId } from '../../domain/ids.ts';
+import type { HostId, NodeId, VmId, ClusterId, FactId } from '../../domain/ids.ts';
 import type { Incident } from '../../domain/outages/incidents.ts';
 import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { blockedIn } from '../../store/blocked.ts';
@@ -78,6 +78,21 @@ const decisionOf = (facts: readonly Fact[], since: SimMs): Fact | undefined => {
     : later.slice(0, down).findLast(({ kind }) => kind === 'quorumLost');
 };
 
+/** The events that had taken other nodes from a cluster, if an outage began with its loss of quorum. */
+const missingAt = (lost: Fact | undefined, since: SimMs, { facts, tables }: DatacenterState): FactId[] => {
+  if (lost?.kind !== 'quorumLost' || lost.at - since > MINUTE) return [];
+  const before = facts.filter(
+    ({ id, ids }) =>
+      id < lost.id && (ids.cluster ?? tables.nodes.get(ids.node!)?.cluster) === lost.ids.cluster,
+  );
+  const changes = before
+    .slice(before.findLastIndex(({ kind }) => kind === 'clusterFormed') + 1)
+    .filter(({ kind }) => kind === 'nodeRemoved' || kind === 'serviceLeft' || kind === 'nodeJoined');
+  return [...new Map(changes.map((it) => [it.ids.node, it])).values()].flatMap(({ id, kind }) =>
+    kind === 'nodeJoined' ? [] : id,
+  );
+};
+
 /** Quorum that is forced beside a running cluster starts nothing again. */
 const hasStartedAgain = (facts: readonly Fact[], since: SimMs): boolean => {
   const later = facts.filter(({ at }) => at >= since);
@@ -103,7 +118,8 @@ const quorumText = ({ kind, ids }: Fact, state: DatacenterState): string => {
   const { name, votes, total, forced, sentence } = health;
   if (forced) return `${sentence}.`;
   if (kind !== 'quorumKept') return `${name} lost quorum and has started again.`;
-  return votes === total
+  // A vote that only the witness lacks would read as that of the node.
+  return votes === total || health.members === health.nodes
     ? `${name} kept quorum.`
     : `${name} kept quorum and now has ${votes} of ${total} votes.`;
 };
@@ -129,7 +145,7 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
           open.flatMap((id) => tables.vms.get(id) ?? []),
           facts,
         )
-      : [...because, ...laterBlows(hit, begins, state)];
+      : [...because, ...laterBlows(hit, begins, state), ...missingAt(decision, begins, state)];
   const clusters = new Set(
     hit.map((vm) => tables.hosts.get(tables.vms.get(vm)?.lastHost ?? 'host:0')?.cluster),
   );

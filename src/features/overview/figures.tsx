@@ -94,10 +94,11 @@ function Available() {
     failed > 0 && `${formatCount(failed)} down`,
     left > 0 && `${formatCount(left)} stopped after a failure`,
     frozen > 0 && `${formatCount(frozen)} frozen`,
-    waiting > 0 && `I/O paused on ${formatQuantity(waiting, 'machine')}`,
+
     planned > 0 && `${formatCount(planned)} ${failed + frozen > 0 ? 'planned' : 'in planned downtime'}`,
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
+    waiting > 0 && `I/O paused on ${failed > 0 ? formatCount(waiting) : formatQuantity(waiting, 'machine')}`,
   ].filter(Boolean);
   const all = missing.join(', ');
   return (
@@ -108,7 +109,9 @@ function Available() {
       tone={failed + frozen > 0 && 'error'}
       tip={all}
     >
-      {(all.length > CAPTION_LETTERS ? missing[0] : all) ||
+      {missing
+        .filter((_, i) => i === 0 || missing.slice(0, i + 1).join(', ').length <= CAPTION_LETTERS)
+        .join(', ') ||
         (services > 0 && `but ${formatQuantity(services, 'service is', 'services are')} down`)}
     </Figure>
   );

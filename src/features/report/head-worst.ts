@@ -136,6 +136,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
 
       shortened(blocker),
       !blocker && report.frozen.length === 0 && unreachableText(report),
+      !blocker && repair && report.isStartingUp && 'The hosts and then the guests need some minutes to boot.',
     ],
   };
 };
@@ -169,7 +170,7 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
       lead: [next && `${harmText(next, report.vms)}.`],
     };
   const twice = head.names.filter((it) => next?.names.includes(it));
-  if (next && !report.stopped && harms.length === 2 && areTwins(head, next))
+  if (next && !report.stopped && report.stops.length === 0 && harms.length === 2 && areTwins(head, next))
     return {
       about: harms,
       harm: head,
@@ -186,7 +187,7 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
           ),
         ),
         twice.length > 0 && `${who(twice)} ${twice.length > 1 ? 'were' : 'was'} hit both times.`,
-        report.stops.length > 0 && stopsText(report, report.stops),
+
         head.isAutomatic && next.isAutomatic && 'Both times, the machines came back automatically.',
         delayText(report),
         longerServiceText(

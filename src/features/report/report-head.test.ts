@@ -216,7 +216,7 @@ it('given a shutdown whose machines cannot start, then their services are drawn 
 
 it('given a lost site after its failover, then the resynchronization follows its repair', () => {
   expect(pageOf('four-in-two-sites', [SITE_LOSS], HOUR).text.toDo).toBe(
-    'Restore Site A, and resynchronize from FLASH-B to FLASH-A afterward.',
+    'Restore Site A, and resynchronize from FLASH-B to FLASH-A afterward. The machines stay in Site B until a planned failback, which needs downtime.',
   );
 });
 

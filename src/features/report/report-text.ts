@@ -120,9 +120,10 @@ const costFigure = (
   const hasPlanned =
     harms.length > 0 &&
     machines.some(({ plannedMs, outages }) => plannedMs > outages * LONGEST_PAUSE_MS) &&
-    chronicle.lanes.some(
-      ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
-    );
+    (machines.some(({ plannedMs }) => plannedMs > 5 * MINUTE) ||
+      chronicle.lanes.some(
+        ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
+      ));
   const isShown = Math.round(total) > 0;
   if (down.length === 0 && isShown && !isGrowing)
     return {

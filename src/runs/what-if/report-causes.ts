@@ -73,7 +73,14 @@ export const verdictOn = (
       });
   };
   const effects = trial(outages, suspects, root) ?? asRecorded();
-  const harmed = effects.filter(({ did, event }) => did === 'harmed' && event.kind !== 'faultHealed');
+  const harmed = effects
+    .filter(({ did, event }) => did === 'harmed' && event.kind !== 'faultHealed')
+    // The loss of one controller only makes guests boot more slowly.
+    .map((it) => ({
+      ...it,
+      isMajor:
+        it.isMajor && (faultOf(it.event) !== 'controllerFailover' || faultOf(root) === 'controllerFailover'),
+    }));
   return {
     harmed,
     helped: effects.filter(({ did, event }) => did === 'helped' && during.includes(event)),

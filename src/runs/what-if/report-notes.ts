@@ -116,6 +116,7 @@ export const notesIn = (
     );
     const downtime = tangle
       ? !event.ids.vm &&
+        !(event.ids.array && explained.has(event.id)) &&
         (peakText(event, tangle, outages) || (own.length === 1 && faultOf(event) && downtimeText(world, own)))
       : isNews &&
         !spoiled.has(event.id) &&

@@ -46,7 +46,9 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
     named.length > 3
       ? '; '
       : named[i].steps[0].fault && named[i].steps[0].at === named[i - 1].steps[0].at
-        ? ', and '
+        ? named[i + 1]?.steps[0].fault && named[i + 1].steps[0].at === named[i].steps[0].at
+          ? ', '
+          : ', and '
         : ', then ';
   const waitBefore = (i: number) => {
     const last = i > 0 ? named[i - 1].steps[0].at : now;
@@ -257,10 +259,8 @@ export const outlookFor = (
     !plan.steps.some(({ args, fault }) =>
       [args, fault].some((it) => it && 'vm' in it && alone.includes(it.vm)),
     );
-  const stages = atOnce(
-    shownStages(world, plan, stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) })),
-  );
-
+  const plain = stagesOf(plan.steps, { nameOf: namesFor(world, plan.steps) });
+  const stages = isOptional ? plain : atOnce(shownStages(world, plan, plain));
   const failed = down.filter((vm) => !world.vms[vm].outage!.planned);
   const which =
     back.length === down.length

@@ -20,6 +20,7 @@ import { expectedStretches } from '../../engine/business/services/states.ts';
 import type { Counted } from './report-harms.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { hasLiveMove } from '../../engine/answers/chronicle-lanes.ts';
 
 export const servicesDownIn = (world: World, outages: readonly Counted[]): Report['services'] => {
   const { now, servers, guestClusters } = world;
@@ -67,7 +68,8 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
     .flatMap(({ of: name, spans }) =>
       wholeOutages(
         spans.filter(
-          ({ from, to, kind }) => (to ?? (kind === 'planned' ? now : Infinity)) - from > LONGEST_PAUSE_MS,
+          ({ from, to, kind }) =>
+            (to ?? (kind === 'planned' && hasLiveMove(world) ? now : Infinity)) - from > LONGEST_PAUSE_MS,
         ),
       ).map(({ from, to }) => ({
         name,

@@ -20,6 +20,10 @@ import { faultOf, causesClause } from '../../domain/outages/outage-cause.ts';
 import { PASSING } from './report-next-loss.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import { isAwayFromHome } from '../../domain/replication/replication.ts';
+import { withProtection } from '../../engine/answers/recovery/protection.ts';
+import { planRecovery } from '../../engine/answers/recovery/plan.ts';
+import { atOnce } from '../../domain/slices.ts';
 
 const MOST_TASKS = 6;
 
@@ -78,6 +82,7 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
   'guestHang',
   'sitePowerLoss',
   'arrayDown',
+  'siteLoss',
 ]);
 
 const investigations = (world: World): string[] => {
@@ -95,6 +100,26 @@ const investigations = (world: World): string[] => {
       ? 'Find the causes of the failures in the timeline'
       : `Find out why ${texts.join(', and why ')}`,
   ];
+};
+
+/** The witness can be on the wrong side once a lost node is back, which no warning says until then. */
+const laterMoves = (world: World): string[] =>
+  Object.keys(world.siteLinks).length === 0
+    ? []
+    : atOnce(withProtection(world, atOnce(planRecovery(world)))).protection.steps.flatMap((step) =>
+        step.name === 'moveGroup' &&
+        Object.values(world.clusters).some(({ coreGroup }) => coreGroup === step.args.group)
+          ? `${actionText(step, wordsIn(world))} once all nodes are back`
+          : [],
+      );
+
+const awayText = ({ arrays, sites }: World): string => {
+  const away = Object.values(arrays).find(
+    ({ replication, site }) => replication && isAwayFromHome(replication, sites[site!]?.failover),
+  );
+  return away
+    ? `The machines stay in ${sites[away.site!].name} until a planned failback, which needs downtime.`
+    : '';
 };
 
 /** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What hosts need in order to start comes first, then what needs no repair, and what `recovery` has is left out. */
@@ -223,6 +248,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           ]
         : []),
 
+      ...(plan || warnings.some(({ kind }) => kind === 'witnessAway') ? [] : laterMoves(world)),
       ...crowdedHosts(world).flatMap((host) =>
         hasHealthyPeer(world, host) ? `Move some machines off ${host.name}` : [],
       ),
@@ -250,5 +276,6 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
     ]
       .filter(isLeft)
       .map((it) => `${it}.`),
+    !plan && awayText(world),
   );
 };

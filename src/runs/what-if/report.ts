@@ -272,6 +272,11 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
 
     failedJob: failedJobIn(run),
     starting: startingIn(run),
+    isStartingUp:
+      plan?.steps.length === 0 &&
+      ['sitePowerLoss', 'siteLoss'].includes(String(factOf(world.history, head?.event ?? 0)?.data?.kind)) &&
+      !facts.some(({ kind }) => kind === 'copyMadeWritable' || kind === 'replicaFailedOver') &&
+      !plan.isFailingOver,
     absent: absentIn(run),
     degraded: degradedIn(world, outages),
     degradedNow: degradedNowIn(world),

@@ -145,7 +145,7 @@ export function* blockedWayText(world: World, plan: RecoveryPlan): Sliced<string
     if (target)
       return (yield* targetAfter(world, plan))
         ? ''
-        : `A failover to ${target.name} is another way back, but only after you ${lowered(repairText(fault, { nameOf: nameIn(world) }))}.${losesAnything(target.loss) ? ` It would lose ${lossText(target.loss, plan.awaited.length)}.` : ''}`;
+        : `A failover to ${target.name} is not possible now, but will be if you ${lowered(repairText(fault, { nameOf: nameIn(world) }))}.${losesAnything(target.loss) ? ` It would lose ${lossText(target.loss, plan.awaited.length)}.` : ''}`;
   }
   return '';
 }

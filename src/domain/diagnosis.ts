@@ -264,7 +264,7 @@ export const REMEDIES = ['startVm', 'resumeVm', 'resetVm'] as const;
 
 /** Unavailable virtual machines that have the same blocker. */
 export type Blocked = {
-  /** Each of these failed machines could start, but a host has too little memory for all that it owns. */
+  /** Each of these failed machines could start, but a host has too little memory for all that it owns. While they are starting: the whole cluster has. */
   isCrowded?: true;
   vms: VmId[];
   blocker: Blocker;

@@ -62,7 +62,7 @@ const troubleOf = (
     return `${health.name} is regrouping: its nodes are agreeing on the new membership`;
   if (health.deciding === 'arbitration')
     return `${health.name} is arbitrating for the ${witnessName(health.model)}`;
-  if (health.isSplit) return `${health.name} is split, and has not yet removed any node`;
+  if (health.isSplit) return `${health.name} is split, and has not yet decided which nodes stay`;
   if (onlyVoter !== undefined) return `${health.name} goes down if ${onlyVoter} fails`;
   return health.survives === 0 ? `${health.name} goes down if it loses one more ${unitOf(health)}` : null;
 };

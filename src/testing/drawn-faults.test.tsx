@@ -198,7 +198,7 @@ it('given the first second of a split, then the headline says so, and each side 
   const lab = openDatacenter('reference');
   lab.inject({ kind: 'split', hosts: ['host:3', 'host:4'] });
   lab.after(1_000);
-  expect(lab.headline().detail).toContain('HVCLUSTER01 is split, and has not yet removed any node.');
+  expect(lab.headline().detail).toContain('HVCLUSTER01 is split, and has not yet decided which nodes stay.');
   expect(drawnOn('full', lab.store).parts.filter(({ kind }) => kind === 'side')).toMatchObject([
     { state: 'fine', text: '3 of 5 votes with the witness, 3 needed' },
     { state: 'halted', text: '2 of 5 votes, 3 needed' },

@@ -77,7 +77,7 @@ const blocked = z.object({
   remedy: described(z.enum(REMEDIES).nullable(), 'The action that would bring each of them back now'),
   isCrowded: described(
     z.literal(true).optional(),
-    'Each could start, but a host lacks the memory for all that it owns',
+    'Each could start, but a host lacks the memory for all that it owns. While they are starting, the whole cluster does',
   ),
 });
 

@@ -374,7 +374,7 @@ export const explainMachines = (blocked: Told, diagnosis: Diagnosis, words: Word
     };
   }
   if (words.isPast) return { ...told, next: '' };
-  if (blocked.isCrowded && vms.length > 1)
+  if (blocked.isCrowded && blocked.blocker.kind === 'idle' && vms.length > 1)
     return {
       reason: `${mentionOf(vms, words).subject} are still in the Failed state, and there is too little memory to start all of them where they are.`,
       next: '',

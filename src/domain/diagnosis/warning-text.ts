@@ -25,7 +25,8 @@ const isOutlived = ({
   causes = [],
   since,
 }: Pick<Warning, 'kind'> & Partial<Pick<Warning, 'causes' | 'since'>>): boolean =>
-  causes.length > 0 && causes.every(({ at, ids }) => ids.host !== undefined && at > (since ?? Infinity));
+  causes.length > 0 &&
+  causes.every(({ at, ids }) => (ids.host ?? ids.array) !== undefined && at > (since ?? Infinity));
 
 /** Serious: users have lost something. Warning: they may with the next failure. Note: an administrator wanted it so. */
 export type Severity = 'serious' | 'warning' | 'note';
@@ -138,7 +139,7 @@ const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said =
         {
           ...withDetail(
             'is paused, but was not emptied',
-            `the evacuation failed, and the node still has ${namesOf(it.vms, words)}`,
+            `the evacuation failed, and could not move ${namesOf(it.vms, words)}`,
           ),
           ofSeveral: 'are paused, but were not emptied',
         },

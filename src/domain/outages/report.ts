@@ -97,6 +97,8 @@ export type Harm = Weighed &
 export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size' | 'early' | 'isAutomatic' | 'repair'> & {
   /** What had weakened the datacenter before, as a clause. Can be empty. */
   weakness: string;
+  /** Planned downtime that was over by then is no part of it. */
+  failedAt: SimMs;
   /** Some of its machines are still in planned downtime. */
   hasPlanned: boolean;
   /** The machine with the longest outage, if that was planned at first. Can be empty. */
@@ -128,6 +130,8 @@ export type PlannedDowntime = {
   why: string;
   /** Its machines have failed to start again. */
   isStuck: boolean;
+  /** What they would have returned without, as a clause. Can be empty. */
+  weakness: string;
   /** How many of its machines cannot return. */
   stuck: number;
   /** What kept them from starting again for long. Can be empty. */

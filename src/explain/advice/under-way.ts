@@ -3,7 +3,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { downIn, isStuck } from '../outages/down.ts';
 import { recoveryOf } from '../outages/recovery.ts';
-import { keepsMemory } from '../headline/restart-lines.ts';
+import { keepsMemory, lacksRoom } from '../headline/restart-lines.ts';
 
 /**
  * `isComingBack`: all that are down return without help. `hasJob`: an administrator chose a restore or a site failover, so
@@ -27,7 +27,7 @@ export const underWayIn = (state: DatacenterState) => {
       down.length > 0 &&
       (failover
         ? [...faults.values()].every(({ since }) => since <= failover.startedAt)
-        : down.every(isStarting)),
+        : down.every(isStarting) && !lacksRoom(state)),
     hasJob: Boolean(failover) || down.some((vm) => vm.backupWork),
     holdsPlan: failover ? failover.workLostMs === null || !isStuck(state.diagnosis) : false,
   };

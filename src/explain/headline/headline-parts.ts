@@ -11,6 +11,7 @@ import {
   sentences,
   verbsFor,
   type Explanation,
+  namesOf,
 } from '../../domain/diagnosis/wording.ts';
 import { takesPower } from '../../domain/faults/power.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -108,6 +109,14 @@ export const alsoAbsent = (causes: readonly Cause[], state: DatacenterState): st
   const absent = state.diagnosis.clusters
     .flatMap((cluster) => cluster.absent)
     .filter((it) => !IN_ORDER.has(it.why) && !isTold(it));
+  // A node that is cut off can keep quorum, and then the other side is out through the same fault.
+  const cut =
+    causes.length === 1 && causes[0].fault === 'partition' && state.tables.faults.size === 1 && causes[0];
+  if (cut && absent.length > 0 && absent.every(({ why }) => why === 'cutOff'))
+    return `The cluster continued on ${cut.name}, without ${namesOf(
+      absent.map(({ host }) => host),
+      wordsOf(state),
+    )}.`;
   return absent.length === 0
     ? ''
     : capitalized(`${causes.length > 0 ? 'Also, ' : ''}${absentText(absent, wordsOf(state))}.`);

@@ -238,7 +238,10 @@ const recapped = (
 ): Outage | null => {
   if (!outage?.hit.length || state.incidents.planned || missingIn(state) > 0) return null;
   const lead = leadOf(problems, state);
-  const isLatest = problems.every(({ since }) => (since ?? 0) <= (outage.overAt ?? 0));
+  // After a later action, it would read as the result of that.
+  const isLatest =
+    state.facts.every(({ kind, at }) => kind !== 'ordered' || at <= (outage.overAt ?? at)) &&
+    problems.every(({ since }) => (since ?? 0) <= (outage.overAt ?? 0));
   return isLatest && (!lead || haveCaused(alikeOf(lead, problems), outage, state)) ? outage : null;
 };
 

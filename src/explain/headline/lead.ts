@@ -110,7 +110,14 @@ const warningText = (state: DatacenterState, problems: readonly Trouble[]): stri
   const causes = new Set(all.map(({ id }) => id));
   const isCause = ({ remedy }: Trouble) =>
     remedy?.name === 'healFault' && causes.has(state.tables.faults.get(remedy.args.fault)!.because);
-  const worst = problems.find((it) => !it.isDormant && !isCause(it));
+  const isCrashed = ({ id }: Trouble) =>
+    state.diagnosis.warnings.some(
+      (it) =>
+        it.kind === 'booting' &&
+        idOf(it) === id &&
+        all.some(({ fault, ids }) => fault === 'blueScreen' && ids.host === it.host),
+    );
+  const worst = problems.find((it) => !it.isDormant && !isCause(it) && !isCrashed(it));
   const weakest = weakestOf(clusterHealthIn(state));
   // Right after the cause of the outage, the state of a pool would read as its effect.
   const isOfOther = state.diagnosis.warnings.some(

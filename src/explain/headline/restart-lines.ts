@@ -31,6 +31,9 @@ const areMoving = (down: readonly Vm[], { diagnosis }: DatacenterState): boolean
   );
 };
 
+export const lacksRoom = ({ diagnosis }: DatacenterState): boolean =>
+  diagnosis.machines.some(({ blocker, isCrowded }) => isCrowded && blocker.kind === 'underWay');
+
 const outlookOf = (
   down: readonly Vm[],
   { causes }: Outage,
@@ -51,6 +54,7 @@ const outlookOf = (
   const leftMs = Math.max(...down.map((vm) => recoveryOf(vm, state, state.at)?.leftMs ?? Infinity));
   if (leftMs < Infinity)
     return `${all} will be available again ${down.length === 1 ? 'in' : 'within'} about ${leftText(leftMs)}.`;
+  if (lacksRoom(state)) return 'The cluster is restarting them, but has too little free memory for all.';
   return areShuttingDown(down) ? 'The shutdown has not finished yet.' : '';
 };
 
@@ -82,7 +86,13 @@ export const restartLines = (
   const isApplication = causes.length > 0 && causes.every(({ fault }) => fault === 'appCrash');
   const of = back > 0 && down.length > 1 ? ` of ${formatCount(hit.length)} affected` : '';
   const arePaused = down.every(({ phase }) => phase.kind === 'paused');
-  const isRestart = !(isApplication || arePaused || areShuttingDown(down) || areMoving(down, state));
+  const isRestart = !(
+    isApplication ||
+    lacksRoom(state) ||
+    arePaused ||
+    areShuttingDown(down) ||
+    areMoving(down, state)
+  );
   const planned = plannedText(down, false, state);
   // A bare count of unavailable virtual machines would differ from the figure, which includes planned downtime.
   const which = of || (!isRestart && planned !== '' ? ' affected' : '');

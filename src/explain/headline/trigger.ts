@@ -190,8 +190,12 @@ export const causesAt = (ids: readonly FactId[], { facts, tables }: DatacenterSt
 /** The loss of a storage path takes virtual machines down if it was the last one, and a reconnection if quorum was forced. */
 const asOutage = (cause: Cause, tables: Tables, facts: readonly Fact[]): Cause => {
   const { faults } = tables;
-  const before = cause.event === 'faultHealed' ? facts.filter(({ id }) => id <= cause.id) : [];
-  if (before.at(-1)?.data?.kind === 'partition' && before.some(({ kind }) => kind === 'clusterForced')) {
+  const before = cause.fault === null && cause.ids.host ? facts.filter(({ id }) => id <= cause.id) : [];
+  if (
+    before.at(-1)?.kind === 'faultHealed' &&
+    before.at(-1)!.data!.kind === 'partition' &&
+    before.some(({ kind }) => kind === 'clusterForced')
+  ) {
     const name = nameOfIn(tables)(cause.ids.host!);
     return reworded(
       { ...cause, subject: name, name },

@@ -128,3 +128,53 @@ it('given a full LUN and a failed cluster name, then the files are deleted befor
       .join(),
   ).toMatch(/Delete the files.*Resume HV-FILE.*Cluster Group/);
 });
+
+it('given a failover with too little memory, then the headline says so before the first start fails', () => {
+  const lab = openDatacenter('fuel-company');
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+  lab.after(200 * SECOND);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:3' });
+  lab.after(10 * SECOND);
+  expect(lab.headline().detail).toContain('too little free memory for all');
+  lab.after(10 * MINUTE);
+  expect(downIn(lab)).not.toEqual([]);
+});
+
+it('given frozen machines that a repair saves, then the plan does not let them crash and restart', () => {
+  const lab = openDatacenter('vmware-beside-hyper-v');
+  lab.inject({ kind: 'hostStorageLoss', host: hostNamed(lab.engine, 'ESX01') });
+  lab.after(10 * SECOND);
+  expect(planOf(lab).stages.map(({ text }) => text)).toEqual(['Reconnect the storage paths of ESX01']);
+});
+
+it('given a cluster that stopped with its second node, then the result names both losses', () => {
+  const lab = openDatacenter('r2-shared-volumes');
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:3' });
+  lab.after(200 * SECOND);
+  lab.inject({ kind: 'nodePowerLoss', host: 'host:1' });
+  lab.after(7 * MINUTE);
+  accepted(lab.engine, 'healEverything', {});
+  do lab.after(5 * SECOND);
+  while (downIn(lab).length > 0);
+  expect(lab.headline().detail).toContain('R2NODE01 and R2NODE03 lost power');
+});
+
+it('given a reconnection after forced quorum, then the result names the forced quorum', () => {
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'partition', host: 'host:1' });
+  lab.after(200 * SECOND);
+  accepted(lab.engine, 'forceQuorum', { host: 'host:1' });
+  lab.after(7 * MINUTE);
+  accepted(lab.engine, 'healFault', { fault: 'fault:1' });
+  lab.after(10 * SECOND);
+  expect(lab.outage()?.cause).toContain('reconnected while a cluster was running with forced quorum');
+});
+
+it('given volumes that return with their array, then the plan has no step for them', () => {
+  const lab = openDatacenter('cloud-witness');
+  accepted(lab.engine, 'evictNode', { host: 'host:2' });
+  lab.after(7 * MINUTE);
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(HOUR);
+  expect(planOf(lab).stages.map(({ text }) => text)).toEqual(['Turn on FLASH01']);
+});

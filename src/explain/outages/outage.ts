@@ -12,6 +12,7 @@ import { nameOfIn } from '../../store/name-of.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { causesSentence } from '../headline/causes-text.ts';
 import { causesAt, lastBlows, LOSSES, laterBlows } from '../headline/trigger.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 /** How long the end of an outage is news. */
 const NEWS_MS = 15 * 60_000;
@@ -175,7 +176,17 @@ export const outageOf = (state: DatacenterState, newsMs: number): Outage | null 
     host,
     cause: causesSentence(causes),
     quorum: isDeciding
-      ? heartbeatsText(nameOfIn(tables)(lostNode), watchersOf(lostNode, tables), {})
+      ? heartbeatsText(
+          listed(
+            tables.clusters
+              .get(tables.nodes.get(lostNode)!.cluster)!
+              .nodes.filter((it) => isUndecided(it, tables))
+              .map(nameOfIn(tables)),
+            3,
+          ),
+          watchersOf(lostNode, tables),
+          {},
+        )
       : decision &&
           concerns(decision.ids.cluster) &&
           !(host !== null && tables.hosts.get(host)?.esx) &&

@@ -19,7 +19,11 @@ export const jobTroubles = (state: DatacenterState): Trouble[] => {
   const isSettled = kind === 'evacuateNode' && !tables.hosts.get(host!)?.vms.length;
   if (isTold || isSettled || [...tables.jobs.values()].some(({ startedAt }) => startedAt > since!)) return [];
   const [{ nameOf, clock }, on] = [wordsOf(state), vm ?? group ?? host ?? cluster ?? lun];
-  const fact = facts.findLast((it) => it.id === error);
+  // The last event of a failed start tells why the cluster gave up, and the diagnosis why it failed.
+  const isBlocked =
+    kind === 'startVm' &&
+    diagnosis.machines.some(({ vms, blocker }) => blocker.kind === 'obstacle' && vms.includes(vm!));
+  const fact = !isBlocked && facts.findLast((it) => it.id === error);
   return [
     {
       id,

@@ -36,7 +36,7 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isD
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
   // While the sides compete, a node may be needed only for its vote. Which nodes stopped machines need depends on where they start.
   if ((cluster.isSplit || isDown) && limit.keepsQuorum && !needed)
-    return cluster.isSplit ? null : 'losing 1 leaves machines down';
+    return cluster.isSplit ? null : 'losing 1 can leave VMs down';
   const hosts = needed ?? neededByVms ?? limit.hosts;
   const all = hosts.length === 2 ? 'both nodes' : 'every node';
   const several = hosts.length >= cluster.members ? all : `${hosts.length} specific nodes`;

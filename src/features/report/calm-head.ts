@@ -14,6 +14,7 @@ import {
 } from './head-phrases.ts';
 import { serviceOutageText, longerServiceText } from './head-services.ts';
 import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 export const plannedHead = (report: Report): Worst => {
   const planned = report.planned!;
@@ -42,10 +43,19 @@ const ofSurvived = (report: Report): Worst => {
   const [site, open] = [pastFaults.find(({ isSite }) => isSite), openFaults.at(0)];
   if (risk?.isGrave) return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
-  if (site) return told(`, although ${pastFaultText(site)}`, [site]);
+  if (site && !open) return told(`, although ${pastFaultText(site)}`, [site]);
   // A host that is starting ends that risk by itself.
   if (nextLoss?.why && !risk && (open || report.starting.length === 0))
     return told(`, but ${nextLoss.result}`, [nextLoss], `That is because ${nextLoss.why}.`);
+  const dark = openFaults.filter(({ powerless }) => powerless);
+  if (open?.powerless && dark.length > 1)
+    return told(
+      `, but ${listed(
+        dark.map(({ powerless }) => powerless!),
+        4,
+      )} still have no power`,
+      dark,
+    );
   if (open) return told(`, but ${open.state}`, [open]);
   const warning = report.unprotected.at(0);
   const texts = [...new Set(pastFaults.map(({ text }) => text))];

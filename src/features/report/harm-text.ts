@@ -88,7 +88,7 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
         .map((it) => `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}.`),
       !isOpen &&
         tangle.caught &&
-        `${tangle.caught} was already down for the planned work, and its time includes that.`,
+        `${names.length > 1 ? tangle.caught : 'It'} was already down for the planned work, and its time includes that.`,
     ),
     early,
     // A machine of a lost host may have restarted since, and now only lacks the network.

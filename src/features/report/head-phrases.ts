@@ -62,7 +62,7 @@ export const stoppedText = (report: Report): string | false => {
   if (!done && action && stopped.back > 0 && !stopped.isStuck)
     return `${countOf(names.length + stopped.back, report.vms)} had planned downtime for ${action}, and ${fewOf(names)} ${is(names)} not back yet.`;
   if (blocker || stopped.isStuck)
-    return `${subject} still down ${stopped.isStuck ? 'after' : 'because of'} ${action || 'planned work'}.`;
+    return `${subject} still down ${stopped.isStuck ? 'after' : 'because of'} ${action || 'planned work'}${stopped.weakness && `, which began while ${stopped.weakness}`}.`;
   return done
     ? `${subject} down because an administrator ${done} at ${minuteOf(report, from)}.`
     : `${subject} in planned downtime${action && ` for ${action}`}.`;

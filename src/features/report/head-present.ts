@@ -107,7 +107,7 @@ export const presentOf = (report: Report, worst: Worst): Item[] => {
         stopped &&
         `Also, ${`${worst.headline}${stoppedText(report)}`.length < LONGEST_HEADLINE - 'Also, '.length ? stoppedText(report) : `${who(stopped.names)} ${is(stopped.names)} in planned downtime.`}`,
     },
-    ...(down > 0 || services.some(({ isOpen }) => isOpen)
+    ...(down > 0 || report.degradedNow.length > 2 || services.some(({ isOpen }) => isOpen)
       ? [...servicesNow(report, worst), protection]
       : [protection, ...servicesNow(report, worst)]),
     { about: risk, text: danger, asHeadline: danger },

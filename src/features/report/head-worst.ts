@@ -91,9 +91,13 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
   const lasting =
     !stopped &&
     head.setbacks?.find(
-      ({ isOfLongest, event }) =>
+      ({ isOfLongest, event, text }) =>
         isOfLongest &&
-        openFaults.some((it, i) => it.event === event && (repair !== null || i === 0 || it.isSite)),
+        text !== head.cause &&
+        openFaults.some(
+          (it, i) =>
+            it.event === event && (repair !== null || openFaults.slice(0, i).every(({ isSite }) => isSite)),
+        ),
     );
   const failed = lasting ? withSetback(head, lasting) : stopped ? head : withBlow(head);
   const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < LONGEST_CAUSES;
@@ -170,6 +174,21 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
       lead: [next && `${harmText(next, report.vms)}.`],
     };
   const twice = head.names.filter((it) => next?.names.includes(it));
+  if (
+    next &&
+    harms.length === 2 &&
+    head.names.length + next.names.length === 2 &&
+    twice.length === 1 &&
+    head.isAutomatic &&
+    next.isAutomatic &&
+    next.cause === `${head.cause} again`
+  )
+    return {
+      about: harms,
+      harm: head,
+      headline: `${head.names[0]} was down twice, for up to ${formatDuration(head.ms)}, each time after ${head.cause}.`,
+      lead: ['It came back automatically.'],
+    };
   if (next && !report.stopped && report.stops.length === 0 && harms.length === 2 && areTwins(head, next))
     return {
       about: harms,
@@ -190,11 +209,10 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
 
         head.isAutomatic && next.isAutomatic && 'Both times, the machines came back automatically.',
         delayText(report),
-        longerServiceText(
-          report,
-          harms.toSorted((a, b) => b.at - a.at).find(({ at }) => at <= (report.services.at(0)?.from ?? 0)) ??
-            head,
-        ),
+        harms
+          .filter(({ at, ms }) => at <= report.services[0]?.from && report.services[0].from < at + ms)
+          .map((it) => longerServiceText(report, it))
+          .at(0),
       ],
     };
   const whole = withBlow(head);

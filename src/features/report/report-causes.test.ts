@@ -35,6 +35,18 @@ it.each<[string, string, JournalEntry[], RegExp]>([
     /while HVNODE01 had no storage path/,
   ],
   [
+    'lost paths just before the array',
+    'r2-shared-volumes',
+    [pathsLoss(50_000, 'host:1'), ARRAY_LOSS],
+    /after the storage system CX4-120 went down\.$/,
+  ],
+  [
+    'machines that only paused on the surviving host',
+    'cloud-witness',
+    [pathsLoss(MINUTE, 'host:1'), powerLoss(18 * MINUTE, 'host:2'), REPAIR],
+    /while HVNODE01 had no storage path/,
+  ],
+  [
     'a crash of the node that kept quorum',
     'two-node',
     [

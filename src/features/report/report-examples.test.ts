@@ -384,7 +384,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(8 * MINUTE, { kind: 'hostStorageLoss', host: 'host:2' }),
     ],
     HOUR,
-    /paths\. That crashed 2 unreachable machines/,
+    /paths\. That crashed 2 machines that were already unavailable/,
   ],
   [
     'a node without a domain controller',

@@ -94,7 +94,7 @@ it('given a crashed application and then a lost array, then storage is repaired 
     [fault(0, { kind: 'appCrash', vm: 'vm:3' }), ARRAY_LOSS],
     5 * MINUTE,
   );
-  expect(report.outlook).toMatch(/^If storage .* To recover, turn on FLASH01, .*start the application/);
+  expect(report.outlook).toMatch(/^To recover, turn on FLASH01, .*start the application.* If storage /);
   expect(text.now.join(' ')).toContain('A physical server is providing Directory and DNS.');
 });
 

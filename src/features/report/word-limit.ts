@@ -42,7 +42,7 @@ const wordsAround = ({ report, text, advice }: Page): number => {
   );
 };
 
-/** Without the lines that only repeat a cause of the headline. Those that repeat the row Now come last. */
+/** Without the lines that only repeat a cause of the headline. Those that mostly repeat the head come last. */
 const warningsOf = (report: Report): Remark[] => {
   const down = joined(report).filter(
     ({ importance, causes }) => importance === 'stillDown' && causes.length === 1,
@@ -50,7 +50,10 @@ const warningsOf = (report: Report): Remark[] => {
   const faults = new Map(report.openFaults.map(({ state, event }) => [sentence(state), event]));
   const faultOf = ({ title, detail }: Remark) => (detail ? undefined : faults.get(title));
   const isRepeated = (it: Remark) =>
-    Number(report.down === 0 && !report.nextLoss && faultOf(it) !== undefined);
+    Number(
+      (report.down === 0 && !report.nextLoss && faultOf(it) !== undefined) ||
+        isNamedIn(down, faults.get(it.title) ?? -1),
+    );
   return report.unprotected
     .filter((it) => !isNamedIn(down, faultOf(it) ?? -1))
     .sort((a, b) => isRepeated(a) - isRepeated(b));
@@ -95,9 +98,9 @@ const fitted = (page: Page) => {
     dropNote,
     beyond(1, unprotected),
     beyond(3, head.lead, -2),
-    beyond(1, head.now),
-    beyond(1, head.others),
     beyond(2, head.lead, -2),
+    beyond(1, head.others),
+    beyond(1, head.now),
     beyond(0, unprotected),
     beyond(0, head.others),
     beyond(0, head.now),

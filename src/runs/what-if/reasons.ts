@@ -37,8 +37,8 @@ const TO_BE_STARTED = 'to be started';
 /** What a machine can wait for, by the kind of its finding. */
 const DELAYS: Record<string, string> = {
   memory: 'for a node with enough free memory',
-  'pool paused': 'for the storage pool, whose volumes were offline',
-  wrongOwner: 'to be moved to another node',
+  'pool paused': 'in the paused state, because the volumes of the storage pool were offline',
+  wrongOwner: 'in the Failed state, after the cluster had stopped trying other nodes',
   [OFFLINE]: 'for a volume to be brought online',
   'idle paused': 'to be resumed manually',
   'idle failed': 'in the Failed state, which needs a manual start or a later retry of the cluster',
@@ -154,7 +154,7 @@ export class Reasons {
       from,
       event: rootOf(this.#world.history, first),
       isPlanned: first.planned,
-      text: `${machinesText(held, this.#words())} waited about ${formatDuration(Math.round(ms / MINUTE) * MINUTE)} ${DELAYS[kind]}`,
+      text: `${machinesText(held, this.#words())} waited about ${formatDuration(Math.round(ms / MINUTE) * MINUTE)} ${DELAYS[kind]}${kind !== 'memory' && (this.#tallies.get(keyOf(first))!.get('memory')?.ms ?? 0) > LONG_DELAY_MS ? '. Before that, no available node had enough free memory' : ''}`,
     };
   }
 

@@ -72,7 +72,10 @@ const ABSENT = {
 /** One clause for each host, with its latest absence. A restart ends without help. */
 export const absentIn = ({ world, facts }: Past): string[] => {
   const lasting = absencesIn(world, facts).filter(
-    ({ end, why, host }) => !end && hostAbsence(world, host) === (why === 'off' ? 'shutDown' : null),
+    ({ end, why, host }) =>
+      !end &&
+      !(why === 'paused' && world.nodes[world.hosts[host].node!].phase.kind !== 'active') &&
+      hostAbsence(world, host) === (why === 'off' ? 'shutDown' : null),
   );
   return [
     ...new Map(

@@ -70,7 +70,7 @@ export const holdingText = (
   const networks =
     cluster?.stop?.cuts.flatMap((it) => (it.kind === 'networkDown' ? words.nameOf(it.network) : [])) ?? [];
   if (finding.kind === 'network' && cluster && cluster.sides.length > 1)
-    return `${words.nameOf(cluster.cluster)} has no quorum: ${networks.length > 1 ? `${networksPhrase(networks)} are down, so its nodes have lost contact` : 'its nodes have lost contact, and no side has enough votes'}.`;
+    return `${words.nameOf(cluster.cluster)} has no quorum: ${networks.length > 1 ? `${networksPhrase(networks)} are down, so its nodes have lost contact` : `its nodes are split${cluster.stop?.witness ? ', the vote of the witness is missing' : ''}, and no side has enough votes`}.`;
   if (
     finding.kind === 'votes' &&
     cluster?.stop?.witness &&
@@ -110,10 +110,7 @@ export const holdingText = (
       it!.kind === 'memory' || (it!.blocked.blocker.kind === 'wrongOwner' && it!.blocked.blocker.lacksMemory),
   );
   if (cramped.length > 0 && groups.length > 1 && ['idle', 'wrongOwner'].includes(blocker.kind))
-    return `${machinesText(
-      cramped.flatMap(([, own]) => own),
-      words,
-    )} could not start for lack of memory.`;
+    return 'The remaining hosts had too little memory for all machines.';
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
   if (blocker.kind === 'idle' && blocker.why === 'hostStopped') {

@@ -9,6 +9,10 @@ import { isAction } from '../../engine/answers/moments.ts';
 import type { VmOutage } from './replay.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
+import { factOf } from '../../engine/kernel/history.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { actionNoun } from '../../domain/outages/action-text.ts';
+import { jobLabel } from '../../domain/actions.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 32;
@@ -22,17 +26,35 @@ export type Verdict = {
   helped: Effect[];
   /** The states that the major ones among the earlier events had left. */
   weaknesses: Weakness[];
+  /** Another event of the same minute would have done the same harm alone. */
+  isRootIdle: boolean;
 };
 
 const isInput = ({ kind, cause }: Fact): boolean =>
   cause === 0 && (kind === 'faultInjected' || kind === 'faultHealed' || kind === 'ordered');
+
+const isCause = (
+  { history }: World,
+  { event, vms, isMajor }: Effect,
+  root: Fact,
+  outages: readonly VmOutage[],
+): boolean => {
+  // The loss of one controller only makes guests boot more slowly.
+  if (faultOf(event) === 'controllerFailover' && faultOf(root) !== 'controllerFailover') return false;
+  // An earlier event often changes only which machines run on the host that fails.
+  const hit = outages.filter(
+    ({ vm, because }) =>
+      vms.includes(vm) && (event.id > root.id || factOf(history, because)?.ids.host !== root.ids.host),
+  );
+  return isMajor || 3 * hit.length >= outages.length;
+};
 
 export const verdictOn = (
   { world, facts, trial }: Inquiry,
   root: Fact | null | undefined,
   outages: readonly VmOutage[],
 ): Verdict => {
-  if (!root) return { harmed: [], helped: [], weaknesses: [] };
+  if (!root) return { harmed: [], helped: [], weaknesses: [], isRootIdle: false };
   const explain = explanationIn(world);
   const recordedFor = (it: VmOutage) => {
     const { circumstances, setbacks } = explain(it);
@@ -44,13 +66,13 @@ export const verdictOn = (
   for (const event of recorded[0])
     if (
       event.id < root.id &&
-      faultOf(event) === 'nodePowerLoss' &&
+      (faultOf(event) === 'nodePowerLoss' || event.data!.command === jobLabel('restartHost')) &&
       weaknesses.every((it) => it.event !== event)
     )
       weaknesses.push({
         event,
         name: nameIn(world)(event.ids.host!),
-        state: 'was recovering from a power loss',
+        state: `was still recovering from ${faultOf(event) ? 'a power loss' : 'its restart'}`,
       });
   const { to } = periodOf(outages, world.now);
   const running = new Set(
@@ -68,22 +90,29 @@ export const verdictOn = (
       .toSorted((a, b) => a.id - b.id)
       .flatMap((event): Effect[] => {
         if (recorded.some((it) => it.includes(event)))
-          return [{ event, did: 'harmed', isMajor: recorded[0].includes(event) }];
-        return isAction(event) ? [{ event, did: 'helped', isMajor: repairs.includes(event) }] : [];
+          return [{ event, did: 'harmed', vms: [], isMajor: recorded[0].includes(event) }];
+        return isAction(event) ? [{ event, did: 'helped', vms: [], isMajor: repairs.includes(event) }] : [];
       });
   };
+  // An attempt to recover can cost time, but is no cause.
+  const isBlamable = (it: Fact) =>
+    it.kind === 'faultInjected' ||
+    (it.kind === 'ordered' &&
+      (it.id < root.id || actionNoun(it) !== undefined || recorded.flat().includes(it)));
   const effects = trial(outages, suspects, root) ?? asRecorded();
   const harmed = effects
-    .filter(({ did, event }) => did === 'harmed' && event.kind !== 'faultHealed')
-    // The loss of one controller only makes guests boot more slowly.
-    .map((it) => ({
-      ...it,
-      isMajor:
-        it.isMajor && (faultOf(it.event) !== 'controllerFailover' || faultOf(root) === 'controllerFailover'),
-    }));
+    .filter(({ did, event }) => did === 'harmed' && isBlamable(event))
+    .map((it) => ({ ...it, isMajor: isCause(world, it, root, outages) }));
+  const isOvertaken = harmed.some(({ event, isMajor }) => isMajor && Math.abs(event.at - root.at) < MINUTE);
   return {
+    isRootIdle: isOvertaken && trial(outages, [root], root)?.every(({ did }) => did !== 'harmed') === true,
     harmed,
-    helped: effects.filter(({ did, event }) => did === 'helped' && during.includes(event)),
+    helped: effects.filter(
+      ({ did, event }) =>
+        did === 'helped' &&
+        during.includes(event) &&
+        !harmed.some((it) => it.event === event && it.isMajor && !root.ids.vm),
+    ),
     weaknesses: weaknesses.filter((it) => harmed.some(({ event, isMajor }) => isMajor && event === it.event)),
   };
 };

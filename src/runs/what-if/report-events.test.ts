@@ -169,7 +169,7 @@ it('given a failed migration that ends on a third node, then the evacuation name
     { at: 10 * SECOND, name: 'evacuateNode', args: { host: 'host:1' } },
   ];
   const { moments, unprotected } = reportOf(productDatacenter('fuel-company'), actions, 7 * MINUTE);
-  const stayed = /^HVNODE03 is paused.* still has (.*)\.$/m.exec(
+  const stayed = /^HVNODE03 is paused.* could not move (.*)\.$/m.exec(
     unprotected.map(({ title, detail }) => `${title} ${detail}`).join('\n'),
   )![1];
   expect(moments.map(({ text }) => text)).toEqual(

@@ -20,6 +20,9 @@ const isLastMember = ({ hosts, clusters, components }: World, host: HostId): boo
   return Boolean(component) && components[component!].members.join() === node;
 };
 
+export const lostPathsOf = ({ faults }: World, host: HostId): number =>
+  Object.values(faults).filter(({ fault }) => fault.kind === 'storagePathLoss' && fault.host === host).length;
+
 const stateOf = (world: World, fault: Fault): string | false => {
   const nameOf = titleIn(world);
   switch (fault.kind) {
@@ -40,7 +43,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
         ? `${nameOf(fault.host)} still cannot reach any other node, and runs the cluster alone`
         : `${nameOf(fault.host)} is still cut off from ${world.hosts[fault.host]?.node ? 'the rest of its cluster' : 'the other hosts'}`;
     case 'storagePathLoss':
-      return `${nameOf(fault.host)} still has a failed storage path`;
+      return `${nameOf(fault.host)} still has ${lostPathsOf(world, fault.host) > 1 ? `${lostPathsOf(world, fault.host)} failed storage paths` : 'a failed storage path'}`;
     case 'hostStorageLoss':
       return `${nameOf(fault.host)} still has no storage path`;
     case 'arrayDown':
@@ -82,7 +85,7 @@ const resultOf = (
   warnings: readonly Warning[],
 ): string => {
   const paths = warnings.filter((it) => it.kind === 'storagePaths');
-  if (fault.kind === 'storagePathLoss' && paths.some(({ up }) => up === 0)) return 'It has no other path.';
+  if (fault.kind === 'storagePathLoss' && paths.some(({ up }) => up === 0)) return 'No path is left.';
   if (
     paths.length > 0 &&
     !Object.values(arrays).some(({ down }) => down) &&
@@ -101,7 +104,9 @@ const resultOf = (
         : 'Any machine that runs there will be unreachable.'
       : 'It has no other link to that network.';
   if (fault.kind === 'siteLoss' && Object.keys(sites).length === 2)
-    return Object.values(faults).filter((it) => it.fault.kind === 'siteLoss').length > 1
+    return Object.values(faults).filter(
+      (it) => it.fault.kind === 'siteLoss' || it.fault.kind === 'sitePowerLoss',
+    ).length > 1
       ? ''
       : `Only ${Object.values(sites).find(({ id }) => id !== fault.site)!.name} is left.`;
   if (fault.kind === 'siteLinkLoss') {

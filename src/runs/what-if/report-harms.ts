@@ -102,7 +102,7 @@ export type HarmSources = Inquiry & { losses: readonly Loss[]; needed: readonly 
 const causeFor = (
   { world, facts }: Inquiry,
   outage: Counted,
-  { harmed, weaknesses }: Verdict,
+  { harmed, weaknesses, isRootIdle }: Verdict,
 ): Pick<Harm, 'cause' | 'background'> => {
   const explained = explanationIn(world)(outage);
   const root = explained.chain.at(0);
@@ -119,6 +119,13 @@ const causeFor = (
   const circumstances = recorded.filter(
     (it) => it.id < outage.because && (isEvent(it) || !(faultOf(it) ?? it.kind === 'ordered')),
   );
+  if (isRootIdle && circumstances.some(faultOf))
+    return {
+      cause: causesClause(
+        circumstances.filter(faultOf).map((it) => [it]),
+        titleIn(world),
+      ),
+    };
   const { clause } = outageCause(
     explained.chain,
     { ...explained, circumstances, setbacks: [] },
@@ -141,7 +148,7 @@ const causeFor = (
 const setbackOf = (
   { world, facts }: Inquiry,
   outages: readonly Counted[],
-  { event, isMajor }: Omit<Effect, 'did'>,
+  { event, isMajor }: Pick<Effect, 'event' | 'isMajor'>,
   lostMemory: number,
 ) => ({
   event: event.id,
@@ -159,15 +166,15 @@ const crashesIn = (world: World, root: Fact | null | undefined, outages: readonl
   return crashed.flatMap((it) => explain(it).setbacks.findLast((fact) => fact.ids.host) ?? []);
 };
 
-/** `blocking`: the faults that keep them down, even if they stopped none of them. */
+/** `blocking`: the faults that keep them down, even if they stopped none of them. `back`: the ended outages that are told with them. */
 const harmOf = (
   inquiry: Inquiry,
   group: Pick<Found, 'importance' | 'size' | 'event' | 'outages'>,
-  blocking: readonly Fact[] = [],
+  { blocking = [], back = [] }: { blocking?: readonly Fact[]; back?: readonly Counted[] } = {},
 ): Found => {
   const [{ world, facts }, { outages, event }] = [inquiry, group];
   const root = factOf(world.history, event);
-  const verdict = verdictOn(inquiry, root, outages);
+  const verdict = verdictOn(inquiry, root, [...outages, ...back]);
   const { harmed, helped } = verdict;
   const isOpen = outages.some(({ to }) => to === null);
   const crashes = crashesIn(world, root, outages);
@@ -242,7 +249,13 @@ export const harmsOf = (sources: HarmSources, failures: readonly Counted[]): Fou
   );
   const groups = causes
     .slice(0, 1)
-    .map((it) => harmOf(sources, { ...it, importance: 'stillDown' }, causes.length === 1 ? needed : []));
+    .map((it) =>
+      harmOf(
+        sources,
+        { ...it, importance: 'stillDown' },
+        causes.length === 1 ? { blocking: needed, back: recovered } : {},
+      ),
+    );
   const stillDown = groups.map((first) => ({
     ...first,
 

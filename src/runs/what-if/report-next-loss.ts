@@ -67,6 +67,7 @@ export const lineOf = (it: Warning, words: Words) => ({
       text: `${it.hosts.length > 1 ? 'are' : 'is'} back, but still catching up on data`,
     }),
 
+  ...(it.kind === 'storagePaths' && it.up === 0 && { ofSeveral: 'have no working storage path' }),
   ...(it.kind === 'booting' && { text: 'has not finished booting', ofSeveral: 'have not finished booting' }),
   ...(it.kind === 'serviceRestarting' && {
     text: 'is out of the cluster',

@@ -4,7 +4,7 @@ import type { SideEffects } from './report-side-effects.ts';
 import type { FactId } from '../../domain/ids.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
-import { faultOf, WITNESS_LOSSES } from '../../domain/outages/outage-cause.ts';
+import { faultOf, WITNESS_LOSSES, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Counted } from './report-harms.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -13,8 +13,9 @@ import { wonAlone } from './report-reason.ts';
 import type { Tangle } from '../../domain/outages/report.ts';
 import { type SimMs, MINUTE, SECOND } from '../../domain/units.ts';
 import { eventOf } from './report-tangles.ts';
-import { rejoinOf, witnessBackAt } from '../../engine/answers/comebacks.ts';
+import { rejoinOf, witnessBackAt, isWitnessBack } from '../../engine/answers/comebacks.ts';
 import { hasTurned, originsIn } from '../../engine/answers/outage-origin.ts';
+import type { FaultKind } from '../../domain/faults.ts';
 
 type Sources = { world: World; facts: readonly Fact[]; sideEffects: SideEffects; tangles: readonly Tangle[] };
 
@@ -72,7 +73,7 @@ const crashText = (
       memory === 'lost' &&
       from < event.at &&
       event.at < (to ?? Infinity) &&
-      factOf(history, because)?.kind === 'vmWithoutLink',
+      ['vmWithoutLink', 'vmPausedCritical'].includes(factOf(history, because)?.kind ?? ''),
   );
   if (running.length === 0) return '';
   const crashed = new Set(
@@ -83,10 +84,28 @@ const crashText = (
     ),
   );
   const { length } = running.filter(({ vm }) => crashed.has(vm));
-  return length > 0 ? `That crashed ${formatQuantity(length, 'unreachable machine')}.` : '';
+  return length > 0
+    ? `That crashed ${formatQuantity(length, 'machine that was already unavailable', 'machines that were already unavailable')}.`
+    : '';
 };
 
 const witnessText = ({ world, facts }: Sources, event: Fact): string => {
+  const next =
+    event.kind === 'faultHealed' &&
+    FAULTS_OF_VOTES[event.data!.kind as FaultKind] === 'witness' &&
+    facts.find(
+      (it) =>
+        it.id > event.id && (isWitnessBack(it) || it.kind === 'clusterDown' || it.kind === 'clusterFormed'),
+    );
+  if (
+    next &&
+    next.kind === 'clusterDown' &&
+    WITNESS_LOSSES.has(
+      facts.findLast((it) => it.id < event.id && (isWitnessBack(it) || WITNESS_LOSSES.has(it.kind)))?.kind ??
+        'ordered',
+    )
+  )
+    return 'It stayed offline, without its vote.';
   const ms = (witnessBackAt(world, event, facts) ?? event.at) - event.at;
   if (ms === Infinity) return 'It has not come back online.';
   return ms < MINUTE ? '' : `It came back online only ${formatDuration(ms)} later.`;
@@ -116,7 +135,7 @@ export const notesIn = (
     );
     const downtime = tangle
       ? !event.ids.vm &&
-        !(event.ids.array && explained.has(event.id)) &&
+        !((event.ids.array ?? event.ids.lun) && explained.has(event.id)) &&
         (peakText(event, tangle, outages) || (own.length === 1 && faultOf(event) && downtimeText(world, own)))
       : isNews &&
         !spoiled.has(event.id) &&

@@ -308,8 +308,6 @@ export const outlookFor = (
   const isPrevention = spares && alone.length === down.length;
   return {
     outlook: sentences(
-      deadlineText(world, plan),
-
       isOptional
         ? `Without any action, the ${down.length > 1 ? 'machines' : 'machine'} will be back within ${aboutText(Math.max(...ends))}.`
         : hasRest &&
@@ -323,6 +321,7 @@ export const outlookFor = (
 
       ...new Set(stages.map(({ risk }) => risk)),
       `${more && !workGoesOn ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
+      deadlineText(world, plan),
       workGoesOn && more,
 
       ofKept,

@@ -19,8 +19,9 @@ import { eventOf } from './report-tangles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
-import { pausedAt } from './report-weakened.ts';
+import { pausedAt, weaknessText } from './report-weakened.ts';
 import type { SideEffects } from './report-side-effects.ts';
+import { verdictOn, type Inquiry } from './report-causes.ts';
 
 const STOPS = [
   ['shutDownVm', 'shut it down'],
@@ -37,7 +38,7 @@ const laterStop = ({ history }: World, { vm, because, to }: Counted) =>
       kind === 'ordered' && ids.vm === vm && STOPS.some(([it]) => jobLabel(it) === data!.command),
   );
 
-type Sources = { world: World; reasons: Reasons; sideEffects: SideEffects };
+type Sources = Inquiry & { reasons: Reasons; sideEffects: SideEffects };
 
 const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): string => {
   const { history } = world;
@@ -118,6 +119,7 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
       .machines.filter(isTrouble)
       .flatMap(({ vms }) => vms),
   );
+  const isStuck = outages.every(({ vm, to }) => to === null && troubled.has(vm));
   const isFutile =
     isOrder &&
     Object.values(world.jobs).some(
@@ -143,7 +145,8 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
         : causesText(world, outages)),
     back,
     held: outages[0].to === null ? '' : reasons.obstacleOf(outages) || fallback,
-    isStuck: outages.every(({ vm, to }) => to === null && troubled.has(vm)),
+    isStuck,
+    weakness: isOrder && isStuck ? weaknessText(verdictOn(sources, chain[0], outages).weaknesses) : '',
     stuck: outages.filter(({ vm, to }) => to === null && troubled.has(vm)).length,
     isRepeated: new Set(outages.map(({ vm }) => vm)).size < outages.length,
     action:

@@ -49,6 +49,7 @@ export const unusedCopies = ({ arrays, history, vms, faults }: World, harm: Harm
   if (
     !root ||
     faultOf(root) !== 'siteLoss' ||
+    harm!.setbacks?.some(({ isOfLongest }) => isOfLongest) ||
     harm!.ms < SITE_FAILOVER_MS ||
     Object.values(faults).some(({ fault }) => fault.kind === 'siteLoss')
   )
@@ -139,6 +140,8 @@ export const reasonFor = (
     unnoticed(world, harm) ||
     movedMeanwhile(world, outages) ||
     unreachable(world, outages) ||
-    frozenFirst(world, outages)
+    (harm.circumstances?.some((id) => id > harm.event && id < (outages.at(0)?.because ?? 0))
+      ? ''
+      : frozenFirst(world, outages))
   );
 };

@@ -128,6 +128,7 @@ const cannotReplicate = (world: World): boolean => {
       ({ replica, lastHost }) =>
         hosts[replica!.host]?.power.kind !== 'on' ||
         lacksStorage(world, replica!.host) ||
+        replica!.machine.luns.some((lun) => world.luns[lun]?.space === 'critical') ||
         (isCut && hosts[replica!.host].site !== hosts[lastHost]?.site),
     )
   );
@@ -224,6 +225,7 @@ export class SideEffects {
         `That froze ${formatQuantity(freeze.count, 'machine')}.`,
       why && isHarmless(event, failures) && `${why}.`,
       gap &&
+        gap.from - event.at < 2 * MINUTE &&
         hasResumed &&
         !warningsIn(this.#world).some((it) => it.kind === 'replica' && it.why !== 'missed') &&
         `Nothing was replicated for ${formatDuration(gap.to! - gap.from)}.`,

@@ -143,7 +143,9 @@ const duringWork = (world: World, causes: readonly Fact[]): string => {
 const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
   const { world, facts, needed } = sources;
   const nameOf = nameIn(world);
-  const failedAt = Math.min(...groups.flatMap(({ isPlanned, from }) => (isPlanned ? [] : from)));
+  const failedAt = Math.min(
+    ...groups.flatMap(({ isPlanned, from, root }) => (isPlanned ? [] : Math.max(from, root.at))),
+  );
   // Planned stops that were over before the failure are no part of it.
   const isPart = ({ planned, to }: Counted) => !planned || to === null || to > failedAt;
   const outages = groups
@@ -181,11 +183,18 @@ const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
     .filter((it) => before.every(({ root }) => root !== it))
     .sort((a, b) => a.id - b.id);
   const isOpen = outages.some(({ to }) => to === null);
+  const hitsAgain = (root: Fact) =>
+    rest.some(
+      (it) =>
+        it.root === root &&
+        it.outages.some(({ vm, from }) => outages.some((other) => other.vm === vm && other.from < from)),
+    );
   const causes = suspects.filter(
     (it) =>
       it === roots[0] ||
       it === roots.find(faultOf) ||
       played.includes(it) ||
+      hitsAgain(it) ||
       isTotal(world, it) ||
       (isOpen && needed.includes(it)),
   );
@@ -202,6 +211,7 @@ const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
             titleIn(world),
           )
         : duringWork(world, causes),
+    failedAt,
     parts: partsOf(world, groups),
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),

@@ -24,6 +24,7 @@ import { isAwayFromHome } from '../../domain/replication/replication.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import { atOnce } from '../../domain/slices.ts';
+import { lostPathsOf } from './report-faults.ts';
 
 const MOST_TASKS = 6;
 
@@ -83,6 +84,7 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
   'sitePowerLoss',
   'arrayDown',
   'siteLoss',
+  'lunLost',
 ]);
 
 const investigations = (world: World): string[] => {
@@ -94,6 +96,13 @@ const investigations = (world: World): string[] => {
       nameIn(world),
     ),
   );
+  const cuts = Map.groupBy(
+    allFacts(world.history).filter((it) => faultOf(it) === 'nodePowerLoss'),
+    ({ ids }) => ids.host!,
+  );
+  for (const [host, { length }] of cuts)
+    if (length > 1)
+      texts.push(`${nameIn(world)(host)} lost power ${length > 2 ? `${length} times` : 'twice'}`);
   if (texts.length === 0) return [];
   return [
     texts.length > 2
@@ -204,6 +213,15 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
   const taskFor = (it: Fault) => {
     if (it.kind === 'nodePowerLoss' && off.includes(it.host))
       return `Restore power to ${namesOf(off, words)}`;
+    const pathless = faults.flatMap((other) =>
+      (other.kind === 'hostStorageLoss' ||
+        (other.kind === 'storagePathLoss' && lostPathsOf(world, other.host) > 1)) &&
+      isLeft(repairText(other, words))
+        ? other.host
+        : [],
+    );
+    if ((it.kind === 'hostStorageLoss' || it.kind === 'storagePathLoss') && pathless.includes(it.host))
+      return `Reconnect the storage paths of ${namesOf([...new Set(pathless)], words)}`;
     const drives = faults.flatMap((other) =>
       other.kind === 'driveFailure' && isLeft(repairText(other, words)) ? other.host : [],
     );

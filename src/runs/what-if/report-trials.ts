@@ -7,9 +7,10 @@ import { sumOf } from '../../format/numbers.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
+import type { VmId } from '../../domain/ids.ts';
 
-/** `harmed`: without the event, machines were spared, or back sooner. `helped`: they were back later. `isMajor`: many of them or the last one, or it stopped their cluster. */
-export type Effect = { event: Fact; did: 'harmed' | 'helped'; isMajor: boolean };
+/** `harmed`: without the event, machines were spared, or back sooner. `helped`: they were back later. `isMajor`: most of them or the last one, or it stopped their cluster. */
+export type Effect = { event: Fact; did: 'harmed' | 'helped'; vms: VmId[]; isMajor: boolean };
 
 /** Returns the effects of those events that had one, in order. Null if that takes too much work. */
 export type Trial = (outages: readonly VmOutage[], events: readonly Fact[], root: Fact) => Effect[] | null;
@@ -23,10 +24,13 @@ const NOTICED_MS = 1.5 * MINUTE;
 
 const isFarLess = (ms: SimMs, than: SimMs): boolean => than - ms > Math.min(0.6 * than, NOTICED_MS);
 
-/** How many machines were down for far less time in one play than in another. */
-const gainOf = (play: readonly SimMs[], other: readonly SimMs[]) => {
-  const { length: count } = play.filter((ms, i) => isFarLess(ms, other[i]));
-  return { count, isMajor: 2 * count > play.length || isFarLess(Math.max(...play), Math.max(...other)) };
+/** The machines that were down for far less time in one play than in another. */
+const gainOf = (vms: readonly VmId[], play: readonly SimMs[], other: readonly SimMs[]) => {
+  const gainers = vms.filter((_, i) => isFarLess(play[i], other[i]));
+  return {
+    vms: gainers,
+    isMajor: 2 * gainers.length > vms.length || isFarLess(Math.max(...play), Math.max(...other)),
+  };
 };
 
 /** One command for several machines is one decision, so that its actions are left out together. Repairs come last, because one is needless once its fault is left out. */
@@ -90,16 +94,14 @@ export const trialsOf = ({ scenario, at: now }: History, taken: readonly Taken[]
     for (const own of decisions) {
       const rest = kept.filter((it) => own.every(({ step }) => step !== it));
       const [before, after] = [downtimes(kept), downtimes(rest)];
-      const harm =
-        isStopped(kept) && !isStopped(rest) ? { count: vms.length, isMajor: true } : gainOf(after, before);
-      const help = gainOf(before, after);
-      const did = harm.count > help.count || (harm.isMajor && !help.isMajor) ? 'harmed' : 'helped';
-      const { count, isMajor: isMost } = did === 'harmed' ? harm : help;
-      // An earlier event often changes only which machines run on the host that fails.
-      const isMajor = isMost || (did === 'harmed' && own[0].event.id > root.id && 3 * count >= vms.length);
-      if (count > 0) effects.push(...own.map(({ event }): Effect => ({ event, did, isMajor })));
+      const harm = isStopped(kept) && !isStopped(rest) ? { vms, isMajor: true } : gainOf(vms, after, before);
+      const found = [
+        { ...harm, did: 'harmed' as const },
+        { ...gainOf(vms, before, after), did: 'helped' as const },
+      ].filter((it) => it.vms.length > 0);
+      effects.push(...own.flatMap(({ event }) => found.map((it) => ({ ...it, event }))));
       // It stays out, or neither of two events that would each have been enough would count.
-      if (count === 0 || (!isMajor && own[0].event.at < from)) kept = rest;
+      if (found.every(({ isMajor }) => !isMajor && own[0].event.id < root.id)) kept = rest;
     }
     return effects.sort((a, b) => a.event.id - b.event.id);
   };

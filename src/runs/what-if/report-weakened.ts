@@ -15,6 +15,7 @@ import { jobLabel } from '../../domain/actions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
+import { compareTexts } from '../../ui/text/natural-order.ts';
 
 /** A part, and its state. "were" can replace a leading "was". */
 export type Weakness = { event: Fact; name: string; state: string };
@@ -55,7 +56,15 @@ const ofFault = (world: World, event: Fact, root: Fact, facts: readonly Fact[]):
         it.ids.host === event.ids.host &&
         (it.kind === 'hostBooted' || it.kind === 'hostStarted'),
     );
-    return hasBooted ? [] : [{ event, name: nameOf(event.ids.host!), state: 'had not finished booting' }];
+    return hasBooted
+      ? []
+      : [
+          {
+            event,
+            name: nameOf(event.ids.host!),
+            state: `was still booting after a ${kind === 'blueScreen' ? 'crash' : 'power loss'}`,
+          },
+        ];
   }
   if (isRepaired || !UNTIL_REPAIR[kind]) return [];
   const [of, state] = UNTIL_REPAIR[kind];
@@ -101,7 +110,7 @@ export const weaknessText = (all: readonly Omit<Weakness, 'event'>[]): string =>
     Array.from(
       Map.groupBy(all, ({ state }) => state),
       ([state, own]) => {
-        const names = [...new Set(own.map(({ name }) => name))];
+        const names = [...new Set(own.map(({ name }) => name))].sort(compareTexts);
         return `${listed(names, 3)} ${names.length > 1 ? state.replace(/^was/, 'were') : state}`;
       },
     ),

@@ -221,7 +221,10 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const worst = harms.find((it) => it.outages.length > 0)?.outages ?? noticed;
   const head = harms.at(0);
   const tangles = tanglesIn(sources, noticed);
-  const tangled = new Set(tangles.flatMap(({ events }) => events));
+  const isTangled = (it: Counted) =>
+    tangles.some(
+      ({ events, failedAt }) => events.includes(eventOf(world, it)) && (it.to ?? Infinity) > failedAt,
+    );
   const reason =
     head &&
     reasonFor(run, head, {
@@ -256,8 +259,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     longestOutage: longestOf(world, asDrawn(world, noticed)),
     longestFailure: longestOf(world, failures),
     ...plannedIn(
-      run,
-      noticed.filter((it) => !tangled.has(eventOf(world, it))),
+      sources,
+      noticed.filter((it) => !isTangled(it)),
     ),
     repair: repairOf(run, harms.at(0)),
     blocker,
@@ -274,6 +277,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     starting: startingIn(run),
     isStartingUp:
       plan?.steps.length === 0 &&
+      tangles.length === 0 &&
+      head?.setbacks?.length === 0 &&
       ['sitePowerLoss', 'siteLoss'].includes(String(factOf(world.history, head?.event ?? 0)?.data?.kind)) &&
       !facts.some(({ kind }) => kind === 'copyMadeWritable' || kind === 'replicaFailedOver') &&
       !plan.isFailingOver,

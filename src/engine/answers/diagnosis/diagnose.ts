@@ -68,10 +68,10 @@ const diagnoseAll = (world: ReadWorld, suspects: Suspects, clusters: readonly Cl
 export const diagnose = (world: ReadWorld): Diagnosis =>
   diagnoseAll(world, suspectsIn(world), troubledClusters(world));
 
-/** Frames leave out what is merely under way: windows see that in the records, and thousands may be migrating. */
+/** Frames leave out what is merely under way and has room: windows see that in the records, and thousands may be migrating. */
 export const forFrames = (diagnosis: Diagnosis): Diagnosis => ({
   ...diagnosis,
-  machines: diagnosis.machines.filter(({ blocker }) => blocker.kind !== 'underWay'),
+  machines: diagnosis.machines.filter(({ blocker, isCrowded }) => isCrowded ?? blocker.kind !== 'underWay'),
 });
 
 /** `changed` has all records that changed since the last call; null: any may have. */

@@ -78,8 +78,26 @@ const volumeRetryOf = (world: ReadWorld, { luns }: Machine, blocker: Blocker): S
   return times.length === 0 ? null : Math.max(...times);
 };
 
+/** Whether the machines that a cluster is about to start need more memory than all its nodes have free. */
+const exceedsCluster = (world: ReadWorld, vms: readonly VmId[]): boolean => {
+  const off = vms
+    .map((vm) => world.vms[vm])
+    .filter(({ phase, group }) => phase.kind === 'off' && group !== null);
+  return [...Map.groupBy(off, ({ group }) => world.groups[group!].cluster)].some(([cluster, own]) => {
+    const nodes = world.clusters[cluster].nodes.map((node) => world.nodes[node]);
+    return (
+      sumOf(own, keptMB) >
+      sumOf(nodes, ({ phase, paused, host }) =>
+        phase.kind === 'active' && !paused ? freeMemoryMB({ world }, host) : 0,
+      )
+    );
+  });
+};
+
 const withCrowding = (world: ReadWorld, blocked: Blocked): Blocked => {
   const { blocker, vms } = blocked;
+  if (blocker.kind === 'underWay' && vms.length > 1 && exceedsCluster(world, vms))
+    return { ...blocked, isCrowded: true };
   if (blocker.kind !== 'idle' || blocker.why !== 'failed' || vms.length < 2) return blocked;
   const byOwner = Map.groupBy(vms, (vm) => world.groups[world.vms[vm].group!]?.owner);
   const isCrowded = [...byOwner].some(

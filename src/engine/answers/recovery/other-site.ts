@@ -49,6 +49,13 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
       const back = outcome.vms.filter((vm) => !leftOff.includes(vm) && !unreached.includes(vm));
       if (failure || twoTruths || availableAt === null || workLostMs === null || back.length === 0) continue;
       const isQuicker = beats(plan, back, availableAt);
+      // A site that has its data and lacks only votes needs no failover that loses work.
+      const isIntact =
+        own.every(({ luns }) =>
+          luns.every((lun) => !world.luns[lun].lost && !world.arrays[world.luns[lun].array].down),
+        ) && Object.values(world.hosts).every((it) => it.site !== site || it.power.kind === 'on');
+      if (workLostMs > 0 && isIntact && plan.lacksCluster && !isQuicker && lostIn(plan).length === 0)
+        return null;
       if (!isQuicker && lostIn(plan).length === 0 && plan.steps.every(({ name }) => name === 'startVm'))
         return null;
       return {

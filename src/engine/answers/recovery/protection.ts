@@ -249,7 +249,11 @@ function* protectFrom(
 function* withoutAutomatic(world: World, plan: RecoveryPlan, first: Protector): Sliced<Protector> {
   let best = first;
   const backBy = first.play.outcome().at + MOMENT_MS;
-  for (const { topics } of first.added.filter(({ step }) => !step.fault).slice(0, MOST_DOUBTS)) {
+  const actions = first.added.filter(({ step }) => !step.fault);
+  // Volumes that would all return together can be late if only some are brought online.
+  const groups = actions.filter(({ step }) => step.name === 'onlineGroup');
+  const together = groups.length > 1 ? [{ topics: groups.flatMap(({ topics }) => topics) }] : [];
+  for (const { topics } of [...together, ...actions.slice(0, MOST_DOUBTS)]) {
     const other = yield* protectFrom(world, plan, first.from, new Set([...best.hopeless, ...topics]));
     if (other === null || other.added.length >= best.added.length) continue;
     const isSoon = [...other.endedAt].every(

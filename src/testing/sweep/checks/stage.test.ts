@@ -78,7 +78,7 @@ it('given machines that restart on too few nodes, when the plan is carried out b
   presenter.wait(3 * MINUTE);
   cutBriefly(['host:2', 'host:4']);
   presenter.wait(170 * SECOND);
-  expect(lab.state().diagnosis.machines).toEqual([]);
+  expect(lab.state().diagnosis.machines).toMatchObject([{ blocker: { kind: 'underWay' }, isCrowded: true }]);
   expect(presenter.choose(CARRY_OUT)?.stages).toHaveLength(1);
   presenter.wait(10 * MINUTE);
   expect(downIn(presenter)).toEqual([]);

@@ -120,7 +120,7 @@ describe('the warnings of the diagnosis', () => {
     const { warnings, steps } = toldOf(lab);
     expect(warnings).toEqual([
       expect.stringMatching(
-        /^NODE2 is paused, but was not emptied: the evacuation failed, and the node still has .* Or resume NODE2\.$/,
+        /^NODE2 is paused, but was not emptied: the evacuation failed, and could not move .* Or resume NODE2\.$/,
       ),
       'NODE1 is paused: no virtual machine can move to it. Resume NODE1.',
     ]);

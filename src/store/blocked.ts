@@ -12,7 +12,11 @@ export const blockedIn = ({ diagnosis }: Diagnosed, vm: VmId): Blocked | undefin
   if (!byVm.has(diagnosis))
     byVm.set(
       diagnosis,
-      new Map(diagnosis.machines.flatMap((blocked) => blocked.vms.map((id) => [id, blocked]))),
+      new Map(
+        diagnosis.machines.flatMap((blocked) =>
+          blocked.blocker.kind === 'underWay' ? [] : blocked.vms.map((id) => [id, blocked] as const),
+        ),
+      ),
     );
   return byVm.get(diagnosis)!.get(vm);
 };

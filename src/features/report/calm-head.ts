@@ -91,7 +91,7 @@ export const calmHead = (report: Report): Worst => {
     };
   const hasFault =
     openFaults.length > 0 || pastFaults.some(({ isMinor, ms }) => !isMinor && (ms ?? Infinity) > BRIEF_MS);
-  if (planned && (planned.held || !hasFault || planned.ms >= BRIEF_MS || 2 * planned.names.length > vms))
+  if (planned && (planned.held || !hasFault || planned.ms >= BRIEF_MS || 2 * planned.names.length >= vms))
     return plannedHead(report);
   // A guest cluster interrupts its service when it moves it.
   if (!planned && services.length > 0)

@@ -60,7 +60,8 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
     down > 0 &&
       report.withoutService + open.length + degradedNow.length + frozen.length === 0 &&
       'All services are available.',
-    missed.length > 0 && `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}.`,
+    missed.length > 0 &&
+      `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}${frozen.length > 0 ? ', and without those that need the frozen machines' : ''}.`,
     reconnecting.length > 0 &&
       `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
   );

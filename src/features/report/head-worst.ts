@@ -15,6 +15,7 @@ import {
   sentence,
   stopsDuring,
   stopsText,
+  BRIEF_MS,
 } from './head-phrases.ts';
 import { longerServiceText, ownOutagesIn } from './head-services.ts';
 import { calmHead, plannedHead } from './calm-head.ts';
@@ -269,7 +270,10 @@ const outweighs = ({ planned, delay, nextLoss }: Report, past: Harm): boolean =>
   Boolean(
     planned.held ||
     delay?.isPlanned ||
-    (past.names.length === 1 && planned.names.length > 4 && 2 * planned.ms > past.ms) ||
+    (past.names.length === 1 &&
+      planned.names.length > 4 &&
+      planned.ms > BRIEF_MS &&
+      2 * planned.ms > past.ms) ||
     (planned.ms > (nextLoss ? 2 : 1) * past.ms && planned.names.length > past.names.length),
   ) &&
   planned.ms * planned.names.length > 2 * past.size;

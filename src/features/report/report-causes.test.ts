@@ -89,3 +89,13 @@ it('given two repairs of which either is enough, then the return is not automati
     'Power was restored to HVNODE02 and HVNODE03',
   );
 });
+
+it('given a reset shortly before the cluster would restart a hung guest, then the return is not automatic', () => {
+  const hang = fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' });
+  const { text } = pageOf(
+    'replica',
+    [hang, { at: 70_000, name: 'resetVm', args: { vm: 'vm:1' } }],
+    10 * MINUTE,
+  );
+  expect(text.lead.join(' ')).toMatch(/^(?!.*automatically).* was reset at /);
+});

@@ -9,7 +9,7 @@ import { isAction } from '../../engine/answers/moments.ts';
 import type { VmOutage } from './replay.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
-import { factOf } from '../../engine/kernel/history.ts';
+import { factOf, chainOf } from '../../engine/kernel/history.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
 import { jobLabel } from '../../domain/actions.ts';
@@ -66,13 +66,15 @@ export const verdictOn = (
   for (const event of recorded[0])
     if (
       event.id < root.id &&
-      (faultOf(event) === 'nodePowerLoss' || event.data!.command === jobLabel('restartHost')) &&
+      (faultOf(event) === 'nodePowerLoss' ||
+        faultOf(event) === 'partition' ||
+        event.data!.command === jobLabel('restartHost')) &&
       weaknesses.every((it) => it.event !== event)
     )
       weaknesses.push({
         event,
         name: nameIn(world)(event.ids.host!),
-        state: `was still recovering from ${faultOf(event) ? 'a power loss' : 'its restart'}`,
+        state: `was still recovering from ${faultOf(event) === 'partition' ? 'its isolation' : faultOf(event) ? 'a power loss' : 'its restart'}`,
       });
   const { to } = periodOf(outages, world.now);
   const running = new Set(
@@ -100,6 +102,19 @@ export const verdictOn = (
     (it.kind === 'ordered' &&
       (it.id < root.id || actionNoun(it) !== undefined || recorded.flat().includes(it)));
   const effects = trial(outages, suspects, root) ?? asRecorded();
+  // The reset of a machine has ended its outage, however little time that saved.
+  const enders = new Set(
+    outages.slice(0, MOST_EXPLAINED).map(({ endedBy }) => chainOf(world.history, endedBy ?? 0).at(0)),
+  );
+  for (const event of during)
+    if (
+      event.id > root.id &&
+      event.ids.vm &&
+      isAction(event) &&
+      enders.has(event) &&
+      effects.every((it) => it.event !== event)
+    )
+      effects.push({ event, did: 'helped', vms: [event.ids.vm], isMajor: outages.length === 1 });
   const harmed = effects
     .filter(({ did, event }) => did === 'harmed' && isBlamable(event))
     .map((it) => ({ ...it, isMajor: isCause(world, it, root, outages) }));

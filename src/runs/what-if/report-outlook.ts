@@ -11,7 +11,7 @@ import { aboutText, leftText, sentences } from '../../domain/diagnosis/wording.t
 import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
+import { diagnose, frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import { replicaWayIn, siteWayIn, blockedWayText } from '../../engine/answers/recovery/other-site.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
@@ -234,11 +234,12 @@ export const outlookFor = (
   // The plan is played only to the first calm, which an update has after each node.
   const workGoesOn =
     plan.firstBackAt !== null || Object.values(world.clusters).some(({ updateRun }) => updateRun);
+  const frozen = frozenIn(world);
   const more =
     others > 0 &&
     (workGoesOn
       ? 'The planned work will interrupt more machines.'
-      : `Meanwhile, ${formatQuantity(others, 'more machine')} will be interrupted.`);
+      : `Meanwhile, ${plan.interrupted.every((vm) => frozen.has(vm)) ? formatQuantity(others, 'frozen machine') : formatQuantity(others, 'more machine')} will be interrupted.`);
   const ends = plan.steps.length > 0 ? backAloneMs(world, down, plan.backAt + SOON_MS) : [];
   const alone = down.filter((_, i) => ends[i] < Infinity);
   const isOptional = alone.length === down.length && plan.spared.length === 0;

@@ -118,7 +118,7 @@ const laterMoves = (world: World): string[] =>
     : atOnce(withProtection(world, atOnce(planRecovery(world)))).protection.steps.flatMap((step) =>
         step.name === 'moveGroup' &&
         Object.values(world.clusters).some(({ coreGroup }) => coreGroup === step.args.group)
-          ? `${actionText(step, wordsIn(world))} once all nodes are back`
+          ? `${actionText(step, wordsIn(world))} once everything works again`
           : [],
       );
 

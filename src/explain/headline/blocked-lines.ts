@@ -90,22 +90,18 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
     `${formatQuantity(waiting.flatMap(({ vms }) => vms).length, 'more is', 'more are')} waiting for ${namesOf([...new Set(waiting.flatMap(({ hosts }) => hosts))], words)}.`;
   // The step of the first reason must not seem to bring back all.
   const untold = sumOf(others, ({ told }) => told?.vms.length ?? 0);
+  const kind = first.told?.blocker.kind;
+  const isPartial =
+    kind === 'idle' ||
+    (kind !== undefined &&
+      others.every(({ next }) => next !== first.next) &&
+      others.some(({ told }) => told?.blocker.kind !== kind));
   const more =
     first.next !== '' &&
     untold > 0 &&
     `That does not cover ${formatCount(untold)} of the unavailable machines.`;
   return {
-    text: sentences(
-      first.reason,
-      first.next,
-      rest ||
-        (first.told !== null &&
-          others.every(({ next }) => next !== first.next) &&
-          others.some(
-            ({ told }) => told?.blocker.kind !== first.told!.blocker.kind || told.blocker.kind === 'idle',
-          ) &&
-          more),
-    ),
+    text: sentences(first.reason, first.next, rest || (isPartial && more)),
     told: [first],
   };
 };

@@ -15,7 +15,6 @@ import { jobLabel } from '../../domain/actions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
-import { compareTexts } from '../../ui/text/natural-order.ts';
 
 /** A part, and its state. "were" can replace a leading "was". */
 export type Weakness = { event: Fact; name: string; state: string };
@@ -110,7 +109,7 @@ export const weaknessText = (all: readonly Omit<Weakness, 'event'>[]): string =>
     Array.from(
       Map.groupBy(all, ({ state }) => state),
       ([state, own]) => {
-        const names = [...new Set(own.map(({ name }) => name))].sort(compareTexts);
+        const names = [...new Set(own.map(({ name }) => name))].sort();
         return `${listed(names, 3)} ${names.length > 1 ? state.replace(/^was/, 'were') : state}`;
       },
     ),

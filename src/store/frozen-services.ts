@@ -2,7 +2,7 @@
 import type { VmId } from '../domain/ids.ts';
 import type { MemberId } from '../domain/services/service.ts';
 import type { ServiceStatus } from '../domain/services/status.ts';
-import { isUnavailable, stretchesWithout } from '../domain/services/stretches.ts';
+import { isUnavailable, stoppedWithout } from '../domain/services/stretches.ts';
 import { isFrozenIn } from './blocked.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 
@@ -29,10 +29,7 @@ export const servicesHeldBy = (
     const vm = machineOf(tables, id);
     return vm !== undefined && waits(vm);
   };
-  const stopped = stretchesWithout(services, (id) => down.has(id) || isFrozen(id), 1).filter(
-    (it) => it.from === 0 && isUnavailable(it),
-  );
-  const names = new Set(stopped.map(({ service }) => service));
+  const names = stoppedWithout(services, (id) => down.has(id) || isFrozen(id));
   return new Set(services.flatMap((it) => (names.has(it.name) && !isUnavailable(it) ? it.name : [])));
 };
 

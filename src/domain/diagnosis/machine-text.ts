@@ -415,7 +415,7 @@ export const explainStall = (
   if (pauses)
     return {
       reason,
-      next: `Unless storage is back soon, ${who} will become Paused-Critical without losing memory.`,
+      next: `Unless storage is back soon, ${who} will be paused (Paused-Critical), and later turned off.`,
     };
   const next =
     left > 0

@@ -225,6 +225,7 @@ export const explainObstacle = (vms: readonly VmId[], blocker: Obstructed, words
     ...inParts(
       capitalized(reason),
       blocker.others > 0 &&
+        blocker.obstacle.kind !== 'memory' &&
         !EVERYWHERE.has(blocker.obstacle.kind) &&
         `No other ${subjects.node} ${can} start ${vms.length > 2 ? 'these ' : ''}${subjects.who}, either.`,
     ),

@@ -298,6 +298,8 @@ const backText = (plan: WholePlan, words: Words): string => {
   const when = steps.length > 0 || protection.quickens || reconnects ? within : anyway;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
+    if (interrupted.length > 0 && plan.firstBackAt !== null)
+      return 'The planned work will interrupt more virtual machines.';
     if (interrupted.length > 0) return `${later} will be interrupted, and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
   }

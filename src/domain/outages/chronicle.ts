@@ -1,7 +1,7 @@
 /** The whole history as one picture of limited size, for the incident report and the tab Outages. */
 import { clamp, sumOf } from '../../format/numbers.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
-import { DOWN_KINDS, type TimeAxis } from './recent.ts';
+import { DOWN_KINDS, type TimeAxis, joinedSpans, type DownSpan } from './recent.ts';
 
 export const LANE_GROUPS = ['Broken', 'Services', 'Machines'] as const;
 export const BAR_KINDS = [...DOWN_KINDS, 'broken'] as const;
@@ -86,3 +86,10 @@ export const scaleOf = (stretches: readonly TimeAxis[]) => {
     instantAt: (place: number): SimMs => Math.round(interpolate(place, places, instants)),
   };
 };
+
+/** The times without service. A failure that turns into planned downtime is one outage for the users, and so are two with only a moment between them. */
+export const wholeOutages = (spans: readonly DownSpan[]): DownSpan[] =>
+  joinedSpans(
+    spans.flatMap((it) => (it.kind === 'degraded' ? [] : { ...it, kind: 'failure' })),
+    LONGEST_PAUSE_MS,
+  );

@@ -30,20 +30,16 @@ export const isOnAxis = ({ to }: Pick<DownSpan, 'to'>, axis: TimeAxis): boolean 
   to === null || to > axis.from;
 
 /** Joins the spans of one kind that overlap or touch. */
-export const joinedSpans = (spans: readonly DownSpan[]): DownSpan[] =>
+export const joinedSpans = (spans: readonly DownSpan[], gapMs = 0): DownSpan[] =>
   DOWN_KINDS.flatMap((kind) => {
     const joined: DownSpan[] = [];
     for (const { from, to } of spans.filter((one) => one.kind === kind).sort((a, b) => a.from - b.from)) {
       const last = joined.at(-1);
-      if (!last || from > (last.to ?? Infinity)) joined.push({ from, to, kind });
+      if (!last || from > (last.to ?? Infinity) + gapMs) joined.push({ from, to, kind });
       else last.to = last.to === null || to === null ? null : Math.max(last.to, to);
     }
     return joined;
   });
-
-/** The times without service. A failure that turns into planned downtime is one outage for the users. */
-export const wholeOutages = (spans: readonly DownSpan[]): DownSpan[] =>
-  joinedSpans(spans.flatMap((it) => (it.kind === 'degraded' ? [] : { ...it, kind: 'failure' })));
 
 /** A fault, or another event that began unplanned `outages`. `cause` is a sentence without a period. */
 export type RecentFailure = { at: SimMs; cause: string; outages: number };

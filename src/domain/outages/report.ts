@@ -80,8 +80,8 @@ export type Harm = Weighed &
       text: string;
       repairedAt: SimMs | undefined;
       isOfLongest: boolean;
-      /** How many machines lost their memory through it, if all others kept theirs. */
-      lostMemory: number;
+      /** The clause without its subject, if that is the host of the only earlier cause. */
+      predicate: string | undefined;
     }[];
     /** Beside machines that are still down: how many others with the same causes are back. */
     back?: number;
@@ -97,8 +97,9 @@ export type Harm = Weighed &
 export type Tangle = Pick<Harm, 'names' | 'at' | 'ms' | 'size' | 'early' | 'isAutomatic' | 'repair'> & {
   /** What had weakened the datacenter before, as a clause. Can be empty. */
   weakness: string;
-  /** Planned downtime that was over by then is no part of it. */
-  failedAt: SimMs;
+
+  /** The first event that caused a failure. */
+  failure: FactId;
   /** Some of its machines are still in planned downtime. */
   hasPlanned: boolean;
   /** The machine with the longest outage, if that was planned at first. Can be empty. */
@@ -192,6 +193,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     isSite: boolean;
     isMinor: boolean;
     isOffline: boolean;
+    isReplaced: boolean;
   }[];
 
   /** Power is back after a cut, and the machines need nothing else. */
@@ -202,6 +204,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   absent: string[];
   /** The last failure of a backup, an update, an evacuation or a site failover, or an update that is still running. */
   failedJob: string;
+  /** When that failure was. */
+  failedJobAt: SimMs | undefined;
   /** The services that were degraded for longest, unless they were so only beside an outage that the head tells. */
   degraded: { isSum: boolean; names: string[]; ms: SimMs; isOpen: boolean; cause: string } | null;
 
@@ -224,6 +228,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The machines whose I/O is paused at the end, with the reason and what will happen. */
   frozen: string[];
   whyFrozen: string;
+  /** The services that are not down, but wait for those machines. */
+  frozenServices: string[];
   /** The fault that had already frozen machines when that of the headline came. */
   frozenBefore: { count: number; at: SimMs; cause: string } | null;
   /** The worst pause of I/O that ended without an outage. */
@@ -259,11 +265,11 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   isFaithful: boolean;
 };
 
-/** A change, and its result (right) beside that of the history: machines that stay down, or else the longest or the total downtime. */
+/** A change, and its result (right) beside that of the history: machines that stay down or restart, or else the longest or the total downtime. */
 export type Advice = Remark &
   Pair<number> & {
     kind: Change['kind'] | 'failback';
-    measure: 'stayDown' | 'longest' | 'total';
+    measure: 'stayDown' | 'restarts' | 'longest' | 'total';
     /** The longest outage of the machines that the change brings back. */
     backAfterMs?: SimMs;
     /** The longest outage, if that is what is compared. `isOpen`: it lasts beyond the history. */

@@ -200,3 +200,14 @@ export const stretchesWithout = (
   });
   return [...atOnce(found).values()].flat();
 };
+
+/** The names of the services that are unavailable as soon as these members are. */
+export const stoppedWithout = (
+  services: readonly Service[],
+  isDown: (member: MemberId) => boolean,
+): Set<string> =>
+  new Set(
+    stretchesWithout(services, isDown, 1).flatMap((it) =>
+      it.from === 0 && isUnavailable(it) ? it.service : [],
+    ),
+  );

@@ -8,8 +8,9 @@ import {
   type Bar,
   type ChronicleLane,
   type Chronicle,
+  wholeOutages,
 } from '../../domain/outages/chronicle.ts';
-import { wholeOutages, downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
+import { downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
 import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
 import { sumOf, clamp } from '../../format/numbers.ts';
@@ -324,7 +325,7 @@ export const awayLanesOf = (world: World, facts: readonly Fact[], others: number
   ];
   const byHost = [...Map.groupBy(all, ({ host }) => nameIn(world)(host))];
   const rows =
-    byHost.length <= room ? byHost : [[`Any of ${formatCount(byHost.length)} hosts`, all] as const];
+    byHost.length <= room ? byHost : [[`Some of ${formatCount(byHost.length)} hosts`, all] as const];
   return rows.slice(0, room).map(([name, own]) => {
     const open = own.filter(({ end }) => !end);
     const spans = own.map(({ why, begin, end }): Span => ({

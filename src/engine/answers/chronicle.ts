@@ -33,6 +33,7 @@ type Past = {
   outages: readonly AnyOutage[];
   causes: readonly FactId[];
   noteOn?: (events: readonly Fact[]) => string;
+  frozenServices?: readonly string[];
 };
 
 /** Ids follow the order of the file. */
@@ -180,7 +181,12 @@ export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced
   const others = facts.filter(({ at }) => marks.every((mark) => mark.at !== at));
   return {
     stretches,
-    lanes: lanes.map((lane) => ({ ...lane, bars: coarse(lane.bars, placeOf) })),
+    lanes: lanes.map((lane) => ({
+      ...lane,
+      ...(lane.group === 'Services' &&
+        past.frozenServices?.includes(lane.name) && { result: 'Frozen', isOpen: true }),
+      bars: coarse(lane.bars, placeOf),
+    })),
     away: away.map((lane) => ({ ...lane, bars: coarse(lane.bars, placeOf) })),
     marks,
     ticks: [...new Map(others.map(({ at }) => [Math.round(placeOf(at) / FINEST), at])).values()],

@@ -24,16 +24,19 @@ export const rejoinOf = ({ hosts }: World, fault: Fact, facts: readonly Fact[]):
 /** For the repair of a witness that had lost its vote. Infinity if it has not got it back. */
 export const witnessBackAt = (world: World, repair: Fact, facts: readonly Fact[]): SimMs | undefined => {
   const { id, kind, ids, data } = repair;
-  if (kind !== 'faultHealed' || !['witnessDiskFail', 'witnessShareDown'].includes(String(data!.kind)))
-    return undefined;
-  const own = facts.filter((it) => clusterOfFact(world, it) === ids.cluster);
+  const disk = data?.kind === 'lunLost' ? world.luns[ids.lun!] : undefined;
+  const cluster = disk?.witness
+    ? disk.cluster
+    : ['witnessDiskFail', 'witnessShareDown'].includes(String(data?.kind)) && ids.cluster;
+  if (kind !== 'faultHealed' || !cluster) return undefined;
+  const own = facts.filter((it) => clusterOfFact(world, it) === cluster);
   const last = own.findLast((it) => it.id < id && (WITNESS_LOSSES.has(it.kind) || isWitnessBack(it)));
   if (!last || isWitnessBack(last)) return undefined;
   const next = own.find(
     (it) => it.id > id && (isWitnessBack(it) || it.data?.kind === data!.kind || it.kind === 'clusterDown'),
   );
   if (next) return isWitnessBack(next) ? next.at : undefined;
-  return warningsIn(world).some((it) => it.kind === 'witnessFailed' && it.cluster === ids.cluster)
+  return warningsIn(world).some((it) => it.kind === 'witnessFailed' && it.cluster === cluster)
     ? Infinity
     : undefined;
 };

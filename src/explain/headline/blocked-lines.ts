@@ -99,7 +99,14 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
   const more =
     first.next !== '' &&
     untold > 0 &&
-    `That does not cover ${formatCount(untold)} of the unavailable machines.`;
+    `${
+      untold > 2
+        ? `${formatCount(untold)} of the machines`
+        : machinesText(
+            others.flatMap(({ told }) => told?.vms ?? []),
+            words,
+          )
+    } ${verbsFor(untold, {}).is} down for another reason.`;
   return {
     text: sentences(first.reason, first.next, rest || (isPartial && more)),
     told: [first],

@@ -356,6 +356,12 @@ const usualHeadline = (
       : { tone: 'busy', sentence: update.sentence, detail: sentences(update.doing, now) };
   }
   const moving = running.length > 0 ? ofMigrations(running, state) : movingHeadline(state);
+  // A move without downtime must not hide machines that are stopped.
+  const stopped =
+    running.length > 0 &&
+    running.every(({ live }) => live) &&
+    problems.find(({ claim }) => claim && claim.vms.length > 2);
+  if (moving && stopped) return ofProblems(stopped, problems, moving.sentence, state);
   if (moving) return { ...moving, detail: sentences(moving.detail, lead && briefly(lead)) };
   const isNews = (at: number | null) => at !== null && state.at - at < GOOD_NEWS_MS;
   // The figures tell a planned downtime that is in progress, so the end of a failure is no good news then.

@@ -11,6 +11,7 @@ import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import { claimsOf, downIn, isLasting } from '../outages/down.ts';
 import type { Remedy, Trouble } from './trouble.ts';
 import { wordsOf } from '../words.ts';
+import { missingIn } from '../../store/never-started.ts';
 
 /** One by one they would push everything else out of sight. */
 const MOST = 4;
@@ -41,6 +42,9 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const { blocker } = claim;
   const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
+  // Beside the count of the headline, a smaller one would read as another total.
+  const part =
+    ids.length > 2 && ids.length < downIn(state).length && !where ? ` (of ${missingIn(state)} in all)` : '';
   const { reason, next, cause } = explainMachines(claim, state.diagnosis, { ...words, named: name });
   const why = (isRunning && cause) || reason;
   // Only this tells them from others that wait for the same hosts.
@@ -54,7 +58,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
     name,
     severity: 'serious',
     since: sinceOf(vms),
-    text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}`,
+    text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}${part}`,
     // The row of a stopped cluster has its reason.
     ...(blocker.kind !== 'clusterStopped' && { reason: sentences(why, startsAlone && next) }),
     claim,

@@ -14,6 +14,9 @@ import { isGuessing } from '../../store/withheld-forecast.ts';
 import { Explained } from '../../ui/text/explained.tsx';
 import { PendingFigure } from './calculating.tsx';
 
+/** So many fit into the caption, after "quorum needs". */
+const NAMES_LETTERS = 15;
+
 type Props = { cluster: ClusterHealth };
 
 /** `isDown`: some of its machines are. */
@@ -26,8 +29,15 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isD
       tables.resources.get(tables.clusters.get(cluster.id)?.witness ?? 'resource:0')?.state ===
       'OnlinePending',
   );
+  const hosts = needed ?? neededByVms ?? limit?.hosts ?? [];
+  // "VMs need" an empty host would read as a mistake. A paused node cannot take over its volumes.
+  const paused = useDatacenter(
+    ({ tables }) =>
+      hosts.every((id) => tables.hosts.get(id)?.vms.length === 0) &&
+      [...tables.nodes.values()].find((it) => it.cluster === cluster.id && it.paused)?.host,
+  );
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
-  if (awaits) return `once ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
+  if (awaits) return `until ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
   if (nodes !== 0 && cluster.votes === cluster.need && hasWitnessComing) return 'once the witness is online';
   if (stopped) return `with ${stopped} machines stopped`;
   if (limit === null) return 'or more';
@@ -37,11 +47,17 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isD
   // While the sides compete, a node may be needed only for its vote. Which nodes stopped machines need depends on where they start.
   if ((cluster.isSplit || isDown) && limit.keepsQuorum && !needed)
     return cluster.isSplit ? null : 'losing 1 can leave VMs down';
-  const hosts = needed ?? neededByVms ?? limit.hosts;
+  if (paused && limit.keepsQuorum && !needed) return `while ${nameOf(paused)} is paused`;
+  const names = namesOf(hosts, { nameOf });
   const all = hosts.length === 2 ? 'both nodes' : 'every node';
-  const several = hosts.length >= cluster.members ? all : `${hosts.length} specific nodes`;
+  const several =
+    hosts.length >= cluster.members
+      ? all
+      : names.length <= NAMES_LETTERS
+        ? names
+        : `${hosts.length} specific nodes`;
   return (
-    <span title={namesOf(hosts, { nameOf })}>
+    <span title={names}>
       {limit.keepsQuorum && !needed ? 'VMs need' : <>{quorum} needs</>}{' '}
       {hosts.length === 1 ? nameOf(hosts[0]) : several}
     </span>
@@ -90,7 +106,7 @@ function SpareNodes({ cluster }: Props) {
         <b>–</b> <small>not known {isUncounted ? 'at the moment' : doubt}</small>
       </>
     );
-  const count = played ?? cluster.survives;
+  const count = played !== null && data?.awaits ? 0 : (played ?? cluster.survives);
   const hasLost = hasSilent || cluster.members < cluster.nodes;
   const unit = played === null && cluster.model !== 'DO' ? 'vote' : 'node';
   return (

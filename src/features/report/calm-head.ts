@@ -11,6 +11,7 @@ import {
   LONGEST_CAUSES,
   type Worst,
   BRIEF_MS,
+  minuteOf,
 } from './head-phrases.ts';
 import { serviceOutageText, longerServiceText } from './head-services.ts';
 import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
@@ -41,7 +42,14 @@ const ofSurvived = (report: Report): Worst => {
     isCalm: true,
   });
   const [site, open] = [pastFaults.find(({ isSite }) => isSite), openFaults.at(0)];
-  if (risk?.isGrave) return told(`, but ${risk.result}`, [risk]);
+  if (risk?.isGrave)
+    return told(
+      `, but ${risk.result}`,
+      [risk, site],
+      site && `At ${minuteOf(report, site.at)}, ${pastFaultText(site)}.`,
+    );
+  // One of several faults would seem to be the only one to repair.
+  if (risk && open?.isSite && openFaults.length > 1) return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
   if (site && !open) return told(`, although ${pastFaultText(site)}`, [site]);
   // A host that is starting ends that risk by itself.
@@ -56,8 +64,16 @@ const ofSurvived = (report: Report): Worst => {
       )} still have no power`,
       dark,
     );
-  if (open) return told(`, but ${open.state}`, [open]);
   const warning = report.unprotected.at(0);
+  // What the fault means, unless the row Now says so.
+  const meaning =
+    warning &&
+    !risk &&
+    !nextLoss &&
+    (warning.title === sentence(open?.state ?? '')
+      ? warning.detail
+      : sentences(warning.title, warning.detail));
+  if (open) return told(`, but ${open.state}`, [open], meaning);
   const texts = [...new Set(pastFaults.map(({ text }) => text))];
   if (texts.length === 0)
     return told(

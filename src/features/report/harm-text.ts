@@ -20,7 +20,7 @@ export const harmText = (harm: Harm, all?: number): string => {
   if (harm.parts) return `${subject} are still down: ${clauses(harm.parts.map(partText))}`;
   if (importance === 'stillDown' && back > 0)
     return cause.length > LONGEST_CAUSES / 2
-      ? `${countOf(names.length + back, all)} went down${after}. ${names.length > 1 ? `Of those, ${formatCount(names.length)}` : names[0]} ${is(names)} still down`
+      ? `${countOf(names.length + back, all)} went down${after}. ${who(names)} ${is(names)} still down`
       : `${countOf(names.length + back, all)} had an outage${after}, and ${fewOf(names)} ${is(names)} still down`;
   if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
   if (importance === 'workLost')

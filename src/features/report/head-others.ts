@@ -13,7 +13,7 @@ import {
   stopsText,
   stopsDuring,
 } from './head-phrases.ts';
-import { firstSentence, sentences } from '../../domain/diagnosis/wording.ts';
+import { firstSentence, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import { degradedText, ownOutagesIn, longerServiceText } from './head-services.ts';
 import { harmText, earlyText } from './harm-text.ts';
 import { MINUTE } from '../../domain/units.ts';
@@ -47,11 +47,12 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
   return [
     {
       about: harm,
-      text: sentences(text, earlyText(harm), causes.length > 1 && harm.background),
+      text: sentences(text, earlyText(harm), harm.background),
       asHeadline:
         isLarger &&
         report.harms.every((it) => it.isOpen || it.event === worst.harm?.event || it.size <= size) &&
         !blow &&
+        !harm.background &&
         `In another outage, ${harmText(harm)}.`,
     },
     { about: harm, text: why },
@@ -59,7 +60,7 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
 };
 
 export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): Item[] => {
-  const { planned, freeze, degraded, failedJob, pastFaults } = report;
+  const { planned, freeze, degraded, failedJob, failedJobAt, pastFaults } = report;
   const faults = pastFaults
     .filter(
       (it) =>
@@ -74,6 +75,13 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     ...harms.flatMap((it) => ofHarm(it, report, worst)),
     {
       about: planned,
+      // One stopped machine must not hide the work that interrupted many.
+      asHeadline:
+        worst.about[0] === report.stopped &&
+        report.down === 1 &&
+        planned &&
+        planned.names.length > 4 &&
+        `Also, ${plannedText(planned)}.`,
       isAside: report.down > 2 && planned !== null && planned.ms < BRIEF_MS,
       // Brief stops for the action that caused the failure would read as a second figure for it.
       text:
@@ -88,17 +96,28 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     ...ownOutagesIn(report)
       .filter(({ about }) => !about.isOpen)
       .slice(0, 1),
-    ...faults.slice(0, MOST_FAULTS).map((it) => ({
-      about: it,
-      isAside: !it.isSite,
-      text: `At ${minuteOf(report, it.at)}, ${pastFaultText(it)}.`,
-    })),
+    ...faults
+      .slice(0, MOST_FAULTS)
+      .sort((a, b) => a.at - b.at)
+      .map((it) => ({
+        about: it,
+        isAside: !it.isSite,
+        text: `At ${minuteOf(report, it.at)}, ${pastFaultText(it)}.`,
+      })),
     {
       about: freeze,
       isAside: true,
       text: freeze && `${freezeText(freeze)} (at ${minuteOf(report, freeze.at)}).`,
     },
     { about: degraded, text: degraded?.cause && !degraded.isOpen && degradedText(degraded) },
-    { about: failedJob, isAside: true, text: !worst.harm?.isOpen && failedJob },
+    {
+      about: failedJob,
+      isAside: true,
+      text:
+        !worst.harm?.isOpen &&
+        (failedJobAt === undefined
+          ? failedJob
+          : `At ${minuteOf(report, failedJobAt)}, ${lowered(failedJob)}`),
+    },
   ];
 };

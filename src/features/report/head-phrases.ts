@@ -87,16 +87,16 @@ export const stopsText = (report: Report, stops: Report['stops']): string => {
   return `${first}${last.to === null ? '' : `, and was back ${formatDuration(last.to - from)} later`}.`;
 };
 
-export const frozenText = ({ frozen }: Report): string =>
-  `${frozen.length === 2 ? listed(frozen) : who(frozen)} ${is(frozen)} frozen, waiting for storage.`;
+export const frozenText = ({ frozen, vms, down }: Report): string =>
+  `${frozen.length === 2 ? listed(frozen) : who(frozen, down > 0 ? 0 : vms)} ${is(frozen)} frozen, waiting for storage.`;
 
 export const freezeText = ({ count, ms, cause }: NonNullable<Report['freeze']>, all?: number): string =>
   `${count === 1 ? 'One machine' : countOf(count, all)} froze for ${formatDuration(ms)} after ${cause}`;
 
-export const pastFaultText = ({ text, ms, isOffline }: Report['pastFaults'][number]): string =>
+export const pastFaultText = ({ text, ms, isOffline, isReplaced }: Report['pastFaults'][number]): string =>
   ms === null
     ? text
-    : `${text} (repaired${isOffline ? ', but still offline' : ` after ${formatDuration(ms)}`})`;
+    : `${text} (${isReplaced ? 'replaced' : 'repaired'}${isOffline ? ', but still offline' : ` after ${formatDuration(ms)}`})`;
 
 /** Whether an event had a part in one of these outages. */
 export const isNamedIn = (harms: readonly Harm[], event: FactId): boolean =>

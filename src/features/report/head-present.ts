@@ -53,7 +53,7 @@ const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
       !nextLoss?.why &&
       starting.length > 0 &&
       `${listed(starting)} ${is(starting)} still starting up`,
-    risk?.result,
+    !about.includes(risk) && risk?.result,
     nextLoss &&
       !about.includes(nextLoss) &&
       (nextLoss.why ? `${nextLoss.why}, so ${nextLoss.result}` : nextLoss.result),
@@ -64,7 +64,10 @@ const protectionText = (report: Report, worst: Worst): string => {
   const { down, frozen, services, outlook, unprotected, pastFaults, openFaults } = report;
   const warning = unprotected.at(0);
   const [first = '', ...rest] = weaknessesIn(report, worst);
-  const isServing = !worst.isCalm && down + frozen.length === 0 && services.every(({ isOpen }) => !isOpen);
+  const isServing =
+    (!worst.isCalm || report.planned !== null) &&
+    down + frozen.length === 0 &&
+    services.every(({ isOpen }) => !isOpen);
   return sentences(
     isServing
       ? `${services.some((it) => worst.about.includes(it)) ? 'All services are back' : 'No machine is down'}${first && `, but ${first}`}.`
@@ -77,9 +80,7 @@ const protectionText = (report: Report, worst: Worst): string => {
       pastFaults.length > 0 &&
       !report.nextLoss &&
       !report.risk &&
-      (warning
-        ? !outlook && sentences(warning.title, warning.detail)
-        : !outlook && 'Nothing is left to repair.'),
+      (warning ? !outlook && sentences(warning.title, warning.detail) : 'Nothing is left to repair.'),
   );
 };
 

@@ -53,15 +53,17 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
   const own = ownOutagesIn(report).filter(
     ({ about }) => about.isOpen && (worst.about.includes(about) || failed.every(({ cause }) => cause)),
   );
-  const missed = namesIn(failed.filter(({ cause }) => !cause || own.length === 0));
+  const missed = [
+    ...namesIn(failed.filter(({ cause }) => !cause || own.length === 0)),
+    ...report.frozenServices,
+  ];
   const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects && frozen.length === 0));
   const cause = degraded?.isOpen && down === 0 && degraded.cause;
   const text = sentences(
     down > 0 &&
       report.withoutService + open.length + degradedNow.length + frozen.length === 0 &&
       'All services are available.',
-    missed.length > 0 &&
-      `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}${frozen.length > 0 ? ', and without those that need the frozen machines' : ''}.`,
+    missed.length > 0 && `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}.`,
     reconnecting.length > 0 &&
       `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
   );

@@ -23,7 +23,6 @@ import { formatQuantity, formatCount, formatDuration } from '../../format/format
 import { harmText, twinsText, mixedText, earlyText } from './harm-text.ts';
 import { clauses } from '../../domain/diagnosis/wording.ts';
 import { MINUTE } from '../../domain/units.ts';
-import type { FactId } from '../../domain/ids.ts';
 
 /** The blocker tells a stop that lasts. */
 const stopIn = (harm: Harm, report: Report) => {
@@ -42,9 +41,9 @@ const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): st
           at > harm.at && !harm.causes.includes(event) && report.harms.every((it) => it.event !== event),
       )
       .slice(0, 2)
-      .map(({ at, text, event, repairedAt, lostMemory }) => ({
+      .map(({ at, text, event, repairedAt }) => ({
         at,
-        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt && report.openFaults.every((it) => it.text !== `${text} again`) ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}${lostMemory > 0 ? `, and ${formatQuantity(lostMemory, 'machine')} lost unsaved work` : ''}.`,
+        text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt && report.openFaults.every((it) => it.text !== `${text} again`) ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}.`,
       })),
     ...stopIn(harm, report),
     ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
@@ -72,9 +71,12 @@ const unreachableText = ({ unreachable, down }: Report): Text =>
   unreachable > 1 &&
   `${unreachable === down ? 'The machines' : `Of the ${formatCount(down)} machines, ${formatCount(unreachable)}`} are running, but users cannot reach them over the network.`;
 
-const withSetback = (harm: Harm, { text, event }: { text: string; event: FactId }): Harm => ({
+const withSetback = (
+  harm: Harm,
+  { text, event, predicate }: NonNullable<Harm['setbacks']>[number],
+): Harm => ({
   ...harm,
-  cause: `${harm.cause}, and then ${text}`,
+  cause: predicate ? `${harm.cause} and then ${predicate}` : `${harm.cause}, and then ${text}`,
   causes: [...harm.causes, event],
 });
 
@@ -152,6 +154,8 @@ const areTwins = (head: Harm, other: Harm): boolean =>
   (other.ms > head.ms || 4 * other.size > 3 * head.size) &&
   other.ms < 2 * head.ms &&
   other.causes.length + head.causes.length === 2 &&
+  !head.background &&
+  !other.background &&
   `${other.cause}${head.cause}`.length < 1.5 * LONGEST_CAUSES &&
   Math.min(other.names.length, head.names.length) > 1;
 
@@ -160,7 +164,7 @@ const returnText = (
   { down, frozenBefore, risk, stops }: Report,
 ): Text =>
   restarter
-    ? `The outage ended only with the restart after ${restarter}.`
+    ? `${names.length > 1 ? 'The machines' : names[0]} came back only when ${restarter}, which forced ${names.length > 1 ? 'them' : 'it'} to restart.`
     : mover
       ? `The outage ended because ${mover} moved the ${names.length > 1 ? 'machines' : 'machine'} off that host.`
       : isAutomatic &&
@@ -225,7 +229,9 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
       earlyText(head),
       ...whyTexts(head, report),
       ...courseOf(whole, head.repair, report),
-      !head.causes.includes(report.delay?.event ?? -1) && returnText(head, report),
+      !head.causes.includes(report.delay?.event ?? -1) &&
+        !head.names.every((it) => report.stopped?.names.includes(it)) &&
+        returnText(head, report),
       longerServiceText(report, head),
     ],
   };

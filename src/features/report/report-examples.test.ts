@@ -27,7 +27,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [ARRAY_LOSS],
     70 * SECOND,
-    /^16 machines are frozen.* MD3000i is off.* within 10 s/,
+    /^All 16 machines are frozen.* MD3000i is off.* within 10 s/,
   ],
   [
     'a failover that left no spare node',
@@ -347,7 +347,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'reference',
     [POWER_LOSS, { ...ARRAY_LOSS, at: HOUR }],
     HOUR + 10 * SECOND,
-    /^16 machines are frozen/,
+    /^All 16 machines are frozen/,
   ],
   [
     'two outages that overlap',
@@ -396,7 +396,13 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     15 * MINUTE,
     /HVNODE03 cannot rejoin the cluster: it needs a domain controller/,
   ],
-  ['a host that is back, but empty', 'two-node', [POWER_LOSS, REPAIR], HOUR, /Move some machines off NODE1/],
+  [
+    'a host that is back, but empty',
+    'two-node',
+    [POWER_LOSS, REPAIR],
+    HOUR,
+    /Move some machines to the empty host NODE2/,
+  ],
   [
     'the loss of the array of the replicas',
     'replica',

@@ -43,7 +43,7 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
         report.frozen.length > 0
           ? `${formatQuantity(report.frozen.length, 'machine is', 'machines are')} frozen`
           : report.freeze
-            ? `only a freeze of ${formatDuration(report.freeze.ms)}`
+            ? `disk I/O froze for up to ${formatDuration(report.freeze.ms)}`
             : report.machines.length > 0
               ? 'only brief pauses'
               : '',
@@ -90,6 +90,7 @@ const costFigure = (
     withoutService,
     machines,
     harms,
+    freeze,
     down: stillDown,
   }: Report,
   { total, currency, isComplete, perHour }: PeriodCost,
@@ -128,13 +129,13 @@ const costFigure = (
   if (down.length === 0 && isShown && !isGrowing)
     return {
       value,
-      caption:
-        !degraded &&
-        machines.some(({ plannedMs, outages }) => 0 < plannedMs && plannedMs <= outages * LONGEST_PAUSE_MS)
-          ? 'including migration pauses'
-          : longestOutage
-            ? 'while services were degraded'
-            : 'in working time and sales',
+      caption: machines.some(
+        ({ plannedMs, outages }) => 0 < plannedMs && plannedMs <= outages * LONGEST_PAUSE_MS,
+      )
+        ? 'including migration pauses'
+        : longestOutage
+          ? 'while services were degraded'
+          : 'in working time and sales',
     };
 
   return {
@@ -144,7 +145,13 @@ const costFigure = (
       : isShown
         ? hasPlanned
           ? 'including planned downtime'
-          : 'in working time and sales'
+          : harms.length === 0 &&
+              longestOutage?.planned &&
+              !degraded &&
+              !freeze &&
+              down.every(({ cause }) => !cause)
+            ? 'from planned downtime'
+            : 'in working time and sales'
         : longestOutage && down.length === 0
           ? 'no service was down'
           : '',
@@ -199,15 +206,17 @@ export const adviceRows = (
       : ['As it was', 'Replayed'])[i],
     share: value / left,
     text:
-      value === 0
-        ? backAfterMs
-          ? `Back after ${formatDuration(backAfterMs)}`
-          : 'No downtime'
-        : measure === 'stayDown'
-          ? left === 1
-            ? 'Stays down'
-            : `${formatQuantity(value, 'stays', 'stay')} down`
-          : measure === 'total'
-            ? `${formatCount(Math.ceil(value / MINUTE))} machine-minutes`
-            : formatDuration(value),
+      measure === 'restarts'
+        ? `${value > 0 ? formatQuantity(value, 'machine') : 'None'} lost unsaved work`
+        : value === 0
+          ? backAfterMs
+            ? `Back after ${formatDuration(backAfterMs)}`
+            : 'No downtime'
+          : measure === 'stayDown'
+            ? left === 1
+              ? 'Stays down'
+              : `${formatQuantity(value, 'stays', 'stay')} down`
+            : measure === 'total'
+              ? `${formatCount(Math.ceil(value / MINUTE))} machine-minutes`
+              : formatDuration(value),
   }));

@@ -51,7 +51,7 @@ const warningsOf = (report: Report): Remark[] => {
   const faultOf = ({ title, detail }: Remark) => (detail ? undefined : faults.get(title));
   const isRepeated = (it: Remark) =>
     Number(
-      (report.down === 0 && !report.nextLoss && faultOf(it) !== undefined) ||
+      (report.down + report.frozen.length === 0 && !report.nextLoss && faultOf(it) !== undefined) ||
         isNamedIn(down, faults.get(it.title) ?? -1),
     );
   return report.unprotected
@@ -63,7 +63,7 @@ const fitted = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
   const told = new Set([...page.text.lead, ...page.text.now]);
   const warnings = warningsOf(page.report).filter(
-    ({ title, detail }) => !detail || !told.has(sentences(title, detail)),
+    ({ title, detail }) => !detail || !(told.has(sentences(title, detail)) || told.has(detail)),
   );
   const unprotected = warnings.slice(0, UNPROTECTED.most);
   const head = structuredClone(page.text);

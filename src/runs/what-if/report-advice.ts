@@ -6,7 +6,7 @@ import type { Advice } from '../../domain/outages/report.ts';
 import { changeObject, type Change } from '../../domain/runs/changes.ts';
 import type { Pair } from '../../domain/runs/comparison.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import { buildWorld } from '../../engine/build.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -126,6 +126,13 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const worst = counted.left.reduce((most, it) => (lengthOf(it) > lengthOf(most) ? it : most));
   // The wait is meant for a cluster service that restarts. If it ran out, something else prevented that.
   if (kind === 'shorterIsolation' && faultBehind(runs.left, worst) === 'clusterServiceKill') return null;
+  // Planned work would have stopped the machine again, which a shorter failure would hide.
+  const replayed = sides.right.get(nameIn(runs.left.world)(worst.vm)) ?? [];
+  if (
+    !isPlanned &&
+    replayed.some((it) => it.planned && lengthOf(it) > MINUTE && worst.from < it.from && it.from < worst.to!)
+  )
+    return null;
   // An earlier or later incident is not what became of this one.
   // Nor is another fault at the same time, if either is inside a guest.
   const isOther = (it: VmOutage) =>
@@ -139,13 +146,15 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
     ),
   );
   // An outage can vanish only because an earlier one left the machines elsewhere.
-  if (saves(longest) && (longest.right > 0 || kind !== 'shorterIsolation'))
+  if (saves(longest, Infinity) && (longest.right > 0 || kind !== 'shorterIsolation'))
     return {
       ...saved,
       measure: 'longest',
       ...longest,
       outage: { from: worst.from, isOpen: worst.to! > end },
     };
+  if (kind === 'longerStorageWait' && restarts.right < restarts.left)
+    return { ...saved, measure: 'restarts', ...restarts };
   return total.right <= 0.75 * total.left ? { ...saved, measure: 'total', ...total } : null;
 };
 

@@ -41,6 +41,7 @@ export const pastFaultsIn = ({ world, facts }: Past): Report['pastFaults'] => {
             text: i > 0 ? `${text} again` : text,
             ms: repair ? repair.at - it.at : null,
             isOffline: repair !== undefined && witnessBackAt(world, repair, facts) === Infinity,
+            isReplaced: ['driveFailure', 'nicFailure', 'controllerFailover'].includes(kind!),
             isSite: kind === 'siteLoss',
             isMinor: Boolean(it.ids.vm) || OF_PARTS.has(kind),
           };
@@ -90,7 +91,7 @@ export const absentIn = ({ world, facts }: Past): string[] => {
   ];
 };
 
-export const failedJobIn = ({ world, facts }: Past): string => {
+export const failedJobIn = ({ world, facts }: Past): Pick<Report, 'failedJob' | 'failedJobAt'> => {
   const failure = facts.findLast(
     ({ kind, cause }) =>
       kind === 'jobFailed' &&
@@ -104,11 +105,12 @@ export const failedJobIn = ({ world, facts }: Past): string => {
   );
   const updating = Object.values(world.clusters).find(({ updateRun }) => updateRun);
   const failed = updating?.updateRun!.cau?.failed ?? [];
-  return sentences(
+  const failedJob = sentences(
     failure && `${momentText(failure, world)}.`,
     updating &&
       `The update of ${updating.name} is still running${failed.length > 0 ? `, and has failed for ${listed(failed.map(nameIn(world)), 3)}` : ''}.`,
   );
+  return { failedJob, failedJobAt: failure?.at };
 };
 
 const thawText = (world: World): string => {

@@ -13,6 +13,8 @@ import { factOf, chainOf } from '../../engine/kernel/history.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
 import { jobLabel } from '../../domain/actions.ts';
+import { poolsIn } from '../../engine/hardware/pools.ts';
+import { rejoinOf } from '../../engine/answers/comebacks.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 32;
@@ -49,6 +51,14 @@ const isCause = (
   return isMajor || 3 * hit.length >= outages.length;
 };
 
+const recoveryState = (world: World, event: Fact, root: Fact, facts: readonly Fact[]): string => {
+  const kind = faultOf(event);
+  if (kind === 'driveFailure') return 'was still rebuilding the data of a failed drive';
+  if (poolsIn(world).length > 0 && (rejoinOf(world, event, facts)?.id ?? Infinity) < root.id)
+    return 'was still catching up on data';
+  return `was still recovering from ${kind === 'partition' ? 'its isolation' : kind ? 'a power loss' : 'its restart'}`;
+};
+
 export const verdictOn = (
   { world, facts, trial }: Inquiry,
   root: Fact | null | undefined,
@@ -67,6 +77,7 @@ export const verdictOn = (
     if (
       event.id < root.id &&
       (faultOf(event) === 'nodePowerLoss' ||
+        faultOf(event) === 'driveFailure' ||
         faultOf(event) === 'partition' ||
         event.data!.command === jobLabel('restartHost')) &&
       weaknesses.every((it) => it.event !== event)
@@ -74,7 +85,7 @@ export const verdictOn = (
       weaknesses.push({
         event,
         name: nameIn(world)(event.ids.host!),
-        state: `was still recovering from ${faultOf(event) === 'partition' ? 'its isolation' : faultOf(event) ? 'a power loss' : 'its restart'}`,
+        state: recoveryState(world, event, root, facts),
       });
   const { to } = periodOf(outages, world.now);
   const running = new Set(

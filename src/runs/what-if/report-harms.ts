@@ -32,7 +32,6 @@ const RECENT_MS = 1.5 * MINUTE;
 /** These belong in a headline, even if the machines were down already. */
 const OF_ALL: ReadonlySet<unknown> = new Set<FaultKind>(['sitePowerLoss', 'siteLoss', 'arrayDown']);
 const MOST_CAUSES = 3;
-const MOST_EXPLAINED = 32;
 
 export type Counted = VmOutage & { ms: SimMs };
 
@@ -98,6 +97,18 @@ export const ownCause = (
 /** `needed`: the faults that the recovery plan repairs. */
 export type HarmSources = Inquiry & { losses: readonly Loss[]; needed: readonly Fact[] };
 
+const OF_HOST: ReadonlySet<unknown> = new Set<FaultKind>([
+  'nodePowerLoss',
+  'blueScreen',
+  'partition',
+  'hostStorageLoss',
+  'nicFailure',
+]);
+
+/** Their clauses have the same subject, which a sentence names once. */
+const areOfOneHost = (a: Fact, b: Fact): boolean =>
+  a.ids.host === b.ids.host && OF_HOST.has(faultOf(a)) && OF_HOST.has(faultOf(b));
+
 /** The first event of these outages, with the earlier ones that it needed. */
 const causeFor = (
   { world, facts }: Inquiry,
@@ -138,7 +149,12 @@ const causeFor = (
     recorded.some(({ id, kind }) => WITNESS_LOSSES.has(kind) && id < root.id) &&
     recorded.some(({ kind, at }) => kind === 'clusterDown' && at - outage.from < RECENT_MS);
   const state = weaknessText([...states, ...(lacksWitness ? [witnessStateAt(root, facts)] : [])]);
-  const whole = sentences(clause, state && `while ${state}`);
+  const isOwn =
+    states.length === 1 &&
+    !lacksWitness &&
+    !circumstances.some(faultOf) &&
+    areOfOneHost(root, states[0].event);
+  const whole = sentences(clause, state && `while ${isOwn ? `it ${states[0].state}` : state}`);
   if (whole.length <= LONGEST_CAUSE) return { cause: whole };
   return clause.length <= 1.5 * LONGEST_CAUSE
     ? { cause: clause, background: state && `At that time, ${state}.` }
@@ -147,24 +163,16 @@ const causeFor = (
 
 const setbackOf = (
   { world, facts }: Inquiry,
-  outages: readonly Counted[],
   { event, isMajor }: Pick<Effect, 'event' | 'isMajor'>,
-  lostMemory: number,
+  sole: Fact | null | undefined,
 ) => ({
   event: event.id,
   at: event.at,
   text: causesClause([[event]], titleIn(world)),
   repairedAt: repairBefore([], event, facts)?.at,
-  lostMemory: lostMemory < outages.length ? lostMemory : 0,
+  predicate: sole && areOfOneHost(sole, event) ? causeOf([event], nameIn(world))!.one[1].trim() : undefined,
   isOfLongest: isMajor,
 });
-
-/** The later faults of hosts through which machines that were only waiting lost their memory, once for each machine. */
-const crashesIn = (world: World, root: Fact | null | undefined, outages: readonly Counted[]): Fact[] => {
-  const [explain, crashed] = [explanationIn(world), outages.filter(({ memory }) => memory === 'lost')];
-  if (root?.ids.host || crashed.length > Math.min(MOST_EXPLAINED, outages.length - 1)) return [];
-  return crashed.flatMap((it) => explain(it).setbacks.findLast((fact) => fact.ids.host) ?? []);
-};
 
 /** `blocking`: the faults that keep them down, even if they stopped none of them. `back`: the ended outages that are told with them. */
 const harmOf = (
@@ -177,13 +185,13 @@ const harmOf = (
   const verdict = verdictOn(inquiry, root, [...outages, ...back]);
   const { harmed, helped } = verdict;
   const isOpen = outages.some(({ to }) => to === null);
-  const crashes = crashesIn(world, root, outages);
+
   const { circumstances } = explanationIn(world)(outages[0]);
   const stoppers = circumstances.flatMap(({ id, kind }) =>
     kind === 'clusterDown' ? chainOf(world.history, id).slice(0, 1) : [],
   );
   const later = new Map([
-    ...[...crashes, ...stoppers, ...blocking].map((it) => [it, false] as const),
+    ...[...stoppers, ...blocking].map((it) => [it, false] as const),
     ...harmed.map((it) => [it.event, it.isMajor] as const),
     ...blocking.filter((it) => OF_ALL.has(faultOf(it))).map((it) => [it, true] as const),
   ]);
@@ -218,7 +226,11 @@ const harmOf = (
       )
       .sort(([a], [b]) => a.id - b.id)
       .map(([it, isMajor]) =>
-        setbackOf(inquiry, outages, { event: it, isMajor }, crashes.filter((one) => one === it).length),
+        setbackOf(
+          inquiry,
+          { event: it, isMajor },
+          [...later.keys()].some(({ id }) => id < it.id) ? null : root,
+        ),
       ),
   };
 };

@@ -11,7 +11,6 @@ import { listed } from '../../domain/text/listed.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
 import type { Fault } from '../../domain/faults.ts';
-import { candidatesOf } from '../../engine/answers/diagnosis/stopped-machine.ts';
 import { vmHost } from '../../domain/machines/vm-status.ts';
 import { accepts } from '../../engine/answers/offers/refusal.ts';
 import { withSeed } from '../../engine/engine.ts';
@@ -20,6 +19,8 @@ import { same } from '../../domain/same.ts';
 import { follow } from '../../engine/answers/recovery/plays.ts';
 import { Rehearsal } from '../../engine/answers/recovery/rehearsal.ts';
 import { atOnce } from '../../domain/slices.ts';
+import { moveFor } from './report-moves.ts';
+import { staysPaused } from './report-placement.ts';
 
 const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean => {
   if (fault.kind === 'lunLost' || fault.kind === 'lunFill') return world.vms[vm].luns.includes(fault.lun);
@@ -42,11 +43,23 @@ const canAllStart = (
   const play = new Rehearsal(world, new Set(down));
   if (plan) atOnce(follow(play, plan.steps, { until: plan.backAt, work: Infinity }));
   const copy = withSeed(play.world, world.seed);
-  for (const host of new Set(hosts)) copy.order('stopMaintenanceMode', { host });
+  for (const host of new Set(hosts)) {
+    copy.order('stopMaintenanceMode', { host });
+    if (staysPaused(world, host)) copy.order('resumeNode', { host });
+  }
   copy.runUntil(copy.world.now + MINUTE);
   for (const vm of down) copy.order('startVm', { vm });
   copy.runUntil(copy.world.now + 10 * MINUTE);
   return down.every((vm) => !copy.world.vms[vm]?.outage);
+};
+
+/** For stopped machines that another node can start. */
+export const movedText = (world: World, down: readonly VmId[]): string => {
+  const move = down.every((vm) => vmHost(world.vms[vm].phase) === null) && moveFor(world, down);
+  const nameOf = nameIn(world);
+  return move
+    ? `To end the planned downtime, move ${listed(down.map(nameOf), 3)} to ${nameOf(move.to)} and start ${down.length > 1 ? 'them' : 'it'}.`
+    : '';
 };
 
 /** Empty if these steps would not help. */
@@ -65,6 +78,7 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
   const prepared = [...new Set(hosts)].flatMap((host) => [
     ...(off.includes(host) && !isStarted(host) ? [`start ${nameIn(world)(host)}, then `] : []),
     ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
+    ...(staysPaused(world, host) ? [`resume ${nameIn(world)(host)}, then `] : []),
   ]);
   const repairs = Object.values(world.faults).flatMap(({ fault }) => {
     if (plan?.steps.some((it) => same(it.fault, fault))) return [];
@@ -72,6 +86,8 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
     const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
     return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
   });
+  const moved = repairs.length > 0 && !plan?.steps.length && movedText(world, down);
+  if (moved) return moved;
   const isCleared = (vm: VmId, host: HostId) =>
     plan?.steps.some(({ fault }) => fault && isInWay(world, fault, vm, host));
   const isObstructed = (vm: VmId, host: HostId) => {
@@ -98,17 +114,4 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
       : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
 
   return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.${verb === 'start' && off.length + repairs.length === 0 && !canAllStart(world, down, hosts, plan) ? ` ${down.length > 1 ? 'Some of them' : 'It'} will need another host first.` : ''}`;
-};
-
-/** For one stopped machine that only another node can start. */
-export const movedText = (world: World, down: readonly VmId[]): string => {
-  const vm = world.vms[down[0]];
-  const host =
-    down.length === 1 &&
-    vm.group &&
-    vmHost(vm.phase) === null &&
-    candidatesOf(world, vm).find(
-      (to) => !obstacleOn(world, vm, to) && accepts(world, 'moveGroup', { group: vm.group!, to }),
-    );
-  return host ? `To end the planned downtime, move ${vm.name} to ${nameIn(world)(host)} and start it.` : '';
 };

@@ -22,6 +22,7 @@ import { reachesWitness } from '../../engine/cluster/quorum/witness-reach.ts';
 import { votersOf } from '../../domain/clusters/votes.ts';
 import { withSeed } from '../../engine/engine.ts';
 import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { staysPaused } from './report-placement.ts';
 
 /** `risk` and `loss` are what the head can say about it. */
 export type Line = Remark & { risk?: Report['risk']; loss?: Report['nextLoss'] };
@@ -154,7 +155,14 @@ const aboutToStop = (name: string): Line & { told: Warning[] } => ({
 /** One clause for each host, or for all hosts in the same state. */
 const statesOf = (world: World, warnings: readonly Warning[]): string[] => {
   const alike = Map.groupBy(
-    warnings.map((it) => lineOf(it.kind === 'drainFailed' ? { ...it, kind: 'paused' } : it, wordsIn(world))),
+    warnings.map((it) =>
+      lineOf(
+        it.kind === 'drainFailed' || (it.kind === 'maintenance' && staysPaused(world, it.host))
+          ? { ...it, kind: 'paused' }
+          : it,
+        wordsIn(world),
+      ),
+    ),
     (it) => it.ofSeveral ?? it,
   );
   return Array.from(

@@ -1,5 +1,5 @@
 /** What each event of a report did. It stands beside its event, where no reader can take it for the effect of another. */
-import { chainOf, factOf } from '../../engine/kernel/history.ts';
+import { chainOf, factOf, allFacts } from '../../engine/kernel/history.ts';
 import type { SideEffects } from './report-side-effects.ts';
 import type { FactId } from '../../domain/ids.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
@@ -56,6 +56,15 @@ const tookWitness = ({ world, facts }: Sources, event: Fact): boolean =>
   ['networkDown', 'siteLoss'].includes(faultOf(event) ?? '') &&
   facts.some(({ id, kind }) => WITNESS_LOSSES.has(kind) && chainOf(world.history, id).at(0)?.id === event.id);
 
+/** Why a host that has lost all storage paths kept its machines running. */
+const isRedirected = ({ world: { history } }: Sources, event: Fact): boolean =>
+  faultOf(event) === 'hostStorageLoss' &&
+  allFacts(history).some(
+    ({ id, kind }) =>
+      (kind === 'volumeRedirected' || kind === 'volumeBlocksRedirected') &&
+      chainOf(history, id).at(0)?.id === event.id,
+  );
+
 const rejoinText = ({ world, facts }: Sources, event: Fact): string => {
   if (faultOf(event) !== 'clusterServiceKill') return '';
   const joined = rejoinOf(world, event, facts);
@@ -108,7 +117,7 @@ const witnessText = ({ world, facts }: Sources, event: Fact): string => {
     return 'It stayed offline, without its vote.';
   const ms = (witnessBackAt(world, event, facts) ?? event.at) - event.at;
   if (ms === Infinity) return 'It has not come back online.';
-  return ms < MINUTE ? '' : `It came back online only ${formatDuration(ms)} later.`;
+  return ms < MINUTE ? '' : `It stayed offline for another ${formatDuration(ms)}.`;
 };
 
 /** Returns a function that tells what the events of one mark did. `explained`: why the outages of some events took so long. */
@@ -136,7 +145,9 @@ export const notesIn = (
     const downtime = tangle
       ? !event.ids.vm &&
         !((event.ids.array ?? event.ids.lun) && explained.has(event.id)) &&
-        (peakText(event, tangle, outages) || (own.length === 1 && faultOf(event) && downtimeText(world, own)))
+        (peakText(event, tangle, outages) ||
+          ((faultOf(event) ? own.length === 1 : own.length > 0 && !spoiled.has(event.id)) &&
+            downtimeText(world, own)))
       : isNews &&
         !spoiled.has(event.id) &&
         (own.length > 1 && own.some(({ from }) => from < event.at)
@@ -156,6 +167,9 @@ export const notesIn = (
               failures,
               Boolean(tangle) && own.length === 0 && !downtime && !explained.has(event.id),
             ),
+            own.length === 0 &&
+              isRedirected(sources, event) &&
+              'Its I/O was redirected through another node.',
             rejoinText(sources, event),
             witnessText(sources, event),
           ]),

@@ -25,6 +25,9 @@ import { withProtection } from '../../engine/answers/recovery/protection.ts';
 import { keptText, movedText } from './report-kept-down.ts';
 import { follow } from '../../engine/answers/recovery/plays.ts';
 import { Rehearsal } from '../../engine/answers/recovery/rehearsal.ts';
+import { moveWayText } from './report-moves.ts';
+import { vmHost } from '../../domain/machines/vm-status.ts';
+import { vmsOf } from '../../engine/cluster/resources/resource.ts';
 
 const MOST_STEPS = 5;
 /** A step only counts more machines than this. */
@@ -64,7 +67,21 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
 };
 
 /** A count is enough only if all machines need a start. */
-const reworded = (world: World, stage: ReturnType<typeof stagesOf>[number], all: number) => {
+const reworded = (
+  world: World,
+  stage: ReturnType<typeof stagesOf>[number],
+  { steps }: RecoveryPlan,
+  all: number,
+) => {
+  const moved = stage.steps.flatMap((it) => (it.name === 'moveGroup' ? vmsOf(world, it.args.group) : []));
+  const starts = steps.flatMap((it) => (it.name === 'startVm' ? it.args.vm : []));
+  // Beside the starts of others, they would seem to stay off.
+  if (
+    moved.length > 0 &&
+    starts.length > 0 &&
+    moved.every((vm) => vmHost(world.vms[vm].phase) === null && !starts.includes(vm))
+  )
+    return { ...stage, text: `${stage.text}, which starts ${moved.length > 1 ? 'them' : 'it'}` };
   const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
   return names.length > NAMED_IN_STEP && names.length < all
     ? { ...stage, text: `Start ${listed(names, MOST_STARTS)}` }
@@ -314,14 +331,15 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       isOptional && restartText(world),
-      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ' the other one too') : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
-        stages.map((it) => reworded(world, it, back.length)),
+      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ` ${nameIn(world)(down.find((vm) => vm !== alone[0])!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
+        stages.map((it) => reworded(world, it, plan, back.length)),
         plan.at,
       )}`,
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
       `${more && !workGoesOn ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
+      moveWayText(world, back, plan),
       deadlineText(world, plan),
       workGoesOn && more,
 

@@ -8,6 +8,10 @@ import { allFacts } from '../../engine/kernel/history.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { withSeed } from '../../engine/engine.ts';
+import type { HostId } from '../../domain/ids.ts';
 
 export const withoutSpareEsx = ({ hosts }: World): Remark[] =>
   [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
@@ -45,7 +49,7 @@ export const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
   });
 
 /** Machines do not move back by themselves, so a host that has returned can stand empty. */
-export const crowdedHosts = ({ hosts, vms }: World): Host[] =>
+const crowdedHosts = ({ hosts, vms }: World): Host[] =>
   [...Map.groupBy(Object.values(hosts), ({ cluster }) => cluster)].flatMap(([cluster, own]) => {
     const busy = own.filter((it) => it.vms.length > 0);
     const isCrowded =
@@ -53,29 +57,48 @@ export const crowdedHosts = ({ hosts, vms }: World): Host[] =>
       own.length > 1 &&
       busy.length === 1 &&
       busy[0].vms.length > 2 &&
-      Object.values(vms).every(({ outage }) => !outage);
+      Object.values(vms).every(({ outage, phase }) => !outage || phase.kind === 'running') &&
+      busy[0].vms.some((vm) => !vms[vm].outage);
     return isCrowded && own.some((it) => it !== busy[0] && it.site === busy[0].site) ? busy : [];
   });
 
-/** Whether another node of its site is in order, and nothing is wrong beyond single hosts. */
-export const hasHealthyPeer = (world: World, { id, cluster, site }: Host): boolean => {
+/** The moves that use a node again which the history has emptied. Nothing may be wrong with it, or beyond single hosts. */
+export const rebalancing = (world: World): string[] => {
   const troubles = [...warningsIn(world), ...Object.values(world.faults).map(({ fault }) => fault)];
-  return (
-    !world.clusters[cluster!].updateRun &&
-    Object.values(world.hosts).some(
-      (peer) =>
-        peer.id !== id &&
-        peer.cluster === cluster &&
-        peer.site === site &&
-        troubles.every((it) => 'host' in it && it.host !== peer.id),
-    )
+  const hosts = Object.values(world.hosts);
+  const left = new Set([
+    ...allFacts(world.history).flatMap(({ kind, ids }) => (kind === 'vmDied' ? ids.host : [])),
+    ...Object.values(world.migrations).map(({ from }) => from),
+  ]);
+  const full = crowdedHosts(world);
+  const empty = hosts.filter(
+    ({ id, cluster, site, vms }) =>
+      cluster &&
+      vms.length === 0 &&
+      !world.clusters[cluster].updateRun &&
+      troubles.every((it) => 'host' in it && it.host !== id) &&
+      (left.has(id) ? hosts : full).some(
+        (it) => it.cluster === cluster && it.site === site && it.vms.length > 2,
+      ),
   );
+  return empty.length > 0
+    ? [
+        `Move some machines to the empty ${empty.length > 1 ? 'hosts' : 'host'} ${listed(
+          empty.map(({ name }) => name),
+          3,
+        )}`,
+      ]
+    : [];
 };
 
 export const crowded = (world: World): Remark[] =>
-  crowdedHosts(world).map(({ name, vms, cluster }) => ({
+  crowdedHosts(world).map(({ id, name, vms, cluster }) => ({
     title: `All ${formatCount(vms.length)} machines ${vms.length < Object.keys(world.vms).length ? `of ${world.clusters[cluster!].name} ` : ''}are now on ${name}.`,
-    detail: 'Its failure would interrupt all of them.',
+    detail: Object.values(world.nodes).some(
+      (it) => it.cluster === cluster && it.host !== id && it.phase.kind === 'active' && !it.paused,
+    )
+      ? 'Its failure would interrupt all of them.'
+      : 'No other node could take them at the moment.',
   }));
 
 export const evicted = (world: World): Remark[] =>
@@ -87,3 +110,13 @@ export const evicted = (world: World): Remark[] =>
         }
       : [],
   );
+
+/** Whether a host in maintenance mode was also paused for another reason. */
+export const staysPaused = (world: World, host: HostId): boolean => {
+  const { node, maintenance } = world.hosts[host];
+  if (!node || !maintenance || !world.nodes[node].paused) return false;
+  const copy = withSeed(world, world.seed);
+  const { ok } = copy.order('stopMaintenanceMode', { host });
+  copy.runUntil(world.now + MINUTE);
+  return ok && Boolean(copy.world.nodes[node]?.paused);
+};

@@ -38,6 +38,8 @@ const laterStop = ({ history }: World, { vm, because, to }: Counted) =>
       kind === 'ordered' && ids.vm === vm && STOPS.some(([it]) => jobLabel(it) === data!.command),
   );
 
+const TAKES_DOWN = ['restartHost', 'shutDownHost', 'evictNode'] as const;
+
 type Sources = Inquiry & { reasons: Reasons; sideEffects: SideEffects };
 
 const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): string => {
@@ -50,14 +52,19 @@ const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): strin
     const [cluster, name] = [stop.ids.cluster!, host].map(nameIn(world));
     const others = sideEffects.missing.get(stop.id)?.filter((it) => it !== name) ?? [];
     return others.length > 0
-      ? `${cluster} stopped with ${name}, because ${listed(others)} ${others.length > 1 ? 'were' : 'was'} unavailable too.`
+      ? `${name} was taken down while ${listed(others)} ${others.length > 1 ? 'were' : 'was'} unavailable, so the whole cluster ${cluster} stopped.`
       : `${cluster} stopped because it could not run without ${name}.`;
   }
   const paused = host && !vm ? pausedAt(world, chain[0], allFacts(history)) : [];
   if (paused.length > 0 && paused.length + 1 === world.clusters[world.hosts[host!].cluster!]?.nodes.length)
     return `The machines could not be moved off ${nameIn(world)(host!)} first, because ${listed(paused.map(nameIn(world)))} ${paused.length > 1 ? 'were' : 'was'} paused.`;
-  return !vm && chain.some(({ kind }) => kind === 'migrationStarted')
-    ? 'Quick migration interrupts each machine that it moves.'
+  if (vm) return '';
+  if (chain.some(({ kind }) => kind === 'migrationStarted'))
+    return 'Quick migration interrupts each machine that it moves.';
+  return host &&
+    TAKES_DOWN.some((it) => jobLabel(it) === chain[0].data!.command) &&
+    (world.hosts[host].cluster ?? chain[0].ids.cluster)
+    ? `${nameIn(world)(host)} was not empty, so the machines on it had to be stopped.`
     : '';
 };
 

@@ -67,6 +67,7 @@ const frozenFirst = (world: World, outages: readonly Counted[]): string => {
   const { history } = world;
   const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
   if (!root || !['arrayDown', 'lunLost', 'hostStorageLoss'].includes(faultOf(root) ?? '')) return '';
+  if (world.luns[root.ids.lun!]?.witness) return '';
   const own = outages.filter((it) => rootOf(history, it) === root.id && it.from >= root.at);
   // One that was being stopped went down sooner.
   if (outages.some((it) => hasTurned(world, it))) return '';

@@ -2,9 +2,8 @@
 import { repairText } from '../../domain/diagnosis/plan-text.ts';
 import { lowered, clauses } from '../../domain/diagnosis/wording.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
-import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
+import { LONGEST_PAUSE_MS, wholeOutages } from '../../domain/outages/chronicle.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
-import { wholeOutages } from '../../domain/outages/recent.ts';
 import type { Report } from '../../domain/outages/report.ts';
 import { countedUnder, isUnpriced } from '../../domain/services/counted-under.ts';
 import { atOnce } from '../../domain/slices.ts';
@@ -21,6 +20,9 @@ import type { Counted } from './report-harms.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { hasLiveMove } from '../../engine/answers/chronicle-lanes.ts';
+import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import type { MemberId } from '../../domain/services/service.ts';
+import { stoppedWithout } from '../../domain/services/stretches.ts';
 
 export const servicesDownIn = (world: World, outages: readonly Counted[]): Report['services'] => {
   const { now, servers, guestClusters } = world;
@@ -55,7 +57,10 @@ export const servicesDownIn = (world: World, outages: readonly Counted[]): Repor
       outage &&
       allFacts(world.history).find(
         (it) =>
-          faultOf(it) && (it.ids.server === outage.member ? it.at === outage.from : isOfDisk(it, outage)),
+          faultOf(it) &&
+          (it.ids.server === outage.member || faultOf(it) === 'sitePowerLoss' || faultOf(it) === 'siteLoss'
+            ? it.at === outage.from
+            : isOfDisk(it, outage)),
       );
     return fault ? causeOf([fault], nameIn(world))!.text : (outage?.cause ?? '');
   };
@@ -143,4 +148,17 @@ export const degradedNowIn = (world: World): string[] => {
     spans.flatMap(({ kind, from, to }) => (kind === 'degraded' && to === null ? { of, from } : [])),
   );
   return all.flatMap(({ of, from }) => (world.now - from > LONGEST_PAUSE_MS ? of : []));
+};
+
+/** The services that count as available, but answer nobody because their machines are frozen. */
+export const frozenServicesIn = (world: World, down: Report['services']): string[] => {
+  const [{ guestClusters, servers, vms }, frozen] = [world, frozenIn(world)];
+  if (frozen.size === 0) return [];
+  const isOut = (id: MemberId) => {
+    const vm = vms[guestClusters[id]?.lastActive ?? servers[id]?.vm ?? id];
+    return Boolean(vm?.outage) || frozen.has(vm?.id);
+  };
+  return [...stoppedWithout(servicesIn(world), isOut)].filter(
+    (name) => !down.some((it) => it.isOpen && it.name === name),
+  );
 };

@@ -17,6 +17,7 @@ import { actionNoun } from '../../domain/outages/action-text.ts';
 import { earlyAmong, remedyAmong, takeover } from './report-endings.ts';
 import { cutsAfter, weaknessText } from './report-weakened.ts';
 import { verdictOn, type Inquiry } from './report-causes.ts';
+import { jobLabel } from '../../domain/actions.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 16;
@@ -37,6 +38,10 @@ type Group = {
 /** The event with which an outage is told. */
 export const eventOf = (world: World, outage: Counted): FactId =>
   outage.planned ? (plannedChain(world, outage.because).at(0)?.id ?? 0) : rootOf(world.history, outage);
+
+/** Work that began before a failure is no part of it, as far as its machines came back as planned. */
+export const isPart = (world: World, outage: Counted, failure: FactId): boolean =>
+  !outage.planned || outage.to === null || eventOf(world, outage) >= failure;
 
 const groupsOf = (world: World, all: readonly Counted[]): Group[] => {
   const [explain, originOf] = [explanationIn(world), originsIn(world)];
@@ -105,6 +110,8 @@ const isApart = (inquiry: Inquiry, it: Group, other: Group): boolean =>
 
 const clauseOf = (world: World, fact: Fact): string => {
   if (fact.kind !== 'ordered') return causesClause([[fact]], titleIn(world));
+  if (fact.data!.command === jobLabel('evictNode') && world.hosts[fact.ids.host!]?.node === null)
+    return `${fact.data!.subject} was evicted`;
   const noun = actionNoun(fact);
   return noun ? `${noun} began` : `an administrator chose "${fact.data!.command}" for ${fact.data!.subject}`;
 };
@@ -132,25 +139,25 @@ const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
 const isTotal = ({ arrays }: World, fact: Fact): boolean =>
   faultOf(fact) === 'sitePowerLoss' || (faultOf(fact) === 'arrayDown' && Object.keys(arrays).length === 1);
 
-const duringWork = (world: World, causes: readonly Fact[]): string => {
+const duringWork = (world: World, causes: readonly Fact[], names: string[]): string => {
   if (causes.length !== 2) return '';
   const [order, fault] = causes;
   const job = Object.values(world.jobs).find(({ because }) => because === order.id);
   const noun = job && faultOf(fault) && fault.at <= (job.endedAt ?? Infinity) && actionNoun(order);
-  return noun ? `${clauseOf(world, fault)} during ${noun}` : '';
+  return noun
+    ? `${ownCause(world, { names, event: fault.id, cause: clauseOf(world, fault) })} during ${noun}`
+    : '';
 };
 
 const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
   const { world, facts, needed } = sources;
   const nameOf = nameIn(world);
-  const failedAt = Math.min(
-    ...groups.flatMap(({ isPlanned, from, root }) => (isPlanned ? [] : Math.max(from, root.at))),
-  );
-  // Planned stops that were over before the failure are no part of it.
-  const isPart = ({ planned, to }: Counted) => !planned || to === null || to > failedAt;
+
+  const failure = Math.min(...groups.flatMap(({ isPlanned, root }) => (isPlanned ? [] : root.id)));
+  const isOwn = (it: Counted) => isPart(world, it, failure);
   const outages = groups
     .flatMap((it) => it.outages)
-    .filter(isPart)
+    .filter(isOwn)
     .sort((a, b) => b.ms - a.ms);
 
   const size = sumOf(outages, ({ ms }) => ms);
@@ -198,6 +205,7 @@ const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
       isTotal(world, it) ||
       (isOpen && needed.includes(it)),
   );
+  const names = [...new Set(outages.map(({ vm }) => vm))].map(nameOf);
   const at = Math.min(...rest.map(({ from }) => from));
   return {
     events: [...new Set(groups.flatMap(({ root, origins }) => [root, ...origins]))].map(({ id }) => id),
@@ -210,14 +218,15 @@ const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
             causes.map((it) => [it]),
             titleIn(world),
           )
-        : duringWork(world, causes),
-    failedAt,
+        : duringWork(world, causes, names),
+
+    failure,
     parts: partsOf(world, groups),
-    names: [...new Set(outages.map(({ vm }) => vm))].map(nameOf),
+    names,
     down: outages.flatMap(({ vm, to }) => (to === null ? nameOf(vm) : [])),
     at,
     size,
-    ms: Math.max(...rest.map((it) => it.outages.find(isPart)?.ms ?? 0)),
+    ms: Math.max(...rest.map((it) => it.outages.find(isOwn)?.ms ?? 0)),
     early: earlyAmong(world, outages),
     repeated: [
       ...Map.groupBy(

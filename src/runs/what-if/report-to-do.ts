@@ -15,7 +15,6 @@ import type { HostId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import type { Fault, FaultKind } from '../../domain/faults.ts';
-import { crowdedHosts, hasHealthyPeer } from './report-placement.ts';
 import { faultOf, causesClause } from '../../domain/outages/outage-cause.ts';
 import { PASSING } from './report-next-loss.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
@@ -25,6 +24,8 @@ import { withProtection } from '../../engine/answers/recovery/protection.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { lostPathsOf } from './report-faults.ts';
+import { rebalancing, staysPaused } from './report-placement.ts';
+import { titleIn } from '../../engine/answers/titles.ts';
 
 const MOST_TASKS = 6;
 
@@ -66,6 +67,8 @@ const comesFirst = ({ hosts, servers, luns }: World, it: Fault): boolean =>
   (it.kind === 'partition' && hosts[it.host]?.power.kind === 'on') ||
   (it.kind === 'dcDown' && !servers[it.server].vm);
 
+const isOfNetwork = ({ kind }: Fault): boolean => kind === 'networkDown' || kind === 'siteLinkLoss';
+
 const staysOff = (world: World, host: HostId): boolean => {
   if (hostAbsence(world, host) !== 'noPower') return false;
   const copy = withSeed(world, world.seed);
@@ -85,6 +88,10 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
   'arrayDown',
   'siteLoss',
   'lunLost',
+  'partition',
+  'hostStorageLoss',
+  'networkDown',
+  'siteLinkLoss',
 ]);
 
 const investigations = (world: World): string[] => {
@@ -93,7 +100,7 @@ const investigations = (world: World): string[] => {
   const texts = Array.from(Map.groupBy(ended, (it) => causeOf([it], nameIn(world))!.one[1]).values(), (own) =>
     causesClause(
       own.map((it) => [it]),
-      nameIn(world),
+      own[0].ids.lun ? titleIn(world) : nameIn(world),
     ),
   );
   const cuts = Map.groupBy(
@@ -103,6 +110,8 @@ const investigations = (world: World): string[] => {
   for (const [host, { length }] of cuts)
     if (length > 1)
       texts.push(`${nameIn(world)(host)} lost power ${length > 2 ? `${length} times` : 'twice'}`);
+  const once = [...cuts].flatMap(([host, own]) => (own.length === 1 && !active.has(own[0].id) ? host : []));
+  if (once.length > 0) texts.push(`${namesOf(once, wordsIn(world))} lost power`);
   if (texts.length === 0) return [];
   return [
     texts.length > 2
@@ -229,7 +238,10 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ? `Replace the failed drives of ${namesOf([...new Set(drives)], words)}`
       : repairText(it, words);
   };
-  const urgent = faults.toSorted((a, b) => urgencyAmong(faults, b) - urgencyAmong(faults, a));
+  const urgent = faults.toSorted(
+    (a, b) =>
+      urgencyAmong(faults, b) - urgencyAmong(faults, a) || Number(isOfNetwork(b)) - Number(isOfNetwork(a)),
+  );
   const tasks = [
     ...new Set([
       ...warnings.flatMap((it) =>
@@ -244,11 +256,16 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ...(stale.length > 0 && canResync ? ['Resynchronize the replicas'] : []),
       ...urgent.map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
+      ...warnings.flatMap((it) =>
+        it.kind === 'maintenance' && staysPaused(world, it.host)
+          ? actionText({ name: 'resumeNode', args: { host: it.host } }, words)
+          : [],
+      ),
 
       ...absencesIn(world, allFacts(world.history)).flatMap(({ why, host, begin, end }) => {
         if (end || busy.has(host)) return [];
         if (why === 'evicted' && !plan?.steps.some(({ name }) => name === 'addNode'))
-          return `Add ${words.nameOf(host)} or another host to ${words.nameOf(begin.ids.cluster!)}`;
+          return `Add ${words.nameOf(host)} ${warnings.some(({ kind }) => kind === 'evicted') ? 'back' : 'or another host'} to ${words.nameOf(begin.ids.cluster!)}`;
         // While it has no power, no warning says that it will stay off.
         return why === 'off' && staysOff(world, host)
           ? actionText({ name: 'startHost', args: { host } }, words)
@@ -267,9 +284,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
         : []),
 
       ...(plan || warnings.some(({ kind }) => kind === 'witnessAway') ? [] : laterMoves(world)),
-      ...crowdedHosts(world).flatMap((host) =>
-        hasHealthyPeer(world, host) ? `Move some machines off ${host.name}` : [],
-      ),
+      ...(plan ? [] : rebalancing(world)),
 
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
     ]),

@@ -127,6 +127,8 @@ const isAtLastCopy = (it: Warning) => it.kind === 'pool' && it.why === 'lastCopy
 /** A worse line says all that matters: that the cluster or the machine is stopped, or that the pool is at its last copy. */
 const isSideEffect = (it: Warning, all: readonly Warning[], world: World): boolean =>
   PASSING.has(it.kind) ||
+  (it.kind === 'updating' &&
+    all.some((other) => other.kind === 'pool' && other.why === 'stale' && other.hosts.includes(it.host))) ||
   // Cycles that were late in the past leave a replica current.
   (it.kind === 'replica' && it.why === 'missed') ||
   (it.kind === 'lunAccess' &&
@@ -340,6 +342,7 @@ export const unprotectedIn = (
         ? []
         : weakPointOf(world, outages),
     ),
+    ...(risks.length === 0 ? crowded(world) : []),
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
     ...linesOf(
       present.filter(
@@ -347,7 +350,7 @@ export const unprotectedIn = (
           PASSING.has(it.kind) && !reasons.has(idOf(it)) && clusters.every(({ component }) => component),
       ),
     ),
-    ...(risks.length === 0 ? crowded(world) : []),
+
     ...(risks.every(({ loss }) => !loss) && present.every(({ kind }) => kind !== 'evicted')
       ? evicted(world)
       : []),

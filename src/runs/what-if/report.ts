@@ -4,7 +4,7 @@ import { rootOf } from '../../engine/answers/incident-list.ts';
 import { isNeverStarted, vmHost } from '../../domain/machines/vm-status.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm, MachineDowntime, Report, VmNames } from '../../domain/outages/report.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { SECOND, type SimMs, MINUTE } from '../../domain/units.ts';
 import { factOf, allFacts, chainOf, factsSince } from '../../engine/kernel/history.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { causeIn, why } from '../../engine/answers/outage-list.ts';
@@ -29,12 +29,18 @@ import { isAction, isNotable, isTold, momentText } from '../../engine/answers/mo
 import type { World } from '../../engine/kernel/world.ts';
 import { plannedIn } from './report-planned.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { servicesDownIn, degradedIn, serverRepairsIn, degradedNowIn } from './report-services.ts';
+import {
+  servicesDownIn,
+  degradedIn,
+  serverRepairsIn,
+  degradedNowIn,
+  frozenServicesIn,
+} from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { wonAlone, reasonFor, unusedCopies } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
-import { eventOf, tanglesIn } from './report-tangles.ts';
+import { eventOf, tanglesIn, isPart } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { startingIn, whyFrozen, failedJobIn, pastFaultsIn, absentIn } from './report-asides.ts';
 import { toDoIn } from './report-to-do.ts';
@@ -187,23 +193,30 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const obstacle = sources.needed.at(0);
   const harms = harmsOf(sources, failures);
 
-  const blocker = reasons.holding(
-    down,
-    Object.values(world.faults).flatMap(({ because, fault }) =>
-      harms.some(
-        ({ causes, isOpen, setbacks }) =>
-          isOpen &&
-          (causes.includes(because) ||
-            (fault.kind !== 'networkDown' &&
-              fault.kind !== 'lunLost' &&
-              setbacks?.some(({ event }) => event === because))),
-      )
-        ? fault.kind
-        : [],
-    ),
-    Boolean(plan?.steps.length),
-  );
+  const repair = repairOf(run, harms.at(0));
+  // What remains for some seconds after a repair would read as its failure.
+  const isEnding =
+    repair && plan?.steps.length === 0 && plan.back.length >= down.length && plan.backAt - to < MINUTE / 2;
+  const blocker = isEnding
+    ? ''
+    : reasons.holding(
+        down,
+        Object.values(world.faults).flatMap(({ because, fault }) =>
+          harms.some(
+            ({ causes, isOpen, setbacks }) =>
+              isOpen &&
+              (causes.includes(because) ||
+                (fault.kind !== 'networkDown' &&
+                  fault.kind !== 'lunLost' &&
+                  setbacks?.some(({ event }) => event === because))),
+          )
+            ? fault.kind
+            : [],
+        ),
+        Boolean(plan?.steps.length),
+      );
   const services = servicesDownIn(world, outages);
+  const frozenServices = frozenServicesIn(world, services);
   const { outlook, alternative, needsOnlyStarts } = outlookFor(world, down, plan);
   const recovery = sentences(
     outlook,
@@ -222,9 +235,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const head = harms.at(0);
   const tangles = tanglesIn(sources, noticed);
   const isTangled = (it: Counted) =>
-    tangles.some(
-      ({ events, failedAt }) => events.includes(eventOf(world, it)) && (it.to ?? Infinity) > failedAt,
-    );
+    tangles.some(({ events, failure }) => events.includes(eventOf(world, it)) && isPart(world, it, failure));
   const reason =
     head &&
     reasonFor(run, head, {
@@ -262,7 +273,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       sources,
       noticed.filter((it) => !isTangled(it)),
     ),
-    repair: repairOf(run, harms.at(0)),
+    repair,
     blocker,
     delay,
     needsOnlyStarts,
@@ -273,7 +284,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
         : sentences(recovery, toDoIn(world, recovery, plan), alternative),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
-    failedJob: failedJobIn(run),
+    ...failedJobIn(run),
     starting: startingIn(run),
     isStartingUp:
       plan?.steps.length === 0 &&
@@ -292,6 +303,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     ).size,
     survivor: wonAlone(run, harms.at(0)?.outages.at(0)) || unusedCopies(world, head),
     whyFrozen: whyFrozen(world),
+    frozenServices,
     frozenBefore: head?.circumstances?.some((id) => id < head.event)
       ? null
       : run.sideEffects.frozenBefore(factOf(world.history, head?.event ?? 0)),
@@ -317,6 +329,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
           ...harms.map(({ event }) => event),
         ],
         noteOn,
+        frozenServices,
       }),
     ),
     moments: facts

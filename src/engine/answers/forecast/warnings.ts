@@ -135,8 +135,10 @@ export function* playDiagnosed<T>(world: World, action: Action<T>): Sliced<Playe
   const played = yield* playUsually(world, { ...action, observe });
   if (played === null) return null;
   const waiting = { clusters, start: () => true, isOver: () => false };
+  // A short job leaves its share of the work to whatever else is under way, such as a site failover.
+  const work = Math.max(AFTERMATH.work, MOST_WORK / 2 - (played.world.nextSeq - world.nextSeq));
   const { world: after, until } = action.isOver(played.world, played.started)
-    ? (yield* playUsually(played.world, { ...waiting, limits: AFTERMATH, observe }, null))!
+    ? (yield* playUsually(played.world, { ...waiting, limits: { ...AFTERMATH, work }, observe }, null))!
     : played;
   const shortages = shortagesIn(after, clusters);
   if (shortages.length === 0 && entries.every(({ lines }) => lines.length === 0)) return played;

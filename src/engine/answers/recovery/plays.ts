@@ -48,11 +48,10 @@ export const mayNeed = (fault: Fault, other: Fault): boolean =>
 
 /** Nobody repairs a service on a host that has no power, a host in a site that has none, or a guest without its disks. */
 export const urgencyAmong = (all: readonly Fault[], fault: Fault): number => {
-  if (isOfSite(fault)) return 2;
+  if (isOfSite(fault)) return 3;
+  if (fault.kind === 'arrayDown') return 2;
   if (fault.kind === 'appCrash' || fault.kind === 'guestHang') return -1;
-  return Number(
-    fault.kind === 'nodePowerLoss' || fault.kind === 'arrayDown' || all.some((it) => mayNeed(it, fault)),
-  );
+  return Number(fault.kind === 'nodePowerLoss' || all.some((it) => mayNeed(it, fault)));
 };
 
 const urgencyOf = ({ faults }: Rehearsal['world'], action: PlanAction): number =>

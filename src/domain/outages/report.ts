@@ -231,7 +231,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The services that are not down, but wait for those machines. */
   frozenServices: string[];
   /** The fault that had already frozen machines when that of the headline came. */
-  frozenBefore: { count: number; at: SimMs; cause: string } | null;
+  frozenBefore: { ms: SimMs | null; cause: string } | null;
   /** The worst pause of I/O that ended without an outage. */
   freeze: { count: number; at: SimMs; ms: SimMs; cause: string } | null;
   chronicle: Chronicle;
@@ -242,7 +242,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** The worst first. */
   unprotected: Remark[];
   /** For the head, as a clause: the worst danger. `isGrave`: the last copy of data is in use, two clusters can write them, a cluster is about to stop, or that of the replicas has. */
-  risk: { result: string; why?: string; isGrave?: true } | null;
+  risk: { result: string; why?: string; isGrave?: true; isOfPool?: true } | null;
   /** What the loss of one more node would do, and why, as clauses. `why` can be empty. */
   nextLoss: { result: string; why: string } | null;
   /** The worst first. `text` tells how one began, and `state` how it stands.  */

@@ -65,10 +65,13 @@ const partOf = ({ ids, data }: Fact, world: World): string => {
   return `${whole ? nameIn(world)(whole) : data!.subject} ${part}`;
 };
 
-/** A host is out until it has booted, which is minutes after its power is back. */
-const bootOf = ({ id, ids }: Fact, facts: readonly Fact[]): Fact | undefined =>
+/** A host is out until it has booted, and a site until one of its hosts has, which is minutes after its power is back. */
+export const bootOf = ({ hosts }: World, { id, ids }: Fact, facts: readonly Fact[]): Fact | undefined =>
   facts.find(
-    (it) => it.id > id && (it.kind === 'hostBooted' || it.kind === 'hostStarted') && it.ids.host === ids.host,
+    (it) =>
+      it.id > id &&
+      (it.kind === 'hostBooted' || it.kind === 'hostStarted') &&
+      (ids.host ? it.ids.host === ids.host : hosts[it.ids.host!]?.site === ids.site),
   );
 
 /** A fault that needs no repair has only a mark, unless it stops a host. */
@@ -100,7 +103,10 @@ const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
           repair === own.at(-1) &&
           site.length > 0 &&
           site.every(({ power }) => power.kind === 'booting');
-        const backAt = stopsHost ? (bootOf(fault, facts)?.at ?? (isOut ? world.now : undefined)) : undefined;
+        const backAt =
+          stopsHost || site
+            ? (bootOf(world, fault, facts)?.at ?? (isOut ? world.now : undefined))
+            : undefined;
         const onlineAt = repair && witnessBackAt(world, repair, facts);
         const to = active.has(fault.id)
           ? null

@@ -53,6 +53,10 @@ const resultsIn = (state: DatacenterState, present: Headline): Candidate[] => {
     const opening = outage ? sentences(outage.cause, recap(outage, state)) : '';
     return [{ importance: 'workLost', tone: 'warning', sentence: lost, opening, detail: '' }];
   }
+  // The warning that no vote is to spare stands before it, and says more.
+  const clusters = clusterHealthIn(state);
+  const isQuorumTold =
+    !outage?.wasStopped && clusters.length === 1 && clusters[0].up && clusters[0].survives === 0;
   const tone = present.tone === 'error' ? 'warning' : isFirstResult(state) ? 'good' : present.tone;
   return outage
     ? [
@@ -60,7 +64,7 @@ const resultsIn = (state: DatacenterState, present: Headline): Candidate[] => {
           importance: 'outage',
           tone,
           opening: outage.cause,
-          ...endedHeadline({ ...outage, cause: '' }, state),
+          ...endedHeadline({ ...outage, cause: '', ...(isQuorumTold && { quorum: '' }) }, state),
         },
       ]
     : [];
@@ -80,7 +84,7 @@ const ofPresent = (present: Headline, problems: readonly Trouble[], state: Datac
 /** Services that are only slow, or still recovering, lead if there is nothing else to tell. */
 const ofServices = (
   troubled: readonly TroubledService[],
-  present: Headline,
+  { present, problems }: { present: Headline; problems: readonly Trouble[] },
   state: DatacenterState,
 ): Candidate[] => {
   const worst = troubled.at(0);
@@ -99,7 +103,10 @@ const ofServices = (
       importance: isDown ? 'stillDown' : 'lostProtection',
       tone: 'warning',
       sentence: `${formatQuantity(count, 'service is', 'services are')} ${worst.state.toLowerCase()}.`,
-      detail: sentences(serviceSentence(worst), isCalm ? present.detail : present.sentence),
+      detail: sentences(
+        serviceSentence(worst),
+        isCalm ? present.detail : !(isOfServer && problems.length === 1) && present.sentence,
+      ),
     },
   ];
 };
@@ -142,7 +149,7 @@ export const leadingHeadline = (
   const present = headlineOf(state, outage, problems);
   const now = ofPresent(present, problems, state);
   if (now.importance === 'stillDown') return now;
-  const all = [now, ...resultsIn(state, present), ...ofServices(troubled, present, state)];
+  const all = [now, ...resultsIn(state, present), ...ofServices(troubled, { present, problems }, state)];
   const [lead] = worstFirst(all.map((it) => ({ ...it, size: Number(it.tone !== 'calm') })));
   if (!isResult(lead)) return lead;
   const warning = sentences(warningText(state, problems), briefPauseText(state));

@@ -219,8 +219,8 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
 
 function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
   const isFrozen = useDerived(frozenOnly) > 0;
-  const isAnyStopped = useDerived(hasStopped);
-  if (isFrozen && !isAnyStopped)
+  const isAnyDown = useDerived(missingCount) > 0;
+  if (isFrozen && !isAnyDown)
     return (
       <Figure name="Downtime cost" value="–" tone="zero">
         not counted while frozen

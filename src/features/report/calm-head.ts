@@ -49,11 +49,12 @@ const ofSurvived = (report: Report): Worst => {
       site && `At ${minuteOf(report, site.at)}, ${pastFaultText(site)}.`,
     );
   // One of several faults would seem to be the only one to repair.
-  if (risk && open?.isSite && openFaults.length > 1) return told(`, but ${risk.result}`, [risk]);
+  if (risk && ((risk.isOfPool && !nextLoss) || (open?.isSite && openFaults.length > 1)))
+    return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
   if (site && !open) return told(`, although ${pastFaultText(site)}`, [site]);
   // A host that is starting ends that risk by itself.
-  if (nextLoss?.why && !risk && (open || report.starting.length === 0))
+  if (nextLoss?.why && (!risk || risk.isOfPool) && (open || report.starting.length === 0))
     return told(`, but ${nextLoss.result}`, [nextLoss], `That is because ${nextLoss.why}.`);
   const dark = openFaults.filter(({ powerless }) => powerless);
   if (open?.powerless && dark.length > 1)
@@ -98,6 +99,7 @@ export const calmHead = (report: Report): Worst => {
   if (
     freeze &&
     openFaults.length === 0 &&
+    !report.nextLoss?.why &&
     freeze.count * freeze.ms > (planned ? planned.ms * planned.names.length : 0)
   )
     return {

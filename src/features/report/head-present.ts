@@ -53,7 +53,7 @@ const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
       !nextLoss?.why &&
       starting.length > 0 &&
       `${listed(starting)} ${is(starting)} still starting up`,
-    !about.includes(risk) && risk?.result,
+    !about.includes(risk) && !risk?.isOfPool && risk?.result,
     nextLoss &&
       !about.includes(nextLoss) &&
       (nextLoss.why ? `${nextLoss.why}, so ${nextLoss.result}` : nextLoss.result),

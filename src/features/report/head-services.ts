@@ -46,17 +46,14 @@ export const degradedText = ({ names, ms, isSum, cause }: NonNullable<Report['de
   );
 
 export const servicesNow = (report: Report, worst: Worst): Item[] => {
-  const { services, degraded, degradedNow, down, vms, frozen } = report;
+  const { services, degraded, degradedNow, down, vms, frozen, frozenServices } = report;
   const open = services.filter(({ isOpen }) => isOpen);
   const failed = open.filter(({ reconnects }) => !(reconnects && down + frozen.length === 0));
   // Beside other services that are down, their count would read as the total.
   const own = ownOutagesIn(report).filter(
     ({ about }) => about.isOpen && (worst.about.includes(about) || failed.every(({ cause }) => cause)),
   );
-  const missed = [
-    ...namesIn(failed.filter(({ cause }) => !cause || own.length === 0)),
-    ...report.frozenServices,
-  ];
+  const missed = namesIn(failed.filter(({ cause }) => !cause || own.length === 0));
   const reconnecting = namesIn(open.filter(({ reconnects }) => reconnects && frozen.length === 0));
   const cause = degraded?.isOpen && down === 0 && degraded.cause;
   const text = sentences(
@@ -64,6 +61,10 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
       report.withoutService + open.length + degradedNow.length + frozen.length === 0 &&
       'All services are available.',
     missed.length > 0 && `Users are ${own.length > 0 ? 'also ' : ''}without ${named(missed)}.`,
+    frozenServices.length > 0 &&
+      sentence(
+        `${named(frozenServices)} ${is(frozenServices)} ${missed.length > 0 ? 'not down, but ' : ''}waiting for the frozen machines`,
+      ),
     reconnecting.length > 0 &&
       `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
   );

@@ -2,7 +2,6 @@
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import {
   who,
-  countOf,
   minuteOf,
   frozenText,
   stoppedText,
@@ -64,12 +63,12 @@ const whyTexts = (harm: Harm, report: Report) => [
   harm.background,
   harm.causes.length === 1 &&
     report.frozenBefore &&
-    `${report.frozenBefore.count === 1 ? 'One machine' : countOf(report.frozenBefore.count, report.vms)} had already been frozen since ${minuteOf(report, report.frozenBefore.at)}, when ${report.frozenBefore.cause}.`,
+    `Just before, ${report.frozenBefore.cause}, which froze disk I/O${report.frozenBefore.ms === null ? '' : ` for ${formatDuration(report.frozenBefore.ms)}`}.`,
 ];
 
 const unreachableText = ({ unreachable, down }: Report): Text =>
   unreachable > 1 &&
-  `${unreachable === down ? 'The machines' : `Of the ${formatCount(down)} machines, ${formatCount(unreachable)}`} are running, but users cannot reach them over the network.`;
+  `${unreachable === down ? 'The machines' : `Of the ${formatCount(down)} machines, ${formatCount(unreachable)}`} are running, but users cannot reach them over the network.${unreachable < down ? ` The ${down - unreachable > 1 ? 'others are' : 'other one is'} down for another reason.` : ''}`;
 
 const withSetback = (
   harm: Harm,

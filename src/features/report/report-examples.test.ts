@@ -361,7 +361,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-node',
     [WITNESS_LOSS, REPAIR],
     2 * HOUR,
-    /came back online only 41 min/,
+    /stayed offline for another 41 min/,
   ],
   ['a repaired witness disk', 'two-node', [WITNESS_LOSS, REPAIR], 30 * MINUTE, /repaired, but still offline/],
   [

@@ -221,12 +221,14 @@ it('given a lost site after its failover, then the resynchronization follows its
 });
 
 it('given a restart among machines that wait for their array, then the unsaved work is laid on it', () => {
-  const { text } = pageOf(
+  const { report: told } = pageOf(
     'three-nodes',
     [ARRAY_LOSS, { at: 8 * MINUTE, name: 'restartHost', args: { host: 'host:2' } }, REPAIR],
     HOUR,
   );
-  expect(text.lead[0]).toMatch(/the restart of HVNODE02 began, and 4 machines lost unsaved work/);
+  expect(told.moments.find(({ at }) => at === 8 * MINUTE)!.note).toMatch(
+    /turned off 4 of the unavailable machines/,
+  );
 });
 
 it('given a lost host and a stopped domain controller, then the controller is repaired first', () => {

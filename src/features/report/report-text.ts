@@ -132,7 +132,7 @@ const costFigure = (
       caption: machines.some(
         ({ plannedMs, outages }) => 0 < plannedMs && plannedMs <= outages * LONGEST_PAUSE_MS,
       )
-        ? 'including migration pauses'
+        ? `${longestOutage || degraded || freeze ? 'including' : 'from'} migration pauses`
         : longestOutage
           ? 'while services were degraded'
           : 'in working time and sales',
@@ -141,7 +141,7 @@ const costFigure = (
   return {
     value,
     caption: isGrowing
-      ? `${hasPlanned ? 'with planned downtime;' : 'so far,'} ${rate}`
+      ? `${degraded?.cause ? 'with slowed services;' : hasPlanned ? 'with planned downtime;' : 'so far,'} ${rate}`
       : isShown
         ? hasPlanned
           ? 'including planned downtime'

@@ -54,9 +54,12 @@ const warningsOf = (report: Report): Remark[] => {
       (report.down + report.frozen.length === 0 && !report.nextLoss && faultOf(it) !== undefined) ||
         isNamedIn(down, faults.get(it.title) ?? -1),
     );
-  return report.unprotected
+  const all = report.unprotected
     .filter((it) => !isNamedIn(down, faultOf(it) ?? -1))
     .sort((a, b) => isRepeated(a) - isRepeated(b));
+  // While nothing is down, the head lists the open faults.
+  const isListed = report.down + report.frozen.length === 0 && faults.size <= 3;
+  return all.filter((it, i) => i === 0 || !isListed || faultOf(it) === undefined);
 };
 
 const fitted = (page: Page) => {
@@ -84,9 +87,9 @@ const fitted = (page: Page) => {
     return row?.splice(row.indexOf(aside!), 1);
   };
   // A short note only counts machines, as the lanes do. A long one explains something.
-  const dropNote = () => {
+  const dropNote = (isAny: boolean) => () => {
     const mark = marks
-      .filter(({ note }) => note)
+      .filter(({ note, isCause }) => note && (isAny || !isCause))
       .sort((a, b) => a.note.length - b.note.length)
       .at(0);
     return mark && Object.assign(mark, { note: '' });
@@ -95,8 +98,9 @@ const fitted = (page: Page) => {
   const cuts = [
     beyond(UNPROTECTED.least, unprotected),
     dropAside,
-    dropNote,
+    dropNote(false),
     beyond(1, unprotected),
+    dropNote(true),
     beyond(3, head.lead, -2),
     beyond(2, head.lead, -2),
     beyond(1, head.others),

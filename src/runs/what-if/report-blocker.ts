@@ -58,6 +58,14 @@ export const holdingText = (
 
   const { blocker } = finding.blocked;
   if (blocker.kind === 'deciding') return '';
+  // Votes explain nothing if the whole cluster was in the site that is lost.
+  const nodes = blocker.kind === 'clusterStopped' ? world.clusters[blocker.cluster].nodes : [];
+  if (
+    nodes.length > 0 &&
+    told.includes('siteLoss') &&
+    nodes.every((id) => world.hosts[world.nodes[id].host].power.kind === 'off')
+  )
+    return '';
   if (
     blocker.kind === 'noOwner' &&
     blocker.owners.length > 0 &&
@@ -187,6 +195,6 @@ export const holdingText = (
   return sentences(
     explainMachines({ ...finding.blocked, vms: alike, paused }, finding.diagnosis, words).reason,
     finding.kind === 'memory' && absent.length > 0 && `${absentText(absent, words)}.`,
-    arrays.length === 1 && `${words.nameOf(arrays[0])} is down too.`,
+    arrays.length === 1 && !told.includes('arrayDown') && `${words.nameOf(arrays[0])} is down too.`,
   );
 };

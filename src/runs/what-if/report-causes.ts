@@ -15,6 +15,7 @@ import { actionNoun } from '../../domain/outages/action-text.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { poolsIn } from '../../engine/hardware/pools.ts';
 import { rejoinOf } from '../../engine/answers/comebacks.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 32;
@@ -112,6 +113,9 @@ export const verdictOn = (
     it.kind === 'faultInjected' ||
     (it.kind === 'ordered' &&
       (it.id < root.id || actionNoun(it) !== undefined || recorded.flat().includes(it)));
+  // What came in the last moment has begun another outage.
+  const isInTime = ({ at }: Fact) =>
+    at <= root.at || outages.some((it) => at + LONGEST_PAUSE_MS < (it.to ?? Infinity));
   const effects = trial(outages, suspects, root) ?? asRecorded();
   // The reset of a machine has ended its outage, however little time that saved.
   const enders = new Set(
@@ -127,7 +131,7 @@ export const verdictOn = (
     )
       effects.push({ event, did: 'helped', vms: [event.ids.vm], isMajor: outages.length === 1 });
   const harmed = effects
-    .filter(({ did, event }) => did === 'harmed' && isBlamable(event))
+    .filter(({ did, event }) => did === 'harmed' && isBlamable(event) && isInTime(event))
     .map((it) => ({ ...it, isMajor: isCause(world, it, root, outages) }));
   const isOvertaken = harmed.some(({ event, isMajor }) => isMajor && Math.abs(event.at - root.at) < MINUTE);
   return {

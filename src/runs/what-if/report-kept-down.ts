@@ -92,7 +92,11 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
     plan?.steps.some(({ fault }) => fault && isInWay(world, fault, vm, host));
   const isObstructed = (vm: VmId, host: HostId) => {
     const obstacle = obstacleOn(world, world.vms[vm], host);
-    return obstacle && !(isRepaired && obstacle.kind === 'array');
+    return (
+      obstacle &&
+      !(down.length > 2 && obstacle.kind === 'memory') &&
+      !(isRepaired && obstacle.kind === 'array')
+    );
   };
   if (
     hosts.some(
@@ -107,11 +111,11 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
   const verb = down.every((vm) => world.vms[vm].phase.kind === 'paused') ? 'resume' : 'start';
   const isAtOnce = prepared.length + repairs.length + (plan?.steps.length ?? 0) === 0;
   const isRefused = (vm: VmId) => vmHost(world.vms[vm].phase) === null && !accepts(world, 'startVm', { vm });
-  if (isAtOnce && down.some(isRefused)) return '';
+  if (isAtOnce && down.every(isRefused)) return '';
   const which =
     down.length <= 3
       ? listed(down.map(nameIn(world)))
-      : `the ${formatCount(down.length)} ${down.every((vm) => world.vms[vm].phase.kind === 'saved') ? 'saved' : 'stopped'} machines`;
+      : `the ${formatCount(down.length)} ${down.every((vm) => ['saved', 'saving'].includes(world.vms[vm].phase.kind)) ? 'saved' : 'stopped'} machines`;
 
   return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.${verb === 'start' && off.length + repairs.length === 0 && !canAllStart(world, down, hosts, plan) ? ` ${down.length > 1 ? 'Some of them' : 'It'} will need another host first.` : ''}`;
 };

@@ -59,6 +59,6 @@ export const moveFor = (world: World, down: readonly VmId[]): { to: HostId; ms: 
 export const moveWayText = (world: World, down: readonly VmId[], { steps }: RecoveryPlan): string => {
   const move = steps.every(({ fault }) => fault?.kind === 'nicFailure') && moveFor(world, down);
   return move
-    ? `Or move ${down.length > 1 ? 'them' : 'it'} to ${nameIn(world)(move.to)}, which needs no repair and takes about ${aboutText(move.ms)}.`
+    ? `Or move ${down.length > 1 ? 'them' : 'it'} to ${nameIn(world)(move.to)} by quick migration, without a repair, in about ${aboutText(move.ms)}.`
     : '';
 };

@@ -215,7 +215,11 @@ const lossIn = (
   // Room in another site is of no use until the storage has failed over.
   const sites = (neededByVms ?? limit.hosts).map((host) => world.hosts[host].site);
   const { vms, ending, isMisplaced } = strandedBy(world, id, isOfVotes ? [] : (neededByVms ?? limit.hosts));
+  // The pause of the only host that is needed does not cause that need.
+  const isOwnPause = (it: Warning) =>
+    !neededByVms && (it.kind === 'paused' || it.kind === 'drainFailed') && it.host === limit.hosts[0];
   const told = warningsIn(world)
+    .filter((it) => !isOwnPause(it))
     .filter((it) => isOfVotes || !('host' in it) || sites.includes(world.hosts[it.host].site))
     .filter(
       (it) =>
@@ -325,7 +329,7 @@ const lossIn = (
           members!.some(
             (node) => !world.nodes[node].paused && !sites.includes(world.hosts[world.nodes[node].host].site),
           ) &&
-          'The other site would not take over automatically.',
+          `The other site would not take over automatically${members!.filter((node) => sites.includes(world.hosts[world.nodes[node].host].site)).length > 1 ? ' while this one has a running node' : ''}.`,
         carrier && `If ${carrier} fails, machines will stay down.`,
         // A node that is starting has no room yet.
         isMisplaced &&

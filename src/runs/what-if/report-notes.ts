@@ -3,7 +3,7 @@ import { chainOf, factOf, allFacts } from '../../engine/kernel/history.ts';
 import type { SideEffects } from './report-side-effects.ts';
 import type { FactId } from '../../domain/ids.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatDuration } from '../../format/format.ts';
 import { faultOf, WITNESS_LOSSES, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Counted } from './report-harms.ts';
@@ -72,29 +72,28 @@ const rejoinText = ({ world, facts }: Sources, event: Fact): string => {
 };
 
 /** Machines that were only cut off lose their memory through a later fault. */
-const crashText = (
-  { world: { history }, facts }: Sources,
-  event: Fact,
-  outages: readonly Counted[],
-): string => {
+const crashText = ({ world: { history } }: Sources, event: Fact, outages: readonly Counted[]): string => {
   const running = outages.filter(
     ({ from, to, because, memory }) =>
       memory === 'lost' &&
       from < event.at &&
       event.at < (to ?? Infinity) &&
-      ['vmWithoutLink', 'vmPausedCritical'].includes(factOf(history, because)?.kind ?? ''),
+      ['vmWithoutLink', 'vmPausedCritical', 'vmPausedWithoutStorage'].includes(
+        factOf(history, because)?.kind ?? '',
+      ),
   );
   if (running.length === 0) return '';
   const crashed = new Set(
-    facts.flatMap(({ id, kind, ids }) =>
-      (kind === 'vmDied' || kind === 'vmVolumeLost') && chainOf(history, id).at(0)?.id === event.id
+    allFacts(history).flatMap(({ id, kind, ids }) =>
+      ['vmDied', 'vmVolumeLost', 'vmTurnedOff', 'vmTerminated'].includes(kind) &&
+      chainOf(history, id).at(0)?.id === event.id
         ? ids.vm
         : [],
     ),
   );
   const { length } = running.filter(({ vm }) => crashed.has(vm));
   return length > 0
-    ? `That crashed ${formatQuantity(length, 'machine that was already unavailable', 'machines that were already unavailable')}.`
+    ? `That ${faultOf(event) ? 'crashed' : 'turned off'} ${formatCount(length)} of the unavailable machines, which lost unsaved work.`
     : '';
 };
 

@@ -12,7 +12,7 @@ import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { diagnose, frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
-import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
+import type { RecoveryPlan, PlanStep } from '../../domain/outages/recovery-plan.ts';
 import { replicaWayIn, siteWayIn, blockedWayText } from '../../engine/answers/recovery/other-site.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -28,6 +28,7 @@ import { Rehearsal } from '../../engine/answers/recovery/rehearsal.ts';
 import { moveWayText } from './report-moves.ts';
 import { vmHost } from '../../domain/machines/vm-status.ts';
 import { vmsOf } from '../../engine/cluster/resources/resource.ts';
+import { same } from '../../domain/same.ts';
 
 const MOST_STEPS = 5;
 /** A step only counts more machines than this. */
@@ -83,6 +84,19 @@ const reworded = (
   )
     return { ...stage, text: `${stage.text}, which starts ${moved.length > 1 ? 'them' : 'it'}` };
   const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
+  const before = steps.slice(0, steps.indexOf(stage.steps[0] as PlanStep)).slice(-names.length);
+  const areMoved =
+    before.length > 0 &&
+    same(
+      before.flatMap((it) => (it.name === 'moveGroup' ? vmsOf(world, it.args.group) : [])).map(nameIn(world)),
+      names,
+    );
+  if (names.length > 1 && areMoved) return { ...stage, text: 'Start them' };
+  if (names.length > NAMED_IN_STEP && starts.length === all && names.length < all)
+    return {
+      ...stage,
+      text: `Start ${stage.steps.at(-1) === steps.findLast(({ name }) => name === 'startVm') ? 'the other ' : ''}${formatCount(names.length)} machines`,
+    };
   return names.length > NAMED_IN_STEP && names.length < all
     ? { ...stage, text: `Start ${listed(names, MOST_STARTS)}` }
     : stage;
@@ -291,7 +305,7 @@ export const outlookFor = (
   const ofKept =
     kept.length > 0 &&
     ((!plan.isFailingOver && kept.every((vm) => !failed.includes(vm)) && keptText(world, kept, plan)) ||
-      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and will not start automatically.`);
+      `${listed(kept.map(nameIn(world)), 3)} ${kept.length > 1 ? 'were' : 'was'} stopped on purpose, and must be started afterward.`);
 
   const backAt = plan.firstBackAt ?? (plan.servedAt > plan.at ? plan.servedAt : plan.backAt);
   const within = `within ${aboutText(backAt - plan.at)}`;
@@ -311,7 +325,9 @@ export const outlookFor = (
     };
   const spares =
     plan.spared.length > 0
-      ? `keep ${formatQuantity(plan.spared.length, 'more machine')} from going down`
+      ? workGoesOn && plan.spared.every((vm) => frozen.has(vm))
+        ? 'keep the frozen machines from failing'
+        : `keep ${formatQuantity(plan.spared.length, 'more machine')} from going down`
       : '';
   const starts = plan.steps.filter(({ name }) => name === 'startVm').length;
   const startsSome =
@@ -338,7 +354,7 @@ export const outlookFor = (
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !workGoesOn ? `${more} All of them` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? 'The machine' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
+      `${more && !workGoesOn ? `${more} All machines` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? (spares ? who : 'The machine') : hasRest && down.length === 2 ? 'Both machines' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
       moveWayText(world, back, plan),
       deadlineText(world, plan),
       workGoesOn && more,

@@ -62,21 +62,24 @@ const crowdedHosts = ({ hosts, vms }: World): Host[] =>
     return isCrowded && own.some((it) => it !== busy[0] && it.site === busy[0].site) ? busy : [];
   });
 
-/** The moves that use a node again which the history has emptied. Nothing may be wrong with it, or beyond single hosts. */
+const OF_WITNESS: ReadonlySet<string> = new Set(['witnessFailed', 'witnessDiskFail', 'witnessShareDown']);
+
+/** The moves that use a node again which the history has emptied. Nothing may be wrong with it, or beyond single hosts and the witness. */
 export const rebalancing = (world: World): string[] => {
   const troubles = [...warningsIn(world), ...Object.values(world.faults).map(({ fault }) => fault)];
   const hosts = Object.values(world.hosts);
   const left = new Set([
     ...allFacts(world.history).flatMap(({ kind, ids }) => (kind === 'vmDied' ? ids.host : [])),
+    ...absencesIn(world, allFacts(world.history)).map(({ host }) => host),
     ...Object.values(world.migrations).map(({ from }) => from),
   ]);
   const full = crowdedHosts(world);
   const empty = hosts.filter(
-    ({ id, cluster, site, vms }) =>
+    ({ id, cluster, site }) =>
       cluster &&
-      vms.length === 0 &&
+      Object.values(world.vms).every(({ lastHost }) => lastHost !== id) &&
       !world.clusters[cluster].updateRun &&
-      troubles.every((it) => 'host' in it && it.host !== id) &&
+      troubles.every((it) => ('host' in it ? it.host !== id : OF_WITNESS.has(it.kind))) &&
       (left.has(id) ? hosts : full).some(
         (it) => it.cluster === cluster && it.site === site && it.vms.length > 2,
       ),
@@ -114,7 +117,8 @@ export const evicted = (world: World): Remark[] =>
 /** Whether a host in maintenance mode was also paused for another reason. */
 export const staysPaused = (world: World, host: HostId): boolean => {
   const { node, maintenance } = world.hosts[host];
-  if (!node || !maintenance || !world.nodes[node].paused) return false;
+  if (!node || !maintenance || !world.nodes[node].paused || world.nodes[node].phase.kind !== 'active')
+    return false;
   const copy = withSeed(world, world.seed);
   const { ok } = copy.order('stopMaintenanceMode', { host });
   copy.runUntil(world.now + MINUTE);

@@ -64,7 +64,7 @@ const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): strin
   return host &&
     TAKES_DOWN.some((it) => jobLabel(it) === chain[0].data!.command) &&
     (world.hosts[host].cluster ?? chain[0].ids.cluster)
-    ? `${nameIn(world)(host)} was not empty, so the machines on it had to be stopped.`
+    ? `${nameIn(world)(host)} was not empty, so its machines were saved or shut down.`
     : '';
 };
 
@@ -133,7 +133,10 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
       ({ because, kind, state }) => because === chain[0].id && kind === 'failOverSite' && state === 'failed',
     );
   const isParked = outages.every(
-    ({ vm, to }) => to === null && world.vms[vm].phase.kind === 'saved' && world.vms[vm].migration === null,
+    ({ vm, to }) =>
+      to === null &&
+      ['saved', 'saving'].includes(world.vms[vm].phase.kind) &&
+      world.vms[vm].migration === null,
   );
   return {
     event: eventOf(world, outages[0]),

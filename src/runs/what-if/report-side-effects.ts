@@ -12,13 +12,15 @@ import type { VmOutage } from './replay.ts';
 import { troubledClusters, hasTwoClusters } from '../../engine/answers/diagnosis/clusters.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
-import { chainOf } from '../../engine/kernel/history.ts';
+import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import type { ClusterId, FactId } from '../../domain/ids.ts';
 import { LastCopies } from './report-last-copies.ts';
 import { clusterOfFact, isWitnessBack } from '../../engine/answers/comebacks.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { lacksStorage } from './report-weakened.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { lacksDirectory } from './report-next-loss.ts';
 
 const hasOtherPaths = (world: World, fault: Fact): boolean => {
   const own = warningsIn(world).flatMap((it) =>
@@ -45,7 +47,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
       return ifEmpty();
     case 'storagePathLoss':
       return warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === host && it.up > 0)
-        ? `Another path remained${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? ', so I/O only paused briefly' : ''}`
+        ? `Another path remained${!ifEmpty() && Object.values(world.faults).some(({ because, fault }) => because === fact.id && fault.kind === 'storagePathLoss' && fault.path === 'active') ? '; switching to it pauses I/O briefly' : ''}`
         : '';
     case 'lunLost':
       if (
@@ -178,6 +180,7 @@ export class SideEffects {
       this.#notes.set(fault, whyHarmless(this.#world, fault));
       this.#circumstances.set(fault, heldAll(this.#world, fault));
     }
+    if (facts.length > 0) this.#noteKeptOut();
     this.#force = facts.find(({ data }) => data?.command === jobLabel('forceQuorum')) ?? this.#force;
     if (this.#force && hasTwoClusters(this.#world))
       this.#circumstances.set(this.#force, 'That started a second cluster beside the one with quorum.');
@@ -199,6 +202,17 @@ export class SideEffects {
     const count = frozenIn(this.#world).size;
     if (open && count === 0) open.ms = now - open.from;
     if (!open && count > 0) this.#freezes.push({ fault: last, from: now, count, ms: null });
+  }
+
+  /** The loss of a domain controller would seem harmless to a cluster whose node had to wait for it. */
+  #noteKeptOut(): void {
+    const world = this.#world;
+    const loss = Object.values(world.faults).findLast(({ fault }) => fault.kind === 'dcDown');
+    const event = loss && factOf(world.history, loss.because);
+    if (!event || this.#circumstances.get(event)) return;
+    const node = warningsIn(world).find(lacksDirectory);
+    if (node)
+      this.#circumstances.set(event, `Without it, ${nameIn(world)(node.host)} could not rejoin the cluster.`);
   }
 
   /** Sentences on one event, or nothing. */
@@ -240,9 +254,7 @@ export class SideEffects {
         ({ fault, from, ms }) =>
           fault.id < event.id && from < event.at && event.at <= from + (ms ?? Infinity),
       );
-    return found
-      ? { count: found.count, at: found.from, cause: causeOf([found.fault], titleIn(this.#world))!.text }
-      : null;
+    return found ? { ms: found.ms, cause: causeOf([found.fault], titleIn(this.#world))!.text } : null;
   }
 
   worstFreeze(failures: readonly VmOutage[]): Report['freeze'] {

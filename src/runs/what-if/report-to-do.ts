@@ -4,7 +4,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { repairText, actionText } from '../../domain/diagnosis/plan-text.ts';
 import type { WarningAction } from '../../domain/diagnosis/warnings.ts';
 import { urgencyAmong, isOfSite } from '../../engine/answers/recovery/plays.ts';
-import { clauses, lowered, namesOf, sentences } from '../../domain/diagnosis/wording.ts';
+import { clauses, lowered, namesOf, sentences, machinesText } from '../../domain/diagnosis/wording.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
@@ -14,20 +14,17 @@ import { MINUTE } from '../../domain/units.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
-import type { Fault, FaultKind } from '../../domain/faults.ts';
-import { faultOf, causesClause } from '../../domain/outages/outage-cause.ts';
+import type { Fault } from '../../domain/faults.ts';
 import { PASSING } from './report-next-loss.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { isAwayFromHome } from '../../domain/replication/replication.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { lostPathsOf } from './report-faults.ts';
 import { rebalancing, staysPaused } from './report-placement.ts';
-import { titleIn } from '../../engine/answers/titles.ts';
 
 const MOST_TASKS = 6;
+const FOR_QUORUM = ' so that its site keeps quorum if the link is cut';
+const SPARE_THE_POOL = 'Take no other server down until the pool has repaired its data';
 
 /** The other actions of warnings give up data, or are a choice. */
 const ROUTINE: ReadonlySet<WarningAction['name']> = new Set([
@@ -77,67 +74,18 @@ const staysOff = (world: World, host: HostId): boolean => {
   return hostAbsence(copy.world, host) === 'shutDown';
 };
 
-/** The end of these faults does not end their cause. */
-const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
-  'blueScreen',
-  'guestBugcheck',
-  'clusterServiceKill',
-  'appCrash',
-  'guestHang',
-  'sitePowerLoss',
-  'arrayDown',
-  'siteLoss',
-  'lunLost',
-  'partition',
-  'hostStorageLoss',
-  'networkDown',
-  'siteLinkLoss',
-]);
-
-const investigations = (world: World): string[] => {
-  const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const ended = allFacts(world.history).filter((it) => UNEXPLAINED.has(faultOf(it)) && !active.has(it.id));
-  const texts = Array.from(Map.groupBy(ended, (it) => causeOf([it], nameIn(world))!.one[1]).values(), (own) =>
-    causesClause(
-      own.map((it) => [it]),
-      own[0].ids.lun ? titleIn(world) : nameIn(world),
-    ),
-  );
-  const cuts = Map.groupBy(
-    allFacts(world.history).filter((it) => faultOf(it) === 'nodePowerLoss'),
-    ({ ids }) => ids.host!,
-  );
-  for (const [host, { length }] of cuts)
-    if (length > 1)
-      texts.push(`${nameIn(world)(host)} lost power ${length > 2 ? `${length} times` : 'twice'}`);
-  const once = [...cuts].flatMap(([host, own]) => (own.length === 1 && !active.has(own[0].id) ? host : []));
-  if (once.length > 0) texts.push(`${namesOf(once, wordsIn(world))} lost power`);
-  if (texts.length === 0) return [];
-  return [
-    texts.length > 2
-      ? 'Find the causes of the failures in the timeline'
-      : `Find out why ${texts.join(', and why ')}`,
-  ];
-};
-
 /** The witness can be on the wrong side once a lost node is back, which no warning says until then. */
-const laterMoves = (world: World): string[] =>
-  Object.keys(world.siteLinks).length === 0
-    ? []
-    : atOnce(withProtection(world, atOnce(planRecovery(world)))).protection.steps.flatMap((step) =>
-        step.name === 'moveGroup' &&
-        Object.values(world.clusters).some(({ coreGroup }) => coreGroup === step.args.group)
-          ? `${actionText(step, wordsIn(world))} once everything works again`
-          : [],
-      );
-
-const awayText = ({ arrays, sites }: World): string => {
-  const away = Object.values(arrays).find(
-    ({ replication, site }) => replication && isAwayFromHome(replication, sites[site!]?.failover),
+const laterMoves = (world: World): string[] => {
+  if (Object.keys(world.siteLinks).length === 0) return [];
+  const copy = withSeed(world, world.seed);
+  for (const it of warningsIn(world)) if (it.kind === 'shutDown') copy.order('startHost', { host: it.host });
+  const { steps } = atOnce(withProtection(copy.world, atOnce(planRecovery(copy.world)))).protection;
+  return steps.flatMap((step) =>
+    step.name === 'moveGroup' &&
+    Object.values(world.clusters).some(({ coreGroup }) => coreGroup === step.args.group)
+      ? `Then ${lowered(actionText(step, wordsIn(world)))}${FOR_QUORUM}`
+      : [],
   );
-  return away
-    ? `The machines stay in ${sites[away.site!].name} until a planned failback, which needs downtime.`
-    : '';
 };
 
 /** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What hosts need in order to start comes first, then what needs no repair, and what `recovery` has is left out. */
@@ -202,8 +150,14 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       isMinor ||
       repairs.length > 0 ||
       faults.some((it) => (!('host' in it) ? isOfSite(it) : it.host === host));
+    if (
+      action.name === 'bringWitnessOnline' &&
+      Object.keys(world.clusters).length === 1 &&
+      repairs.length > 0
+    )
+      return { text: 'Bring the witness online', waits };
     return {
-      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : warning.kind === 'witnessAway' ? ' so that its site keeps quorum if the link is cut' : warning.kind === 'paused' && warning.now === 'away' ? ' once it is back' : ''}`,
+      text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : warning.kind === 'witnessAway' ? FOR_QUORUM : warning.kind === 'paused' && warning.now === 'away' ? ' once it is back' : ''}`,
       waits,
     };
   });
@@ -212,6 +166,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       ? it
       : [],
   );
+  const staleVms = stale.flatMap(({ vms }) => vms);
   const canResync = stale.every(
     ({ vms, ready, repairs }) => repairs.length === 0 && ready.length === vms.length,
   );
@@ -253,7 +208,11 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
         comesFirst(world, it) && !faults.some(isOfSite) ? repairText(it, words) : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
-      ...(stale.length > 0 && canResync ? ['Resynchronize the replicas'] : []),
+      ...(stale.length > 0 && canResync
+        ? [
+            `Resynchronize the ${staleVms.length > 1 ? 'replicas' : 'replica'} of ${machinesText(staleVms, words)}`,
+          ]
+        : []),
       ...urgent.map(taskFor),
       ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
       ...warnings.flatMap((it) =>
@@ -284,7 +243,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
         : []),
 
       ...(plan || warnings.some(({ kind }) => kind === 'witnessAway') ? [] : laterMoves(world)),
-      ...(plan ? [] : rebalancing(world)),
+      ...(plan || Object.values(world.vms).some(({ outage }) => outage) ? [] : rebalancing(world)),
 
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
     ]),
@@ -301,14 +260,8 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       (recovery
         ? `${hasSteps ? 'Also' : 'Still'} to do: ${text}.`
         : `${text[0].toUpperCase()}${text.slice(1)}.`),
-    ...[
-      ...(warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy')
-        ? ['Take no other server down until the pool has repaired its data']
-        : []),
-      ...(plan?.steps.length ? [] : investigations(world)),
-    ]
-      .filter(isLeft)
-      .map((it) => `${it}.`),
-    !plan && awayText(world),
+    warnings.some((it) => it.kind === 'pool' && it.why === 'lastCopy') &&
+      isLeft(SPARE_THE_POOL) &&
+      `${SPARE_THE_POOL}.`,
   );
 };

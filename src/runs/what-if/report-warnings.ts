@@ -224,6 +224,7 @@ export const unprotectedIn = (
       ? Number.MAX_SAFE_INTEGER
       : (byRoot.get(id)?.length ?? 0) +
         (openRoots.has(id) ? failures.length : 0) +
+        (world.networks[ids.network!]?.purpose === 'guest' ? 0.1 : 0) +
         (['arrayDown', 'siteLoss', 'controllerFailover', 'nodePowerLoss'].includes(String(data?.kind))
           ? 0.25
           : 0) +
@@ -326,6 +327,17 @@ export const unprotectedIn = (
     ...Object.values(world.arrays).flatMap(({ name, replication, down }) =>
       !down && replication?.interrupted && !faults.some(({ fault }) => fault.kind === 'siteLinkLoss')
         ? riskLine(`${name} cannot replicate to ${words.nameOf(replication.to)}`)
+        : [],
+    ),
+    ...ofCopies.flatMap((it) =>
+      it.kind === 'pool' && it.why === 'degraded'
+        ? linesOf([it], true).map((line) => ({
+            ...line,
+            risk: {
+              result: `${line.risk!.result} without the copies on ${namesOf(it.hosts, words)}`,
+              isOfPool: true as const,
+            },
+          }))
         : [],
     ),
     ...linesOf(ofCopies),

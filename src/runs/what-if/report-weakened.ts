@@ -15,6 +15,7 @@ import { jobLabel } from '../../domain/actions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';
+import { bootOf } from '../../engine/answers/chronicle-lanes.ts';
 
 /** A part, and its state. "were" can replace a leading "was". */
 export type Weakness = { event: Fact; name: string; state: string };
@@ -36,6 +37,9 @@ const UNTIL_REPAIR: Partial<Record<FaultKind, [of: keyof Fact['ids'], state: str
   dcDown: ['server', 'was not working as a domain controller'],
 };
 
+const hasHosts = ({ hosts }: World, { ids }: Fact): boolean =>
+  Boolean(ids.host) || Object.values(hosts).some(({ site }) => site === ids.site);
+
 const ofFault = (world: World, event: Fact, root: Fact, facts: readonly Fact[]): Weakness[] => {
   const [kind, nameOf, repair] = [faultOf(event)!, titleIn(world), repairBefore([], event, facts)];
   const isRepaired = repair !== undefined && repair.id < root.id;
@@ -47,21 +51,18 @@ const ofFault = (world: World, event: Fact, root: Fact, facts: readonly Fact[]):
     return (rejoinOf(world, event, facts)?.id ?? Infinity) < root.id
       ? []
       : [{ event, name: nameOf(event.ids.host!), state: 'had not rejoined the cluster' }];
-  if (kind === 'blueScreen' || (kind === 'nodePowerLoss' && isRepaired)) {
-    const hasBooted = facts.some(
-      (it) =>
-        event.id < it.id &&
-        it.id < root.id &&
-        it.ids.host === event.ids.host &&
-        (it.kind === 'hostBooted' || it.kind === 'hostStarted'),
-    );
+  if (kind === 'blueScreen' || ((kind === 'nodePowerLoss' || kind === 'siteLoss') && isRepaired)) {
+    const hasBooted = (bootOf(world, event, facts)?.id ?? (hasHosts(world, event) ? Infinity : 0)) < root.id;
     return hasBooted
       ? []
       : [
           {
             event,
-            name: nameOf(event.ids.host!),
-            state: `was still booting after a ${kind === 'blueScreen' ? 'crash' : 'power loss'}`,
+            name: nameOf(event.ids.host ?? event.ids.site!),
+            state:
+              kind === 'siteLoss'
+                ? 'was still starting up after its own failure'
+                : `was still booting after a ${kind === 'blueScreen' ? 'crash' : 'power loss'}`,
           },
         ];
   }

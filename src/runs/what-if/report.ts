@@ -47,6 +47,7 @@ import { toDoIn } from './report-to-do.ts';
 import { isUnplugged } from '../../engine/hyperv/virtual-machine.ts';
 import { stopsIn } from './report-stops.ts';
 import { trialsOf } from './report-trials.ts';
+import { followUpsIn } from './report-follow-ups.ts';
 
 const LONGEST_EXPLAINED = 16;
 
@@ -278,10 +279,12 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     delay,
     needsOnlyStarts,
     // Planned downtime can wait while data are down to their last copy.
-    outlook:
-      risks.risk?.isGrave && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
-        ? sentences(toDoIn(world), recovery)
-        : sentences(recovery, toDoIn(world, recovery, plan), alternative),
+    outlook: sentences(
+      ...(risks.risk?.isGrave && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
+        ? [toDoIn(world), recovery]
+        : [recovery, toDoIn(world, recovery, plan), alternative]),
+      followUpsIn(world, plan),
+    ),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     ...failedJobIn(run),

@@ -3,7 +3,7 @@ import { formatMB } from '../../format/format.ts';
 import { isTrouble, type Blocked } from '../diagnosis.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
-import { lossText } from '../replication/loss.ts';
+import { lossText, losesAnything } from '../replication/loss.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
 import type {
@@ -448,7 +448,7 @@ const protectionText = (plan: WholePlan, words: Words): string => {
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
     isRestored &&
-      `${endsWithReplicas ? 'The health of all replicas will read Normal' : protection.isAway ? (hasSteps ? 'The plan will be complete' : 'The recovery will be complete') : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}.`,
+      `${endsWithReplicas ? 'The health of all replicas will read Normal' : protection.isAway || protection.isStandalone ? (hasSteps ? 'The plan will be complete' : 'The recovery will be complete') : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(
@@ -466,7 +466,7 @@ const protectionText = (plan: WholePlan, words: Words): string => {
 };
 
 export const siteWayText = (way: SiteWay, at: SimMs, words: Words): string =>
-  `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way)}.`;
+  `A ${way.forced ? 'forced' : 'planned'} site failover to ${words.nameOf(way.to)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${losesAnything(way) ? lossText(way) : 'no saved work'}.`;
 
 export const replicaWayText = (way: ReplicaWay, at: SimMs, words: Words): string =>
   `A failover to ${otherCopiesName(way.back, way.former)} ${way.isQuicker ? 'is quicker than the plan' : 'needs no repair'}: it would bring back ${machinesText(way.back, words)} within ${aboutText(way.backAt - at)}, and lose ${lossText(way, way.back.length)}.${way.former ? ` ${ENDS_REPLICATION}` : ''}${way.connect ? ` It includes connecting the network adapters of ${replicaName(way.connect, words)}.` : ''}${way.turnOff.length > 0 ? ' It first turns off what is paused, which loses all data in memory.' : ''}`;

@@ -111,6 +111,8 @@ export type Protection = {
   endsWithReplicas: boolean;
   /** The machines run in the other site, which may have less to spare although it has no warning. */
   isAway?: boolean;
+  /** All warnings are about hosts outside of any cluster, which have no protection to restore. */
+  isStandalone?: boolean;
   /** The virtual machines that are unavailable for a while although they are back by then, as in a failback. */
   disturbed: VmId[];
   /** Its steps also bring virtual machines back sooner, or keep them up. */

@@ -71,6 +71,8 @@ export type Harm = Weighed &
     restarter?: string | undefined;
     /** All were down for the same time. */
     isEven?: boolean;
+    /** Some went down more than once. */
+    isRepeated?: boolean;
     /** The repair, failover or start of the cluster that ended it. */
     repair?: Pick<Moment, 'at' | 'text'> | undefined;
     /** The other faults and actions that hit its machines while they were down, with a clause for each. */

@@ -117,6 +117,8 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
     chainOf(world.history, cause).some(({ ids: it }) => it.migration && it.vm === reason.ids.vm)
   )
     return `The backup of ${nameOf(reason.ids.vm!)} failed, because the machine was moved to another host`;
+  if (reason?.kind === 'backupFailed' && root.kind === 'ordered' && !root.ids.vm && actionNoun(root))
+    return `The backup of ${nameOf(reason.ids.vm!)} was ended by ${actionNoun(root)}`;
   // The event names every machine that stayed.
   if (reason && EMPTIES.has(reason.kind) && String(reason.data!.reason).length > LONGEST_REASON)
     return factSentence(

@@ -40,6 +40,7 @@ import {
   frozenText,
   plannedText,
   sentenceOf,
+  briefPauseText,
 } from './headline-parts.ts';
 import type { Outage } from '../outages/outage.ts';
 import { causesAt, lastBlows, repairedText, triggersOf } from './trigger.ts';
@@ -106,7 +107,7 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
             others.flatMap(({ told }) => told?.vms ?? []),
             words,
           )
-    } ${verbsFor(untold, {}).is} down for another reason.`;
+    } ${untold > 1 ? 'need' : 'needs'} more than that.`;
   return {
     text: sentences(first.reason, first.next, rest || (isPartial && more)),
     told: [first],
@@ -247,7 +248,7 @@ export const blockedLines = (outage: Outage | null, state: DatacenterState): Lin
     !isDoomed && told.every(({ next }) => next !== warning) && warning,
     restarting.length > 0 && warning === '' && restartingText(restarting, hasTrigger, state),
     needsNodes && !isDoomed && alsoAbsent(triggers, state),
-    frozenText(state, told),
+    frozenText(state, told) || briefPauseText(state),
     plannedText(down, !isNamed && !isPart, state),
   );
   return { sentence: fits ? both : effect, detail, reasons: told };

@@ -48,7 +48,7 @@ export const briefly = ({ name, text, gist = text, claim }: Trouble): string =>
 /** Those that count as available although their I/O waits. */
 export const briefPauseText = (state: DatacenterState): string => {
   const count = briefPausesIn(state);
-  return count > 0 ? `Disk I/O is paused on ${formatQuantity(count, 'running machine')}.` : '';
+  return count > 0 ? `Disk I/O is briefly paused on ${formatQuantity(count, 'running machine')}.` : '';
 };
 
 const OUT_OF_REACH = 'hosts cannot reach their disks.';

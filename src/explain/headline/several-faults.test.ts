@@ -7,7 +7,7 @@ it('given a host that switches its storage path, then the paused I/O of its mach
   lab.inject({ kind: 'storagePathLoss', host: 'host:2', path: 'active' });
   lab.after(1);
   const { length } = lab.engine.world.hosts['host:2'].vms;
-  expect(lab.headline().detail).toContain(`Disk I/O is paused on ${length} running machines.`);
+  expect(lab.headline().detail).toContain(`Disk I/O is briefly paused on ${length} running machines.`);
   lab.after(2 * MINUTE);
   expect(lab.headline().detail).not.toContain('paused');
 });
@@ -21,7 +21,7 @@ it('given the loss of a node beside paused I/O, then the headline does not say t
   lab.inject({ kind: 'nodePowerLoss', host });
   lab.after(5 * SECOND);
   expect(lab.headline().sentence).toMatch(/lost power\. No virtual machine went down\.$/);
-  expect(lab.headline().detail).toContain('Disk I/O is paused on ');
+  expect(lab.headline().detail).toContain('Disk I/O is briefly paused on ');
 });
 
 it('given an outage of the array after that of a node, then the last machines to restart do not blame the node for all', () => {

@@ -30,16 +30,16 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isD
       'OnlinePending',
   );
   const hosts = needed ?? neededByVms ?? limit?.hosts ?? [];
-  // "VMs need" an empty host would read as a mistake. A paused node cannot take over its volumes.
+  // "VMs need" an empty host would read as a mistake, and several hosts do not fit.
   const paused = useDatacenter(
     ({ tables }) =>
-      hosts.every((id) => tables.hosts.get(id)?.vms.length === 0) &&
+      (hosts.length > 1 || tables.hosts.get(hosts[0])?.vms.length === 0) &&
       [...tables.nodes.values()].find((it) => it.cluster === cluster.id && it.paused)?.host,
   );
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (awaits) return `until ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
   if (nodes !== 0 && cluster.votes === cluster.need && hasWitnessComing) return 'once the witness is online';
-  if (stopped) return `with ${stopped} machines stopped`;
+  if (stopped) return `while ${stopped} VMs stay stopped`;
   if (limit === null) return 'or more';
   if (nodes !== 0 && limit.keepsQuorum) return `losing ${limit.hosts.length} leaves machines down`;
   if (nodes !== 0) return cluster.members < cluster.nodes && <>limited by {quorum}</>;

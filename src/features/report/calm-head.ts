@@ -12,6 +12,7 @@ import {
   type Worst,
   BRIEF_MS,
   minuteOf,
+  LONGEST_HEADLINE,
 } from './head-phrases.ts';
 import { serviceOutageText, longerServiceText } from './head-services.ts';
 import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
@@ -19,9 +20,17 @@ import { listed } from '../../domain/text/listed.ts';
 
 export const plannedHead = (report: Report): Worst => {
   const planned = report.planned!;
+  const [text, open] = [`${plannedText(planned, report.vms)}.`, report.openFaults.at(0)];
+  // The headline must not sound like routine while something is broken.
+  const also =
+    open &&
+    !open.isSite &&
+    !open.isOfNextLoss &&
+    `${text} Also, ${open.state}.`.length < LONGEST_HEADLINE &&
+    open;
   return {
-    about: [planned],
-    headline: `${plannedText(planned, report.vms)}.`,
+    about: [planned, also],
+    headline: sentences(text, also && `Also, ${also.state}.`),
     lead: [
       planned.held || planned.why,
       report.delay?.isPlanned && delayText(report),
@@ -34,7 +43,9 @@ export const plannedHead = (report: Report): Worst => {
 const ofSurvived = (report: Report): Worst => {
   const { pastFaults, planned, freeze, services, openFaults, risk, nextLoss, machines } = report;
   const none =
-    (planned ?? freeze) || services.length > 0 ? 'No virtual machine failed' : 'No machine had an outage';
+    (planned ?? freeze ?? report.stopped) || services.length > 0
+      ? 'No virtual machine failed'
+      : 'No machine had an outage';
   const told = (rest: string, about: readonly unknown[], ...lead: Text[]): Worst => ({
     about,
     headline: `${none}${rest}.`,

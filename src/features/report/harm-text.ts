@@ -28,7 +28,7 @@ export const harmText = (harm: Harm, all?: number): string => {
       ? `${subject} lost ${ms > 0 ? `${lossText({ workLostMs: ms }, names.length)} and ` : ''}${formatQuantity(missingDisks.length, 'whole disk')}`
       : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
 
-  return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${after}`;
+  return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${harm.isRepeated ? ' at a time' : ''}${after}`;
 };
 
 export const earlyText = ({ early }: Harm): Text =>
@@ -96,6 +96,7 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
       report.unreachable < down.length &&
       tangle.parts.length > 0 && { parts: tangle.parts }),
     isAutomatic: tangle.isAutomatic,
+    isRepeated: tangle.repeated > 0,
     repair: tangle.repair,
   };
 };

@@ -16,7 +16,7 @@ import {
 import { firstSentence, sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import { degradedText, ownOutagesIn, longerServiceText } from './head-services.ts';
 import { harmText, earlyText } from './harm-text.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
 
 const MOST_FAULTS = 2;
 /** Beside a failure, a harmless fault is told only if it lasted longer. */
@@ -25,7 +25,11 @@ const LONG_MS = 10 * MINUTE;
 const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
   const { names, cause, setbacks, at, size, causes } = harm;
   const blow = cause && names.length > 1 && setbacks?.find(({ isOfLongest }) => isOfLongest);
-  const text = `${harmText(harm, names.length === report.vms ? report.vms : 0)}${blow ? `, and then ${blow.text}` : ''} (from ${minuteOf(report, at)}).`;
+  // With the same count, they would be taken for the machines of the headline.
+  const first = worst.harm?.names ?? report.stopped?.names ?? [];
+  const areOthers =
+    names.length > 1 && names.length === first.length && names.every((it) => !first.includes(it));
+  const text = `${areOthers ? 'Another ' : ''}${harmText(harm, names.length === report.vms ? report.vms : 0)}${blow ? `, and then ${blow.text}` : ''} (from ${minuteOf(report, at)}).`;
   // A far larger outage shares the headline with what is still down, or with that of one machine.
   const isLarger = worst.harm
     ? worst.harm.isOpen
@@ -71,8 +75,10 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
         it.text !== freeze?.cause,
     )
     .sort((a, b) => Number(b.isSite) - Number(a.isSite));
+  const isSmall = ({ names, size }: Harm) =>
+    planned !== null && names.length === 1 && 2 * size < planned.ms * planned.names.length;
   return [
-    ...harms.flatMap((it) => ofHarm(it, report, worst)),
+    ...harms.flatMap((it) => (isSmall(it) ? [] : ofHarm(it, report, worst))),
     {
       about: planned,
       // One stopped machine must not hide the work that interrupted many.
@@ -93,6 +99,7 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
           worst.isCalm && longerServiceText(report, { at: planned.from, ms: planned.ms }),
         ),
     },
+    ...harms.filter(isSmall).flatMap((it) => ofHarm(it, report, worst)),
     ...ownOutagesIn(report)
       .filter(({ about }) => !about.isOpen)
       .slice(0, 1),
@@ -107,7 +114,7 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     {
       about: freeze,
       isAside: true,
-      text: freeze && `${freezeText(freeze)} (at ${minuteOf(report, freeze.at)}).`,
+      text: freeze && freeze.ms > 10 * SECOND && `${freezeText(freeze)} (at ${minuteOf(report, freeze.at)}).`,
     },
     { about: degraded, text: degraded?.cause && !degraded.isOpen && degradedText(degraded) },
     {

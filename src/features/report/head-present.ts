@@ -120,7 +120,7 @@ export const presentOf = (report: Report, worst: Worst): Item[] => {
         text: sentence(it.state),
         asHeadline:
           !worst.isCalm &&
-          !isNamedIn(report.harms, it.event) &&
+          !(worst.harm && isNamedIn(report.harms, it.event)) &&
           sentence(`${it.text} at ${minuteOf(report, it.at)} and is still down`),
       })),
   ];

@@ -8,10 +8,14 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 
 const MOST_SERVICES = 4;
 
+/** A name such as "Files and printing" would read as two. */
+const listOf = (names: readonly string[]): string =>
+  names.some((it) => it.includes(' and ')) ? names.join('; ') : listed(names, MOST_SERVICES);
+
 const named = (services: readonly string[]): string => {
   const names = [...new Set(services)];
   if (names.length === 1) return names[0].endsWith('Services') ? names[0] : `the ${names[0]} service`;
-  return `${formatCount(names.length)} services (${names.length > MOST_SERVICES ? `among them ${listed(names.slice(0, 3))}` : listed(names, MOST_SERVICES)})`;
+  return `${formatCount(names.length)} services (${names.length > MOST_SERVICES ? `among them ${listOf(names.slice(0, 3))}` : listOf(names)})`;
 };
 
 const namesIn = (services: Report['services']): string[] => services.map(({ name }) => name);
@@ -48,7 +52,7 @@ export const degradedText = ({ names, ms, isSum, cause }: NonNullable<Report['de
 export const servicesNow = (report: Report, worst: Worst): Item[] => {
   const { services, degraded, degradedNow, down, vms, frozen, frozenServices } = report;
   const open = services.filter(({ isOpen }) => isOpen);
-  const failed = open.filter(({ reconnects }) => !(reconnects && down + frozen.length === 0));
+  const failed = open.filter(({ reconnects }) => !(reconnects && frozen.length === 0));
   // Beside other services that are down, their count would read as the total.
   const own = ownOutagesIn(report).filter(
     ({ about }) => about.isOpen && (worst.about.includes(about) || failed.every(({ cause }) => cause)),
@@ -66,7 +70,7 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
         `${named(frozenServices)} ${is(frozenServices)} ${missed.length > 0 ? 'not down, but ' : ''}waiting for the frozen machines`,
       ),
     reconnecting.length > 0 &&
-      `${listed(reconnecting, 3)} ${is(reconnecting)} reconnecting, and will be back automatically.`,
+      `${listed(reconnecting, 3)} ${is(reconnecting)} ${missed.length > 0 ? 'down too, but only' : 'still'} reconnecting, and will be back automatically.`,
   );
   const rest =
     degradedNow.length > 0 &&
@@ -100,21 +104,29 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
 
 /** The service that was down for longer than the machines of an outage, if there is one. More than its time to reconnect would have another cause. */
 export const longerServiceText = (
-  { services, chronicle }: Report,
+  { services, chronicle, longestOutage }: Report,
   { at, ms }: Pick<Harm, 'at' | 'ms'>,
 ): Text => {
   const longer = services.filter(
     (it) => !it.isOpen && !it.cause && at <= it.from && it.from < at + ms && it.ms > ms + 10 * SECOND,
   );
   const worst = longer.at(0);
-  if (!worst?.reconnects || worst.ms > ms + 5.5 * MINUTE) return null;
+  const longest = services.at(0);
+  // Whatever its reason was, the figure of the machines must not stand for it.
+  const plain =
+    longest &&
+    !longest.isOpen &&
+    !longest.cause &&
+    longest.ms > (longestOutage?.ms ?? 0) + MINUTE / 2 &&
+    `Of the services, ${longest.name} was down longest: ${formatDuration(longest.ms)}.`;
+  if (!worst?.reconnects || worst.ms > ms + 5.5 * MINUTE) return plain;
   // A later outage of its machines would be laid on this one.
   const isProlonged = chronicle.lanes.some(
     ({ group, bars }) =>
       group === 'Machines' &&
       bars.some(({ from, to }) => from < worst.from + worst.ms && at + ms + MINUTE / 2 < to && at < from),
   );
-  if (isProlonged) return null;
+  if (isProlonged) return plain;
   const names = namesIn(longer.filter((it) => worst.ms - it.ms < SECOND / 2));
   const length = `${formatDuration(worst.ms)}, including the time to reconnect`;
   return services.length > names.length

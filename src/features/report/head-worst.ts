@@ -15,6 +15,7 @@ import {
   stopsDuring,
   stopsText,
   BRIEF_MS,
+  fewOf,
 } from './head-phrases.ts';
 import { longerServiceText, ownOutagesIn } from './head-services.ts';
 import { calmHead, plannedHead } from './calm-head.ts';
@@ -66,9 +67,10 @@ const whyTexts = (harm: Harm, report: Report) => [
     `Just before, ${report.frozenBefore.cause}, which froze disk I/O${report.frozenBefore.ms === null ? '' : ` for ${formatDuration(report.frozenBefore.ms)}`}.`,
 ];
 
-const unreachableText = ({ unreachable, down }: Report): Text =>
+const unreachableText = ({ unreachable, down }: Report, { names }: Harm): Text =>
   unreachable > 1 &&
-  `${unreachable === down ? 'The machines' : `Of the ${formatCount(down)} machines, ${formatCount(unreachable)}`} are running, but users cannot reach them over the network.${unreachable < down ? ` The ${down - unreachable > 1 ? 'others are' : 'other one is'} down for another reason.` : ''}`;
+  unreachable === names.length &&
+  `The ${unreachable === down ? '' : `${formatCount(unreachable)} failed `}machines are running, but users cannot reach them over the network.`;
 
 const withSetback = (
   harm: Harm,
@@ -102,9 +104,16 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         ),
     );
   const failed = lasting ? withSetback(head, lasting) : stopped ? head : withBlow(head);
-  const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < LONGEST_CAUSES;
+  const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < 0.75 * LONGEST_CAUSES;
+  // A fault can catch machines in the middle of a move.
+  const isCaught =
+    stopped?.isStuck &&
+    !stopped.done &&
+    stopped.action &&
+    stopped.from <= head.at &&
+    head.at - stopped.from < BRIEF_MS;
   // The action that caused the failure can also have left machines on their way.
-  const isMixed = stopped && !(stopped.isStuck && isNamedIn([head], stopped.event));
+  const isMixed = stopped && !isCaught && !(stopped.isStuck && isNamedIn([head], stopped.event));
   const names = [...new Set([...head.names, ...(stopped?.names ?? [])])];
   const returned =
     rest
@@ -118,11 +127,12 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       ...rest.filter(({ isOpen, importance }) => isOpen && importance === 'outage'),
     ],
     harm: head,
-    headline: `${isMixed ? mixedText(report, isNamed ? head.cause : 'a failure') : harmText({ ...failed, names }, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
+    headline: `${isMixed ? (isNamed ? mixedText(report, head.cause) : `${countOf(report.down, report.vms)} are down. Of them, ${fewOf(head.names)} failed${head.cause && ` after ${head.cause}`}`) : harmText({ ...failed, names }, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
     lead: [
       isMixed &&
         !isNamed &&
-        `${clauses((head.parts ?? [head]).map((it) => `${who(it.names)} went down${it.cause && ` after ${it.cause}`}`))}.`,
+        `${stopped.names.length > 1 ? `The other ${formatCount(stopped.names.length)} were` : `${stopped.names[0]} was`} stopped ${stopped.action ? `for ${stopped.action}` : 'on purpose'}.`,
+      isCaught && `${who(stopped.names)} had just been stopped for ${stopped.action}.`,
       !stopped &&
         Boolean(head.back) &&
         head.backMs! < head.ms - 2 * MINUTE &&
@@ -141,7 +151,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       ),
 
       shortened(blocker),
-      !blocker && report.frozen.length === 0 && unreachableText(report),
+      !blocker && report.frozen.length === 0 && unreachableText(report, head),
       !blocker && repair && report.isStartingUp && 'The hosts and then the guests need some minutes to boot.',
     ],
   };
@@ -246,6 +256,16 @@ const ofStopped = (report: Report, past: Harm | undefined): Worst | null => {
     ms,
     why,
   } = stopped;
+  // A machine that no user misses matters less than a fault.
+  if (
+    !past &&
+    !blocker &&
+    length === 1 &&
+    stopped.done &&
+    report.openFaults.length > 0 &&
+    services.every(({ isOpen }) => !isOpen)
+  )
+    return null;
   const isWorse =
     !past ||
     blocker ||

@@ -384,7 +384,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(8 * MINUTE, { kind: 'hostStorageLoss', host: 'host:2' }),
     ],
     HOUR,
-    /paths\. That crashed 2 machines that were already unavailable/,
+    /paths\. That crashed 2 of the unavailable machines/,
   ],
   [
     'a node without a domain controller',

@@ -300,7 +300,7 @@ it('given stale replicas and an unrelated fault, then the resynchronization does
     ],
     30 * MINUTE,
   );
-  expect(text.toDo).toMatch(/^Resynchronize the replicas, and replace/);
+  expect(text.toDo).toMatch(/^Resynchronize the replicas of SQL02 and FS01, and replace/);
 });
 
 it('given a site that loses quorum with its link, then the headline has the host whose vote it lacked', () => {

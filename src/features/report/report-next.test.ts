@@ -4,7 +4,7 @@ import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { ARRAY_LOSS, fault, guestNetworkOf, pageOf, POWER_LOSS, REPAIR, SITE_LOSS } from './testing/pages.ts';
 
 const adapterLoss = (sample: string) =>
-  fault(3 * MINUTE, { kind: 'nicFailure', host: 'host:1', network: guestNetworkOf(sample) });
+  fault(3 * MINUTE, { kind: 'nicFailure', host: 'host:1', adapter: 'all', network: guestNetworkOf(sample) });
 
 it('given a saved machine on a host without a link, then it is moved instead of waiting for the adapter', () => {
   const { text } = pageOf(

@@ -121,7 +121,7 @@ const costFigure = (
   const hasPlanned =
     harms.length > 0 &&
     machines.some(({ plannedMs, outages }) => plannedMs > outages * LONGEST_PAUSE_MS) &&
-    (machines.some(({ plannedMs }) => plannedMs > 5 * MINUTE) ||
+    (machines.filter(({ plannedMs }) => plannedMs > 5 * MINUTE).length > 1 ||
       chronicle.lanes.some(
         ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
       ));
@@ -202,7 +202,7 @@ export const adviceRows = (
   [left, right].map((value, i) => ({
     label: (measure === 'stayDown' ||
     (outage?.isOpen ?? ((stopped && harms.length === 0) || harms.some(({ isOpen }) => isOpen)))
-      ? ['Unchanged', 'With change']
+      ? [measure === 'stayDown' ? 'Unchanged' : 'Expected', 'With change']
       : ['As it was', 'Replayed'])[i],
     share: value / left,
     text:
@@ -211,7 +211,9 @@ export const adviceRows = (
         : value === 0
           ? backAfterMs
             ? `Back after ${formatDuration(backAfterMs)}`
-            : 'No downtime'
+            : harms.length > 0
+              ? 'No failure'
+              : 'No downtime'
           : measure === 'stayDown'
             ? left === 1
               ? 'Stays down'

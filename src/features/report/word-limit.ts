@@ -52,7 +52,7 @@ const warningsOf = (report: Report): Remark[] => {
   const isRepeated = (it: Remark) =>
     Number(
       (report.down + report.frozen.length === 0 && !report.nextLoss && faultOf(it) !== undefined) ||
-        isNamedIn(down, faults.get(it.title) ?? -1),
+        (report.nextLoss !== null && isNamedIn(down, faults.get(it.title) ?? -1)),
     );
   const all = report.unprotected
     .filter((it) => !isNamedIn(down, faultOf(it) ?? -1))

@@ -160,7 +160,7 @@ describe('given a lost site', () => {
     expect(document.activeElement!.textContent).toMatch(/^Carry out the plan/);
     await screen.findByText(/^Restore Site A\./);
     press('PageDown');
-    screen.getByText(/^A forced site failover to Site B .* lose no work\.$/);
+    screen.getByText(/^A forced site failover to Site B .* lose no saved work\.$/);
     await act(async () => press('.'));
     await waitFor(() => expect(failover()).toMatchObject({ forced: true, to: 'site:2' }));
   });

@@ -85,7 +85,7 @@ export const holdingText = (
     cluster.absent.length > 0 &&
     cluster.sides.length > 0
   )
-    return `${words.nameOf(cluster.cluster)} has no quorum: ${absentText(cluster.absent, words)}, and the vote of the witness is missing.`;
+    return `${words.nameOf(cluster.cluster)} has no quorum: ${absentText(cluster.absent, words)}. The vote of the witness is missing too.`;
   if (
     finding.kind === 'votes' &&
     cluster?.total === 1 &&
@@ -118,7 +118,7 @@ export const holdingText = (
       it!.kind === 'memory' || (it!.blocked.blocker.kind === 'wrongOwner' && it!.blocked.blocker.lacksMemory),
   );
   if (cramped.length > 0 && groups.length > 1 && ['idle', 'wrongOwner'].includes(blocker.kind))
-    return 'The remaining hosts had too little memory for all machines.';
+    return 'The machines found too little memory when they failed over, and have not been started since.';
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
   if (blocker.kind === 'idle' && blocker.why === 'hostStopped') {
@@ -169,7 +169,7 @@ export const holdingText = (
     const hosts = groups.flatMap(([it]) =>
       it!.blocked.blocker.kind === 'unmonitored' ? it!.blocked.blocker.host : [],
     );
-    return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of restarting the ${vms.length > 1 ? 'machines' : 'machine'} at once.`;
+    return `The cluster is waiting for ${namesOf([...new Set(hosts)], words)} to come back, instead of failing over at once.`;
   }
   // The diagnosis has an entry for each host.
   const alike = groups.flatMap(([it, own]) => {

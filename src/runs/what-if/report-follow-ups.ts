@@ -10,6 +10,7 @@ import { causeOf } from '../../domain/outages/causes.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { isAwayFromHome } from '../../domain/replication/replication.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 
 /** The end of these faults does not end their cause. */
 const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
@@ -68,6 +69,18 @@ const awayText = ({ arrays, sites }: World): string => {
     : '';
 };
 
+/** The Overview still warns of them, which would contradict a report with nothing to repair. */
+const lateText = (world: World): string => {
+  const all = warningsIn(world);
+  return all.length > 0 && all.every((it) => it.kind === 'replica' && it.why === 'missed')
+    ? 'Replication is running again; its health warning will end automatically.'
+    : '';
+};
+
 /** During a larger outage that needs help, they would distract from it. */
 export const followUpsIn = (world: World, plan: RecoveryPlan | null): string =>
-  sentences(!(plan?.steps.length && plan.back.length > 2) && investigations(world), !plan && awayText(world));
+  sentences(
+    !(plan?.steps.length && plan.back.length > 2) && investigations(world),
+    !plan && awayText(world),
+    !plan && lateText(world),
+  );

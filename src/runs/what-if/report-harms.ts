@@ -137,11 +137,14 @@ const causeFor = (
         titleIn(world),
       ),
     };
-  const { clause } = outageCause(
-    explained.chain,
-    { ...explained, circumstances, setbacks: [] },
-    titleIn(world),
-  )!;
+  const hasFailed =
+    root.ids.vm === outage.vm &&
+    root.kind === 'ordered' &&
+    Object.values(world.jobs).some(({ because, state }) => because === root.id && state === 'failed');
+  const move = hasFailed && !circumstances.some(faultOf) && actionNoun(root, true);
+  const clause = move
+    ? `${move} failed`
+    : outageCause(explained.chain, { ...explained, circumstances, setbacks: [] }, titleIn(world))!.clause;
   // A witness stays offline after the repair of whatever took it.
   const lacksWitness =
     root.ids.host &&
@@ -278,7 +281,9 @@ export const harmsOf = (sources: HarmSources, failures: readonly Counted[]): Fou
     backMs: recovered.at(0)?.ms ?? 0,
     // Beside an earlier fault, the count would leave out the machines that only that one took down.
     back: first.circumstances!.some(
-      (id) => id < first.event && failures.some((it) => rootOf(world.history, it) === id),
+      (id) =>
+        id < first.event &&
+        failures.some((it) => rootOf(world.history, it) === id && (it.to ?? Infinity) > first.at - RECENT_MS),
     )
       ? 0
       : new Set(recovered.map(({ vm }) => vm)).size,

@@ -117,5 +117,5 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
       ? listed(down.map(nameIn(world)))
       : `the ${formatCount(down.length)} ${down.every((vm) => ['saved', 'saving'].includes(world.vms[vm].phase.kind)) ? 'saved' : 'stopped'} machines`;
 
-  return `To end the planned downtime, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.${verb === 'start' && off.length + repairs.length === 0 && !canAllStart(world, down, hosts, plan) ? ` ${down.length > 1 ? 'Some of them' : 'It'} will need another host first.` : ''}`;
+  return `To ${down.some((vm) => world.vms[vm].outage?.planned) ? 'end the planned downtime' : 'recover'}, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.${verb === 'start' && off.length + repairs.length === 0 && !canAllStart(world, down, hosts, plan) ? ` ${down.length > 1 ? 'Some of them' : 'It'} will need another host first.` : ''}`;
 };

@@ -65,6 +65,15 @@ const isRedirected = ({ world: { history } }: Sources, event: Fact): boolean =>
       chainOf(history, id).at(0)?.id === event.id,
   );
 
+/** It is drawn as a failure of its service, even if its node was stopped as planned. */
+const guestFailoverText = (world: World, own: readonly Counted[]): string => {
+  const hit = world.outages.others?.find(
+    ({ of, from, planned }) =>
+      !planned && own.some((it) => it.planned && it.from === from && world.vms[it.vm]?.guestCluster === of),
+  );
+  return hit ? `The guest cluster ${nameIn(world)(hit.of)} lost its active node.` : '';
+};
+
 const rejoinText = ({ world, facts }: Sources, event: Fact): string => {
   if (faultOf(event) !== 'clusterServiceKill') return '';
   const joined = rejoinOf(world, event, facts);
@@ -155,11 +164,12 @@ export const notesIn = (
     return sentences(
       downtime,
       events.map(({ id }) => explained.get(id)).find(Boolean) ??
-        (byRoot.size > 1 && wonAlone(sources, own.at(0))),
+        (byRoot.size > 1 && !explained.has(event.id) && wonAlone(sources, own.at(0))),
       ...(events.length > 1
         ? []
         : [
-            crashText(sources, event, failures),
+            own.length === 0 && crashText(sources, event, failures),
+            guestFailoverText(world, own),
             tookWitness(sources, event) && 'The witness went offline.',
             sideEffects.noteOn(
               event,
@@ -168,7 +178,7 @@ export const notesIn = (
             ),
             own.length === 0 &&
               isRedirected(sources, event) &&
-              'Its I/O was redirected through another node.',
+              'The host then reached its volumes through another node.',
             rejoinText(sources, event),
             witnessText(sources, event),
           ]),

@@ -159,7 +159,7 @@ const restartText = (world: World): string => {
     it.kind === 'unmonitored' && it.isPaused && !it.rejoins && !it.isUnsure && !it.offAt ? it : [],
   );
   return waits.length === 1
-    ? `Unless ${nameIn(world)(waits[0].host)} is reconnected within ${leftText(waits[0].until - world.now)}, that takes a restart, which loses unsaved work.`
+    ? `Reconnect the nodes within ${leftText(waits[0].until - world.now)}, or the paused machines will be restarted and lose unsaved work.`
     : '';
 };
 
@@ -240,6 +240,17 @@ const soonerText = (world: World, plan: RecoveryPlan): string => {
     : '';
 };
 
+/** The steps for protection are urgent if they keep a cluster from stopping. Empty if they spare no machine. */
+const rescueText = (world: World, plan: RecoveryPlan): string => {
+  if (plan.interrupted.length === plan.unnoticed.length) return '';
+  const whole = atOnce(withProtection(world, plan));
+  if (whole.spared.length <= plan.spared.length || whole.interrupted.length > whole.unnoticed.length)
+    return '';
+  const steps = [...whole.steps, ...whole.protection.steps].sort((a, b) => a.at - b.at);
+  const stages = stagesOf(steps, { nameOf: namesFor(world, steps) });
+  return `To keep ${formatQuantity(whole.spared.length, 'more machine')} from going down, ${stepsText(stages, plan.at)} The recovery will then be complete within ${aboutText(whole.backAt - plan.at)}.`;
+};
+
 export const outlookFor = (
   world: World,
   down: readonly VmId[],
@@ -261,6 +272,8 @@ export const outlookFor = (
       needsOnlyStarts: false,
     };
   }
+  const rescue = back.length === down.length && rescueText(world, plan);
+  if (rescue) return { outlook: rescue, needsOnlyStarts: false };
   const others = plan.interrupted.length - plan.unnoticed.length;
   // The plan is played only to the first calm, which an update has after each node.
   const workGoesOn =
@@ -347,14 +360,14 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       isOptional && restartText(world),
-      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > 2 ? ` all ${formatCount(down.length)}` : ` ${nameIn(world)(down.find((vm) => vm !== alone[0])!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
+      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > alone.length + 1 ? ` all ${formatCount(down.length)}` : ` ${nameIn(world)(down.find((vm) => !alone.includes(vm))!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
         stages.map((it) => reworded(world, it, plan, back.length)),
         plan.at,
       )}`,
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !workGoesOn ? `${more} All machines` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? (spares ? who : 'The machine') : hasRest && down.length === 2 ? 'Both machines' : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
+      `${more && !workGoesOn ? `${more} All machines` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? (spares ? who : 'The machine') : hasRest && down.length === alone.length + 1 ? (down.length > 2 ? `All ${formatCount(down.length)}` : 'Both machines') : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
       moveWayText(world, back, plan),
       deadlineText(world, plan),
       workGoesOn && more,

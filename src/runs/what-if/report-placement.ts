@@ -62,9 +62,15 @@ const crowdedHosts = ({ hosts, vms }: World): Host[] =>
     return isCrowded && own.some((it) => it !== busy[0] && it.site === busy[0].site) ? busy : [];
   });
 
-const OF_WITNESS: ReadonlySet<string> = new Set(['witnessFailed', 'witnessDiskFail', 'witnessShareDown']);
+const HARMLESS_TO_MOVES: ReadonlySet<string> = new Set([
+  'controllerFailover',
+  'array',
+  'witnessFailed',
+  'witnessDiskFail',
+  'witnessShareDown',
+]);
 
-/** The moves that use a node again which the history has emptied. Nothing may be wrong with it, or beyond single hosts and the witness. */
+/** The moves that use a node again which the history has emptied. Nothing may be wrong with it, or with what a move needs. */
 export const rebalancing = (world: World): string[] => {
   const troubles = [...warningsIn(world), ...Object.values(world.faults).map(({ fault }) => fault)];
   const hosts = Object.values(world.hosts);
@@ -79,7 +85,7 @@ export const rebalancing = (world: World): string[] => {
       cluster &&
       Object.values(world.vms).every(({ lastHost }) => lastHost !== id) &&
       !world.clusters[cluster].updateRun &&
-      troubles.every((it) => ('host' in it ? it.host !== id : OF_WITNESS.has(it.kind))) &&
+      troubles.every((it) => ('host' in it ? it.host !== id : HARMLESS_TO_MOVES.has(it.kind))) &&
       (left.has(id) ? hosts : full).some(
         (it) => it.cluster === cluster && it.site === site && it.vms.length > 2,
       ),

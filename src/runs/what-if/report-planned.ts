@@ -203,6 +203,7 @@ export const plannedIn = (
     planned: areMoves
       ? {
           ...over[0],
+          why: over.every(({ why }) => why === over[0].why) ? over[0].why : '',
           from: Math.min(...over.map(({ from }) => from)),
           names,
           action: listed([

@@ -62,6 +62,12 @@ export const unusedCopies = ({ arrays, history, vms, faults }: World, harm: Harm
     : '';
 };
 
+/** A reader would ask why the other site did not take over. */
+export const allSitesText = ({ history, sites }: World, harm: Harm | undefined): string =>
+  factOf(history, harm?.event ?? 0)?.data?.kind === 'sitePowerLoss' && Object.keys(sites).length > 1
+    ? 'The power failed in every site, so none could take over.'
+    : '';
+
 /** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
 const frozenFirst = (world: World, outages: readonly Counted[]): string => {
   const { history } = world;
@@ -118,6 +124,12 @@ const movedMeanwhile = ({ history }: World, outages: readonly Counted[]): string
 const afterPowerCut = ({ history }: World, harm: Harm | undefined): string =>
   harm?.repair &&
   !harm.setbacks?.length &&
+  allFacts(history).some(
+    ({ kind, at, data }) =>
+      kind === 'faultHealed' &&
+      at === harm.repair!.at &&
+      data!.kind === factOf(history, harm.event)?.data?.kind,
+  ) &&
   ['sitePowerLoss', 'siteLoss'].includes(String(factOf(history, harm.event)?.data?.kind)) &&
   !hasFailedOver(history)
     ? 'Once power was back, first the hosts and then the guests had to boot.'

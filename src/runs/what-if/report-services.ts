@@ -127,9 +127,12 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     ms: sumOf(spells, ({ degradedMs }) => degradedMs),
     isSum: spells.length > 1,
     isOpen: to === null,
-    cause: outages.some((it) => it.vm === member && it.from <= from && from <= (it.to ?? Infinity))
-      ? ''
-      : cause + circumstance,
+    // The fault of a domain controller is told by itself.
+    cause:
+      allFacts(world.history).some((it) => it.at === from && faultOf(it) && it.ids.server) ||
+      outages.some((it) => it.vm === member && it.from <= from && from <= (it.to ?? Infinity))
+        ? ''
+        : cause + circumstance,
   };
 };
 

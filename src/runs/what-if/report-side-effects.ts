@@ -14,13 +14,14 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import { formatQuantity, formatDuration } from '../../format/format.ts';
 import { chainOf, factOf } from '../../engine/kernel/history.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
-import type { ClusterId, FactId } from '../../domain/ids.ts';
+import type { ClusterId, FactId, HostId } from '../../domain/ids.ts';
 import { LastCopies } from './report-last-copies.ts';
 import { clusterOfFact, isWitnessBack } from '../../engine/answers/comebacks.ts';
 import { jobLabel } from '../../domain/actions.ts';
 import { lacksStorage } from './report-weakened.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { lacksDirectory } from './report-next-loss.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 const hasOtherPaths = (world: World, fault: Fact): boolean => {
   const own = warningsIn(world).flatMap((it) =>
@@ -112,6 +113,20 @@ const heldAll = ({ hosts, vms }: World, fault: Fact): string => {
     : '';
 };
 
+/** The nodes that an evacuation could not use. They may be back, and stand empty, by the end of the report. */
+const closedTargetsText = ({ hosts, nodes }: World, host: HostId): string => {
+  const { cluster, site } = hosts[host];
+  const names = Object.values(nodes).flatMap((it) =>
+    it.cluster === cluster &&
+    it.host !== host &&
+    hosts[it.host].site === site &&
+    (it.paused || it.phase.kind !== 'active')
+      ? hosts[it.host].name
+      : [],
+  );
+  return names.length > 0 ? `${listed(names, 3)} could take no machines at that time.` : '';
+};
+
 /** A cluster can take a while to stop after a fault. */
 const isHarmless = ({ at }: Fact, failures: readonly VmOutage[]): boolean =>
   failures.every(({ from, to }) => at + 2 * MINUTE <= from || (to !== null && to <= at));
@@ -176,6 +191,9 @@ export class SideEffects {
           fact.id,
           missingVotes(this.#world, fact, this.#withoutWitness.has(fact.ids.cluster!)),
         );
+    const drain = facts.find(({ kind }) => kind === 'nodeNotEvacuated');
+    const failure = drain && facts.find(({ kind, cause }) => kind === 'jobFailed' && cause === drain.id);
+    if (failure) this.#circumstances.set(failure, closedTargetsText(this.#world, drain.ids.host!));
     for (const fault of faults) {
       this.#notes.set(fault, whyHarmless(this.#world, fault));
       this.#circumstances.set(fault, heldAll(this.#world, fault));

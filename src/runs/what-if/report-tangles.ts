@@ -97,6 +97,12 @@ const areTangled = (a: Group, b: Group): boolean => {
   if (isOld(a, b) || isOld(b, a)) return false;
   if (isHitBy(a, b) || isHitBy(b, a)) return true;
   if (a.isPlanned || b.isPlanned) return false;
+  // The machines that are still down owe nothing to a failure of others that is over.
+  if (
+    (a.to === Infinity) !== (b.to === Infinity) &&
+    a.outages.every(({ vm }) => b.outages.every((it) => it.vm !== vm))
+  )
+    return false;
   return Math.min(a.to, b.to) === Infinity || Math.min(a.outages.length, b.outages.length) > 1;
 };
 

@@ -23,6 +23,7 @@ import { lostPathsOf } from './report-faults.ts';
 import { rebalancing, staysPaused } from './report-placement.ts';
 
 const MOST_TASKS = 6;
+const WITNESS_ONLINE = 'Bring the witness online';
 const FOR_QUORUM = ' so that its site keeps quorum if the link is cut';
 const SPARE_THE_POOL = 'Take no other server down until the pool has repaired its data';
 
@@ -155,7 +156,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       Object.keys(world.clusters).length === 1 &&
       repairs.length > 0
     )
-      return { text: 'Bring the witness online', waits };
+      return { text: WITNESS_ONLINE, waits };
     return {
       text: `${actionText(action, words)}${warning.kind === 'nameFailed' ? ' for management tools' : warning.kind === 'witnessAway' ? FOR_QUORUM : warning.kind === 'paused' && warning.now === 'away' ? ' once it is back' : ''}`,
       waits,
@@ -186,6 +187,11 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
     );
     if ((it.kind === 'hostStorageLoss' || it.kind === 'storagePathLoss') && pathless.includes(it.host))
       return `Reconnect the storage paths of ${namesOf([...new Set(pathless)], words)}`;
+    const full = faults.flatMap((other) =>
+      other.kind === 'lunFill' && isLeft(repairText(other, words)) ? other.lun : [],
+    );
+    if (it.kind === 'lunFill' && full.includes(it.lun))
+      return `Delete the files that fill ${namesOf([...new Set(full)], words)}`;
     const drives = faults.flatMap((other) =>
       other.kind === 'driveFailure' && isLeft(repairText(other, words)) ? other.host : [],
     );
@@ -214,7 +220,9 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           ]
         : []),
       ...urgent.map(taskFor),
-      ...actions.flatMap(({ text, waits }) => (waits ? text : [])),
+      ...actions
+        .flatMap(({ text, waits }) => (waits ? text : []))
+        .sort((a, b) => Number(b === WITNESS_ONLINE) - Number(a === WITNESS_ONLINE)),
       ...warnings.flatMap((it) =>
         it.kind === 'maintenance' && staysPaused(world, it.host)
           ? actionText({ name: 'resumeNode', args: { host: it.host } }, words)

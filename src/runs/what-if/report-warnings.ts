@@ -29,6 +29,7 @@ import { lacksStorage } from './report-weakened.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { same } from '../../domain/same.ts';
 import { isOfSite } from '../../engine/answers/recovery/plays.ts';
+import { listed } from '../../domain/text/listed.ts';
 
 const riskLine = (result: string): Line => ({
   title: `${capitalized(result)}.`,
@@ -272,7 +273,9 @@ export const unprotectedIn = (
   const risks = clusters
     .toSorted((a, b) => isWhole(a) - isWhole(b))
     .slice(0, MOST_CLUSTERS)
-    .flatMap((it) => nextLoss(world, it, isCalm));
+    .flatMap((it) =>
+      nextLoss(world, it, isCalm).map((line) => ({ ...line, isOfSpare: holdsOnlyReplicas(world, it.id) })),
+    );
   // The line of a failed drain also names the machines that stayed.
   const reasons = new Set(
     risks.flatMap(({ told }) => told.filter((it) => it.kind !== 'drainFailed').map(idOf)),
@@ -290,7 +293,13 @@ export const unprotectedIn = (
       )
       .map(({ because }) => because),
   );
-  const unexplained = open.filter(({ id }) => !explained.has(id));
+  // One of several hosts without power would seem to be the only one.
+  const dark = open.flatMap(({ powerless }) => powerless ?? []);
+  const unexplained = open
+    .filter(({ id }) => !explained.has(id))
+    .map((it) =>
+      it.powerless && dark.length > 1 ? { ...it, title: `${listed(dark, 4)} still have no power.` } : it,
+    );
   const isSite = ({ id }: Pick<Fact, 'id'>) =>
     ['siteLoss', 'siteLinkLoss'].includes(faultOf(factOf(world.history, id)!)!);
   const ofCopies = warnings.filter(({ kind }) => OF_COPIES.has(kind));
@@ -302,7 +311,7 @@ export const unprotectedIn = (
       warnings.filter((it) => it.kind === 'cutOff' && it.isForced),
       true,
     ).map((it) => ({ ...it, risk: { ...it.risk!, isGrave: true as const } })),
-    ...unexplained.filter((it) => (openRoots.has(it.id) && it === open[0]) || isSite(it)),
+    ...unexplained.filter((it) => (openRoots.has(it.id) && it.id === open[0].id) || isSite(it)),
     ...ofCopies.flatMap((it) =>
       it.kind === 'pool' && isAtLastCopy(it)
         ? linesOf([it], true).map((line) => ({
@@ -317,6 +326,7 @@ export const unprotectedIn = (
     ),
     ...withoutReplica(world, behind.size),
     ...withoutStandby(world),
+    ...(stale.length > 0 ? risks.filter(({ loss, isOfSpare }) => loss && !isOfSpare) : []),
     ...linesOf(stale, true).map((it) =>
       stale.length > 1 && behind.size > 1
         ? { ...it, risk: { result: `the replicas of ${behind.size} machines are not current` } }
@@ -344,6 +354,7 @@ export const unprotectedIn = (
     ...withoutSpareEsx(world),
     ...withoutPartner(world),
     ...busyInMaintenance(world),
+    ...(risks.length === 0 ? crowded(world) : []),
     ...unexplained,
     ...[...byRoot].flatMap(([root, outages]) =>
       faults.some(
@@ -354,7 +365,7 @@ export const unprotectedIn = (
         ? []
         : weakPointOf(world, outages),
     ),
-    ...(risks.length === 0 ? crowded(world) : []),
+
     ...linesOf(warnings.filter((it) => !OF_COPIES.has(it.kind) && !reasons.has(idOf(it)))),
     ...linesOf(
       present.filter(

@@ -38,7 +38,7 @@ import {
 } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import { wonAlone, reasonFor, unusedCopies } from './report-reason.ts';
+import { wonAlone, reasonFor, unusedCopies, allSitesText } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn, isPart } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
@@ -243,11 +243,14 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       isDelayed: delay?.event === head.event,
       isBlocked: Boolean(blocker || plan?.steps.length),
     });
-  const explained = new Map(reason ? [[head.event, reason]] : []);
+  const winner = wonAlone(run, head?.outages.at(0));
+  const explained = new Map(head && (reason || winner) ? [[head.event, reason!]] : []);
   // Beside machines that are still down, the head has no room for why an earlier outage took so long.
   if (delay && head?.importance === 'stillDown' && !head.causes.includes(delay.event))
     explained.set(delay.event, `Later, ${delay.text}.`);
   const risks = unprotectedIn(world, failures);
+  const isHarmless =
+    down.length === 1 && risks.openFaults.length > 0 && services.every(({ isOpen }) => !isOpen);
   const noteOn = notesIn({ ...run, tangles }, noticed, explained);
   return {
     name: scenario.name,
@@ -278,9 +281,9 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     blocker,
     delay,
     needsOnlyStarts,
-    // Planned downtime can wait while data are down to their last copy.
+    // Planned downtime can wait while data are down to their last copy, or if no user misses the machine.
     outlook: sentences(
-      ...(risks.risk?.isGrave && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
+      ...((risks.risk?.isGrave || isHarmless) && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
         ? [toDoIn(world), recovery]
         : [recovery, toDoIn(world, recovery, plan), alternative]),
       followUpsIn(world, plan),
@@ -304,7 +307,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     withoutService: new Set(
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
-    survivor: wonAlone(run, harms.at(0)?.outages.at(0)) || unusedCopies(world, head),
+    survivor: winner || unusedCopies(world, head) || allSitesText(world, head),
     whyFrozen: whyFrozen(world),
     frozenServices,
     frozenBefore: head?.circumstances?.some((id) => id < head.event)

@@ -49,6 +49,14 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
       const back = outcome.vms.filter((vm) => !leftOff.includes(vm) && !unreached.includes(vm));
       if (failure || twoTruths || availableAt === null || workLostMs === null || back.length === 0) continue;
       const isQuicker = beats(plan, back, availableAt);
+      // The repairs are for other machines, so these come back without them.
+      const isForOthers = plan.steps.every(({ name, fault }) =>
+        fault
+          ? 'lun' in fault &&
+            world.luns[fault.lun].vms.length > 0 &&
+            world.luns[fault.lun].vms.every((vm) => !back.includes(vm))
+          : name === 'startVm',
+      );
       // A site that has its data and lacks only votes needs no failover that loses work.
       const isIntact =
         own.every(({ luns }) =>
@@ -56,8 +64,7 @@ export function* siteWayIn(world: World, plan: RecoveryPlan): Sliced<SiteWay | n
         ) && Object.values(world.hosts).every((it) => it.site !== site || it.power.kind === 'on');
       if (workLostMs > 0 && isIntact && plan.lacksCluster && !isQuicker && lostIn(plan).length === 0)
         return null;
-      if (!isQuicker && lostIn(plan).length === 0 && plan.steps.every(({ name }) => name === 'startVm'))
-        return null;
+      if (!isQuicker && lostIn(plan).length === 0 && isForOthers) return null;
       return {
         site,
         to,

@@ -367,6 +367,15 @@ export function* withProtection(world: World, first: RecoveryPlan): Sliced<Whole
     protection: {
       ...resultOf(protector, warnings, plan.at),
       isPlayed: true,
+      isStandalone:
+        warnings.length > 0 &&
+        warnings.every(
+          (it) =>
+            'host' in it &&
+            it.kind !== 'evicted' &&
+            !world.hosts[it.host].cluster &&
+            !world.hosts[it.host].esx?.cluster,
+        ),
       isAway: Object.values(world.arrays).some(
         ({ replication, site }) => replication && isAwayFromHome(replication, world.sites[site!]?.failover),
       ),

@@ -298,7 +298,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   const when = steps.length > 0 || protection.quickens || reconnects ? within : anyway;
   const later = machinesText(interrupted, words);
   if (awaited.length === 0) {
-    if (interrupted.length > 0 && plan.firstBackAt !== null)
+    if (interrupted.length > 0 && plan.isOfWork)
       return 'The planned work will interrupt more virtual machines.';
     if (interrupted.length > 0) return `${later} will be interrupted, and be back ${when}.`;
     return back.length === 0 ? '' : `${machinesText(back, words)} will be back ${when}.`;
@@ -307,7 +307,7 @@ const backText = (plan: WholePlan, words: Words): string => {
   const who = `${awaited.length > 2 && isAll ? 'All ' : ''}${machinesText(awaited, words)}`;
   return sentences(
     `${who} will be back ${when}.`,
-    firstBackAt !== null && interrupted.length > 0
+    plan.isOfWork && interrupted.length > 0
       ? 'The planned work will interrupt more virtual machines.'
       : interrupted.length > 0 &&
           `Before then, ${machinesText(interrupted, words, true)} will also be interrupted.`,

@@ -70,6 +70,8 @@ export type RecoveryPlan = {
   servedAt: SimMs;
   /** During an update or an evacuation, which goes on to interrupt others: when those that are down now have each been back once. */
   firstBackAt: SimMs | null;
+  /** All of `interrupted` are so because an update or an evacuation goes on. */
+  isOfWork?: boolean;
   /** Of those in `back`, the ones that are down now although nobody wanted that, and the ones that are still available. */
   awaited: VmId[];
   interrupted: VmId[];

@@ -11,7 +11,7 @@ import { chainOf, factOf, allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 import { jobLabel } from '../../domain/actions.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import { titleIn } from './titles.ts';
 import { lossText } from '../../domain/replication/loss.ts';
@@ -102,7 +102,20 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
   const reason = factOf(world.history, cause);
   const [root] = chainOf(world.history, cause);
-  const fault = root?.kind === 'faultInjected' && causeOf([root], nameOf)!.text;
+  // An update notices the loss of another node only at its next look, whose message can name the wrong one.
+  const blow =
+    root?.kind === 'faultInjected'
+      ? root
+      : reason?.kind === 'updateStopped' &&
+        allFacts(world.history).findLast(
+          (it) =>
+            it.kind === 'faultInjected' &&
+            ['nodePowerLoss', 'blueScreen'].includes(String(it.data!.kind)) &&
+            world.hosts[it.ids.host!]?.cluster === reason.ids.cluster &&
+            it.id < reason.id &&
+            reason.at - it.at <= 10 * SECOND,
+        );
+  const fault = blow && causeOf([blow], nameOf)!.text;
   if (reason?.kind === 'updateStopped')
     return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `with the message "${String(reason.data!.reason).length > LONGEST_REASON ? String(reason.data!.reason).split(':')[0] : reason.data!.reason}"`}`;
   if (reason?.kind === 'nodeNotEvacuated') {

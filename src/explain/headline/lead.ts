@@ -54,9 +54,12 @@ const resultsIn = (state: DatacenterState, present: Headline): Candidate[] => {
     return [{ importance: 'workLost', tone: 'warning', sentence: lost, opening, detail: '' }];
   }
   // The warning that no vote is to spare stands before it, and says more.
-  const clusters = clusterHealthIn(state);
+  const weakest = weakestOf(clusterHealthIn(state));
   const isQuorumTold =
-    !outage?.wasStopped && clusters.length === 1 && clusters[0].up && clusters[0].survives === 0;
+    !outage?.wasStopped &&
+    weakest?.up &&
+    weakest.survives === 0 &&
+    outage?.causes.some(({ ids }) => ids.host && state.tables.hosts.get(ids.host)?.cluster === weakest.id);
   const tone = present.tone === 'error' ? 'warning' : isFirstResult(state) ? 'good' : present.tone;
   return outage
     ? [

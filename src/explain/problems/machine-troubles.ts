@@ -30,6 +30,21 @@ const isOwnFault = ({ blocker }: Blocked): boolean =>
       (blocker.obstacle.kind === 'savedState' && blocker.obstacle.why === 'corrupt')
     : blocker.kind === 'guestHung' || blocker.kind === 'applicationStopped';
 
+const partText = (vms: readonly Vm[], state: DatacenterState): string => {
+  const { hosts, clusters } = state.tables;
+  const clustersOf = (some: readonly Vm[]) => [
+    ...new Set(
+      some
+        .map(({ lastHost }) => hosts.get(lastHost))
+        .map((it) => (it?.cluster ? clusters.get(it.cluster)?.name : it?.esx?.cluster)),
+    ),
+  ];
+  const [name, ...others] = clustersOf(vms);
+  return name && others.length === 0 && clustersOf(downIn(state)).length > 1
+    ? ` in ${name}`
+    : ` (of ${missingIn(state)} in all)`;
+};
+
 const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const ids = claim.vms;
   const vms = ids.map((id) => state.tables.vms.get(id)!);
@@ -43,8 +58,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const hasSeveral = state.diagnosis.clusters.filter(isStopped).length > 1;
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
   // Beside the count of the headline, a smaller one would read as another total.
-  const part =
-    ids.length > 2 && ids.length < downIn(state).length && !where ? ` (of ${missingIn(state)} in all)` : '';
+  const part = ids.length > 2 && ids.length < downIn(state).length && !where ? partText(vms, state) : '';
   const { reason, next, cause } = explainMachines(claim, state.diagnosis, { ...words, named: name });
   const why = (isRunning && cause) || reason;
   // Only this tells them from others that wait for the same hosts.

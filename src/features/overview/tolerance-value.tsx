@@ -19,10 +19,9 @@ const NAMES_LETTERS = 15;
 
 type Props = { cluster: ClusterHealth };
 
-/** `isDown`: some of its machines are. */
-type NoteProps = Props & Tolerance & { isDown: boolean };
+type NoteProps = Props & Tolerance;
 
-function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isDown }: NoteProps) {
+function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped }: NoteProps) {
   const nameOf = useNameOf();
   const hasWitnessComing = useDatacenter(
     ({ tables }) =>
@@ -44,9 +43,8 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped, isD
   if (nodes !== 0 && limit.keepsQuorum) return `losing ${limit.hosts.length} leaves machines down`;
   if (nodes !== 0) return cluster.members < cluster.nodes && <>limited by {quorum}</>;
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
-  // While the sides compete, a node may be needed only for its vote. Which nodes stopped machines need depends on where they start.
-  if ((cluster.isSplit || isDown) && limit.keepsQuorum && !needed)
-    return cluster.isSplit ? null : 'losing 1 can leave VMs down';
+  // While the sides compete, a node may be needed only for its vote.
+  if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
   if (paused && limit.keepsQuorum && !needed) return `while ${nameOf(paused)} is paused`;
   const names = namesOf(hosts, { nameOf });
   const all = hosts.length === 2 ? 'both nodes' : 'every node';
@@ -92,12 +90,12 @@ function SpareNodes({ cluster }: Props) {
   // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
   const isUpdating = played !== null && hasUpdate;
   const isAllDown = isDown && played !== null && !hasServing;
-  // A 0 holds whatever else is undecided, unless it is about machines that are all down.
+  // Which nodes the machines that are down need depends on where they start. A 0 for quorum holds in any case.
+  const isOpen = isDown && played === 0 && data?.limit?.keepsQuorum && !data.needed;
   const doubt =
     (isUpdating && 'during updates') ||
     (played && cluster.isSplit && 'during a split') ||
-    ((played !== 0 || (isAllDown && data?.limit?.keepsQuorum && !data.needed)) &&
-      (data?.isMoot || isAllDown) &&
+    ((isOpen || (played !== 0 && (data?.isMoot || isAllDown))) &&
       (isDown ? 'during an outage' : 'at the moment'));
   const isUncounted = played === null && hasSilent;
   if (isUncounted || (!isVeiled && doubt))
@@ -115,9 +113,7 @@ function SpareNodes({ cluster }: Props) {
         {count}
       </b>{' '}
       {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
-      <small>
-        {played === null ? 'counting votes only' : <Note cluster={cluster} isDown={isDown} {...data!} />}
-      </small>
+      <small>{played === null ? 'counting votes only' : <Note cluster={cluster} {...data!} />}</small>
     </>
   );
 }

@@ -68,7 +68,7 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
   const faults = pastFaults
     .filter(
       (it) =>
-        (!it.isMinor || (worst.about[0] === planned && (it.ms ?? 0) > LONG_MS)) &&
+        (!it.isMinor || (!worst.harm && (it.ms ?? 0) > LONG_MS)) &&
         (it.isSite || !worst.harm || ((it.ms ?? Infinity) > LONG_MS && !worst.harm.isOpen)) &&
         !worst.about.includes(it) &&
         !isNamedIn([...harms, ...report.harms], it.event) &&

@@ -52,7 +52,7 @@ export const degradedText = ({ names, ms, isSum, cause }: NonNullable<Report['de
 export const servicesNow = (report: Report, worst: Worst): Item[] => {
   const { services, degraded, degradedNow, down, vms, frozen, frozenServices } = report;
   const open = services.filter(({ isOpen }) => isOpen);
-  const failed = open.filter(({ reconnects }) => !(reconnects && frozen.length === 0));
+  const failed = frozen.length === 0 && open.every(({ reconnects }) => reconnects) ? [] : open;
   // Beside other services that are down, their count would read as the total.
   const own = ownOutagesIn(report).filter(
     ({ about }) => about.isOpen && (worst.about.includes(about) || failed.every(({ cause }) => cause)),
@@ -70,7 +70,8 @@ export const servicesNow = (report: Report, worst: Worst): Item[] => {
         `${named(frozenServices)} ${is(frozenServices)} ${missed.length > 0 ? 'not down, but ' : ''}waiting for the frozen machines`,
       ),
     reconnecting.length > 0 &&
-      `${listed(reconnecting, 3)} ${is(reconnecting)} ${missed.length > 0 ? 'down too, but only' : 'still'} reconnecting, and will be back automatically.`,
+      failed.length === 0 &&
+      `${listed(reconnecting, 3)} ${is(reconnecting)} still reconnecting, and will be back automatically.`,
   );
   const rest =
     degradedNow.length > 0 &&

@@ -16,10 +16,11 @@ import {
   stopsText,
   BRIEF_MS,
   fewOf,
+  countOf,
 } from './head-phrases.ts';
 import { longerServiceText, ownOutagesIn } from './head-services.ts';
 import { calmHead, plannedHead } from './calm-head.ts';
-import { formatQuantity, formatCount, formatDuration } from '../../format/format.ts';
+import { formatQuantity, formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import { harmText, twinsText, mixedText, earlyText } from './harm-text.ts';
 import { clauses } from '../../domain/diagnosis/wording.ts';
 import { MINUTE } from '../../domain/units.ts';
@@ -104,7 +105,11 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         ),
     );
   const failed = lasting ? withSetback(head, lasting) : stopped ? head : withBlow(head);
-  const isNamed = head.causes.length === 1 && head.cause !== '' && head.cause.length < 0.75 * LONGEST_CAUSES;
+  const isNamed =
+    head.causes.length === 1 &&
+    !head.circumstances?.includes(stopped?.event ?? -1) &&
+    head.cause !== '' &&
+    head.cause.length < 0.75 * LONGEST_CAUSES;
   // A fault can catch machines in the middle of a move.
   const isCaught =
     stopped?.isStuck &&
@@ -140,6 +145,10 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       isMixed &&
         Boolean(head.back) &&
         `${formatQuantity(head.back!, 'more machine')} had failed too, and ${head.back! > 1 ? 'are' : 'is'} back.`,
+      // The figure below is that of an earlier outage.
+      report.longestOutage?.isOpen === false &&
+        report.longestOutage.from < head.at &&
+        `This outage has lasted ${formatElapsed(head.ms)} so far.`,
       ...whyTexts(head, report),
       !head.back &&
         returned > 0 &&

@@ -132,7 +132,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(MINUTE, { kind: 'driveFailure', host: 'host:3' }),
     ],
     HOUR,
-    /^\S+ is down because/,
+    /still has a failed drive\. \S+ is down because/,
   ],
   [
     'a site of replicas that has just been lost',
@@ -316,7 +316,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(100 * SECOND, { kind: 'nodePowerLoss', host: 'host:1' }),
     ],
     HOUR,
-    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* the vote of the witness is missing/,
+    /^All 8 [^.]* HVNODE02 lost an adapter on the LAN.* The vote of the witness is missing/,
   ],
   [
     'an array that fails during a failover',

@@ -319,7 +319,7 @@ it('given a site that loses quorum with its link, then the headline has the host
 it('given paused machines on an isolated node, then waiting costs them their memory, as the report warns', () => {
   const pageAt = (to: number) =>
     pageOf('hyperconverged', [fault(MINUTE, { kind: 'partition', host: 'host:2' })], to);
-  expect(pageAt(4.5 * MINUTE).text.toDo).toContain('that takes a restart');
+  expect(pageAt(4.5 * MINUTE).text.toDo).toContain('will be restarted and lose unsaved work');
   expect(pageAt(10 * MINUTE).report.machines.map(({ lostMemory }) => lostMemory)).toEqual([true, true, true]);
 });
 

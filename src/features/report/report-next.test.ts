@@ -12,7 +12,7 @@ it('given a saved machine on a host without a link, then it is moved instead of 
     [{ at: MINUTE, name: 'saveVm', args: { vm: 'vm:1' } }, adapterLoss('cloud-witness')],
     HOUR,
   );
-  expect(text.toDo).toMatch(/move VM-DC01 to HVNODE02 and start it\. Also to do: replace the adapter/);
+  expect(text.toDo).toMatch(/downtime, move VM-DC01 to HVNODE02 and start it\./);
 });
 
 it('given machines without a link, then a move is offered only while another node can take them', () => {

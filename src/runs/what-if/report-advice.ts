@@ -98,9 +98,9 @@ const resultOf = (runs: Pair<Run>, kind: Kind, end: SimMs): Result | null => {
   const stopped = [...down.right].filter((name) =>
     sides.left.get(name)!.some(({ to, planned }) => to === null && planned),
   ).length;
-  // A change that spares one of many has missed the cause.
+  // A change that spares one of many has missed the cause. A shorter wait escapes a later obstacle only by chance.
   if (saved.savedVms > 0)
-    return 2 * saved.savedVms < failed
+    return 2 * saved.savedVms < failed || kind === 'shorterIsolation'
       ? null
       : {
           ...saved,

@@ -93,6 +93,13 @@ export const holdingText = (
     cluster.sides.length > 0
   )
     return `${words.nameOf(cluster.cluster)} has no quorum: ${namesOf(cluster.stop.voters, words)} had the last vote, and ${absentText(cluster.absent, words)}.`;
+  if (
+    finding.kind === 'votes' &&
+    cluster?.stop?.voters &&
+    cluster.absent.length > 0 &&
+    cluster.sides.length > 0
+  )
+    return `${words.nameOf(cluster.cluster)} has no quorum: ${absentText(cluster.absent, words)}.`;
   const volumes = new Set(
     groups.flatMap(([it]) => {
       const other = it!.blocked.blocker;

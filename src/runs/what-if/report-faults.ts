@@ -13,6 +13,7 @@ import { can } from '../../domain/versions.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 
 const isLastMember = ({ hosts, clusters, components }: World, host: HostId): boolean => {
   const { cluster, node } = hosts[host] ?? {};
@@ -43,6 +44,11 @@ const stateOf = (world: World, fault: Fault): string | false => {
         ? `${nameOf(fault.host)} still cannot reach any other node, and runs the cluster alone`
         : `${nameOf(fault.host)} is still cut off from ${world.hosts[fault.host]?.node ? 'the rest of its cluster' : 'the other hosts'}`;
     case 'storagePathLoss':
+      if (
+        warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === fault.host && it.up === 0) &&
+        Object.values(world.arrays).every(({ down }) => !down)
+      )
+        return `${nameOf(fault.host)} still has no storage path`;
       return `${nameOf(fault.host)} still has ${lostPathsOf(world, fault.host) > 1 ? `${lostPathsOf(world, fault.host)} failed storage paths` : 'a failed storage path'}`;
     case 'hostStorageLoss':
       return `${nameOf(fault.host)} still has no storage path`;
@@ -85,7 +91,7 @@ const resultOf = (
   warnings: readonly Warning[],
 ): string => {
   const paths = warnings.filter((it) => it.kind === 'storagePaths');
-  if (fault.kind === 'storagePathLoss' && paths.some(({ up }) => up === 0)) return 'No path is left.';
+
   if (
     paths.length > 0 &&
     !Object.values(arrays).some(({ down }) => down) &&

@@ -23,6 +23,7 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
   'arrayDown',
   'siteLoss',
   'lunLost',
+  'dcDown',
   'partition',
   'hostStorageLoss',
   'networkDown',
@@ -46,8 +47,7 @@ const investigations = (world: World): string => {
     if (length > 1)
       texts.push(`${nameIn(world)(host)} lost power ${length > 2 ? `${length} times` : 'twice'}`);
   const once = [...cuts.values()].filter(({ length }) => length === 1).flat();
-  // Alone, a cut that lasts is told by its repair. Beside others, it would seem to be explained.
-  if (once.some(({ id }) => texts.length > 0 || !active.has(id)))
+  if (once.length > 0)
     texts.unshift(
       `${namesOf(
         once.map(({ ids }) => ids.host!),

@@ -159,7 +159,7 @@ export const notesIn = (
       : isNews &&
         !spoiled.has(event.id) &&
         (own.length > 1 && own.some(({ from }) => from < event.at)
-          ? `With that, ${formatCount(new Set(own.map(({ vm }) => vm)).size)} machines were down.`
+          ? `With that, ${formatCount(new Set([...own, ...outages.filter(({ from, to }) => from < event.at && event.at < (to ?? Infinity))].map(({ vm }) => vm)).size)} machines were down in all.`
           : downtimeText(world, own));
     return sentences(
       downtime,
@@ -170,7 +170,8 @@ export const notesIn = (
         : [
             own.length === 0 && crashText(sources, event, failures),
             guestFailoverText(world, own),
-            tookWitness(sources, event) && 'The witness went offline.',
+            tookWitness(sources, event) &&
+              (event.ids.network ? 'That cut off the witness.' : 'The witness went offline.'),
             sideEffects.noteOn(
               event,
               failures,

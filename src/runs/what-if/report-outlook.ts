@@ -67,6 +67,22 @@ const stepsText = (stages: ReturnType<typeof stagesOf>, now: SimMs): string => {
   return `${steps}${isLong ? `, then ${rest}` : ''}.`;
 };
 
+const withJoinedVolumes = (
+  world: World,
+  stages: ReturnType<typeof stagesOf>,
+): ReturnType<typeof stagesOf> => {
+  const own = stages.filter(
+    ({ steps: [it] }) => it.name === 'onlineGroup' && world.groups[it.args.group]?.kind === 'csv',
+  );
+  if (own.length < 2 || own.at(-1)!.steps[0].at > own[0].steps[0].at) return stages;
+  const names = own.flatMap(({ steps }) =>
+    steps.flatMap(({ args }) => ('group' in args ? nameIn(world)(args.group) : [])),
+  );
+  return stages.flatMap((it) =>
+    it === own[0] ? { ...it, text: `Bring ${listed(names)} online` } : own.includes(it) ? [] : it,
+  );
+};
+
 /** A count is enough only if all machines need a start. */
 const reworded = (
   world: World,
@@ -361,7 +377,7 @@ export const outlookFor = (
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       isOptional && restartText(world),
       `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > alone.length + 1 ? ` all ${formatCount(down.length)}` : ` ${nameIn(world)(down.find((vm) => !alone.includes(vm))!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
-        stages.map((it) => reworded(world, it, plan, back.length)),
+        withJoinedVolumes(world, stages).map((it) => reworded(world, it, plan, back.length)),
         plan.at,
       )}`,
       elsewhereText(world, plan),

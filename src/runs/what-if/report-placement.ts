@@ -4,7 +4,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import type { Remark } from '../../domain/outages/report.ts';
 import { formatQuantity, formatCount } from '../../format/format.ts';
 import { nearThresholdUntil } from '../../domain/clusters/failover-threshold.ts';
-import { allFacts } from '../../engine/kernel/history.ts';
+import { allFacts, chainOf } from '../../engine/kernel/history.ts';
 import { absencesIn } from '../../engine/answers/absences.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
@@ -12,6 +12,7 @@ import { listed } from '../../domain/text/listed.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { HostId } from '../../domain/ids.ts';
+import type { VmOutage } from './replay.ts';
 
 export const withoutSpareEsx = ({ hosts }: World): Remark[] =>
   [...Map.groupBy(Object.values(hosts), ({ esx }) => esx?.cluster)].flatMap(([name, own]) =>
@@ -129,4 +130,24 @@ export const staysPaused = (world: World, host: HostId): boolean => {
   const { ok } = copy.order('stopMaintenanceMode', { host });
   copy.runUntil(world.now + MINUTE);
   return ok && Boolean(copy.world.nodes[node]?.paused);
+};
+
+/** The machines that failed with their host, and will again, because no cluster restarts them. The head says so of those that are still down. */
+export const withoutFailover = ({ history, hosts, vms }: World, failures: readonly VmOutage[]): Remark[] => {
+  const hit = failures.flatMap(({ vm, because }) =>
+    ['nodePowerLoss', 'blueScreen'].includes(String(chainOf(history, because).at(0)?.data?.kind))
+      ? (vms[vm] ?? [])
+      : [],
+  );
+  const names = [...new Set(hit)].flatMap(({ name, group, outage, lastHost }) =>
+    group || outage || hosts[lastHost].esx?.cluster ? [] : name,
+  );
+  return names.length > 0
+    ? [
+        {
+          title: `${listed(names, 3)} ${names.length > 1 ? 'are' : 'is'} not highly available.`,
+          detail: 'No other host takes over after a failure.',
+        },
+      ]
+    : [];
 };

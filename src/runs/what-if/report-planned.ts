@@ -150,7 +150,7 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
         ? isParked &&
           chain[0].data!.command === jobLabel('startMaintenanceMode') &&
           !chain.some(({ kind }) => kind === 'migrationStarted')
-          ? 'The machines on that host were saved instead of moved.'
+          ? `The machines on ${chain[0].data!.subject} were saved instead of moved.`
           : whyDown(sources, chain)
         : causesText(world, outages)),
     back,

@@ -35,6 +35,7 @@ const whyHarmless = (world: World, fact: Fact): string => {
   const { vms, hosts, networks, luns } = world;
   const { host, site, network, lun } = fact.ids;
   const ifEmpty = () =>
+    Object.values(world.faults).some(({ fault }) => fault.kind === 'sitePowerLoss') ||
     Object.values(vms).some(({ lastHost }) => (host ? lastHost === host : hosts[lastHost]?.site === site))
       ? ''
       : 'No virtual machine was running there';
@@ -70,9 +71,10 @@ const whyHarmless = (world: World, fact: Fact): string => {
       if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
       if (hasOtherPaths(world, fact)) return 'Another path to storage remained';
       return networks[network!].purpose === 'parent' &&
-        Object.values(networks).some(({ purpose }) => purpose === 'guest') &&
-        host
-        ? 'That is the management network'
+        Object.values(networks).some(({ purpose }) => purpose === 'guest')
+        ? host
+          ? 'That is the management network'
+          : 'Users connect over another network'
         : '';
     default:
       return '';

@@ -126,10 +126,7 @@ const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
   if (
     groups.length < 2 ||
     groups.length > 3 ||
-    groups.some(
-      ({ to, origins, others }) =>
-        to < Infinity || others.length > 0 || origins.some((it) => groups.every(({ root }) => root !== it)),
-    )
+    groups.some(({ to, origins, others }) => to < Infinity || others.length > 0 || origins.length > 0)
   )
     return [];
   return groups

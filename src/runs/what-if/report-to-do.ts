@@ -24,7 +24,7 @@ import { rebalancing, staysPaused } from './report-placement.ts';
 
 const MOST_TASKS = 6;
 const WITNESS_ONLINE = 'Bring the witness online';
-const FOR_QUORUM = ' so that its site keeps quorum if the link is cut';
+const FOR_QUORUM = ' so that its site keeps quorum if the sites lose contact';
 const SPARE_THE_POOL = 'Take no other server down until the pool has repaired its data';
 
 /** The other actions of warnings give up data, or are a choice. */

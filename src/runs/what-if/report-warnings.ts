@@ -23,7 +23,14 @@ import type { VmOutage } from './replay.ts';
 import { type Line, PASSING, isCutItself, lineOf, nextLoss, holdsOnlyReplicas } from './report-next-loss.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
-import { crowded, nearThreshold, busyInMaintenance, withoutSpareEsx, evicted } from './report-placement.ts';
+import {
+  crowded,
+  nearThreshold,
+  busyInMaintenance,
+  withoutSpareEsx,
+  evicted,
+  withoutFailover,
+} from './report-placement.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { lacksStorage } from './report-weakened.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
@@ -319,7 +326,7 @@ export const unprotectedIn = (
             risk: {
               result: line.risk!.result,
               isGrave: true as const,
-              why: `the data copies on ${namesOf(it.hosts, words)} are not current`,
+              why: `some data copies on ${namesOf(it.hosts, words)} are not current`,
             },
           }))
         : [],
@@ -340,11 +347,11 @@ export const unprotectedIn = (
         : [],
     ),
     ...ofCopies.flatMap((it) =>
-      it.kind === 'pool' && it.why === 'degraded'
+      it.kind === 'pool' && it.why === 'degraded' && faults.every(({ fault }) => fault.kind !== 'drivePulled')
         ? linesOf([it], true).map((line) => ({
             ...line,
             risk: {
-              result: `${line.risk!.result} without the copies on ${namesOf(it.hosts, words)}`,
+              result: `${line.risk!.result} while ${namesOf(it.hosts, words)} ${it.hosts.length > 1 ? 'are' : 'is'} out of service`,
               isOfPool: true as const,
             },
           }))
@@ -353,6 +360,7 @@ export const unprotectedIn = (
     ...linesOf(ofCopies),
     ...withoutSpareEsx(world),
     ...withoutPartner(world),
+    ...withoutFailover(world, failures),
     ...busyInMaintenance(world),
     ...(risks.length === 0 ? crowded(world) : []),
     ...unexplained,

@@ -125,7 +125,10 @@ const longestOf = (world: World, outages: readonly Counted[]): Report['longestOu
   if (outages.length === 0) return null;
   const [{ from, to, ms, planned }] = outages;
   const isAlike = (it: Counted) =>
-    it.planned === planned && Math.abs(it.from - from) < SECOND && it.to === to;
+    it.planned === planned &&
+    Math.abs(it.from - from) <= LONGEST_PAUSE_MS &&
+    (it.to === null) === (to === null) &&
+    ms - it.ms < SECOND;
   const names = outages.filter(isAlike).map(({ vm }) => nameIn(world)(vm));
   return { names, from, ms, planned, isOpen: to === null };
 };
@@ -219,10 +222,9 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const services = servicesDownIn(world, outages);
   const frozenServices = frozenServicesIn(world, services);
   const { outlook, alternative, needsOnlyStarts } = outlookFor(world, down, plan);
-  const recovery = sentences(
-    outlook,
-    !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services),
-  );
+  const servers =
+    !plan?.steps.some(({ fault }) => fault && 'server' in fault) && serverRepairsIn(world, services);
+  const recovery = plan?.back.length ? sentences(outlook, servers) : sentences(servers, outlook);
   const served = new Set<string>([
     ...servicesIn(world).flatMap((service) => service.machines),
     ...Object.values(world.servers).flatMap(({ vm }) => vm ?? []),
@@ -294,6 +296,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     starting: startingIn(run),
     isStartingUp:
       plan?.steps.length === 0 &&
+      Object.values(world.hosts).some(({ power }) => power.kind === 'booting') &&
       tangles.length === 0 &&
       head?.setbacks?.length === 0 &&
       ['sitePowerLoss', 'siteLoss'].includes(String(factOf(world.history, head?.event ?? 0)?.data?.kind)) &&

@@ -351,6 +351,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
   const isBusy =
     Object.values(outcome.world.clusters).some(({ updateRun }) => updateRun) ||
     runningJobs(world).some(({ kind }) => kind === 'evacuateNode');
+  const isOfWork = isBusy && [...outcome.noticed].every((vm) => !hasFailedSince(outcome.world.vms[vm], at));
   const lost = isFailingOver ? HEALTHY : lostIn(outcome, best.outcome);
   const explained = new Set(lost.machines.flatMap(({ vms }) => vms));
   const stuck = new Set(machines.filter(isTrouble).flatMap(({ vms }) => vms));
@@ -363,12 +364,8 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,
     servedAt: outcome.servedAt,
-    firstBackAt:
-      isBusy &&
-      outcome.firstBackAt > (steps.at(-1)?.at ?? at) &&
-      [...outcome.noticed].every((vm) => !hasFailedSince(outcome.world.vms[vm], at))
-        ? outcome.firstBackAt
-        : null,
+    isOfWork,
+    firstBackAt: isOfWork && outcome.firstBackAt > (steps.at(-1)?.at ?? at) ? outcome.firstBackAt : null,
     spared: inOrder(new Set([...(untouched?.noticed ?? []), ...(untouched?.down ?? [])])).filter(
       (vm) => !hit.has(vm) && !down.has(vm),
     ),

@@ -256,6 +256,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     isSite: boolean;
     /** It is in a host that has no power. */
     isDormant: boolean;
+    /** Its host or array keeps working. */
+    isMinor: boolean;
     /** The name of its host, for a loss of power. */
     powerless: string | null;
     /** It is a reason of `nextLoss`. */

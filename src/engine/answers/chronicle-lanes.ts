@@ -335,7 +335,10 @@ export const awayLanesOf = (world: World, facts: readonly Fact[], others: number
   return rows.slice(0, room).map(([name, own]) => {
     const open = own.filter(({ end }) => !end);
     const spans = own.map(({ why, begin, end }): Span => ({
-      from: (why === 'maintenance' && chainOf(world.history, begin.id).at(0)?.at) || begin.at,
+      from:
+        (why === 'maintenance' &&
+          chainOf(world.history, begin.id).find(({ kind }) => kind === 'ordered')?.at) ||
+        begin.at,
       to: end?.at ?? null,
       kind: 'planned',
     }));

@@ -269,6 +269,19 @@ export const momentText = (fact: Fact, world: World): string => {
     )
   )
     return `${repairText(fact, nameOf)}, except one that had failed separately`;
+  if (
+    fact.kind === 'faultHealed' &&
+    fact.data!.kind === 'storagePathLoss' &&
+    Object.values(world.faults).some(
+      ({ fault, because }) =>
+        fault.kind === 'hostStorageLoss' && fault.host === fact.ids.host && because < fact.id,
+    )
+  )
+    return `One of the two storage faults of ${nameOf(fact.ids.host!)} was repaired`;
+  // A guest that is paused or off starts nothing.
+  const guest = fact.kind === 'faultHealed' && fact.data!.kind === 'appCrash' && world.vms[fact.ids.vm!];
+  if (guest && guest.phase.kind !== 'running' && (guest.outage?.from ?? Infinity) < fact.at)
+    return `The fault of the application on ${guest.name} was repaired`;
   // The host stays dark if its whole site has no power.
   if (
     fact.kind === 'faultHealed' &&

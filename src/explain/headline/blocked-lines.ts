@@ -107,7 +107,7 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
             others.flatMap(({ told }) => told?.vms ?? []),
             words,
           )
-    } ${untold > 1 ? 'need' : 'needs'} more than that.`;
+    } ${verbsFor(untold, {}).has} a separate problem.`;
   return {
     text: sentences(first.reason, first.next, rest || (isPartial && more)),
     told: [first],

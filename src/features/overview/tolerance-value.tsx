@@ -32,8 +32,11 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped }: N
   // "VMs need" an empty host would read as a mistake, and several hosts do not fit.
   const paused = useDatacenter(
     ({ tables }) =>
-      (hosts.length > 1 || tables.hosts.get(hosts[0])?.vms.length === 0) &&
+      ((hosts.length > 1 && (cluster.poolSpare ?? 1) > 0) || tables.hosts.get(hosts[0])?.vms.length === 0) &&
       [...tables.nodes.values()].find((it) => it.cluster === cluster.id && it.paused)?.host,
+  );
+  const leaving = useDatacenter(
+    ({ tables }) => [...tables.nodes.values()].find((it) => it.cluster === cluster.id && it.leaving)?.host,
   );
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
   if (awaits) return `until ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
@@ -45,6 +48,7 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped }: N
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
   // While the sides compete, a node may be needed only for its vote.
   if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
+  if (leaving && needed) return `while ${nameOf(leaving)} is leaving`;
   if (paused && limit.keepsQuorum && !needed) return `while ${nameOf(paused)} is paused`;
   const names = namesOf(hosts, { nameOf });
   const all = hosts.length === 2 ? 'both nodes' : 'every node';

@@ -60,10 +60,14 @@ const ofSurvived = (report: Report): Worst => {
       site && `At ${minuteOf(report, site.at)}, ${pastFaultText(site)}.`,
     );
   // One of several faults would seem to be the only one to repair.
-  if (risk && ((risk.isOfPool && !nextLoss) || (open?.isSite && openFaults.length > 1)))
+  if (
+    risk &&
+    ((risk.isOfPool && !nextLoss) || (!risk.isOfPool && (openFaults.length > 1 || (!open && !site))))
+  )
     return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
-  if (site && !open) return told(`, although ${pastFaultText(site)}`, [site]);
+  if ((site && openFaults.every(({ isMinor }) => isMinor) && !nextLoss?.why && !risk) || (site && !open))
+    return told(`, although ${pastFaultText(site)}`, [site]);
   // A host that is starting ends that risk by itself.
   if (nextLoss?.why && (!risk || risk.isOfPool) && (open || report.starting.length === 0))
     return told(`, but ${nextLoss.result}`, [nextLoss], `That is because ${nextLoss.why}.`);

@@ -28,7 +28,10 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
   // With the same count, they would be taken for the machines of the headline.
   const first = worst.harm?.names ?? report.stopped?.names ?? [];
   const areOthers =
-    names.length > 1 && names.length === first.length && names.every((it) => !first.includes(it));
+    names.length > 1 &&
+    names.length === first.length &&
+    report.harms.every((it) => it.event === harm.event || it.names.every((name) => !names.includes(name))) &&
+    names.every((it) => !first.includes(it));
   const text = `${areOthers ? 'Another ' : ''}${harmText(harm, names.length === report.vms ? report.vms : 0)}${blow ? `, and then ${blow.text}` : ''} (from ${minuteOf(report, at)}).`;
   // A far larger outage shares the headline with what is still down, or with that of one machine.
   const isLarger = worst.harm
@@ -36,7 +39,8 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
       ? names.length >= report.down &&
         cause !== worst.harm.cause &&
         size > worst.harm.ms * (report.down + (worst.harm.back ?? 0))
-      : worst.harm.names.length === 1 && names.length > 2
+      : (worst.harm.names.length === 1 && names.length > 2) ||
+        (names.length === report.vms && names.length > worst.harm.names.length)
     : worst.about.includes(report.stopped) &&
       report.stopped?.back === 0 &&
       names.length >= report.down &&

@@ -136,7 +136,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
     lead: [
       isMixed &&
         !isNamed &&
-        `${stopped.names.length > 1 ? `The other ${formatCount(stopped.names.length)} were` : `${stopped.names[0]} was`} stopped ${stopped.action ? `for ${stopped.action}` : 'on purpose'}.`,
+        `${stopped.names.length > 1 ? `The other ${formatCount(stopped.names.length)} were` : `${stopped.names[0]} was`} stopped ${stopped.action && (!stopped.done || stopped.names.length > 1) ? `for ${stopped.action}` : 'on purpose'}.`,
       isCaught && `${who(stopped.names)} had just been stopped for ${stopped.action}.`,
       !stopped &&
         Boolean(head.back) &&
@@ -148,7 +148,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       // The figure below is that of an earlier outage.
       report.longestOutage?.isOpen === false &&
         report.longestOutage.from < head.at &&
-        `This outage has lasted ${formatElapsed(head.ms)} so far.`,
+        `The current outage has lasted ${formatElapsed(head.ms)} so far.`,
       ...whyTexts(head, report),
       !head.back &&
         returned > 0 &&
@@ -169,8 +169,11 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
 /** The figure below the headline would contradict it if a similar outage was a little longer. */
 const areTwins = (head: Harm, other: Harm): boolean =>
   head.importance === 'outage' &&
-  (other.ms > head.ms || 4 * other.size > 3 * head.size) &&
+  (other.ms > head.ms ||
+    (2 * other.size > head.size && other.names.length >= head.names.length) ||
+    4 * other.size > 3 * head.size) &&
   other.ms < 2 * head.ms &&
+  head.names.length <= 2 * other.names.length &&
   other.causes.length + head.causes.length === 2 &&
   !head.background &&
   !other.background &&

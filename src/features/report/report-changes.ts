@@ -80,7 +80,10 @@ export const changesFor = (
   ];
   return distinct(
     all.filter(
-      ({ kind }) => !NO_ADVICE.has(kind) && !((needsOnlyStarts || wasWeakened) && MORE_ROOM.has(kind)),
+      ({ kind }) =>
+        !NO_ADVICE.has(kind) &&
+        !(kind === 'separateLun' && longest.length > 2) &&
+        !((needsOnlyStarts || wasWeakened) && MORE_ROOM.has(kind)),
     ),
   )
     .toSorted((a, b) => isNarrow(a) - isNarrow(b))

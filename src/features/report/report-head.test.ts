@@ -31,7 +31,7 @@ it('given a saved machine and a lost host, then the first figure is the failure,
     caption: 'longest planned stop: 1 h',
   });
   expect(report.outlook).toBe(
-    'To end the planned downtime, start VM-SQL01. Also to do: restore power to HVNODE02.',
+    'To end the planned downtime, start VM-SQL01. Also to do: restore power to HVNODE02. Find out why HVNODE02 lost power.',
   );
 });
 
@@ -237,7 +237,9 @@ it('given a lost host and a stopped domain controller, then the controller is re
     [POWER_LOSS, fault(20 * MINUTE, { kind: 'dcDown', server: 'server:1' })],
     HOUR,
   );
-  expect(text.toDo).toBe('Start the directory service on DC1, and restore power to NODE2.');
+  expect(text.toDo).toBe(
+    'Start the directory service on DC1, and restore power to NODE2. Find out why NODE2 lost power.',
+  );
 });
 
 it('given a hung guest that the cluster will restart, then no reset is asked for', () => {
@@ -267,7 +269,9 @@ it('given two hosts without power, then they share a task', () => {
     [POWER_LOSS, fault(4 * MINUTE, { kind: 'nodePowerLoss', host: 'host:3' })],
     HOUR,
   );
-  expect(text.toDo).toBe('Restore power to HVNODE02 and HVNODE03.');
+  expect(text.toDo).toBe(
+    'Restore power to HVNODE02 and HVNODE03. Find out why HVNODE02 and HVNODE03 lost power.',
+  );
 });
 
 it('given a second lost node of three, then the lead has the stop of the cluster and both nodes', () => {

@@ -141,7 +141,7 @@ const costFigure = (
   return {
     value,
     caption: isGrowing
-      ? `${degraded?.cause ? 'with slowed services;' : hasPlanned ? 'with planned downtime;' : 'so far,'} ${rate}`
+      ? `${degraded?.cause ? 'with slow services;' : hasPlanned ? 'with planned downtime;' : 'so far,'} ${rate}`
       : isShown
         ? hasPlanned
           ? 'including planned downtime'

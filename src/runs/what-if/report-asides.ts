@@ -10,7 +10,7 @@ import { momentText } from '../../engine/answers/moments.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { explainStall } from '../../domain/diagnosis/machine-text.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
-import { sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences, verbsFor } from '../../domain/diagnosis/wording.ts';
 import { withSeed } from '../../engine/engine.ts';
 import { repairBefore } from './report-endings.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
@@ -64,13 +64,13 @@ export const startingIn = ({ world, facts }: Past): string[] =>
   });
 
 const ABSENT = {
-  off: 'is shut down',
-  paused: 'is paused',
-  maintenance: 'is in maintenance mode',
-  evicted: 'has been evicted',
+  off: 'shut down',
+  paused: 'paused',
+  maintenance: 'in maintenance mode',
+  evicted: 'been evicted',
 };
 
-/** One clause for each host, with its latest absence. A restart ends without help. */
+/** One clause for each state, with the latest absence of each host. A restart ends without help. */
 export const absentIn = ({ world, facts }: Past): string[] => {
   const lasting = absencesIn(world, facts).filter(
     ({ end, why, host }) =>
@@ -78,13 +78,18 @@ export const absentIn = ({ world, facts }: Past): string[] => {
       !(why === 'paused' && world.nodes[world.hosts[host].node!].phase.kind !== 'active') &&
       hostAbsence(world, host) === (why === 'off' ? 'shutDown' : null),
   );
+  const states = new Map(
+    lasting.map(({ host, why }) => [
+      host,
+      why === 'paused' && world.hosts[host].maintenance ? 'maintenance' : why,
+    ]),
+  );
   return [
-    ...new Map(
-      lasting.map(({ host, why }) => [
-        host,
-        `${nameIn(world)(host)} ${ABSENT[why === 'paused' && world.hosts[host].maintenance ? 'maintenance' : why]}`,
-      ]),
-    ).values(),
+    ...Array.from(
+      Map.groupBy(states.keys(), (host) => states.get(host)!),
+      ([why, hosts]) =>
+        `${listed(hosts.map(nameIn(world)), 3)} ${verbsFor(hosts.length, {})[why === 'evicted' ? 'has' : 'is']} ${ABSENT[why]}`,
+    ),
     ...warningsIn(world).flatMap((it) =>
       lacksDirectory(it) ? `${nameIn(world)(it.host)} cannot rejoin the cluster` : [],
     ),

@@ -50,7 +50,13 @@ export const holdingText = (
   const groups = [...Map.groupBy(vms, (vm) => findings.get(vm))].filter(
     ([it]) => it && isTrouble(it.blocked),
   );
-  const [finding] = groups.sort(([, a], [, b]) => b.length - a.length).at(0) ?? [];
+  const [finding] =
+    groups
+      .sort(
+        ([x, a], [y, b]) =>
+          b.length - a.length || Number(y!.kind === 'memory') - Number(x!.kind === 'memory'),
+      )
+      .at(0) ?? [];
   if (!finding || faultsBehind(finding)?.some((kind) => told.includes(kind))) return '';
   // The wait for a boot would read as if the outage ended with it.
   if (finding.kind === 'time' && needsSteps) return '';

@@ -46,7 +46,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'storagePathLoss':
       if (
         warningsIn(world).some((it) => it.kind === 'storagePaths' && it.host === fault.host && it.up === 0) &&
-        Object.values(world.arrays).every(({ down }) => !down)
+        Object.values(world.arrays).every(({ down, site }) => !down || site !== world.hosts[fault.host].site)
       )
         return `${nameOf(fault.host)} still has no storage path`;
       return `${nameOf(fault.host)} still has ${lostPathsOf(world, fault.host) > 1 ? `${lostPathsOf(world, fault.host)} failed storage paths` : 'a failed storage path'}`;

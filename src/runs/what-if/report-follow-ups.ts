@@ -11,6 +11,8 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { isAwayFromHome } from '../../domain/replication/replication.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
+import { openOutages } from '../../engine/business/incidents.ts';
+import { rootOf } from '../../engine/answers/incident-list.ts';
 
 /** The end of these faults does not end their cause. */
 const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
@@ -23,6 +25,7 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
   'arrayDown',
   'siteLoss',
   'lunLost',
+  'lunFill',
   'dcDown',
   'partition',
   'hostStorageLoss',
@@ -32,12 +35,19 @@ const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
 
 const investigations = (world: World): string => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const ended = allFacts(world.history).filter((it) => UNEXPLAINED.has(faultOf(it)) && !active.has(it.id));
-  const texts = Array.from(Map.groupBy(ended, (it) => causeOf([it], nameIn(world))!.one[1]).values(), (own) =>
-    causesClause(
-      own.map((it) => [it]),
-      own[0].ids.lun ? titleIn(world) : nameIn(world),
-    ),
+  const harmful = new Set(
+    [...world.outages.past, ...openOutages(world)].map((it) => rootOf(world.history, it)),
+  );
+  const unexplained = allFacts(world.history).filter(
+    (it) => UNEXPLAINED.has(faultOf(it)) && (!active.has(it.id) || harmful.has(it.id)),
+  );
+  const texts = Array.from(
+    Map.groupBy(unexplained, (it) => causeOf([it], nameIn(world))!.one[1]).values(),
+    (own) =>
+      causesClause(
+        own.map((it) => [it]),
+        own[0].ids.lun ? titleIn(world) : nameIn(world),
+      ),
   );
   const cuts = Map.groupBy(
     allFacts(world.history).filter((it) => faultOf(it) === 'nodePowerLoss'),
@@ -71,8 +81,8 @@ const awayText = ({ arrays, sites }: World): string => {
 
 /** The Overview still warns of them, which would contradict a report with nothing to repair. */
 const lateText = (world: World): string => {
-  const all = warningsIn(world);
-  return all.length > 0 && all.every((it) => it.kind === 'replica' && it.why === 'missed')
+  const all = warningsIn(world).filter((it) => it.kind === 'replica');
+  return all.length > 0 && all.every((it) => it.why === 'missed')
     ? 'Replication is running again; its health warning will end automatically.'
     : '';
 };

@@ -83,7 +83,8 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
   const repairs = Object.values(world.faults).flatMap(({ fault }) => {
     if (plan?.steps.some((it) => same(it.fault, fault))) return [];
     const held = down.filter((vm, i) => isInWay(world, fault, vm, hosts[i]));
-    const whose = held.length < down.length ? ` (only for ${listed(held.map(nameIn(world)), 3)})` : '';
+    const whose =
+      held.length < down.length ? ` (which only ${listed(held.map(nameIn(world)), 3)} must wait for)` : '';
     return held.length > 0 ? `${lowered(repairText(fault, { nameOf: nameIn(world) }))}${whose}, then ` : [];
   });
   const moved = repairs.length > 0 && !plan?.steps.length && movedText(world, down);

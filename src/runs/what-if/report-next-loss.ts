@@ -69,6 +69,7 @@ export const lineOf = (it: Warning, words: Words) => ({
     }),
 
   ...(it.kind === 'storagePaths' && it.up === 0 && { ofSeveral: 'have no working storage path' }),
+  ...(it.kind === 'noCopy' && { gist: 'has the only current copy of the data' }),
   ...(it.kind === 'booting' && { text: 'has not finished booting', ofSeveral: 'have not finished booting' }),
   ...(it.kind === 'serviceRestarting' && {
     text: 'is out of the cluster',
@@ -82,7 +83,8 @@ export const lineOf = (it: Warning, words: Words) => ({
       detail: '',
     }),
   ...(it.kind === 'serviceRestarting' &&
-    isCutItself(it) && { text: 'is cut off', gist: 'is cut off', ofSeveral: 'are cut off' }),
+    isCutItself(it) &&
+    it.repairs.length > 0 && { text: 'is cut off', gist: 'is cut off', ofSeveral: 'are cut off' }),
   ...(lacksDirectory(it) && { gist: 'cannot rejoin the cluster', detail: 'it needs a domain controller' }),
   ...(it.kind === 'cutOff' &&
     !it.isForced && {
@@ -107,6 +109,8 @@ const OF_ROOM: ReadonlySet<Warning['kind']> = new Set([
 
 /** What takes a node, or the witness, from a cluster. */
 const isMissing = (world: World, it: Warning, cluster: ClusterId, isOfVotes: boolean): boolean => {
+  if (it.kind === 'pool')
+    return !isOfVotes && it.why === 'stale' && world.hosts[it.hosts[0]].cluster === cluster;
   if (it.kind === 'witnessFailed') return isOfVotes && it.cluster === cluster;
   if (it.kind === 'noLink')
     return (
@@ -192,6 +196,17 @@ const lossIn = (
   if (tolerance?.limit?.hosts.length === 0 && !tolerance.limit.keepsQuorum) return [aboutToStop(name)];
   if (tolerance?.limit?.hosts.length !== 1) return [];
   const { limit, needed, neededByVms } = tolerance;
+  // The node would leave before the witness has a new owner. That risk ends with it, so no host is named for it.
+  const leaving =
+    needed && needed.length < members!.length - 2 && members!.find((node) => world.nodes[node].leaving);
+  if (leaving)
+    return [
+      {
+        title: `${name} has no node to spare while ${nameIn(world)(leaving)} is handing over its roles.`,
+        detail: '',
+        told: warningsIn(world).filter((it) => PASSING.has(it.kind)),
+      },
+    ];
   const isOfVotes = needed !== undefined || !limit.keepsQuorum;
   const missing = warningsIn(world)
     .filter((it) => it.kind !== 'noLink' && isMissing(world, it, id, false))

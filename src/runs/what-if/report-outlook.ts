@@ -75,11 +75,16 @@ const withJoinedVolumes = (
     ({ steps: [it] }) => it.name === 'onlineGroup' && world.groups[it.args.group]?.kind === 'csv',
   );
   if (own.length < 2 || own.at(-1)!.steps[0].at > own[0].steps[0].at) return stages;
-  const names = own.flatMap(({ steps }) =>
-    steps.flatMap(({ args }) => ('group' in args ? nameIn(world)(args.group) : [])),
-  );
+
   return stages.flatMap((it) =>
-    it === own[0] ? { ...it, text: `Bring ${listed(names)} online` } : own.includes(it) ? [] : it,
+    it === own[0]
+      ? {
+          ...it,
+          text: `Bring the ${formatCount(own.flatMap(({ steps }) => steps).length)} shared volumes online`,
+        }
+      : own.includes(it)
+        ? []
+        : it,
   );
 };
 
@@ -362,7 +367,7 @@ export const outlookFor = (
   const startsSome =
     !hasRest &&
     starts > 0 &&
-    starts < down.length - 1 &&
+    starts < back.length &&
     stages.length <= MOST_STEPS &&
     plan.steps.every(
       ({ name, args, fault }) =>
@@ -376,7 +381,7 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       isOptional && restartText(world),
-      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > alone.length + 1 ? ` all ${formatCount(down.length)}` : ` ${nameIn(world)(down.find((vm) => !alone.includes(vm))!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
+      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > alone.length + 1 ? ` all ${formatCount(down.length)}` : plan.steps.some(({ fault }) => fault && 'vm' in fault) ? ' fully' : ` ${nameIn(world)(down.find((vm) => !alone.includes(vm))!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
         withJoinedVolumes(world, stages).map((it) => reworded(world, it, plan, back.length)),
         plan.at,
       )}`,

@@ -58,7 +58,12 @@ const crowdedHosts = ({ hosts, vms }: World): Host[] =>
       own.length > 1 &&
       busy.length === 1 &&
       busy[0].vms.length > 2 &&
-      Object.values(vms).every(({ outage, phase }) => !outage || phase.kind === 'running') &&
+      Object.values(vms).every(
+        ({ outage, phase }) =>
+          !outage ||
+          phase.kind === 'running' ||
+          (outage.planned && busy[0].vms.length > 0.8 * Object.keys(vms).length),
+      ) &&
       busy[0].vms.some((vm) => !vms[vm].outage);
     return isCrowded && own.some((it) => it !== busy[0] && it.site === busy[0].site) ? busy : [];
   });
@@ -103,7 +108,7 @@ export const rebalancing = (world: World): string[] => {
 
 export const crowded = (world: World): Remark[] =>
   crowdedHosts(world).map(({ id, name, vms, cluster }) => ({
-    title: `All ${formatCount(vms.length)} machines ${vms.length < Object.keys(world.vms).length ? `of ${world.clusters[cluster!].name} ` : ''}are now on ${name}.`,
+    title: `All ${formatCount(vms.length)} ${Object.values(world.vms).some(({ outage }) => outage?.planned) ? 'running ' : ''}machines ${vms.length < Object.keys(world.vms).length ? `of ${world.clusters[cluster!].name} ` : ''}are now on ${name}.`,
     detail: Object.values(world.nodes).some(
       (it) => it.cluster === cluster && it.host !== id && it.phase.kind === 'active' && !it.paused,
     )

@@ -22,6 +22,8 @@ import { titleIn } from '../../engine/answers/titles.ts';
 import { pausedAt, weaknessText } from './report-weakened.ts';
 import type { SideEffects } from './report-side-effects.ts';
 import { verdictOn, type Inquiry } from './report-causes.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { formatDuration } from '../../format/format.ts';
 
 const STOPS = [
   ['shutDownVm', 'shut it down'],
@@ -106,6 +108,19 @@ const fallbackText = (world: World, { vm, from }: Counted): string => {
     : '';
 };
 
+/** The end of maintenance mode starts no machine. */
+const leftOffText = ({ history }: World, order: Fact | undefined, { to }: Counted): string => {
+  const end =
+    order?.data?.command === jobLabel('startMaintenanceMode') &&
+    allFacts(history).find(
+      ({ id, ids, data }) =>
+        id > order.id && ids.host === order.ids.host && data?.command === jobLabel('stopMaintenanceMode'),
+    );
+  return end && to! - end.at > 5 * MINUTE
+    ? `The maintenance ended ${formatDuration(to! - end.at)} earlier, but that starts no machine.`
+    : '';
+};
+
 const sitesText = (world: World, outages: readonly Counted[]): string => {
   const sites = new Set(outages.flatMap(({ vm }) => world.hosts[world.vms[vm]?.lastHost]?.site ?? []));
   return sites.size > 0 ? `The machines are in ${listed([...sites].map(nameIn(world)))}.` : '';
@@ -154,7 +169,10 @@ const told = (sources: Sources, outages: readonly Counted[], back = 0): PlannedD
           : whyDown(sources, chain)
         : causesText(world, outages)),
     back,
-    held: outages[0].to === null ? '' : reasons.obstacleOf(outages) || fallback,
+    held:
+      outages[0].to === null
+        ? ''
+        : reasons.obstacleOf(outages) || fallback || leftOffText(world, chain.at(0), outages[0]),
     isStuck,
     weakness: isOrder && isStuck ? weaknessText(verdictOn(sources, chain[0], outages).weaknesses) : '',
     stuck: outages.filter(({ vm, to }) => to === null && troubled.has(vm)).length,

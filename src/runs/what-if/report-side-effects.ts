@@ -40,9 +40,22 @@ const whyHarmless = (world: World, fact: Fact): string => {
       ? ''
       : 'No virtual machine was running there';
   switch (faultOf(fact)) {
+    case 'siteLoss': {
+      const own = Object.values(world.servers).filter((it) => !it.vm && it.site === site);
+      return (
+        ifEmpty() &&
+        `${ifEmpty()}${
+          own.length > 0
+            ? `, only the physical server ${listed(
+                own.map(({ name }) => name),
+                2,
+              )}`
+            : ''
+        }`
+      );
+    }
     case 'nodePowerLoss':
     case 'blueScreen':
-    case 'siteLoss':
     case 'partition':
     case 'clusterServiceKill':
     case 'hostStorageLoss':

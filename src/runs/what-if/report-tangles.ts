@@ -14,7 +14,7 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { explanationIn } from '../../engine/answers/outage-list.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
-import { earlyAmong, remedyAmong, takeover } from './report-endings.ts';
+import { earlyAmong, remedyAmong, takeover, repairBefore } from './report-endings.ts';
 import { cutsAfter, weaknessText } from './report-weakened.ts';
 import { verdictOn, type Inquiry } from './report-causes.ts';
 import { jobLabel } from '../../domain/actions.ts';
@@ -164,11 +164,20 @@ const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
     .sort((a, b) => b.ms - a.ms);
 
   const size = sumOf(outages, ({ ms }) => ms);
-  const large = groups.filter((it) => it.outages.length > 1 && !it.isPlanned);
+  // Of a repaired fault, only the last machine may have been caught by a larger one.
+  const isSingle = (it: Group) =>
+    it.outages.length === 1 ||
+    (it.outages.filter(({ to }) => to === null).length === 1 &&
+      repairBefore([], it.root, facts) !== undefined &&
+      groups.some(
+        (other) =>
+          other.root.id > it.root.id && other.to === Infinity && other.outages.length > it.outages.length,
+      ));
+  const large = groups.filter((it) => !isSingle(it) && !it.isPlanned);
   const start = Math.min(...large.map(({ root }) => root.at));
   const before = groups.filter(
     (it) =>
-      it.outages.length === 1 &&
+      isSingle(it) &&
       it.root.at < start &&
       large.some(
         (other) =>

@@ -21,6 +21,7 @@ import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { lostPathsOf } from './report-faults.ts';
 import { rebalancing, staysPaused } from './report-placement.ts';
+import { can } from '../../domain/versions.ts';
 
 const MOST_TASKS = 6;
 const WITNESS_ONLINE = 'Bring the witness online';
@@ -59,11 +60,13 @@ const faultsToRepair = (world: World, plan: RecoveryPlan | null): Fault[] => {
 };
 
 /** What hosts need in order to start, to join, or to run a machine. */
-const comesFirst = ({ hosts, servers, luns }: World, it: Fault): boolean =>
+const comesFirst = ({ clusters, hosts, servers, luns }: World, it: Fault): boolean =>
   ['arrayDown', 'siteLinkLoss'].includes(it.kind) ||
   (it.kind === 'lunLost' && luns[it.lun].vms.length > 0) ||
   (it.kind === 'partition' && hosts[it.host]?.power.kind === 'on') ||
-  (it.kind === 'dcDown' && !servers[it.server].vm);
+  (it.kind === 'dcDown' &&
+    !servers[it.server].vm &&
+    Object.values(clusters).some(({ os }) => !can(os, 'startsWithoutDirectory')));
 
 const isOfNetwork = ({ kind }: Fault): boolean => kind === 'networkDown' || kind === 'siteLinkLoss';
 
@@ -84,7 +87,7 @@ const laterMoves = (world: World): string[] => {
   return steps.flatMap((step) =>
     step.name === 'moveGroup' &&
     Object.values(world.clusters).some(({ coreGroup }) => coreGroup === step.args.group)
-      ? `Then ${lowered(actionText(step, wordsIn(world)))}${FOR_QUORUM}`
+      ? `Finally ${lowered(actionText(step, wordsIn(world)))}${FOR_QUORUM}`
       : [],
   );
 };
@@ -168,6 +171,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
       : [],
   );
   const staleVms = stale.flatMap(({ vms }) => vms);
+  const replicas = `${staleVms.length > 1 ? 'replicas' : 'replica'} of ${machinesText(staleVms, words)}`;
   const canResync = stale.every(
     ({ vms, ready, repairs }) => repairs.length === 0 && ready.length === vms.length,
   );
@@ -214,11 +218,7 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
         comesFirst(world, it) && !faults.some(isOfSite) ? repairText(it, words) : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
-      ...(stale.length > 0 && canResync
-        ? [
-            `Resynchronize the ${staleVms.length > 1 ? 'replicas' : 'replica'} of ${machinesText(staleVms, words)}`,
-          ]
-        : []),
+      ...(stale.length > 0 && canResync ? [`Resynchronize the ${replicas}`] : []),
       ...urgent.map(taskFor),
       ...actions
         .flatMap(({ text, waits }) => (waits ? text : []))
@@ -243,17 +243,17 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           ? `Resynchronize from ${words.nameOf(it.array)} to ${words.nameOf(it.to)}${it.repairs.length > 0 ? ' afterward' : ''}`
           : [],
       ),
-      ...(!canResync ? ['Resynchronize the replicas once both copies are available'] : []),
+      ...(!canResync ? [`Resynchronize the ${replicas} afterward`] : []),
       ...(Object.values(world.jobs).findLast(({ kind }) => kind === 'updateCluster')?.state === 'failed'
         ? [
             `Run the update again${warnings.some(({ kind }) => kind === 'pool') ? ' once the pool is healthy' : warnings.some(({ kind }) => PASSING.has(kind)) || faults.length > 0 ? ' once all nodes are healthy' : ''}`,
           ]
         : []),
 
-      ...(plan || warnings.some(({ kind }) => kind === 'witnessAway') ? [] : laterMoves(world)),
       ...(plan || Object.values(world.vms).some(({ outage }) => outage) ? [] : rebalancing(world)),
 
       ...(backups.length > 0 ? [`Repeat the failed backup of ${listed(backups, 3)}`] : []),
+      ...(plan || warnings.some(({ kind }) => kind === 'witnessAway') ? [] : laterMoves(world)),
     ]),
   ]
     .filter(isLeft)
@@ -262,7 +262,8 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
     tasks.length > MOST_TASKS
       ? [...tasks.slice(0, MOST_TASKS - 1), 'attend to the remaining warnings']
       : tasks;
-  const text = clauses(named);
+  const cut = named.length > 3 ? Math.ceil(named.length / 2) : named.length;
+  const text = `${clauses(named.slice(0, cut))}${cut < named.length ? `. Then ${clauses(named.slice(cut))}` : ''}`;
   return sentences(
     text &&
       (recovery

@@ -326,7 +326,7 @@ export const unprotectedIn = (
             risk: {
               result: line.risk!.result,
               isGrave: true as const,
-              why: `some data copies on ${namesOf(it.hosts, words)} are not current`,
+              why: `the storage pool lacks current copies on ${namesOf(it.hosts, words)}`,
             },
           }))
         : [],
@@ -403,6 +403,7 @@ export const unprotectedIn = (
 
         isSite: isSite(first),
         isDormant: first.isDormant,
+        isMinor: OF_PARTS.has(faultOf(factOf(world.history, first.id)!)),
         powerless: first.powerless,
         isOfNextLoss: next?.told.some(({ causes }) => causes.some(({ id }) => id === first.id)) ?? false,
         event: first.id,

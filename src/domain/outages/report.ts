@@ -180,6 +180,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
   /** What brings back the machines that are still down, and when, and what else is left to do. Can be empty. */
   outlook: string;
+  /** What can wait until then. Can be empty. */
+  followUps: string;
 
   /** They stay down although nothing has to be repaired, so there is no lack of hardware. */
   needsOnlyStarts: boolean;

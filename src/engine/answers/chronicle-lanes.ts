@@ -247,13 +247,15 @@ const lanesIn = (
     .filter(({ spans }) => spans.length > 0)
     .map((row) => ({
       ...row,
+      // The column beside the services shows this, so the longest must not end up in the shared lane.
+      worstMs: (row.outages ?? []).reduce((most, { from, to }) => Math.max(most, (to ?? now) - from), 0),
       open: row.spans.filter(({ kind, to }) => to === null && kind !== 'degraded').length,
       ms: sumOf(
         row.spans,
         ({ from, to, kind }) => ((to ?? now) - from) * (kind !== 'degraded' ? 1 : to === null ? 0.001 : 0),
       ),
     }))
-    .sort((a, b) => b.open - a.open || b.ms - a.ms);
+    .sort((a, b) => b.open - a.open || b.worstMs - a.worstMs || b.ms - a.ms);
   const rest = ranked.length > most ? ranked.splice(most - 1) : [];
   const members = sumOf(rest, (row) => row.members);
   const others = {

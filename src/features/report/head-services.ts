@@ -8,9 +8,9 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 
 const MOST_SERVICES = 4;
 
-/** A name such as "Files and printing" would read as two. */
+/** A name of three words, such as "Files and printing", can read as two names. */
 const listOf = (names: readonly string[]): string =>
-  names.some((it) => it.includes(' and ')) ? names.join('; ') : listed(names, MOST_SERVICES);
+  names.some((it) => it.split(' ').length > 2) ? names.join('; ') : listed(names, MOST_SERVICES);
 
 const named = (services: readonly string[]): string => {
   const names = [...new Set(services)];

@@ -95,6 +95,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
   // A later fault is what keeps them down if it is worse, or the first one is repaired.
   const lasting =
     !stopped &&
+    !head.back &&
     head.setbacks?.find(
       ({ isOfLongest, event, text }) =>
         isOfLongest &&
@@ -132,7 +133,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       ...rest.filter(({ isOpen, importance }) => isOpen && importance === 'outage'),
     ],
     harm: head,
-    headline: `${isMixed ? (isNamed ? mixedText(report, head.cause) : `${countOf(report.down, report.vms)} are down. Of them, ${fewOf(head.names)} failed${head.cause && ` after ${head.cause}`}`) : harmText({ ...failed, names }, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
+    headline: `${isMixed ? (isNamed ? mixedText(report, head.cause) : `${countOf(report.down, report.vms)} are down. Of them, ${fewOf(head.names)} went down${head.cause && ` after ${head.cause}`}`) : harmText({ ...failed, names }, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
     lead: [
       isMixed &&
         !isNamed &&
@@ -144,7 +145,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
         `${head.back === 1 ? 'The other one was' : `The other ${formatCount(head.back!)} were`} back within ${formatDuration(head.backMs!)}.`,
       isMixed &&
         Boolean(head.back) &&
-        `${formatQuantity(head.back!, 'more machine')} had failed too, and ${head.back! > 1 ? 'are' : 'is'} back.`,
+        `${formatQuantity(head.back!, 'more machine')} had been down too, and ${head.back! > 1 ? 'are' : 'is'} back.`,
       // The figure below is that of an earlier outage.
       report.longestOutage?.isOpen === false &&
         report.longestOutage.from < head.at &&

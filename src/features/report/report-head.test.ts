@@ -216,7 +216,7 @@ it('given a shutdown whose machines cannot start, then their services are drawn 
 
 it('given a lost site after its failover, then the resynchronization follows its repair', () => {
   expect(pageOf('four-in-two-sites', [SITE_LOSS], HOUR).text.toDo).toBe(
-    'Restore Site A, and resynchronize from FLASH-B to FLASH-A afterward. The machines stay in Site B until a planned failback, which needs downtime.',
+    'Restore Site A, and resynchronize from FLASH-B to FLASH-A afterward. Find out why Site A was lost. The machines stay in Site B until a planned failback, which needs downtime.',
   );
 });
 
@@ -244,7 +244,7 @@ it('given a lost host and a stopped domain controller, then the controller is re
 
 it('given a hung guest that the cluster will restart, then no reset is asked for', () => {
   const { text } = pageOf('three-nodes', [fault(MINUTE, { kind: 'guestHang', vm: 'vm:1' })], 105 * SECOND);
-  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\.$/);
+  expect(text.toDo).toMatch(/^\S+ will be back automatically [^.]*\. Find out why [^.]*\.$/);
 });
 
 it('given a lost host beside a drained one, then its event tells the time on the last copy', () => {

@@ -46,7 +46,7 @@ export const headOf = (report: Report): Head => {
       !report.isFaithful && 'This version replays the history differently than it first ran.',
     ].flatMap((it) => it || []),
     now: textsOf(now),
-    toDo: report.outlook,
+    toDo: sentences(report.outlook, report.followUps),
     others: textsOf(others),
     asides: textsOf([...others, ...now].filter(({ isAside }) => isAside)),
   };

@@ -95,3 +95,41 @@ it('given a restart of the last node during an outage, then its machines are cou
   );
   expect(text.headline).toMatch(/^All 8 machines were down/);
 });
+
+it('given a cluster that an eviction is about to stop, then the steps that prevent it come first', () => {
+  const { text } = pageOf(
+    'reference',
+    [
+      fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:3' }),
+      fault(21 * MINUTE, { kind: 'witnessDiskFail', cluster: 'cluster:1' }),
+      { at: 28 * MINUTE, name: 'evictNode', args: { host: 'host:1' } },
+    ],
+    28.75 * MINUTE,
+  );
+  expect(text.toDo).toMatch(
+    /^To keep 12 more machines from going down, [^.]* bring the witness of HVCLUSTER01 online\./,
+  );
+});
+
+it('given a lost site that is still down, when the machines return with a node, then no boot is claimed', () => {
+  const { report } = pageOf(
+    'two-sites',
+    [
+      fault(MINUTE, { kind: 'partition', host: 'host:1' }),
+      fault(8 * MINUTE, { kind: 'siteLoss', site: 'site:2' }),
+      { at: 15 * MINUTE, name: 'healFault', args: { fault: 'fault:1' } },
+    ],
+    HOUR,
+  );
+  expect(report.down).toBe(0);
+  expect(report.moments.map(({ note }) => note).join()).not.toContain('power was back');
+});
+
+it('given a machine of no cluster that is back, then its risk remains on the page', () => {
+  const { report } = pageOf(
+    'vmware-beside-hyper-v',
+    [fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:5' }), REPAIR],
+    HOUR,
+  );
+  expect(report.unprotected[0].title).toBe('ESX-MAIL is not highly available.');
+});

@@ -98,6 +98,7 @@ const fitted = (page: Page) => {
   const cuts = [
     beyond(UNPROTECTED.least, unprotected),
     dropAside,
+    () => head.toDo !== page.report.outlook && Object.assign(head, { toDo: page.report.outlook }),
     dropNote(false),
     beyond(1, unprotected),
     beyond(3, head.lead, -2),

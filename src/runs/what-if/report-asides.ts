@@ -110,10 +110,16 @@ export const failedJobIn = ({ world, facts }: Past): Pick<Report, 'failedJob' | 
   );
   const updating = Object.values(world.clusters).find(({ updateRun }) => updateRun);
   const failed = updating?.updateRun!.cau?.failed ?? [];
+  const warnings = updating ? warningsIn(world) : [];
+  const waits = warnings.some(
+    (it) =>
+      it.kind === 'updating' &&
+      warnings.some((pool) => pool.kind === 'pool' && pool.why === 'stale' && pool.hosts.includes(it.host)),
+  );
   const failedJob = sentences(
     failure && `${momentText(failure, world)}.`,
     updating &&
-      `The update of ${updating.name} is still running${failed.length > 0 ? `, and has failed for ${listed(failed.map(nameIn(world)), 3)}` : ''}.`,
+      `The update of ${updating.name} is ${waits ? 'waiting until the storage pool is repaired' : 'still running'}${failed.length > 0 ? `, and has failed for ${listed(failed.map(nameIn(world)), 3)}` : ''}.`,
   );
   return { failedJob, failedJobAt: failure?.at };
 };

@@ -36,18 +36,23 @@ export type Verdict = {
 const isInput = ({ kind, cause }: Fact): boolean =>
   cause === 0 && (kind === 'faultInjected' || kind === 'faultHealed' || kind === 'ordered');
 
+/** Such a fault takes down every machine, however many nodes there are. */
+export const isTotal = ({ arrays }: World, fact: Fact): boolean =>
+  faultOf(fact) === 'sitePowerLoss' || (faultOf(fact) === 'arrayDown' && Object.keys(arrays).length === 1);
+
 const isCause = (
-  { history }: World,
+  world: World,
   { event, vms, isMajor }: Effect,
   root: Fact,
   outages: readonly VmOutage[],
 ): boolean => {
   // The loss of one controller only makes guests boot more slowly.
   if (faultOf(event) === 'controllerFailover' && faultOf(root) !== 'controllerFailover') return false;
+  if (isTotal(world, root) && event.id < root.id && event.kind === 'ordered') return false;
   // An earlier event often changes only which machines run on the host that fails.
   const hit = outages.filter(
     ({ vm, because }) =>
-      vms.includes(vm) && (event.id > root.id || factOf(history, because)?.ids.host !== root.ids.host),
+      vms.includes(vm) && (event.id > root.id || factOf(world.history, because)?.ids.host !== root.ids.host),
   );
   return isMajor || 3 * hit.length >= outages.length;
 };

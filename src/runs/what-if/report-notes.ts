@@ -171,7 +171,9 @@ export const notesIn = (
             own.length === 0 && crashText(sources, event, failures),
             guestFailoverText(world, own),
             tookWitness(sources, event) &&
-              (event.ids.network ? 'That cut off the witness.' : 'The witness went offline.'),
+              (event.ids.network
+                ? `That ${own.length > 0 ? 'also ' : ''}cut off the witness.`
+                : 'The witness went offline.'),
             sideEffects.noteOn(
               event,
               failures,

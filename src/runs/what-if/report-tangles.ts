@@ -16,7 +16,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
 import { earlyAmong, remedyAmong, takeover, repairBefore } from './report-endings.ts';
 import { cutsAfter, weaknessText } from './report-weakened.ts';
-import { verdictOn, type Inquiry } from './report-causes.ts';
+import { verdictOn, type Inquiry, isTotal } from './report-causes.ts';
 import { jobLabel } from '../../domain/actions.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
@@ -138,9 +138,6 @@ const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
     .map((it) => ({ names: it.names, cause: ownCause(world, it) }))
     .sort((a, b) => b.names.length - a.names.length);
 };
-
-const isTotal = ({ arrays }: World, fact: Fact): boolean =>
-  faultOf(fact) === 'sitePowerLoss' || (faultOf(fact) === 'arrayDown' && Object.keys(arrays).length === 1);
 
 const duringWork = (world: World, causes: readonly Fact[], names: string[]): string => {
   if (causes.length !== 2) return '';

@@ -301,7 +301,7 @@ export const unprotectedIn = (
       .map(({ because }) => because),
   );
   // One of several hosts without power would seem to be the only one.
-  const dark = open.flatMap(({ powerless }) => powerless ?? []);
+  const dark = open.flatMap(({ id, powerless }) => (explained.has(id) ? [] : (powerless ?? [])));
   const unexplained = open
     .filter(({ id }) => !explained.has(id))
     .map((it) =>

@@ -288,8 +288,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       ...((risks.risk?.isGrave || isHarmless) && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
         ? [toDoIn(world), recovery]
         : [recovery, toDoIn(world, recovery, plan), alternative]),
-      followUpsIn(world, plan),
     ),
+    followUps: followUpsIn(world, plan),
     wasWeakened: wasWeakened(facts, worst.at(0)),
 
     ...failedJobIn(run),

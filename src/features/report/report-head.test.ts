@@ -31,7 +31,7 @@ it('given a saved machine and a lost host, then the first figure is the failure,
     caption: 'longest planned stop: 1 h',
   });
   expect(report.outlook).toBe(
-    'To end the planned downtime, start VM-SQL01. Also to do: restore power to HVNODE02. Find out why HVNODE02 lost power.',
+    'To end the planned downtime, start VM-SQL01. Also to do: restore power to HVNODE02.',
   );
 });
 

@@ -12,7 +12,7 @@ import type { VmId } from '../../domain/ids.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { diagnose, frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
-import type { RecoveryPlan, PlanStep } from '../../domain/outages/recovery-plan.ts';
+import type { RecoveryPlan, PlanStep, AnyStep } from '../../domain/outages/recovery-plan.ts';
 import { replicaWayIn, siteWayIn, blockedWayText } from '../../engine/answers/recovery/other-site.ts';
 import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -88,6 +88,12 @@ const withJoinedVolumes = (
   );
 };
 
+/** A step can be about a group that a move with the files has yet to create. */
+const movedBy = (world: World, steps: readonly AnyStep[]): VmId[] =>
+  steps.flatMap((it) =>
+    it.name === 'moveGroup' && Object.hasOwn(world.groups, it.args.group) ? vmsOf(world, it.args.group) : [],
+  );
+
 /** A count is enough only if all machines need a start. */
 const reworded = (
   world: World,
@@ -95,7 +101,7 @@ const reworded = (
   { steps }: RecoveryPlan,
   all: number,
 ) => {
-  const moved = stage.steps.flatMap((it) => (it.name === 'moveGroup' ? vmsOf(world, it.args.group) : []));
+  const moved = movedBy(world, stage.steps);
   const starts = steps.flatMap((it) => (it.name === 'startVm' ? it.args.vm : []));
   // Beside the starts of others, they would seem to stay off.
   if (
@@ -106,12 +112,7 @@ const reworded = (
     return { ...stage, text: `${stage.text}, which starts ${moved.length > 1 ? 'them' : 'it'}` };
   const names = stage.steps.flatMap((it) => (it.name === 'startVm' ? nameIn(world)(it.args.vm) : []));
   const before = steps.slice(0, steps.indexOf(stage.steps[0] as PlanStep)).slice(-names.length);
-  const areMoved =
-    before.length > 0 &&
-    same(
-      before.flatMap((it) => (it.name === 'moveGroup' ? vmsOf(world, it.args.group) : [])).map(nameIn(world)),
-      names,
-    );
+  const areMoved = before.length > 0 && same(movedBy(world, before).map(nameIn(world)), names);
   if (names.length > 1 && areMoved) return { ...stage, text: 'Start them' };
   if (names.length > NAMED_IN_STEP && starts.length === all && names.length < all)
     return {

@@ -66,7 +66,13 @@ test('given 400 % zoom, when the search and a menu are opened, then their entrie
   await kill.scrollIntoViewIfNeeded();
   await expectInSight(kill);
   await kill.click();
-  await page.getByRole('button', { name: 'Main menu' }).click();
+  await expect(kill).toBeHidden();
+  // A person holds the mouse button for longer than a menu takes to open.
+  for (const name of [/^View:/, 'Main menu']) {
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name }).click({ delay: 600 });
+    await expectInSight(page.getByRole('menu'));
+  }
   await page.getByRole('menuitem', { name: 'File' }).click();
   await page.getByRole('menuitem', { name: /^Start over/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();

@@ -100,20 +100,22 @@ const OWN_LANDMARK = { role: 'region', 'aria-label': 'Menu' };
 
 export function MenuSurface({ actions, side = 'bottom', anchor, label }: SurfaceProps) {
   // One column has no room beside a menu, so a submenu opens over its parent.
-  const isColumn = useIsColumn();
+  // A menu never covers its button: the end of the click would choose the entry under the pointer.
+  const mayCover = useIsColumn() && side === 'inline-end';
   const place = use(InDialogContext) ? OWN_LANDMARK : { container: popupLayer() };
   return (
     <Menu.Portal {...place}>
       <Menu.Positioner
         className="ui-menu-positioner"
-        side={isColumn ? 'bottom' : side}
+        side={mayCover ? 'bottom' : side}
         align="start"
         anchor={anchor}
         collisionPadding={4}
-        collisionAvoidance={isColumn ? { side: 'shift', align: 'shift' } : undefined}
+        collisionAvoidance={mayCover ? { side: 'shift', align: 'shift' } : undefined}
       >
         <Menu.Popup
           className="ui-menu"
+          data-may-cover={mayCover}
           aria-label={label}
           // The menu key, held a little long, would open the browser's own menu on top of this one.
           onContextMenu={(event) => event.preventDefault()}

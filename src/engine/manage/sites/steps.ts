@@ -28,6 +28,8 @@ import { startTogether, tierOf } from './start-order.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import { takeOne } from '../../cluster/groups/takeover.ts';
+import { reaches } from '../../cluster/membership/routes.ts';
+import { pathsOf } from '../../../domain/storage/fabrics.ts';
 
 /** Presenting the copies to the other hosts is work by hand on the array. An estimate. */
 export const WRITABLE_MS = 5 * MINUTE;
@@ -47,13 +49,19 @@ const patiently = (waitedMs: SimMs, failure: string): Progress =>
 
 const clustersIn = ({ ctx: { world }, failover }: Run) => clustersOf(world, groupsOn(world, failover.arrays));
 
-/** Forces quorum on the node with the newest cluster database, unless the cluster runs in the target site. */
+/**
+ * Forces quorum on the node with the newest cluster database, unless the cluster runs in the target site. A node whose
+ * side has no storage path comes last, because its cluster could run no machine.
+ */
 const force = ({ ctx, failover: { to }, waitedMs, cause }: Run, cluster: ClusterId): Progress => {
   const { world } = ctx;
   const refusal = canRunIn(world, cluster, to);
   if (refusal) return { failure: refusalClause(refusal) };
-  const node = nodesIn(world, cluster, to)
-    .toSorted((a, b) => world.nodes[b].dbEpoch - world.nodes[a].dbEpoch)
+  const nodes = nodesIn(world, cluster, to);
+  const attached = nodes.filter((id) => pathsOf(world.hosts[world.nodes[id].host]).up > 0);
+  const hasStorage = (id: NodeId) => Number(attached.some((it) => it === id || reaches(world, id, it)));
+  const node = nodes
+    .toSorted((a, b) => hasStorage(b) - hasStorage(a) || world.nodes[b].dbEpoch - world.nodes[a].dbEpoch)
     .find((id) => checkForce(world, world.nodes[id].host) === null);
   if (node !== undefined) forceStart(ctx, node, cause);
   return patiently(waitedMs, `${world.clusters[cluster].name} did not start in ${world.sites[to].name}`);

@@ -20,6 +20,8 @@ export type Tolerance = {
   isMoot?: true;
   /** Hosts that are still booting, and without which the cluster could lose no node. */
   awaits?: HostId[];
+  /** A paused node. If it were resumed, the virtual machines would survive each loss that is named here. */
+  paused?: HostId;
   /** How many virtual machines were stopped on purpose, if several were. They need no room, so the cluster may tolerate more than usual. */
   stopped?: number;
 };

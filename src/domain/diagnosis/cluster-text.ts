@@ -89,7 +89,7 @@ const witnessText = ({ model, stop, total, need, sides }: Stopped, words: Words)
   if (isTie) return `There ${v.is} no witness to break the tie.`;
   return stop.witness === null
     ? ''
-    : `The ${witnessName(model)} ${v.cannot} add its vote because ${WITNESS[stop.witness](v, 'it')}.`;
+    : `The ${witnessName(model)} ${v.cannot} add its vote because ${WITNESS[stop.witness](v, 'it')}${model === 'NCM' && stop.witness === 'unreachable' ? ' over the management network' : ''}.`;
 };
 
 const neededText = ({ total, need, sides }: Stopped, words: Words): string =>

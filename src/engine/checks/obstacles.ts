@@ -61,6 +61,28 @@ export const offlineOwner = (world: ReadWorld, id: LunId): HostId | null => {
   return host && world.hosts[host].power.kind === 'on' ? host : null;
 };
 
+/** Whether a node with a path is bringing this shared volume online. */
+const isComingOnline = (world: ReadWorld, id: LunId): boolean => {
+  const disk = world.luns[id].kind === 'csv' ? diskOf(world, id) : null;
+  const owner =
+    disk &&
+    world.resources[disk].state === 'OnlinePending' &&
+    world.groups[world.resources[disk].group].owner;
+  return Boolean(owner && hasPathTo(world, world.nodes[owner].host, world.luns[id]));
+};
+
+/** Whether a virtual machine lacks only such volumes. Its host needs no path of its own for them. */
+export const awaitsOnlyMounts = (world: ReadWorld, vm: Machine, host: HostId): boolean =>
+  vm.luns.every((lun) => {
+    const obstacle = diskObstacle(world, host, lun);
+    return (
+      obstacle === null ||
+      ((obstacle.kind === 'noPath' || (obstacle.kind === 'lun' && obstacle.why === 'offline')) &&
+        isComingOnline(world, lun) &&
+        unsharedNetwork(world, host, lun) === null)
+    );
+  });
+
 /** A shared volume can be redirected, and goes offline with its coordinator. Any other disk is reserved by its owner. */
 const diskObstacle = (world: ReadWorld, host: HostId, id: LunId): StorageObstacle | null => {
   const lun = world.luns[id];

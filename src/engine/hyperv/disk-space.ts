@@ -30,6 +30,18 @@ const isHit = (world: ReadWorld, vm: VmId, id: LunId): boolean => {
   return !later || disks.some(({ lun, type }) => lun === id && (checkpoint !== null || canGrow(type)));
 };
 
+const isFilled = ({ faults }: ReadWorld, id: LunId): boolean =>
+  Object.values(faults).some(({ fault }) => fault.kind === 'lunFill' && fault.lun === id);
+
+/** Whether the next poll of one of its LUNs will pause a virtual machine that runs by then. */
+export const isAboutToPause = (world: ReadWorld, vm: VmId): boolean =>
+  world.vms[vm].luns.some(
+    (id) =>
+      (world.luns[id].space !== 'enough' || isFilled(world, id)) &&
+      isHit(world, vm, id) &&
+      levelOf(world, id, freeSpaceMB(world, id)) === 'critical',
+  );
+
 /** Rule: a poll. What began to run from a full LUN since the last one is paused, too, and the log says why. */
 export const spacePolled: Rule = (ctx, ids) => {
   const id = ids.lun!;

@@ -102,7 +102,7 @@ const reasonsText = (all: readonly Reason[], words: Words): { text: string; told
     untold > 0 &&
     `${
       untold > 2
-        ? `${formatCount(untold)} of the machines`
+        ? `${formatCount(untold)} other machines`
         : machinesText(
             others.flatMap(({ told }) => told?.vms ?? []),
             words,

@@ -1,7 +1,7 @@
 /** The headline while every virtual machine that is down comes back by itself. */
 import { leftText, sentences, verbsFor } from '../../domain/diagnosis/wording.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { vmHost } from '../../domain/machines/vm-status.ts';
+import { vmHost, waitsForStorage } from '../../domain/machines/vm-status.ts';
 import { formatCount } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { stopWarning } from '../outages/down.ts';
@@ -54,6 +54,8 @@ const outlookOf = (
   const leftMs = Math.max(...down.map((vm) => recoveryOf(vm, state, state.at)?.leftMs ?? Infinity));
   if (leftMs < Infinity)
     return `${all} will be available again ${down.length === 1 ? 'in' : 'within'} about ${leftText(leftMs)}.`;
+  if (down.every(({ phase }) => waitsForStorage(phase)))
+    return `${all} ${is} paused while storage is coming back online.`;
   if (lacksRoom(state)) return 'The cluster is restarting them, but has too little free memory for all.';
   return areShuttingDown(down) ? 'The shutdown has not finished yet.' : '';
 };

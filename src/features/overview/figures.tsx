@@ -156,7 +156,10 @@ const isSurpassed = stableValue((state) => {
     incident !== null &&
     incident.to !== null &&
     downBefore(state).some(({ pastOutages }) =>
-      pastOutages.some(({ from, to }) => from < incident.from && to! - from > incident.wait.ms + SECOND),
+      pastOutages.some(
+        ({ from, to }) =>
+          from < incident.from && Math.round((to! - from) / SECOND) > Math.round(incident.wait.ms / SECOND),
+      ),
     )
   );
 });

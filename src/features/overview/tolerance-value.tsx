@@ -21,7 +21,7 @@ type Props = { cluster: ClusterHealth };
 
 type NoteProps = Props & Tolerance;
 
-function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped }: NoteProps) {
+function Note({ cluster, nodes, limit, needed, neededByVms, awaits, paused, stopped }: NoteProps) {
   const nameOf = useNameOf();
   const hasWitnessComing = useDatacenter(
     ({ tables }) =>
@@ -29,17 +29,12 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped }: N
       'OnlinePending',
   );
   const hosts = needed ?? neededByVms ?? limit?.hosts ?? [];
-  // "VMs need" an empty host would read as a mistake, and several hosts do not fit.
-  const paused = useDatacenter(
-    ({ tables }) =>
-      ((hosts.length > 1 && (cluster.poolSpare ?? 1) > 0) || tables.hosts.get(hosts[0])?.vms.length === 0) &&
-      [...tables.nodes.values()].find((it) => it.cluster === cluster.id && it.paused)?.host,
-  );
+
   const leaving = useDatacenter(
     ({ tables }) => [...tables.nodes.values()].find((it) => it.cluster === cluster.id && it.leaving)?.host,
   );
   const quorum = <Explained word={clusterWord(cluster)}>quorum</Explained>;
-  if (awaits) return `until ${awaits.length > 1 ? 'all hosts have' : `${nameOf(awaits[0])} has`} booted`;
+  if (awaits) return `while ${awaits.length > 1 ? 'hosts are' : `${nameOf(awaits[0])} is`} booting`;
   if (nodes !== 0 && cluster.votes === cluster.need && hasWitnessComing) return 'once the witness is online';
   if (stopped) return `while ${stopped} VMs stay stopped`;
   if (limit === null) return 'or more';
@@ -49,7 +44,7 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, stopped }: N
   // While the sides compete, a node may be needed only for its vote.
   if (cluster.isSplit && limit.keepsQuorum && !needed) return null;
   if (leaving && needed) return `while ${nameOf(leaving)} is leaving`;
-  if (paused && limit.keepsQuorum && !needed) return `while ${nameOf(paused)} is paused`;
+  if (paused) return `while ${nameOf(paused)} is paused`;
   const names = namesOf(hosts, { nameOf });
   const all = hosts.length === 2 ? 'both nodes' : 'every node';
   const several =

@@ -12,6 +12,7 @@ import { timingOf } from '../../kernel/timing.ts';
 import type { World } from '../../kernel/world.ts';
 import { isHeldUp } from './held-up.ts';
 import { endsOf, restOf, type Task } from './shared-work.ts';
+import { isAboutToPause } from '../../hyperv/disk-space.ts';
 
 /** The cost of a prediction grows with the square of the guests that boot from one array. */
 const MOST_BOOTS = 150;
@@ -83,7 +84,7 @@ export const startCountdowns = (world: World) => {
     const step = vm.phase.kind === 'running' ? vm.phase.guest : vm.phase;
     if (step.kind !== 'starting' && step.kind !== 'booting' && step.kind !== 'applicationStarting')
       return null;
-    if (isToStop(world, vm) || isHeldUp(world, vm)) return null;
+    if (isToStop(world, vm) || isHeldUp(world, vm) || isAboutToPause(world, vm.id)) return null;
     const until = step.until ?? world.now;
     if (step.kind === 'applicationStarting') return { until, laterMs: [] };
     const booted =

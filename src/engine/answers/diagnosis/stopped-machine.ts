@@ -45,12 +45,12 @@ export const candidatesOf = (world: ReadWorld, vm: Machine): HostId[] => {
 const ofUnclustered = (world: ReadWorld, vm: Machine): Blocker => {
   const { lastHost: host, outage } = vm;
   const why = hostAbsence(world, host);
-  if (why !== null)
-    return {
-      kind: 'notClustered',
-      host: absentHost(world, host, why),
-      startsWithHost: isSetToStart(vm),
-    };
+  // Its host alone would not bring it back, and whether it then starts depends on the order of the repairs.
+  const lacksArray = Object.values(world.faults).some(
+    ({ fault }) => fault.kind === 'arrayDown' && vm.luns.some((lun) => world.luns[lun].array === fault.array),
+  );
+  if (why !== null && !lacksArray)
+    return { kind: 'notClustered', host: absentHost(world, host, why), startsWithHost: isSetToStart(vm) };
   return (
     ofClosedVolume(world, vm) ??
     obstructedOn(world, vm, [host]) ?? { kind: 'idle', why: outage?.planned ? 'hostStopped' : 'notClustered' }

@@ -3,7 +3,7 @@ import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { storageObstacle } from '../../checks/obstacles.ts';
+import { storageObstacle, awaitsOnlyMounts } from '../../checks/obstacles.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { accessOf, isShared } from '../../hardware/shared-volume.ts';
 import { isSetToStart } from '../../hyperv/start-with-host.ts';
@@ -50,7 +50,7 @@ export const ofLostStorage = (world: ReadWorld, vm: Machine, host: HostId, offAt
       ofIsolation(world, vm) ?? { kind: 'deciding', cluster, step: 'heartbeats', host, nodes, until: null }
     );
   }
-  const obstacle = storageObstacle(world, vm, host);
+  const obstacle = awaitsOnlyMounts(world, vm, host) ? null : storageObstacle(world, vm, host);
   const keepsMemory = obstacle?.kind !== 'pool' || obstacle.why !== 'dataLost';
   return (
     ofClosedVolume(world, vm) ??

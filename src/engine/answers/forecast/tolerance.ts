@@ -31,15 +31,28 @@ const countSets = (among: number, size: number): number =>
   size === 0 ? 1 : (countSets(among - 1, size - 1) * among) / size;
 
 /** `unserved`: those of `vms` that run without being available, as with a stopped application. For them, running is enough. */
-type Trial = { cluster: ClusterId; vms: readonly VmId[]; unserved: ReadonlySet<VmId>; work: number };
+type Trial = {
+  cluster: ClusterId;
+  vms: readonly VmId[];
+  unserved: ReadonlySet<VmId>;
+  work: number;
+  resumed?: HostId;
+};
 
 type Ending = { after: World; keepsQuorum: boolean; up: VmId[]; work: number };
 
-const losing = (cluster: ClusterId, hosts: readonly HostId[], work: number): Action<unknown> => ({
+const losing = (
+  cluster: ClusterId,
+  hosts: readonly HostId[],
+  work: number,
+  resumed?: HostId,
+): Action<unknown> => ({
   clusters: [cluster],
   limits: { ms: HORIZON_MS, work },
-  start: (engine) =>
-    hosts.map((host) => engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host } })),
+  start: (engine) => {
+    if (resumed) engine.order('resumeNode', { host: resumed });
+    return hosts.map((host) => engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host } }));
+  },
   isOver: () => false,
 });
 
@@ -52,10 +65,10 @@ const hasStopped = (before: World, after: World, cluster: ClusterId): boolean =>
 /** `up`: those of `vms` that are available in the end. Returns null if that takes more than `work`. */
 function* withoutHosts(
   world: World,
-  { cluster, vms, unserved, work }: Trial,
+  { cluster, vms, unserved, work, resumed }: Trial,
   hosts: readonly HostId[],
 ): Sliced<Ending | null> {
-  const { world: after } = (yield* playUsually(world, losing(cluster, hosts, work)))!;
+  const { world: after } = (yield* playUsually(world, losing(cluster, hosts, work, resumed)))!;
   if ((firstAt(after.queue) ?? Infinity) <= world.now + HORIZON_MS) return null;
   const left = vms.filter((vm) => vm in after.vms);
   return {
@@ -127,6 +140,24 @@ function* countsOn(
   return Boolean(ending && ending.up.length < trial.vms.length);
 }
 
+/** The paused node, if the virtual machines need the hosts of `found` only because of its pause. */
+function* pauseBehind(
+  world: World,
+  trial: Trial,
+  { nodes, limit, needed, neededByVms }: Tolerance,
+): Sliced<HostId | undefined> {
+  const resumed = world.clusters[trial.cluster].nodes
+    .map((node) => world.nodes[node])
+    .find(({ paused }) => paused)?.host;
+  if (!resumed || nodes !== 0 || needed || !limit?.keepsQuorum) return undefined;
+  const hosts = neededByVms ?? limit.hosts;
+  for (const host of hosts) {
+    const ending = yield* withoutHosts(world, { ...trial, resumed, work: trial.work / hosts.length }, [host]);
+    if (!ending || ending.up.length < trial.vms.length) return undefined;
+  }
+  return resumed;
+}
+
 function* search(
   world: World,
   cluster: ClusterId,
@@ -189,6 +220,8 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
     booting.length > 0 &&
     (yield* countsOn(world, trialAfter(idle, cluster), running, booting));
   if (awaits) return { ...found, awaits: booting };
+  const paused = yield* pauseBehind(world, trialAfter(idle, cluster), found);
+  if (paused) return { ...found, paused };
   const stopped = roles.filter((vm) => idle.after.vms[vm]?.outage && !idle.up.includes(vm)).length;
   return found.nodes && stopped > 1 ? { ...found, stopped } : found;
 }

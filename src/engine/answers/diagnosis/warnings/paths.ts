@@ -109,7 +109,9 @@ export const lunWarnings = (world: ReadWorld, ids: readonly LunId[]): Warning[] 
   const all = ids.flatMap((id) =>
     [...Map.groupBy(hitsOn(world, world.luns[id]), ({ how }) => how)].map(([how, hits]) => {
       const hosts = hits.flatMap(({ host }) => host ?? []).toSorted();
-      return { ...hits[0], id, hosts, back: wayBack(world, world.luns[id], how) };
+      // A host that had lost its own paths before would give its fault as the cause for all.
+      const hit = hits.find(({ host }) => host && pathsOf(world.hosts[host]).up > 0) ?? hits[0];
+      return { ...hit, id, hosts, back: wayBack(world, world.luns[id], how) };
     }),
   );
   const alike = Map.groupBy(all, ({ id, how, hosts, back }) => [how, ...hosts, back && id].join());

@@ -40,11 +40,35 @@ const explains = (world: ReadWorld, finding: Finding, because: FactId): boolean 
   return host === finding.host && finding.kind !== 'isolated';
 };
 
+/** A disk that failed with its array was working before, although one host had no path to it. */
+const outlastsStorageLoss = (
+  world: ReadWorld,
+  finding: Finding,
+  faults: readonly ReadWorld['faults'][string][],
+  because: FactId | undefined,
+): boolean => {
+  const isOfDisk =
+    finding.kind === 'witnessFailed' ||
+    (finding.kind === 'lunAccess' && finding.how === 'disconnected' && finding.hosts.length > 1);
+  const root =
+    isOfDisk &&
+    because &&
+    faults.length === 1 &&
+    'host' in faults[0].fault &&
+    chainOf(world.history, because).at(0);
+  return Boolean(
+    root &&
+    root.kind === 'faultInjected' &&
+    root.id > faults[0].because &&
+    ['arrayDown', 'lunLost'].includes(String(root.data!.kind)),
+  );
+};
+
 export const warningOf = (world: ReadWorld, finding: Finding, around: Circumstances): Warning => {
   const { isIntended = false, isInTheWay, because, action = null } = around;
   const faults = allOf(world.faults).filter(({ fault }) => isInTheWay?.(fault as Fault));
   const beginnings =
-    faults.length > 0
+    faults.length > 0 && !outlastsStorageLoss(world, finding, faults, because)
       ? faults.map((it) => it.because)
       : because && explains(world, finding, because)
         ? [because]

@@ -45,7 +45,7 @@ const CLAUSES: Record<FaultKind, string> = {
   witnessShareDown: '{cluster} lost [its file share witness|their file share witnesses]',
   witnessSlow: 'the witness of {cluster} responded too slowly',
   reservationStolen: '{lun} [was|were] reserved by a host outside the cluster',
-  lunFill: '{lun} [was|were] filled with files',
+  lunFill: '{lun} filled up',
   dirtyVolume: '{lun} [was|were] not dismounted cleanly',
   witnessDiskFail: '{cluster} lost [its witness disk|their witness disks]',
   prUnsupported: '{array} stopped supporting persistent reservations',

@@ -71,10 +71,9 @@ export type Harm = Weighed &
     restarter?: string | undefined;
     /** All were down for the same time. */
     isEven?: boolean;
-    /** Some went down more than once. */
-    isRepeated?: boolean;
-    /** The repair, failover or start of the cluster that ended it. */
-    repair?: Pick<Moment, 'at' | 'text'> | undefined;
+
+    /** The repair, failover or start of the cluster that ended it. `isStarted`: machines needed a manual start after it. */
+    repair?: (Pick<Moment, 'at' | 'text'> & { isStarted?: boolean }) | undefined;
     /** The other faults and actions that hit its machines while they were down, with a clause for each. */
     setbacks?: {
       event: FactId;
@@ -159,6 +158,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
     from: SimMs;
     to: SimMs | null;
     missing: string[];
+    hasLostQuorum: boolean;
     cause: string;
   }[];
   /** How many machines are down at the end, without those in the pause of a live migration. */
@@ -176,6 +176,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   blocker: string;
   /** Says so if a node that was cut off has kept quorum, or if the site that was left did not take over. */
   survivor: string;
+  /** Why the outage of the first harm took as long as it did. The note of its event says so too. Can be empty. */
+  reason: string;
   /** Why one of the longest outages took so long, if no event shows that. */
   delay: { from: SimMs; event: FactId; isPlanned: boolean; text: string } | null;
   /** What brings back the machines that are still down, and when, and what else is left to do. Can be empty. */

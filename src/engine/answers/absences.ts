@@ -38,8 +38,11 @@ const lasts = ({ hosts, nodes }: World, { host, why }: Absence): boolean => {
 /** An absence whose end is forgotten is left out, and so is a host that was removed. */
 export const absencesIn = (world: World, facts: readonly Fact[]): Absence[] => {
   const [over, open] = [[] as Absence[], new Map<string, Absence>()];
+  const evicted = new Map<unknown, HostId | undefined>(
+    facts.flatMap(({ kind, data, ids }) => (kind === 'nodeEvicted' ? [[data!.node, ids.host] as const] : [])),
+  );
   for (const fact of facts.filter(changesAbsence)) {
-    const host = fact.ids.host ?? world.nodes[fact.ids.node!]?.host;
+    const host = fact.ids.host ?? world.nodes[fact.ids.node!]?.host ?? evicted.get(fact.ids.node);
     if (!Object.hasOwn(world.hosts, host)) continue;
     const [why, endsKey] = [BEGINS[fact.kind], `${host} ${ENDS[fact.kind]}`];
     const ended = open.get(endsKey);

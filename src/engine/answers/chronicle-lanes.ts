@@ -312,13 +312,16 @@ const AWAY = {
 } as const;
 
 /** From a loss of power on, a host that was restarting is drawn as broken. */
-const untilFault = (it: Absence, facts: readonly Fact[]): Absence => {
+const untilFault = (world: World, it: Absence, facts: readonly Fact[]): Absence => {
   const end =
     it.why === 'off' &&
     facts.find(
       (fact) =>
-        faultOf(fact) === 'nodePowerLoss' &&
-        fact.ids.host === it.host &&
+        (faultOf(fact) === 'nodePowerLoss'
+          ? fact.ids.host === it.host
+          : faultOf(fact) === 'siteLoss' &&
+            fact.ids.site === world.hosts[it.host]?.site &&
+            facts.some(({ kind, at }) => kind === 'jobFailed' && at === fact.at)) &&
         it.begin.id < fact.id &&
         fact.id < (it.end?.id ?? Infinity),
     );
@@ -328,7 +331,7 @@ const untilFault = (it: Absence, facts: readonly Fact[]): Absence => {
 /** The lanes of the hosts that were out of service, in the room that the `others` leave. If it is too little, the hosts share a lane. */
 export const awayLanesOf = (world: World, facts: readonly Fact[], others: number): Chronicle['away'] => {
   const [all, room] = [
-    absencesIn(world, facts).map((it) => untilFault(it, facts)),
+    absencesIn(world, facts).map((it) => untilFault(world, it, facts)),
     Math.min(MOST.away, MOST.all - others),
   ];
   const byHost = [...Map.groupBy(all, ({ host }) => nameIn(world)(host))];

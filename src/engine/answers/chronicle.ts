@@ -7,6 +7,7 @@ import {
   type Bar,
   type Chronicle,
   type Moment,
+  LONGEST_PAUSE_MS,
 } from '../../domain/outages/chronicle.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Sliced } from '../../domain/slices.ts';
@@ -124,6 +125,17 @@ const isObvious = ({ history }: World, { id, kind }: Fact): boolean =>
   (kind === 'clusterDown' || kind === 'poolQuorumLost') &&
   chainOf(history, id).at(0)?.data?.kind === 'sitePowerLoss';
 
+/** A backup or, in a report, a live migration that had no part in any trouble. */
+const isRoutine = ({ at, data, ids }: Fact, facts: readonly Fact[], { noteOn, outages }: Past): boolean =>
+  (data?.command === jobLabel('backUpVm') && outages.every(({ from }) => from < at || from > at + MINUTE)) ||
+  (noteOn !== undefined &&
+    data?.command === jobLabel('liveMigrate') &&
+    facts.every((it) => isAction(it) || it.at < at || it.at > at + 5 * MINUTE) &&
+    outages.every(
+      (it) =>
+        !('vm' in it) || it.vm !== ids.vm || (it.to ?? Infinity) - Math.max(at, it.from) <= LONGEST_PAUSE_MS,
+    ));
+
 const remembered = (world: World): Past => ({
   facts: allFacts(world.history),
   outages: [...world.outages.past, ...openOutages(world)],
@@ -176,7 +188,7 @@ export function* chronicle(world: World, scenario: Scenario, past: Past): Sliced
   const isTroubled = facts.some(faultOf);
   const marks = marksOf(world, {
     ...past,
-    facts: facts.filter((it) => !isTroubled || roots.has(it.id) || it.data?.command !== jobLabel('backUpVm')),
+    facts: facts.filter((it) => !isTroubled || roots.has(it.id) || !isRoutine(it, facts, past)),
   });
   const others = facts.filter(({ at }) => marks.every((mark) => mark.at !== at));
   return {

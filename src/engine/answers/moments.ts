@@ -96,7 +96,7 @@ const SAYS_FAILURE = new Set<FactName>([
 ]);
 
 /** Old jobs and events are dropped, and then the job has only its label. */
-const failureText = ({ ids, data, cause }: Fact, world: World): string => {
+const failureText = ({ at, ids, data, cause }: Fact, world: World): string => {
   const nameOf = nameIn(world);
   const order = Object.hasOwn(world.jobs, ids.job!) && factOf(world.history, world.jobs[ids.job!].because);
   const what = order && order.kind === 'ordered' ? factText(order, nameOf) : data!.what;
@@ -144,7 +144,7 @@ const failureText = ({ ids, data, cause }: Fact, world: World): string => {
     return `${order.data.subject} failed to start${fault ? ` after ${fault}` : ''}`;
   const noun = order && order.kind === 'ordered' && actionNoun(order);
   const job = noun ? capitalized(noun) : `The job "${what}"`;
-  if (fault) return `${job} failed after ${fault}`;
+  if (fault) return `${job} failed ${blow.at === at ? 'as a result' : `after ${fault}`}`;
   return `${job} failed${reason && reason !== order ? ` because ${factText(reason, nameOf)}` : ''}`;
 };
 
@@ -209,17 +209,19 @@ const ordersText = (orders: readonly Fact[], names: readonly string[], world: Wo
     )
   )
     return `${subject} was paused, and its stopped machines stayed on it`;
-  // The job also completes if a failure or a restart empties the node.
+  // The job also completes if a failure or a restart empties the node. Told as done, other work would seem to have ended before the fault.
   const isCutShort =
-    done === 'evacuated' &&
+    noun !== undefined &&
+    !first.ids.vm &&
     allFacts(world.history).some(
       ({ kind, ids, at }) =>
-        (kind === 'faultInjected' || kind === 'hostShuttingDown') &&
-        ids.host === first.ids.host &&
+        (done === 'evacuated'
+          ? (kind === 'faultInjected' || kind === 'hostShuttingDown') && ids.host === first.ids.host
+          : (done === 'evicted' || done === 'shut down') && kind === 'faultInjected') &&
         first.at < at &&
         at < first.at + ms,
     );
-  if (isCutShort) return `${capitalized(noun!)} began`;
+  if (isCutShort) return `${capitalized(noun)} began`;
   if (done && isDone)
     return `${subject} ${names.length === 1 ? 'was' : 'were'} ${done}${noun && orders.length === 1 && ms >= MINUTE ? `, which took ${formatDuration(ms)}` : ''}`;
   if (isDone && first.data!.command === jobLabel('bringWitnessOnline'))

@@ -62,7 +62,8 @@ const ofSurvived = (report: Report): Worst => {
   // One of several faults would seem to be the only one to repair.
   if (
     risk &&
-    ((risk.isOfPool && !nextLoss) || (!risk.isOfPool && (openFaults.length > 1 || (!open && !site))))
+    ((risk.isOfPool && !nextLoss && !(open && report.absent.length > 0)) ||
+      (!risk.isOfPool && (openFaults.length > 1 || (!open && !site))))
   )
     return told(`, but ${risk.result}`, [risk]);
   if (open?.isSite) return told(`, but ${open.state}`, [open]);
@@ -90,7 +91,16 @@ const ofSurvived = (report: Report): Worst => {
       ? warning.detail
       : sentences(warning.title, warning.detail));
   if (open) return told(`, but ${open.state}`, [open], meaning);
+  const offline = pastFaults.find(({ isOffline }) => isOffline);
+  if (offline)
+    return told(
+      ', but the witness of the cluster is still offline',
+      [offline],
+      `At ${minuteOf(report, offline.at)}, ${offline.text}. The fault is repaired, but that does not bring a witness online.`,
+    );
   const texts = [...new Set(pastFaults.map(({ text }) => text))];
+  if (texts.length === 0 && report.failedJob && report.failedJobAt === undefined)
+    return { ...told('', [report.failedJob]), headline: `${report.failedJob} ${none}.` };
   if (texts.length === 0)
     return told(
       '',

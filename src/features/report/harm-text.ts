@@ -1,6 +1,6 @@
 /** One outage or loss of a report in words, alone or joined with another. */
 import { worstFirst } from '../../domain/importance.ts';
-import { clauses, sentences, lowered } from '../../domain/diagnosis/wording.ts';
+import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Harm, Report, Tangle, PlannedDowntime } from '../../domain/outages/report.ts';
 import { lossText } from '../../domain/replication/loss.ts';
 import { formatDuration, formatQuantity, formatCount } from '../../format/format.ts';
@@ -11,7 +11,7 @@ import { listed } from '../../domain/text/listed.ts';
 const partText = ({ names, cause }: Pick<Harm, 'names' | 'cause'>): string =>
   `${fewOf(names)} after ${cause}`;
 
-export const harmText = (harm: Harm, all?: number): string => {
+export const harmText = (harm: Harm, all?: number, state = 'down'): string => {
   const { importance, names, ms, cause, missingDisks, back = 0 } = harm;
   const subject = who(names, all);
   const after = cause && ` after ${cause}`;
@@ -22,18 +22,18 @@ export const harmText = (harm: Harm, all?: number): string => {
     return cause.length > LONGEST_CAUSES / 2
       ? `${countOf(names.length + back, all)} went down${after}. ${who(names)} ${is(names)} still down`
       : `${countOf(names.length + back, all)} had an outage${after}, and ${fewOf(names)} ${is(names)} still down`;
-  if (importance === 'stillDown') return `${subject} ${is(names)} still down${after}`;
+  if (importance === 'stillDown') return `${subject} ${is(names)} still ${state}${after}`;
   if (importance === 'workLost')
     return missingDisks && names.length > 1
       ? `${subject} lost ${ms > 0 ? `${lossText({ workLostMs: ms }, names.length)} and ` : ''}${formatQuantity(missingDisks.length, 'whole disk')}`
       : `${subject} lost ${lossText({ workLostMs: ms, missingDisks }, names.length)}`;
 
-  return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${harm.isRepeated ? ' at a time' : ''}${after}`;
+  return `${subject} ${names.length === 1 ? 'was down for' : `were down for${harm.isEven ? '' : ' up to'}`} ${formatDuration(ms)}${after}`;
 };
 
 export const earlyText = ({ early }: Harm): Text =>
   early &&
-  `${early.late.length <= 2 ? `Only ${listed(early.late)} took that long; the other ${early.count > 1 ? `${formatCount(early.count)} were` : 'one was'}` : early.count > 1 ? `${formatCount(early.count)} of them were` : 'One of them was'} down for no more than ${formatDuration(early.ms)}.`;
+  `${early.late.length <= 2 ? `Only ${listed(early.late)} took that long; the other ${early.count > 1 ? `${formatCount(early.count)} were` : 'one was'}` : early.count > 1 ? `${formatCount(early.count)} of the machines were` : 'One machine was'} down for no more than ${formatDuration(early.ms)}.`;
 
 /** `harm` is the worst of those that the tangle consists of. */
 const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
@@ -85,7 +85,10 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
         ),
       ...before
         .slice(0, 2)
-        .map((it) => `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}.`),
+        .map(
+          (it) =>
+            `${it.name} had already been down since ${minuteOf(report, it.at)}, when ${it.text}${!isOpen && report.longestOutage?.names.includes(it.name) && report.longestOutage.ms > ms ? ', so its outage was longer' : ''}.`,
+        ),
       !isOpen &&
         tangle.caught &&
         `${names.length > 1 ? tangle.caught : 'It'} was already down for the planned work, and its time includes that.`,
@@ -96,7 +99,6 @@ const ofTangle = (tangle: Tangle, harm: Harm, report: Report): Harm => {
       report.unreachable < down.length &&
       tangle.parts.length > 0 && { parts: tangle.parts }),
     isAutomatic: tangle.isAutomatic,
-    isRepeated: tangle.repeated > 0,
     repair: tangle.repair,
   };
 };
@@ -126,6 +128,5 @@ export const mixedText = ({ harms: [{ names }], down, stopped, vms }: Report, ca
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {
   const [first, second] = twins.toSorted((a, b) => a.at - b.at);
-  const hit = countOf(new Set([...first.names, ...second.names]).size, all);
-  return `Two outages of up to ${formatDuration(Math.max(first.ms, second.ms))} hit ${lowered(hit)} in total: ${first.cause}, and later ${second.cause}`;
+  return `${who(first.names, all)} had an outage after ${first.cause}, and later ${second.names.length === all ? 'all ' : ''}${formatCount(second.names.length)} had one after ${second.cause}`;
 };

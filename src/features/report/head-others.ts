@@ -12,9 +12,11 @@ import {
   BRIEF_MS,
   stopsText,
   stopsDuring,
+  isSlight,
+  who,
 } from './head-phrases.ts';
 import { firstSentence, sentences, lowered } from '../../domain/diagnosis/wording.ts';
-import { degradedText, ownOutagesIn, longerServiceText } from './head-services.ts';
+import { degradedText, ownOutagesIn, longerServiceText, serviceOutageText } from './head-services.ts';
 import { harmText, earlyText } from './harm-text.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 
@@ -34,17 +36,19 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
     names.every((it) => !first.includes(it));
   const text = `${areOthers ? 'Another ' : ''}${harmText(harm, names.length === report.vms ? report.vms : 0)}${blow ? `, and then ${blow.text}` : ''} (from ${minuteOf(report, at)}).`;
   // A far larger outage shares the headline with what is still down, or with that of one machine.
-  const isLarger = worst.harm
-    ? worst.harm.isOpen
-      ? names.length >= report.down &&
-        cause !== worst.harm.cause &&
-        size > worst.harm.ms * (report.down + (worst.harm.back ?? 0))
-      : (worst.harm.names.length === 1 && names.length > 2) ||
-        (names.length === report.vms && names.length > worst.harm.names.length)
-    : worst.about.includes(report.stopped) &&
-      report.stopped?.back === 0 &&
-      names.length >= report.down &&
-      (names.length > 1 || 2 * harm.ms > report.stopped.ms);
+  const isLarger =
+    isSlight(worst) && names.length > 2
+      ? true
+      : worst.harm
+        ? worst.harm.isOpen
+          ? names.length >= report.down &&
+            cause !== worst.harm.cause &&
+            size > worst.harm.ms * (report.down + (worst.harm.back ?? 0))
+          : names.length === report.vms && names.length > worst.harm.names.length
+        : worst.about.includes(report.stopped) &&
+          report.stopped?.back === 0 &&
+          names.length >= report.down &&
+          (names.length > 1 || 2 * harm.ms > report.stopped.ms);
   const stops = stopsDuring(report, harm).filter(
     (it) => !worst.harm || !stopsDuring(report, worst.harm).includes(it),
   );
@@ -62,9 +66,35 @@ const ofHarm = (harm: Harm, report: Report, worst: Worst): Item[] => {
         !blow &&
         !harm.background &&
         `In another outage, ${harmText(harm)}.`,
+      inBrief:
+        stops.length > 0 && names.length > 1
+          ? `At ${minuteOf(report, stops[0].from)}, the whole cluster had stopped.`
+          : (isLarger || (!worst.harm && names.length > 1 && report.longestOutage?.planned === false)) &&
+            `Another outage hit ${who(names)} at ${minuteOf(report, at)}.`,
     },
     { about: harm, text: why },
   ];
+};
+
+/** The longest loss of a service, if another event than that of the headline caused it. It often explains the cost. */
+const untoldService = (report: Report, harms: readonly Harm[], { harm }: Worst): Item[] => {
+  const longest = report.services.at(0);
+  if (!harm || !longest || longest.isOpen || longest.cause || (harms.length === 1 && !report.planned))
+    return [];
+  const isOwn =
+    harm.at <= longest.from && longest.from < harm.at + (harm.names.length > 1 ? harm.ms : 2 * MINUTE);
+  return isOwn || report.down > 2
+    ? []
+    : [
+        {
+          about: longest,
+          isAside: true,
+          text: serviceOutageText(
+            report,
+            report.services.filter(({ from, ms }) => from === longest.from && longest.ms - ms < SECOND),
+          ),
+        },
+      ];
 };
 
 export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): Item[] => {
@@ -75,8 +105,10 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
         (!it.isMinor || (!worst.harm && (it.ms ?? 0) > LONG_MS)) &&
         (it.isSite || !worst.harm || ((it.ms ?? Infinity) > LONG_MS && !worst.harm.isOpen)) &&
         !worst.about.includes(it) &&
+        !(it.isOffline && worst.about.includes(report.nextLoss)) &&
         !isNamedIn([...harms, ...report.harms], it.event) &&
-        it.text !== freeze?.cause,
+        it.text !== freeze?.cause &&
+        report.services.every(({ cause }) => cause !== it.text),
     )
     .sort((a, b) => Number(b.isSite) - Number(a.isSite));
   const isSmall = ({ names, size }: Harm) =>
@@ -87,8 +119,8 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
       about: planned,
       // One stopped machine must not hide the work that interrupted many.
       asHeadline:
-        worst.about[0] === report.stopped &&
-        report.down === 1 &&
+        ((worst.about[0] === report.stopped && report.down === 1) ||
+          (isSlight(worst) && report.down === 0 && planned?.event !== worst.harm!.event)) &&
         planned &&
         planned.names.length > 4 &&
         `Also, ${plannedText(planned)}.`,
@@ -99,7 +131,9 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
         !(planned.event === worst.harm?.event && planned.ms < worst.harm.ms) &&
         sentences(
           `${plannedText(planned)} (from ${minuteOf(report, planned.from)}).`,
-          firstSentence(planned.held),
+          firstSentence(planned.held) ||
+            (report.stops.some(({ from }) => planned.from <= from && from < planned.from + planned.ms) &&
+              planned.why),
           worst.isCalm && longerServiceText(report, { at: planned.from, ms: planned.ms }),
         ),
     },
@@ -107,12 +141,14 @@ export const othersOf = (report: Report, harms: readonly Harm[], worst: Worst): 
     ...ownOutagesIn(report)
       .filter(({ about }) => !about.isOpen)
       .slice(0, 1),
+    ...untoldService(report, harms, worst),
     ...faults
       .slice(0, MOST_FAULTS)
       .sort((a, b) => a.at - b.at)
       .map((it) => ({
         about: it,
         isAside: !it.isSite,
+        asHeadline: it.isSite && isSlight(worst) && `Also, ${pastFaultText(it)}.`,
         text: `At ${minuteOf(report, it.at)}, ${pastFaultText(it)}.`,
       })),
     {

@@ -10,11 +10,18 @@ import type { FactId } from '../../domain/ids.ts';
 /** Sentences, or nothing to say. */
 export type Text = string | false | null | undefined;
 
-/** `about`: the parts of the report that it tells. `harm`: its outage, if it is a failure. `isCalm`: it says that no machine failed. */
-export type Worst = { about: readonly unknown[]; headline: Text; lead: Text[]; harm?: Harm; isCalm?: true };
+/** `about`: the parts of the report that it tells. `harm`: its outage, if it is a failure. `isCalm`: it says that no machine failed. `asides`: the sentences of the lead that tell no cause. */
+export type Worst = {
+  about: readonly unknown[];
+  headline: Text;
+  lead: Text[];
+  harm?: Harm;
+  isCalm?: true;
+  asides?: Text[];
+};
 
-/** What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline. `isAside`: a full page can do without it. */
-export type Item = { about: unknown; text: Text; asHeadline?: Text; isAside?: boolean };
+/** What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline. `inBrief`: shorter words for that, which leave it in its row too. `isAside`: a full page can do without it. */
+export type Item = { about: unknown; text: Text; asHeadline?: Text; inBrief?: Text; isAside?: boolean };
 
 export const minuteOf = ({ startsAt }: Report, at: SimMs): string => momentText(startsAt, at, 0).slice(0, -3);
 export const is = ({ length }: readonly string[]): string => (length === 1 ? 'is' : 'are');
@@ -78,13 +85,13 @@ export const stopsDuring = ({ stops }: Report, { at, ms, isOpen }: Harm): Report
 
 /** For the stops of the first cluster among these. */
 export const stopsText = (report: Report, stops: Report['stops']): string => {
-  const [{ cluster, name, from, missing }] = stops;
+  const [{ cluster, name, from, missing, hasLostQuorum }] = stops;
   const own = stops.filter((it) => it.cluster === cluster);
   const last = own.at(-1)!;
-  const first = `The whole cluster ${name} stopped at ${minuteOf(report, from)}${missing.length > 1 ? `, with ${listed(missing, 4)} unavailable` : ''}`;
+  const first = `The whole cluster ${name} ${hasLostQuorum ? 'lost quorum and ' : ''}stopped at ${minuteOf(report, from)}${missing.length > 1 ? `, with ${listed(missing, 4)} unavailable` : ''}`;
   if (own.length > 1)
     return `${first}, and ${own.length > 2 ? `${own.length - 1} more times, last` : 'again'} at ${minuteOf(report, last.from)}${last.cause && `, after ${last.cause}`}.`;
-  return `${first}${last.to === null ? '' : `, and was back ${formatDuration(last.to - from)} later`}.`;
+  return `${first}${last.to === null ? '' : `, and stayed down for ${formatDuration(last.to - from)}`}.`;
 };
 
 export const frozenText = ({ frozen, vms, down }: Report): string =>
@@ -93,10 +100,21 @@ export const frozenText = ({ frozen, vms, down }: Report): string =>
 export const freezeText = ({ count, ms, cause }: NonNullable<Report['freeze']>, all?: number): string =>
   `${count === 1 ? 'One machine' : countOf(count, all)} froze for ${formatDuration(ms)} after ${cause}`;
 
-export const pastFaultText = ({ text, ms, isOffline, isReplaced }: Report['pastFaults'][number]): string =>
+/** The outage of one machine does not say enough about a history in which more has happened. */
+export const isSlight = ({ harm }: Worst): boolean => harm?.names.length === 1 && !harm.back;
+
+export const pastFaultText = ({
+  text,
+  ms,
+  isOffline,
+  isReplaced,
+  isSite,
+}: Report['pastFaults'][number]): string =>
   ms === null
     ? text
-    : `${text} (${isReplaced ? 'replaced' : 'repaired'}${isOffline ? ', but still offline' : ` after ${formatDuration(ms)}`})`;
+    : isSite
+      ? `${text} for ${formatDuration(ms)}`
+      : `${text} (${isReplaced ? 'replaced' : 'repaired'}${isOffline ? ', but still offline' : ` after ${formatDuration(ms)}`})`;
 
 /** Whether an event had a part in one of these outages. */
 export const isNamedIn = (harms: readonly Harm[], event: FactId): boolean =>

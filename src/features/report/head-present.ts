@@ -56,7 +56,7 @@ const weaknessesIn = (report: Report, { about, harm }: Worst): string[] => {
     !about.includes(risk) && !risk?.isOfPool && risk?.result,
     nextLoss &&
       !about.includes(nextLoss) &&
-      (nextLoss.why ? `${nextLoss.why}, so ${nextLoss.result}` : nextLoss.result),
+      (nextLoss.why ? `${nextLoss.result}: ${nextLoss.why}` : nextLoss.result),
   ].flatMap((it) => it || []);
 };
 
@@ -64,13 +64,14 @@ const protectionText = (report: Report, worst: Worst): string => {
   const { down, frozen, services, outlook, unprotected, pastFaults, openFaults } = report;
   const warning = unprotected.at(0);
   const [first = '', ...rest] = weaknessesIn(report, worst);
+  const isDone = !warning && !outlook && pastFaults.length > 0 && report.degradedNow.length === 0;
   const isServing =
     (!worst.isCalm || report.planned !== null) &&
     down + frozen.length === 0 &&
     services.every(({ isOpen }) => !isOpen);
   return sentences(
     isServing
-      ? `${services.some((it) => worst.about.includes(it)) ? 'All services are back' : 'No machine is down'}${first && `, but ${first}`}.`
+      ? `${services.some((it) => worst.about.includes(it)) ? 'All services are back' : 'No machine is down'}${first ? `, but ${first}` : isDone && !worst.isCalm ? ', and nothing is left to repair' : ''}.`
       : sentence(first),
     ...rest.map(sentence),
     // A part that is repaired need not be back in use.
@@ -111,7 +112,18 @@ export const presentOf = (report: Report, worst: Worst): Item[] => {
     ...(down > 0 || report.degradedNow.length > 2 || services.some(({ isOpen }) => isOpen)
       ? [...servicesNow(report, worst), protection]
       : [protection, ...servicesNow(report, worst)]),
-    { about: risk, text: danger, asHeadline: danger },
+    {
+      about: risk,
+      text: danger,
+      asHeadline:
+        danger &&
+        worst.harm &&
+        !worst.harm.isOpen &&
+        report.openFaults.length > 0 &&
+        report.openFaults.every(({ at }) => at > worst.harm!.at + worst.harm!.ms)
+          ? `After a later fault, ${risk.result}.`
+          : danger,
+    },
     { about: report.unprotected, text: sentence(risk?.why ?? '') },
     ...report.openFaults
       .filter(({ isSite, event }) => isSite && !(worst.harm?.isOpen && isNamedIn([worst.harm], event)))

@@ -2,7 +2,7 @@
 import type { Harm, Report } from '../../domain/outages/report.ts';
 import { minuteOf, is, sentence, type Text, type Item, type Worst } from './head-phrases.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
-import { formatCount, formatDuration } from '../../format/format.ts';
+import { formatCount, formatDuration, formatElapsed } from '../../format/format.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 
@@ -24,7 +24,7 @@ const namesIn = (services: Report['services']): string[] => services.map(({ name
 export const serviceOutageText = (report: Report, own: Report['services']): string => {
   const [[{ isOpen, from, ms, cause }], which] = [own, named(namesIn(own))];
   return isOpen
-    ? `Users have been without ${which} since ${minuteOf(report, from)}${cause && `, when ${cause}`}.`
+    ? `Users have been without ${which} for ${formatElapsed(ms)}, since ${cause ? `${cause} at ` : ''}${minuteOf(report, from)}.`
     : `From ${minuteOf(report, from)}, users were without ${which} for ${own.length > 1 ? 'up to ' : ''}${formatDuration(ms)}${cause && ` after ${cause}`}.`;
 };
 
@@ -117,6 +117,8 @@ export const longerServiceText = (
   const plain =
     longest &&
     !longest.isOpen &&
+    longest.from < at + ms &&
+    at < longest.from + longest.ms &&
     !longest.cause &&
     longest.ms > (longestOutage?.ms ?? 0) + MINUTE / 2 &&
     `Of the services, ${longest.name} was down longest: ${formatDuration(longest.ms)}.`;

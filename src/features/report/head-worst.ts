@@ -26,11 +26,18 @@ import { clauses } from '../../domain/diagnosis/wording.ts';
 import { MINUTE } from '../../domain/units.ts';
 
 /** The blocker tells a stop that lasts. */
-const stopIn = (harm: Harm, report: Report) => {
+const stopIn = (harm: Harm, report: Report, repair: Harm['repair'] | null) => {
   const stops = stopsDuring(report, harm);
   return stops.length === 0 || (report.blocker && stops.at(-1)!.to === null)
     ? []
-    : [{ at: stops[0].from, text: stopsText(report, stops) }];
+    : [
+        {
+          // A stop just after a repair would read as its result.
+          at:
+            repair && stops[0].from - repair.at < MINUTE ? Math.min(stops[0].from, repair.at) : stops[0].from,
+          text: stopsText(report, stops),
+        },
+      ];
 };
 
 /** What happened during the outages of a harm, in order. */
@@ -46,8 +53,15 @@ const courseOf = (harm: Harm, repair: Harm['repair'] | null, report: Report): st
         at,
         text: `At ${minuteOf(report, at)}, during the outage, ${report.openFaults.find((it) => it.event === event)?.text ?? text}${repairedAt && report.openFaults.every((it) => it.text !== `${text} again`) ? ` (repaired at ${minuteOf(report, repairedAt)})` : ''}.`,
       })),
-    ...stopIn(harm, report),
-    ...(repair ? [{ at: repair.at, text: `${repair.text} at ${minuteOf(report, repair.at)}.` }] : []),
+    ...stopIn(harm, report, repair),
+    ...(repair
+      ? [
+          {
+            at: repair.at,
+            text: `${repair.text} ${harm.causes.length === 1 && !harm.setbacks?.length && !harm.circumstances?.length && repair.at > harm.at && report.stops.length === 0 && repair.at - harm.at < BRIEF_MS ? `after ${formatDuration(repair.at - harm.at)}` : `at ${minuteOf(report, repair.at)}`}.`,
+          },
+        ]
+      : []),
     ...(report.delay && harm.causes.includes(report.delay.event) && !(harm.isOpen && report.blocker)
       ? [
           {
@@ -68,10 +82,21 @@ const whyTexts = (harm: Harm, report: Report) => [
     `Just before, ${report.frozenBefore.cause}, which froze disk I/O${report.frozenBefore.ms === null ? '' : ` for ${formatDuration(report.frozenBefore.ms)}`}.`,
 ];
 
+/** Beside other events, the reason could be taken for theirs, so it then stays in the timeline. */
+const reasonText = (harm: Harm, report: Report): Text =>
+  harm === report.harms[0] &&
+  !harm.setbacks?.length &&
+  stopsDuring(report, harm).length === 0 &&
+  !(harm.isOpen && harm.repair) &&
+  !report.repair &&
+  !report.survivor &&
+  !report.blocker &&
+  report.reason;
+
 const unreachableText = ({ unreachable, down }: Report, { names }: Harm): Text =>
   unreachable > 1 &&
   unreachable === names.length &&
-  `The ${unreachable === down ? '' : `${formatCount(unreachable)} failed `}machines are running, but users cannot reach them over the network.`;
+  `${unreachable === down ? 'The' : formatCount(unreachable)} machines are running, but users cannot reach them over the network.`;
 
 const withSetback = (
   harm: Harm,
@@ -125,7 +150,16 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
     rest
       .find(({ event, importance }) => event === head.event && importance === 'outage')
       ?.names.filter((it) => !head.names.includes(it) && !stopped?.names.includes(it)).length ?? 0;
+  const back =
+    (head.back &&
+      (isMixed
+        ? `That outage also hit ${formatQuantity(head.back, 'machine that is', 'machines that are')} back.`
+        : !stopped &&
+          head.backMs! < head.ms - 2 * MINUTE &&
+          `${head.back === 1 ? 'The other machine was' : `The other ${formatCount(head.back)} were`} back within ${formatDuration(head.backMs!)}.`)) ||
+    null;
   return {
+    asides: [back],
     about: [
       head,
       loss,
@@ -133,24 +167,19 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       ...rest.filter(({ isOpen, importance }) => isOpen && importance === 'outage'),
     ],
     harm: head,
-    headline: `${isMixed ? (isNamed ? mixedText(report, head.cause) : `${countOf(report.down, report.vms)} are down. Of them, ${fewOf(head.names)} went down${head.cause && ` after ${head.cause}`}`) : harmText({ ...failed, names }, report.vms)}${loss ? `, and ${harmText(loss)}` : ''}.`,
+    headline: `${isMixed ? (isNamed ? mixedText(report, head.cause) : `${countOf(report.down, report.vms)} are down. Of them, ${fewOf(head.names)} went down${head.cause && ` after ${head.cause}`}`) : harmText({ ...failed, names }, report.vms, report.unreachable === names.length ? 'unreachable' : 'down')}${loss ? `, and ${harmText(loss)}` : ''}.`,
     lead: [
       isMixed &&
         !isNamed &&
         `${stopped.names.length > 1 ? `The other ${formatCount(stopped.names.length)} were` : `${stopped.names[0]} was`} stopped ${stopped.action && (!stopped.done || stopped.names.length > 1) ? `for ${stopped.action}` : 'on purpose'}.`,
       isCaught && `${who(stopped.names)} had just been stopped for ${stopped.action}.`,
-      !stopped &&
-        Boolean(head.back) &&
-        head.backMs! < head.ms - 2 * MINUTE &&
-        `${head.back === 1 ? 'The other one was' : `The other ${formatCount(head.back!)} were`} back within ${formatDuration(head.backMs!)}.`,
-      isMixed &&
-        Boolean(head.back) &&
-        `${formatQuantity(head.back!, 'more machine')} had been down too, and ${head.back! > 1 ? 'are' : 'is'} back.`,
+      back,
       // The figure below is that of an earlier outage.
       report.longestOutage?.isOpen === false &&
         report.longestOutage.from < head.at &&
         `The current outage has lasted ${formatElapsed(head.ms)} so far.`,
       ...whyTexts(head, report),
+      !isMixed && reasonText(head, report),
       !head.back &&
         returned > 0 &&
         `${formatQuantity(returned, 'more machine was', 'more machines were')} down too, and ${returned > 1 ? 'are' : 'is'} back.`,
@@ -184,13 +213,14 @@ const areTwins = (head: Harm, other: Harm): boolean =>
 const returnText = (
   { names, moved, mover, restarter, repair, isAutomatic }: Harm,
   { down, frozenBefore, risk, stops }: Report,
+  reason: Text,
 ): Text =>
   restarter
     ? `${names.length > 1 ? 'The machines' : names[0]} came back only when ${restarter}, which forced ${names.length > 1 ? 'them' : 'it'} to restart.`
     : mover
       ? `The outage ended because ${mover} moved the ${names.length > 1 ? 'machines' : 'machine'} off that host.`
       : isAutomatic &&
-        `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} affected machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? 'failed over and ' : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
+        `${names.length === 1 ? names[0] : down > 0 || frozenBefore || risk?.isGrave ? `The ${formatCount(names.length)} affected machines` : 'The machines'} ${moved === 'restarted' && !repair && stops.length === 0 ? `${reason ? 'then ' : ''}failed over and ` : ''}came back automatically${moved === 'running' ? ' by moving off the host' : ''}.`;
 
 const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
   const [head, next] = [harms[0], harms.at(1)];
@@ -227,8 +257,8 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
             harms
               .toSorted((a, b) => a.at - b.at)
               .map(
-                ({ names, ms }, i) =>
-                  `${i === 0 ? 'the first' : 'the second'} took ${formatCount(names.length)} ${i === 0 ? 'machines ' : ''}down for up to ${formatDuration(ms)}`,
+                ({ ms }, i) =>
+                  `${i === 0 ? 'the first outage lasted' : 'the second'} up to ${formatDuration(ms)}`,
               ),
           ),
         ),
@@ -243,7 +273,10 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
       ],
     };
   const whole = withBlow(head);
+  const service = longerServiceText(report, head);
+  const reason = reasonText(head, report);
   return {
+    asides: [service],
     about: [head],
     harm: head,
     headline: `${harmText(whole, report.vms)}.`,
@@ -251,10 +284,14 @@ const ofPast = (report: Report, harms: readonly Harm[]): Worst => {
       earlyText(head),
       ...whyTexts(head, report),
       ...courseOf(whole, head.repair, report),
+      reason,
+      head.repair?.isStarted &&
+        !report.delay &&
+        `An administrator then had to start ${head.names.length > 1 ? 'machines' : head.names[0]} manually.`,
       !head.causes.includes(report.delay?.event ?? -1) &&
         !head.names.every((it) => report.stopped?.names.includes(it)) &&
-        returnText(head, report),
-      longerServiceText(report, head),
+        returnText(head, report, reason),
+      service,
     ],
   };
 };

@@ -97,5 +97,5 @@ it('given a reset shortly before the cluster would restart a hung guest, then th
     [hang, { at: 70_000, name: 'resetVm', args: { vm: 'vm:1' } }],
     10 * MINUTE,
   );
-  expect(text.lead.join(' ')).toMatch(/^(?!.*automatically).* was reset at /);
+  expect(text.lead.join(' ')).toMatch(/^(?!.*automatically).* was reset after 10 s/);
 });

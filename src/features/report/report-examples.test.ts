@@ -34,7 +34,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [POWER_LOSS],
     HOUR,
-    /failed over and came back automatically\. No machine is down, but HVNODE02 has no power, so the next host failure can stop/,
+    /failed over and came back automatically\. No machine is down, but the next host failure can stop HVCLUSTER01: HVNODE02 has no power/,
   ],
   [
     'one slow machine of four',
@@ -73,7 +73,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'two-sites',
     [fault(0, { kind: 'siteLoss', site: 'site:3' }), { ...SITE_LOSS, at: 7 * MINUTE }],
     HOUR,
-    /after Site A was lost while Site C was already down/,
+    /after Site A was lost while Site C \(witness site\) was already down/,
   ],
   [
     'a cut that stops an update',
@@ -97,7 +97,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     'cloud-witness',
     [{ at: MINUTE, name: 'evictNode', args: { host: 'host:2' } }],
     HOUR,
-    /HVNODE02 has been evicted, so the next host failure can stop/,
+    /the next host failure can stop HVCLUSTER01: HVNODE02 has been evicted/,
   ],
   [
     'a lost path',
@@ -163,7 +163,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
       fault(MINUTE, { kind: 'networkDown', network: guestNetworkOf('reference') }),
     ],
     HOUR,
-    /^All 16 machines are still down after the VM traffic network went down\./,
+    /^All 16 machines are still unreachable after the VM traffic network went down\./,
   ],
   [
     'a hung guest that the cluster is about to restart',
@@ -363,7 +363,7 @@ it.each<[string, string, JournalEntry[], number, RegExp]>([
     2 * HOUR,
     /stayed offline for another 41 min/,
   ],
-  ['a repaired witness disk', 'two-node', [WITNESS_LOSS, REPAIR], 30 * MINUTE, /repaired, but still offline/],
+  ['a repaired witness disk', 'two-node', [WITNESS_LOSS, REPAIR], 30 * MINUTE, /is not back online yet/],
   [
     'a dynamic witness that fails twice',
     'three-nodes',

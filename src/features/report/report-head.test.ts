@@ -145,7 +145,7 @@ it('given a machine that was down before a power cut, then the headline counts i
   );
   expect(text.headline).toMatch(/^All 8 machines were down for up to 16 min/);
   expect([text.lead[0], text.others]).toEqual([
-    'VM-SQL01 had already been down since 08:00, when its application crashed.',
+    'VM-SQL01 had already been down since 08:00, when its application crashed, so its outage was longer.',
     [],
   ]);
 });
@@ -159,7 +159,7 @@ it('given a host that was shut down before a power cut, then its start is a task
     ],
     HOUR,
   );
-  expect(text.toDo).toMatch(/Also to do: start HVNODE03\.$/);
+  expect(text.toDo).toMatch(/Also to do: start HVNODE03\./);
 });
 
 it('given a witness that stayed offline after a repair, then the stop of the cluster names it', () => {
@@ -199,7 +199,7 @@ it('given a lost standby site beside a failure, then it is among the other event
     [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' }), REPAIR, { ...POWER_LOSS, at: HOUR }],
     2 * HOUR,
   );
-  expect(text.others).toEqual(['At 10:01, Site B was lost (repaired after 19 min).']);
+  expect(text.others).toEqual(['At 10:01, Site B was lost for 24 min 40 s.']);
 });
 
 it('given a shutdown whose machines cannot start, then their services are drawn as failed too', () => {
@@ -238,7 +238,7 @@ it('given a lost host and a stopped domain controller, then the controller is re
     HOUR,
   );
   expect(text.toDo).toBe(
-    'Start the directory service on DC1, and restore power to NODE2. Find out why NODE2 lost power.',
+    'Start the directory service on DC1, and restore power to NODE2. Investigate what happened to NODE2 and DC1.',
   );
 });
 
@@ -270,7 +270,7 @@ it('given two hosts without power, then they share a task', () => {
     HOUR,
   );
   expect(text.toDo).toBe(
-    'Restore power to HVNODE02 and HVNODE03. Find out why HVNODE02 and HVNODE03 lost power.',
+    'Restore power to HVNODE02 and HVNODE03. Investigate what happened to HVNODE02 and HVNODE03.',
   );
 });
 
@@ -281,7 +281,7 @@ it('given a second lost node of three, then the lead has the stop of the cluster
     40 * MINUTE,
   );
   expect(text.lead.join(' ')).toMatch(
-    /R2CLUSTER01 stopped at 08:20, with R2NODE02 and R2NODE03 unavailable, and was back [56] min/,
+    /R2CLUSTER01 lost quorum and stopped at 08:20, with R2NODE02 and R2NODE03 unavailable, and stayed down for [56] min/,
   );
 });
 
@@ -367,6 +367,7 @@ it('given three stops of a cluster, then they do not read as two', () => {
     from: n * HOUR,
     to: n * HOUR + MINUTE,
     missing: [],
+    hasLostQuorum: false,
     cause: '',
   }));
   expect(stopsText(report, stops)).toBe(

@@ -35,7 +35,7 @@ const failureFigure = ({ longestOutage: all, longestFailure: failure }: Report):
       }
     : null;
 
-const outageFigure = (report: Report): Omit<Figure, 'label'> => {
+const outageFigure = (report: Report, head: Head): Omit<Figure, 'label'> => {
   if (!report.longestOutage)
     return {
       value: report.frozen.length > 0 ? 'None yet' : 'None',
@@ -52,7 +52,7 @@ const outageFigure = (report: Report): Omit<Figure, 'label'> => {
   const { names, from, ms, planned, isOpen } = report.longestOutage;
   return {
     value: lengthText(report.longestOutage),
-    caption: `${isOpen && names.length > 1 ? 'so far' : who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'since' : report.harms.at(0)?.importance === 'stillDown' && from + ms < report.harms[0].at ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
+    caption: `${isOpen && names.length > 1 ? 'so far' : who(names)}, ${planned ? 'planned, ' : ''}${isOpen ? 'since' : from + ms < head.from ? 'earlier, from' : 'from'} ${minuteOf(report, from)}`,
     isBad: !planned,
   };
 };
@@ -92,6 +92,7 @@ const costFigure = (
     harms,
     freeze,
     down: stillDown,
+    stopped,
   }: Report,
   { total, currency, isComplete, perHour }: PeriodCost,
 ) => {
@@ -122,6 +123,7 @@ const costFigure = (
     harms.length > 0 &&
     machines.some(({ plannedMs, outages }) => plannedMs > outages * LONGEST_PAUSE_MS) &&
     (machines.filter(({ plannedMs }) => plannedMs > 5 * MINUTE).length > 1 ||
+      (stopped !== null && !harms[0].isOpen && isGrowing) ||
       chronicle.lanes.some(
         ({ group, bars }) => group === 'Services' && bars.some(({ kind }) => kind === 'planned'),
       ));
@@ -129,13 +131,13 @@ const costFigure = (
   if (down.length === 0 && isShown && !isGrowing)
     return {
       value,
-      caption: machines.some(
-        ({ plannedMs, outages }) => 0 < plannedMs && plannedMs <= outages * LONGEST_PAUSE_MS,
-      )
-        ? `${longestOutage || degraded || freeze ? 'including' : 'from'} migration pauses`
-        : longestOutage
-          ? 'while services were degraded'
-          : 'in working time and sales',
+      caption:
+        (!longestOutage || total < 10) &&
+        machines.some(({ plannedMs, outages }) => 0 < plannedMs && plannedMs <= outages * LONGEST_PAUSE_MS)
+          ? `${longestOutage || degraded || freeze ? 'including' : 'from'} migration pauses`
+          : longestOutage
+            ? 'while services were degraded'
+            : 'in working time and sales',
     };
 
   return {
@@ -151,7 +153,9 @@ const costFigure = (
               !freeze &&
               down.every(({ cause }) => !cause)
             ? 'from planned downtime'
-            : 'in working time and sales'
+            : new Set(harms.flatMap(({ event, cause }) => (cause ? event : []))).size > 1
+              ? 'for all outages together'
+              : 'in working time and sales'
         : longestOutage && down.length === 0
           ? 'no service was down'
           : '',
@@ -169,14 +173,16 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
         label: report.services.some(({ ms }) => ms > (report.longestOutage?.ms ?? 0) + SECOND)
           ? 'Longest outage of a machine'
           : 'Longest outage',
-        ...outageFigure(report),
+        ...outageFigure(report, head),
       },
       { label: 'Saved work lost', ...lossFigure(report) },
       {
         label:
           !report.longestOutage && report.services.length === 0 && report.degraded
             ? 'Cost of degraded services'
-            : 'Cost of the outages',
+            : !report.longestOutage && report.services.length === 0
+              ? 'Cost'
+              : 'Cost of the outages',
         ...costFigure(report, cost),
         isBad: false,
       },
@@ -185,11 +191,13 @@ export const reportText = (report: Report, cost: PeriodCost): ReportText => {
 };
 
 /** Among several outages, it names the one that the bars compare. */
-export const adviceDetail = ({ detail, outage }: Advice, report: Report): string =>
+export const adviceDetail = ({ detail, outage, measure }: Advice, report: Report): string =>
   sentences(
     detail,
+    measure === 'total' && 'The downtime of all machines, added up:',
     outage &&
-      (new Set(report.harms.map(({ event }) => event)).size > 1 ||
+      (new Set(report.harms.map(({ at }) => minuteOf(report, at))).size > 1 ||
+        report.services.some(({ cause }) => cause) ||
         outage.from !== report.longestOutage?.from) &&
       `For the outage from ${minuteOf(report, outage.from)}:`,
   );
@@ -212,13 +220,15 @@ export const adviceRows = (
           ? backAfterMs
             ? `Back after ${formatDuration(backAfterMs)}`
             : harms.length > 0
-              ? 'No failure'
+              ? measure === 'stayDown'
+                ? 'None stays down'
+                : 'No failure'
               : 'No downtime'
           : measure === 'stayDown'
             ? left === 1
               ? 'Stays down'
               : `${formatQuantity(value, 'stays', 'stay')} down`
             : measure === 'total'
-              ? `${formatCount(Math.ceil(value / MINUTE))} machine-minutes`
+              ? `${formatDuration(Math.ceil(value / MINUTE) * MINUTE)} in all`
               : formatDuration(value),
   }));

@@ -164,7 +164,7 @@ it('given a machine that pauses on a full LUN again after a migration, then the 
     ],
     2 * HOUR,
   );
-  expect(text.headline).toBe('VM-SP01 is still down after LUN-SP01 was filled with files.');
+  expect(text.headline).toBe('VM-SP01 is still down after LUN-SP01 filled up.');
 });
 
 const PAUSE: JournalEntry = { at: MINUTE, name: 'suspendVmReplication', args: { vm: 'vm:5' } };

@@ -59,18 +59,36 @@ const warningsOf = (report: Report): Remark[] => {
     .sort((a, b) => isRepeated(a) - isRepeated(b));
   // While nothing is down, the head lists the open faults.
   const isListed = report.down + report.frozen.length === 0 && faults.size <= 3;
-  return all.filter((it, i) => i === 0 || !isListed || faultOf(it) === undefined);
+  const news = all.filter((it) => !isListed || faultOf(it) === undefined);
+  return news.length > 0 ? news : all.slice(0, 1);
+};
+
+const without = (text: string, told: string): string =>
+  told ? sentences(...text.split(told).map((it) => it.trim())) : text;
+
+/** Leaves out what the head has word for word, so that the room goes to other facts. */
+const newsAmong = (warnings: readonly Remark[], { report: { nextLoss, risk }, text }: Page): Remark[] => {
+  const told = new Set([...text.lead, ...text.now]);
+  const why = nextLoss && [...told].some((it) => it.includes(nextLoss.why)) ? sentence(nextLoss.why) : '';
+  const isHeadline = (title: string) =>
+    risk && title === sentence(risk.result) && text.headline.includes(risk.result);
+  return warnings
+    .filter(({ title, detail }) =>
+      detail ? !told.has(sentences(title, detail)) && !told.has(detail) : !isHeadline(title),
+    )
+    .map((it) => ({ ...it, detail: without(it.detail, why) }));
 };
 
 const fitted = (page: Page) => {
   const room = MOST_WORDS - wordsAround(page);
-  const told = new Set([...page.text.lead, ...page.text.now]);
-  const warnings = warningsOf(page.report).filter(
-    ({ title, detail }) => !detail || !(told.has(sentences(title, detail)) || told.has(detail)),
-  );
+  const told = new Set(page.text.lead);
+  const warnings = newsAmong(warningsOf(page.report), page);
   const unprotected = warnings.slice(0, UNPROTECTED.most);
   const head = structuredClone(page.text);
-  const marks = page.report.chronicle.marks.map((it) => ({ ...it, note: it.note ?? '' }));
+  const marks = page.report.chronicle.marks.map((it) => ({
+    ...it,
+    note: without(it.note ?? '', told.has(page.report.reason) && it.isCause ? page.report.reason : ''),
+  }));
   const texts = () => [
     ...head.lead,
     ...headRows(head).flatMap(({ label, text }) => [label, text]),
@@ -98,12 +116,16 @@ const fitted = (page: Page) => {
   const cuts = [
     beyond(UNPROTECTED.least, unprotected),
     dropAside,
-    () => head.toDo !== page.report.outlook && Object.assign(head, { toDo: page.report.outlook }),
     dropNote(false),
+    () => {
+      const index = head.lead.findLastIndex((it) => head.details.includes(it));
+      return index >= 0 && head.lead.splice(index, 1);
+    },
     beyond(1, unprotected),
-    beyond(3, head.lead, -2),
     beyond(2, head.others),
     dropNote(true),
+
+    () => head.toDo !== page.report.outlook && Object.assign(head, { toDo: page.report.outlook }),
     beyond(2, head.lead, -2),
     beyond(1, head.others),
     beyond(1, head.now),

@@ -23,6 +23,7 @@ import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts'
 import { lacksDirectory } from './report-next-loss.ts';
 import { witnessBackAt } from '../../engine/answers/comebacks.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { bootOf } from '../../engine/answers/chronicle-lanes.ts';
 
 type Past = { world: World; facts: readonly Fact[] };
 
@@ -35,11 +36,16 @@ export const pastFaultsIn = ({ world, facts }: Past): Report['pastFaults'] => {
       ? []
       : own.map((it, i) => {
           const [kind, repair] = [faultOf(it), repairBefore([], it, facts)];
+          // A site is of use only once one of its hosts has booted.
+          const end =
+            kind === 'siteLoss' && Object.values(world.hosts).some(({ site }) => site === it.ids.site)
+              ? bootOf(world, it, facts)
+              : repair;
           return {
             event: it.id,
             at: it.at,
             text: i > 0 ? `${text} again` : text,
-            ms: repair ? repair.at - it.at : null,
+            ms: end ? end.at - it.at : null,
             isOffline: repair !== undefined && witnessBackAt(world, repair, facts) === Infinity,
             isReplaced: ['driveFailure', 'nicFailure', 'controllerFailover'].includes(kind!),
             isSite: kind === 'siteLoss',
@@ -70,7 +76,7 @@ const ABSENT = {
   evicted: 'been evicted',
 };
 
-/** One clause for each state, with the latest absence of each host. A restart ends without help. */
+/** One clause for each state, with the latest absence of each host.  */
 export const absentIn = ({ world, facts }: Past): string[] => {
   const lasting = absencesIn(world, facts).filter(
     ({ end, why, host }) =>
@@ -92,6 +98,13 @@ export const absentIn = ({ world, facts }: Past): string[] => {
     ),
     ...warningsIn(world).flatMap((it) =>
       lacksDirectory(it) ? `${nameIn(world)(it.host)} cannot rejoin the cluster` : [],
+    ),
+    ...warningsIn(world).flatMap((it) =>
+      (it.kind === 'restarting' ||
+        (it.kind === 'booting' && !startingIn({ world, facts }).includes(nameIn(world)(it.host)))) &&
+      !states.has(it.host)
+        ? `${nameIn(world)(it.host)} is ${it.kind}`
+        : [],
     ),
   ];
 };

@@ -131,7 +131,7 @@ export const holdingText = (
       it!.kind === 'memory' || (it!.blocked.blocker.kind === 'wrongOwner' && it!.blocked.blocker.lacksMemory),
   );
   if (cramped.length > 0 && groups.length > 1 && ['idle', 'wrongOwner'].includes(blocker.kind))
-    return 'The machines found too little memory when they failed over, and have not been started since.';
+    return 'The machines that are still down found too little memory when they failed over.';
   if (blocker.kind === 'site' && blocker.why === 'cutOff')
     return `The disks are in ${words.nameOf(blocker.site)}, but the cluster now runs only in the other site.`;
   if (blocker.kind === 'idle' && blocker.why === 'hostStopped') {
@@ -143,6 +143,15 @@ export const holdingText = (
     return `${machinesText(stopped, words)} ${stopped.length > 1 ? 'were' : 'was'} stopped by planned work, and will not start automatically.`;
   }
 
+  if (
+    blocker.kind === 'idle' &&
+    blocker.why !== 'paused' &&
+    told.includes('networkDown') &&
+    Object.values(world.faults).some(
+      ({ fault }) => fault.kind === 'networkDown' && world.networks[fault.network].purpose === 'guest',
+    )
+  )
+    return 'Besides lacking their network, machines have stopped and must be started.';
   const idle = groups.filter(([it]) => it!.blocked.blocker.kind === 'idle');
   if (
     blocker.kind === 'idle' &&

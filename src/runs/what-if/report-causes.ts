@@ -135,6 +135,10 @@ export const verdictOn = (
       effects.every((it) => it.event !== event)
     )
       effects.push({ event, did: 'helped', vms: [event.ids.vm], isMajor: outages.length === 1 });
+  const cure = root.ids.vm && repairBefore(outages, root, facts);
+  const isCured =
+    cure && outages.every(({ vm }) => vm === root.ids.vm) && !effects.some(({ did }) => did === 'helped');
+  if (isCured) effects.push({ event: cure, did: 'helped', vms: [root.ids.vm!], isMajor: true });
   const harmed = effects
     .filter(({ did, event }) => did === 'harmed' && isBlamable(event) && isInTime(event))
     .map((it) => ({ ...it, isMajor: isCause(world, it, root, outages) }));

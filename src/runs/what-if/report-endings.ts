@@ -9,6 +9,7 @@ import type { VmOutage } from './replay.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Effect } from './report-trials.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
+import { jobLabel } from '../../domain/actions.ts';
 
 /** The repair of a fault, if all its outages lasted until then. */
 export const repairBefore = (
@@ -54,6 +55,9 @@ export const remedyAmong = (world: World, helped: readonly Effect[]): Harm['repa
   const isAlike = together.every(({ data }) => data!.kind === last.data!.kind);
   return {
     at: last.at,
+    isStarted:
+      last.kind === 'faultHealed' &&
+      helped.some(({ event }) => event.id > last.id && event.data?.command === jobLabel('startVm')),
     text:
       isAlike && (together.length === 1 || last.kind === 'ordered' || last.data!.kind === 'nodePowerLoss')
         ? sharedText(together, world)

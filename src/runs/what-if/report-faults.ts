@@ -4,8 +4,8 @@ import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
 import type { Warning } from '../../domain/diagnosis/warnings.ts';
 import { capitalized, sentences } from '../../domain/diagnosis/wording.ts';
 import type { Fact } from '../../domain/facts.ts';
-import type { Fault } from '../../domain/faults.ts';
-import type { HostId } from '../../domain/ids.ts';
+import type { Fault, FaultKind } from '../../domain/faults.ts';
+import type { HostId, NetworkId } from '../../domain/ids.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { Remark } from '../../domain/outages/report.ts';
 import { listed } from '../../domain/text/listed.ts';
@@ -24,8 +24,27 @@ const isLastMember = ({ hosts, clusters, components }: World, host: HostId): boo
 export const lostPathsOf = ({ faults }: World, host: HostId): number =>
   Object.values(faults).filter(({ fault }) => fault.kind === 'storagePathLoss' && fault.host === host).length;
 
+export const isForManagement = ({ networks }: Pick<World, 'networks'>, id: NetworkId): boolean =>
+  networks[id].purpose === 'parent' && Object.values(networks).some(({ purpose }) => purpose === 'guest');
+
+const OF_SEVERAL: Partial<Record<FaultKind, string>> = {
+  partition: 'are still cut off from the other hosts',
+  driveFailure: 'still have failed drives',
+  hostStorageLoss: 'still have no storage path',
+};
+
 const stateOf = (world: World, fault: Fault): string | false => {
   const nameOf = titleIn(world);
+  const alike = [
+    ...new Set(
+      Object.values(world.faults).flatMap(({ fault: it }) =>
+        it.kind === fault.kind && 'host' in it && it.host && !isLastMember(world, it.host)
+          ? nameOf(it.host)
+          : [],
+      ),
+    ),
+  ];
+  if (alike.length > 1 && OF_SEVERAL[fault.kind]) return `${listed(alike, 4)} ${OF_SEVERAL[fault.kind]}`;
   switch (fault.kind) {
     case 'nodePowerLoss':
       return `${nameOf(fault.host)} still has no power`;
@@ -36,7 +55,7 @@ const stateOf = (world: World, fault: Fault): string | false => {
     case 'siteLinkLoss':
       return `${linkPhrase(nameOf(fault.siteLink))} is still cut`;
     case 'networkDown':
-      return `${networkPhrase(nameOf(fault.network))} is still down`;
+      return `${isForManagement(world, fault.network) ? `the management network (${nameOf(fault.network)})` : networkPhrase(nameOf(fault.network))} is still down`;
     case 'nicFailure':
       return `${nameOf(fault.host)} still has a failed adapter on ${networkPhrase(nameOf(fault.network))}`;
     case 'partition':
@@ -99,7 +118,7 @@ const resultOf = (
   )
     return `${paths.length > 1 ? 'Each host' : 'The host'} depends on one last path to storage.`;
   if (warnings.some((it) => it.kind === 'array' && it.why === 'oneController'))
-    return 'All its LUNs depend on the other one.';
+    return 'All its storage depends on the remaining controller.';
   if (
     fault.kind === 'nicFailure' &&
     hosts[fault.host]?.nics.every(({ network, link }) => network !== fault.network || link !== 'up')
@@ -145,12 +164,8 @@ const resultOf = (
     );
     return left.length === 1 ? `Cluster traffic depends on ${networkPhrase(left[0].name)} alone.` : '';
   }
-  if (
-    fault.kind === 'networkDown' &&
-    networks[fault.network].purpose === 'parent' &&
-    Object.values(networks).some(({ purpose }) => purpose === 'guest')
-  )
-    return 'It is the management network; users connect over another one.';
+  if (fault.kind === 'networkDown' && isForManagement({ networks }, fault.network))
+    return 'Users connect over another network.';
 
   if (
     fault.kind === 'lunFill' &&

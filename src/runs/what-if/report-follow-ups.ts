@@ -1,11 +1,10 @@
 /** What a report asks for once the repairs are done. */
 import type { World } from '../../engine/kernel/world.ts';
-import { namesOf, sentences } from '../../domain/diagnosis/wording.ts';
-import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
 import type { FaultKind } from '../../domain/faults.ts';
-import { faultOf, causesClause } from '../../domain/outages/outage-cause.ts';
+import { faultOf, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { isAwayFromHome } from '../../domain/replication/replication.ts';
@@ -13,61 +12,42 @@ import { titleIn } from '../../engine/answers/titles.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
 import { openOutages } from '../../engine/business/incidents.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
+import { listed } from '../../domain/text/listed.ts';
+import { networkPhrase, linkPhrase } from '../../domain/clusters/network-phrase.ts';
+import type { Fact } from '../../domain/facts.ts';
 
-/** The end of these faults does not end their cause. */
-const UNEXPLAINED: ReadonlySet<unknown> = new Set<FaultKind>([
-  'blueScreen',
-  'guestBugcheck',
-  'clusterServiceKill',
-  'appCrash',
-  'guestHang',
-  'sitePowerLoss',
-  'arrayDown',
-  'siteLoss',
-  'lunLost',
-  'lunFill',
-  'dcDown',
-  'partition',
-  'hostStorageLoss',
-  'networkDown',
-  'siteLinkLoss',
-]);
+/** A part that has worn out is replaced, and needs no inquiry unless it did harm. */
+const WEAR: ReadonlySet<unknown> = new Set<FaultKind>(['driveFailure', 'nicFailure', 'controllerFailover']);
 
+const MOST_PARTS = 4;
+
+const partOf = (world: World, fault: Fact): string => {
+  const [{ vm, host, network, siteLink, lun }, kind, nameOf] = [fault.ids, faultOf(fault)!, nameIn(world)];
+  if (kind === 'sitePowerLoss') return 'the datacenter power';
+  if (FAULTS_OF_VOTES[kind] === 'witness' || world.luns[lun!]?.witness) return 'the witness';
+  if (kind === 'networkDown') return networkPhrase(nameOf(network!));
+  if (siteLink) return linkPhrase(nameOf(siteLink));
+  const id = vm ?? host ?? fault.ids.server ?? lun ?? fault.ids.array ?? fault.ids.site ?? fault.ids.cluster;
+  return id ? nameOf(id) : String(fault.data!.subject);
+};
+
+/** The end of a fault does not end its cause. Those that took down the most machines come first. */
 const investigations = (world: World): string => {
-  const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const harmful = new Set(
-    [...world.outages.past, ...openOutages(world)].map((it) => rootOf(world.history, it)),
+  const byRoot = Map.groupBy([...world.outages.past, ...openOutages(world)], (it) =>
+    rootOf(world.history, it),
   );
-  const unexplained = allFacts(world.history).filter(
-    (it) => UNEXPLAINED.has(faultOf(it)) && (!active.has(it.id) || harmful.has(it.id)),
-  );
-  const texts = Array.from(
-    Map.groupBy(unexplained, (it) => causeOf([it], nameIn(world))!.one[1]).values(),
-    (own) =>
-      causesClause(
-        own.map((it) => [it]),
-        own[0].ids.lun ? titleIn(world) : nameIn(world),
-      ),
-  );
-  const cuts = Map.groupBy(
-    allFacts(world.history).filter((it) => faultOf(it) === 'nodePowerLoss'),
-    ({ ids }) => ids.host!,
-  );
-  for (const [host, { length }] of cuts)
-    if (length > 1)
-      texts.push(`${nameIn(world)(host)} lost power ${length > 2 ? `${length} times` : 'twice'}`);
-  const once = [...cuts.values()].filter(({ length }) => length === 1).flat();
-  if (once.length > 0)
-    texts.unshift(
-      `${namesOf(
-        once.map(({ ids }) => ids.host!),
-        wordsIn(world),
-      )} lost power`,
-    );
-  if (texts.length === 0) return '';
-  return texts.length > 2
-    ? 'Find the causes of the failures in the timeline.'
-    : `Find out why ${texts.join(', and why ')}.`;
+  const harmOf = ({ id }: Fact) => byRoot.get(id)?.length ?? 0;
+  const faults = allFacts(world.history)
+    .filter((it) => faultOf(it) && (!WEAR.has(faultOf(it)) || harmOf(it) > 0))
+    .sort((a, b) => harmOf(b) - harmOf(a));
+  if (faults.length === 0) return '';
+  const texts = new Set(faults.map((it) => causeOf([it], it.ids.lun ? titleIn(world) : nameIn(world))!.text));
+  if (texts.size === 1)
+    return `Find out why ${[...texts][0]}${faults.length > 2 ? ` ${faults.length} times` : faults.length > 1 ? ' twice' : ''}.`;
+  const parts = [...new Set(faults.map((it) => partOf(world, it)))];
+  return parts.length > 1
+    ? `Investigate what happened to ${listed(parts, MOST_PARTS)}.`
+    : `Find the causes of ${faults.length > 2 ? `all ${faults.length}` : 'both'} faults of ${parts[0]}.`;
 };
 
 const awayText = ({ arrays, sites }: World): string => {
@@ -87,10 +67,5 @@ const lateText = (world: World): string => {
     : '';
 };
 
-/** During a larger outage that needs help, they would distract from it. */
 export const followUpsIn = (world: World, plan: RecoveryPlan | null): string =>
-  sentences(
-    !(plan?.steps.length && plan.back.length > 2) && investigations(world),
-    !plan && awayText(world),
-    !plan && lateText(world),
-  );
+  sentences(investigations(world), !plan && awayText(world), !plan && lateText(world));

@@ -1,5 +1,5 @@
 /** The worst facts of a history, for the head of its report. */
-import { sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences, lowered } from '../../domain/diagnosis/wording.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { worstFirst } from '../../domain/importance.ts';
 import { isUpdate, actionNoun } from '../../domain/outages/action-text.ts';
@@ -20,8 +20,11 @@ import { lossOf, type Loss } from './report-losses.ts';
 import { repairBefore, takeover, hasMoved, earlyAmong, remedyAmong } from './report-endings.ts';
 import { witnessStateAt, weaknessText } from './report-weakened.ts';
 import type { Effect } from './report-trials.ts';
-import { verdictOn, type Inquiry, type Verdict } from './report-causes.ts';
+import { verdictOn, type Inquiry, type Verdict, isTotal } from './report-causes.ts';
 import type { FaultKind } from '../../domain/faults.ts';
+import { hasTurned } from '../../engine/answers/outage-origin.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
+import { momentText } from '../../engine/answers/moments.ts';
 
 /** In letters. A cause with more circumstances than this would not fit a headline. */
 const LONGEST_CAUSE = 110;
@@ -164,6 +167,12 @@ const causeFor = (
     : { cause: `${causeOf(explained.chain, titleIn(world))!.text}, on top of other faults` };
 };
 
+/** For an action that has no noun. A name at its beginning keeps its capitals. */
+export const orderClause = (world: World, order: Fact): string => {
+  const text = momentText(order, world);
+  return text.startsWith(String(order.data!.subject)) ? text : lowered(text);
+};
+
 const setbackOf = (
   { world, facts }: Inquiry,
   { event, isMajor }: Pick<Effect, 'event' | 'isMajor'>,
@@ -171,7 +180,10 @@ const setbackOf = (
 ) => ({
   event: event.id,
   at: event.at,
-  text: causesClause([[event]], titleIn(world)),
+  text:
+    event.kind === 'ordered' && !actionNoun(event)
+      ? orderClause(world, event)
+      : causesClause([[event]], titleIn(world)),
   repairedAt: repairBefore([], event, facts)?.at,
   predicate: sole && areOfOneHost(sole, event) ? causeOf([event], nameIn(world))!.one[1].trim() : undefined,
   isOfLongest: isMajor,
@@ -194,16 +206,25 @@ const harmOf = (
     kind === 'clusterDown' ? chainOf(world.history, id).slice(0, 1) : [],
   );
   const later = new Map([
-    ...[...stoppers, ...blocking].map((it) => [it, false] as const),
+    ...[...stoppers, ...blocking, ...facts.filter((it) => isOpen && isTotal(world, it))].map(
+      (it) => [it, false] as const,
+    ),
     ...harmed.map((it) => [it.event, it.isMajor] as const),
     ...blocking.filter((it) => OF_ALL.has(faultOf(it))).map((it) => [it, true] as const),
   ]);
   const moved = outages.every((it) => hasMoved(world, it));
   const ender = helped.findLast(({ isMajor }) => isMajor)?.event;
   const mover = moved && helped.every(({ event: it }) => it.kind === 'ordered') && ender;
+  const { cause, background } = causeFor(inquiry, outages[0], verdict);
+  const isCaught = hasTurned(world, outages[0]) && outages[0].from + LONGEST_PAUSE_MS < (root?.at ?? 0);
   return {
     ...group,
-    ...causeFor(inquiry, outages[0], verdict),
+    cause,
+    background: sentences(
+      background,
+      isCaught &&
+        `${nameIn(world)(outages[0].vm)} was already down for planned work, and its time includes that.`,
+    ),
     names: [...new Set(outages.map(({ vm }) => vm))].map(nameIn(world)),
     at: root?.at ?? outages[0].from,
     ms: outages[0].ms,

@@ -3,7 +3,7 @@ import { repairText } from '../../domain/diagnosis/plan-text.ts';
 
 import { nameIn } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { lowered } from '../../domain/diagnosis/wording.ts';
+import { lowered, sentences } from '../../domain/diagnosis/wording.ts';
 import type { VmId, HostId } from '../../domain/ids.ts';
 import { formatCount } from '../../format/format.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
@@ -32,25 +32,32 @@ const isInWay = (world: World, fault: Fault, vm: VmId, host: HostId): boolean =>
   );
 };
 
-/** Each may fit on its host, although not all do. */
-const canAllStart = (
+const needsResume = (world: World, id: HostId): boolean => {
+  const { maintenance, node } = world.hosts[id];
+  return maintenance
+    ? staysPaused(world, id)
+    : node !== null && world.nodes[node].paused && !world.clusters[world.nodes[node].cluster].updateRun;
+};
+
+/** Those that the steps leave down. Each may fit on its host, although not all do. */
+const leftDown = (
   world: World,
   down: readonly VmId[],
   hosts: readonly HostId[],
   plan?: RecoveryPlan,
-): boolean => {
-  if (down.some((vm) => vmHost(world.vms[vm].phase) !== null)) return true;
+): VmId[] => {
+  if (down.some((vm) => vmHost(world.vms[vm].phase) !== null)) return [];
   const play = new Rehearsal(world, new Set(down));
   if (plan) atOnce(follow(play, plan.steps, { until: plan.backAt, work: Infinity }));
   const copy = withSeed(play.world, world.seed);
   for (const host of new Set(hosts)) {
     copy.order('stopMaintenanceMode', { host });
-    if (staysPaused(world, host)) copy.order('resumeNode', { host });
+    if (needsResume(world, host)) copy.order('resumeNode', { host });
   }
   copy.runUntil(copy.world.now + MINUTE);
   for (const vm of down) copy.order('startVm', { vm });
   copy.runUntil(copy.world.now + 10 * MINUTE);
-  return down.every((vm) => !copy.world.vms[vm]?.outage);
+  return down.filter((vm) => copy.world.vms[vm]?.outage);
 };
 
 /** For stopped machines that another node can start. */
@@ -78,7 +85,13 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
   const prepared = [...new Set(hosts)].flatMap((host) => [
     ...(off.includes(host) && !isStarted(host) ? [`start ${nameIn(world)(host)}, then `] : []),
     ...(world.hosts[host].maintenance ? [`stop maintenance mode on ${nameIn(world)(host)}, then `] : []),
-    ...(staysPaused(world, host) ? [`resume ${nameIn(world)(host)}, then `] : []),
+    ...(needsResume(world, host) &&
+    down.some(
+      (vm, i) =>
+        hosts[i] === host && vmHost(world.vms[vm].phase) === null && !accepts(world, 'startVm', { vm }),
+    )
+      ? [`resume ${nameIn(world)(host)}, then `]
+      : []),
   ]);
   const repairs = Object.values(world.faults).flatMap(({ fault }) => {
     if (plan?.steps.some((it) => same(it.fault, fault))) return [];
@@ -118,5 +131,19 @@ export const keptText = (world: World, down: readonly VmId[], plan?: RecoveryPla
       ? listed(down.map(nameIn(world)))
       : `the ${formatCount(down.length)} ${down.every((vm) => ['saved', 'saving'].includes(world.vms[vm].phase.kind)) ? 'saved' : 'stopped'} machines`;
 
-  return `To ${down.some((vm) => world.vms[vm].outage?.planned) ? 'end the planned downtime' : 'recover'}, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${down.every((vm, i) => world.vms[vm].lastHost !== hosts[i]) ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})` : ''}.${verb === 'start' && off.length + repairs.length === 0 && !canAllStart(world, down, hosts, plan) ? ` ${down.length > 1 ? 'Some of them' : 'It'} will need another host first.` : ''}`;
+  const namesOf = (vms: readonly VmId[]) => listed(vms.map(nameIn(world)), 3);
+  const isPlain = verb === 'start' && off.length + repairs.length === 0;
+  const left = isPlain ? leftDown(world, down, hosts, plan) : [];
+  const ready =
+    isPlain && prepared.length > 0 && !plan?.steps.length && left.length === 0
+      ? down.filter((vm, i) => !world.hosts[hosts[i]].maintenance && accepts(world, 'startVm', { vm }))
+      : [];
+  const where = down.every((vm, i) => world.vms[vm].lastHost !== hosts[i])
+    ? ` (now on ${listed([...new Set(hosts)].map(nameIn(world)), 3)})`
+    : '';
+  return sentences(
+    `To ${down.some((vm) => world.vms[vm].outage?.planned) ? 'end the planned downtime' : 'recover'}, ${isRepaired ? '' : repairs.join('')}${prepared.join('')}${verb} ${which}${where}.`,
+    ready.length > 0 && `${namesOf(ready)} can be started at once.`,
+    left.length > 0 && `${down.length > 1 ? namesOf(left) : 'It'} will need another host first.`,
+  );
 };

@@ -21,8 +21,9 @@ import { strandedBy } from './report-stranded.ts';
 import { reachesWitness } from '../../engine/cluster/quorum/witness-reach.ts';
 import { votersOf } from '../../domain/clusters/votes.ts';
 import { withSeed } from '../../engine/engine.ts';
-import { networkPhrase } from '../../domain/clusters/network-phrase.ts';
+import { networkPhrase, linkPhrase } from '../../domain/clusters/network-phrase.ts';
 import { staysPaused } from './report-placement.ts';
+import { pathsOf } from '../../domain/storage/fabrics.ts';
 
 /** `risk` and `loss` are what the head can say about it. */
 export type Line = Remark & { risk?: Report['risk']; loss?: Report['nextLoss'] };
@@ -69,6 +70,8 @@ export const lineOf = (it: Warning, words: Words) => ({
     }),
 
   ...(it.kind === 'storagePaths' && it.up === 0 && { ofSeveral: 'have no working storage path' }),
+  ...(it.kind === 'noLink' &&
+    it.hosts.length === 1 && { gist: `has lost a link to ${networkPhrase(words.nameOf(it.network))}` }),
   ...(it.kind === 'noCopy' && { gist: 'has the only current copy of the data' }),
   ...(it.kind === 'booting' && { text: 'has not finished booting', ofSeveral: 'have not finished booting' }),
   ...(it.kind === 'serviceRestarting' && {
@@ -188,8 +191,17 @@ const lossIn = (
   if (tolerance?.awaits)
     return [
       {
-        title: `${name} has no node to spare until ${listed(tolerance.awaits.map(nameIn(world)), 3)} ${tolerance.awaits.length > 1 ? 'have' : 'has'} booted.`,
-        detail: '',
+        title: `${name} has no node to spare at the moment.`,
+        detail: `${capitalized(
+          clauses(
+            statesOf(
+              world,
+              warningsIn(world)
+                .filter((it) => isMissing(world, it, id, false))
+                .slice(0, 3),
+            ),
+          ),
+        )}.`,
         told: warningsIn(world).filter((it) => PASSING.has(it.kind)),
       },
     ];
@@ -266,6 +278,15 @@ const lossIn = (
       ? members!.filter((node) => !reachesWitness(world, id, node))
       : [];
   const reasons = [
+    ...Object.values(world.faults).flatMap(({ fault }) =>
+      fault.kind === 'siteLinkLoss' &&
+      isOfVotes &&
+      members!.length < nodes.length &&
+      new Set(nodes.map((node) => world.hosts[world.nodes[node].host].site)).size > 1 &&
+      told.some(({ kind }) => kind === 'noPower' || PASSING.has(kind))
+        ? `${linkPhrase(nameIn(world)(fault.siteLink))} is cut`
+        : [],
+    ),
     ...(apart.length > 0
       ? [
           `${apart.length === members!.length ? 'no node can' : `${listed(apart.map(nameIn(world)), 3)} cannot`} reach the witness`,
@@ -342,7 +363,10 @@ const lossIn = (
         !isOfVotes &&
           !ending &&
           members!.some(
-            (node) => !world.nodes[node].paused && !sites.includes(world.hosts[world.nodes[node].host].site),
+            (node) =>
+              !world.nodes[node].paused &&
+              pathsOf(world.hosts[world.nodes[node].host]).up > 0 &&
+              !sites.includes(world.hosts[world.nodes[node].host].site),
           ) &&
           `The other site would not take over automatically${members!.filter((node) => sites.includes(world.hosts[world.nodes[node].host].site)).length > 1 ? ' while this one has a running node' : ''}.`,
         carrier && `If ${carrier} fails, machines will stay down.`,

@@ -102,7 +102,7 @@ const crashText = ({ world: { history } }: Sources, event: Fact, outages: readon
   );
   const { length } = running.filter(({ vm }) => crashed.has(vm));
   return length > 0
-    ? `That ${faultOf(event) ? 'crashed' : 'turned off'} ${formatCount(length)} of the unavailable machines, which lost unsaved work.`
+    ? `That ${faultOf(event) ? 'crashed' : 'turned off'} ${length > 2 && length === outages.length ? 'all' : `${formatCount(length)} of`} the unavailable machines, which lost unsaved work.`
     : '';
 };
 
@@ -181,7 +181,7 @@ export const notesIn = (
             ),
             own.length === 0 &&
               isRedirected(sources, event) &&
-              'The host then reached its volumes through another node.',
+              'The disk I/O of the host then went through another node.',
             rejoinText(sources, event),
             witnessText(sources, event),
           ]),

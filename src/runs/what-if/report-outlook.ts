@@ -98,7 +98,7 @@ const movedBy = (world: World, steps: readonly AnyStep[]): VmId[] =>
 const reworded = (
   world: World,
   stage: ReturnType<typeof stagesOf>[number],
-  { steps }: RecoveryPlan,
+  { steps, back }: RecoveryPlan,
   all: number,
 ) => {
   const moved = movedBy(world, stage.steps);
@@ -118,6 +118,12 @@ const reworded = (
     return {
       ...stage,
       text: `Start ${stage.steps.at(-1) === steps.findLast(({ name }) => name === 'startVm') ? 'the other ' : ''}${formatCount(names.length)} machines`,
+    };
+  const others = back.filter((vm) => !starts.includes(vm) && world.vms[vm].outage);
+  if (names.length > MOST_STARTS && names.length === starts.length && others.length > 0 && others.length <= 3)
+    return {
+      ...stage,
+      text: `Start the ${formatCount(names.length)} machines other than ${listed(others.map(nameIn(world)))}`,
     };
   return names.length > NAMED_IN_STEP && names.length < all
     ? { ...stage, text: `Start ${listed(names, MOST_STARTS)}` }
@@ -335,7 +341,10 @@ export const outlookFor = (
       : back.join() === failed.join()
         ? 'The failed'
         : `${formatCount(back.length)} of the`;
-  const who = back.length === 1 ? nameIn(world)(back[0]) : `${which} machines`;
+  const who =
+    back.length === 1 || (back.length === 2 && down.length > 2)
+      ? listed(back.map(nameIn(world)))
+      : `${which} machines`;
   const kept = down.filter((vm) => !returning.has(vm) && plan.keptDown.includes(vm));
   const ofKept =
     kept.length > 0 &&
@@ -382,14 +391,14 @@ export const outlookFor = (
         : hasRest &&
             `${alone.length > 2 ? `${formatCount(alone.length)} of the ${formatCount(down.length)} machines` : listed(alone.map(nameIn(world)))} will come back automatically.`,
       isOptional && restartText(world),
-      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > alone.length + 1 ? ` all ${formatCount(down.length)}` : plan.steps.some(({ fault }) => fault && 'vm' in fault) ? ' fully' : ` ${nameIn(world)(down.find((vm) => !alone.includes(vm))!)}`) : kept.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
+      `To ${isPrevention ? spares : `recover${isOptional ? ' sooner' : hasRest ? (down.length > alone.length + 1 ? ` all ${formatCount(down.length)}` : plan.steps.some(({ fault }) => fault && 'vm' in fault) ? ' fully' : ` ${nameIn(world)(down.find((vm) => !alone.includes(vm))!)}`) : kept.length > 0 && failed.length > 0 ? ' from the failure' : ''}${spares && `, and to ${spares}`}`}, ${stepsText(
         withJoinedVolumes(world, stages).map((it) => reworded(world, it, plan, back.length)),
         plan.at,
       )}`,
       elsewhereText(world, plan),
 
       ...new Set(stages.map(({ risk }) => risk)),
-      `${more && !workGoesOn ? `${more} All machines` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? (spares ? who : 'The machine') : hasRest && down.length === alone.length + 1 ? (down.length > 2 ? `All ${formatCount(down.length)}` : 'Both machines') : back.length === down.length ? (down.length > 2 && startsSome ? `The others need no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
+      `${more && !workGoesOn ? `${more} All machines` : isPrevention && down.length > 1 ? 'The failed machines' : down.length === 1 ? (spares ? who : 'The machine') : hasRest && down.length === alone.length + 1 ? (down.length > 2 ? `All ${formatCount(down.length)}` : 'Both machines') : back.length === down.length ? (down.length > 2 && startsSome ? `${back.length - starts > 1 ? 'The others need' : 'The other one needs'} no manual start. All ${formatCount(down.length)}` : 'The machines') : who} ${plan.steps.at(-1)!.at - plan.at < MINUTE / 2 ? `will then be back ${within}` : `will be back ${within} from now`}${soonerText(world, plan)}.`,
       moveWayText(world, back, plan),
       deadlineText(world, plan),
       workGoesOn && more,

@@ -39,7 +39,7 @@ export const nearThreshold = ({ groups, clusters, now }: World): Remark[] => {
 /** The cluster knows nothing of maintenance mode, and fails over to such a host. */
 export const busyInMaintenance = ({ hosts, vms, jobs }: World): Remark[] =>
   Object.values(hosts).flatMap((host) => {
-    const { length } = host.vms.filter((vm) => !vms[vm].outage);
+    const { length } = host.vms.filter((vm) => vms[vm].phase.kind === 'running');
     const isEmptying = () => Object.values(jobs).some((it) => it.host === host.id && it.state === 'running');
     return host.maintenance && length > 0 && !isEmptying()
       ? {
@@ -62,6 +62,7 @@ const crowdedHosts = ({ hosts, vms }: World): Host[] =>
         ({ outage, phase }) =>
           !outage ||
           phase.kind === 'running' ||
+          phase.kind === 'paused' ||
           (outage.planned && busy[0].vms.length > 0.8 * Object.keys(vms).length),
       ) &&
       busy[0].vms.some((vm) => !vms[vm].outage);

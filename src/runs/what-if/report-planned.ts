@@ -1,6 +1,6 @@
 /** The planned downtime of a history, for the head of its report. */
 import { jobLabel } from '../../domain/actions.ts';
-import type { Fact } from '../../domain/facts.ts';
+import type { Fact, FactName } from '../../domain/facts.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { clauses } from '../../domain/diagnosis/wording.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
@@ -44,6 +44,15 @@ const TAKES_DOWN = ['restartHost', 'shutDownHost', 'evictNode'] as const;
 
 type Sources = Inquiry & { reasons: Reasons; sideEffects: SideEffects };
 
+const stopText = ({ history }: World, order: Fact): string => {
+  const has = (kind: FactName) =>
+    allFacts(history).some((it) => it.kind === kind && chainOf(history, it.id).at(0)?.id === order.id);
+  return (
+    [has('vmSaving') && 'saved', has('vmShuttingDown') && 'shut down'].filter(Boolean).join(' or ') ||
+    'stopped'
+  );
+};
+
 const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): string => {
   const { history } = world;
   const stop = factsSince(history, Math.max(history.from, chain[0].id)).find(
@@ -66,7 +75,7 @@ const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): strin
   return host &&
     TAKES_DOWN.some((it) => jobLabel(it) === chain[0].data!.command) &&
     (world.hosts[host].cluster ?? chain[0].ids.cluster)
-    ? `${nameIn(world)(host)} was not empty, so its machines were saved or shut down.`
+    ? `${nameIn(world)(host)} was not empty, so its machines were ${stopText(world, chain[0])}.`
     : '';
 };
 

@@ -69,7 +69,12 @@ export const allSitesText = ({ history, sites }: World, harm: Harm | undefined):
     : '';
 
 /** Downtime begins when the hosts give up waiting for storage, so it is shorter than its fault. */
-const frozenFirst = (world: World, outages: readonly Counted[]): string => {
+export const frozenFirst = (
+  world: World,
+  { outages, event, circumstances }: Harm & { outages: readonly Counted[] },
+  failures: readonly Counted[],
+): string => {
+  if (circumstances?.some((id) => id > event && id < (outages.at(0)?.because ?? 0))) return '';
   const { history } = world;
   const root = chainOf(history, outages.at(0)?.because ?? 0).at(0);
   if (!root || !['arrayDown', 'lunLost', 'hostStorageLoss'].includes(faultOf(root) ?? '')) return '';
@@ -78,6 +83,7 @@ const frozenFirst = (world: World, outages: readonly Counted[]): string => {
   // One that was being stopped went down sooner.
   if (outages.some((it) => hasTurned(world, it))) return '';
   const ms = Math.min(...own.map(({ from }) => from)) - root.at;
+  if (failures.some(({ from }) => root.at < from && from < root.at + ms)) return '';
   return ms > LONGEST_PAUSE_MS && ms < 3 * MINUTE
     ? `Disk I/O was frozen for ${formatDuration(ms)} before the downtime began.`
     : '';
@@ -120,6 +126,18 @@ const movedMeanwhile = ({ history }: World, outages: readonly Counted[]): string
     ? 'Before it was back, a quick migration interrupted it too.'
     : '';
 
+/** The storage fails over only after the resiliency period, even if the site has been repaired meanwhile. */
+const waitForSite = ({ history }: World, { event, isAutomatic, repair, setbacks }: Harm): string =>
+  isAutomatic &&
+  repair &&
+  !setbacks?.length &&
+  hasFailedOver(history) &&
+  allFacts(history).some(
+    ({ id, kind }) => kind === 'nodeIsolated' && chainOf(history, id).at(0)?.id === event,
+  )
+    ? 'The cluster had first waited for the lost hosts to come back.'
+    : '';
+
 /** Even a brief power cut costs minutes. */
 const afterPowerCut = ({ history }: World, harm: Harm | undefined): string =>
   harm?.repair &&
@@ -149,12 +167,10 @@ export const reasonFor = (
     firstSentence(reasons.sharedBy(outages));
   return (
     longest ||
+    waitForSite(world, harm) ||
     afterPowerCut(world, harm) ||
     unnoticed(world, harm) ||
     movedMeanwhile(world, outages) ||
-    unreachable(world, outages) ||
-    (harm.circumstances?.some((id) => id > harm.event && id < (outages.at(0)?.because ?? 0))
-      ? ''
-      : frozenFirst(world, outages))
+    unreachable(world, outages)
   );
 };

@@ -104,11 +104,16 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
   const wasDown = troubles.some(({ unavailableMs }) => unavailableMs > LONGEST_PAUSE_MS);
   const least =
     3 * MINUTE + (wasDown ? (outages.find(({ planned, to }) => !planned || to !== null)?.ms ?? 0) : 0);
+  const isExplained = ({ member, from }: (typeof troubles)[number]) =>
+    outages.some((it) => it.vm === member && it.from <= from && from <= (it.to ?? Infinity));
   const all = troubles
     .filter(({ member }) => !member || !Object.hasOwn(world.servers, member))
-    .filter(({ state, degradedMs }) => state === 'Degraded' && degradedMs > least)
+    .filter(
+      (it) =>
+        it.state === 'Degraded' && it.degradedMs > (it.to === null && !isExplained(it) ? 3 * MINUTE : least),
+    )
     .filter(({ member }) => !wasDown || outages.every(({ vm, ms }) => vm !== member || ms < least))
-    .sort((a, b) => b.degradedMs - a.degradedMs);
+    .sort((a, b) => Number(isExplained(a)) - Number(isExplained(b)) || b.degradedMs - a.degradedMs);
   if (all.length === 0) return null;
   const [{ from, to, cause, member }] = all;
 
@@ -130,7 +135,7 @@ export const degradedIn = (world: World, outages: readonly Counted[]): Report['d
     // The fault of a domain controller is told by itself.
     cause:
       allFacts(world.history).some((it) => it.at === from && faultOf(it) && it.ids.server) ||
-      outages.some((it) => it.vm === member && it.from <= from && from <= (it.to ?? Infinity))
+      isExplained(all[0])
         ? ''
         : cause + circumstance,
   };
@@ -150,7 +155,9 @@ export const degradedNowIn = (world: World): string[] => {
   const all = atOnce(serviceDowntime(world)).flatMap(({ of, spans }) =>
     spans.flatMap(({ kind, from, to }) => (kind === 'degraded' && to === null ? { of, from } : [])),
   );
-  return all.flatMap(({ of, from }) => (world.now - from > LONGEST_PAUSE_MS ? of : []));
+  return all.flatMap(({ of, from }) =>
+    world.now - from > LONGEST_PAUSE_MS || !hasLiveMove(world) ? of : [],
+  );
 };
 
 /** The services that count as available, but answer nobody because their machines are frozen. */

@@ -22,6 +22,7 @@ import { lacksStorage } from './report-weakened.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { lacksDirectory } from './report-next-loss.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { isForManagement } from './report-faults.ts';
 
 const hasOtherPaths = (world: World, fault: Fact): boolean => {
   const own = warningsIn(world).flatMap((it) =>
@@ -83,8 +84,14 @@ const whyHarmless = (world: World, fact: Fact): string => {
     case 'networkDown':
       if (networks[network!].purpose === 'guest') return host ? ifEmpty() : '';
       if (hasOtherPaths(world, fact)) return 'Another path to storage remained';
-      return networks[network!].purpose === 'parent' &&
-        Object.values(networks).some(({ purpose }) => purpose === 'guest')
+      if (
+        networks[network!].purpose !== 'parent' &&
+        networks[network!].role > 0 &&
+        Object.keys(world.faults).length === 1 &&
+        Object.values(networks).some(({ id, role }) => id !== network && role > 0)
+      )
+        return 'The nodes stayed in contact over another network';
+      return isForManagement(world, network!)
         ? host
           ? 'That is the management network'
           : 'Users connect over another network'

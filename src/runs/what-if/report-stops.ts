@@ -41,6 +41,7 @@ export const stopsIn = (
           from: at,
           to: start?.at ?? null,
           cause: causesClause([chainOf(world.history, id)], titleIn(world)),
+          hasLostQuorum: chainOf(world.history, id).some((it) => it.kind === 'quorumLost'),
           missing: sideEffects.missing.get(id) ?? [],
         }
       : [];

@@ -16,7 +16,7 @@ const endingOf = (it: Blocker, hasOtherSite: boolean): string => {
   )
     return hasOtherSite ? 'because the storage does not fail over to the other site automatically' : '';
 
-  if (it.kind === 'noLink') return 'because they fail over to a host without a network for them';
+  if (it.kind === 'noLink') return 'because they would restart on a host that users cannot reach';
   if (it.kind === 'obstacle')
     return it.obstacle.kind === 'memory'
       ? 'for lack of memory'
@@ -60,7 +60,7 @@ export const strandedBy = (
     ending:
       (endings.length === 1 && endings[0]) ||
       (hosts.length === 1 && stranded.length > 0 && stranded.every(isOfStorage)
-        ? 'because their shared volume depends on that node'
+        ? 'because no other node could take over their shared volume'
         : ''),
     isMisplaced:
       blocked.length > 0 &&

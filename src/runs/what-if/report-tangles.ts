@@ -6,7 +6,7 @@ import { type SimMs, MINUTE } from '../../domain/units.ts';
 import { plannedChain, originsIn, hasTurned } from '../../engine/answers/outage-origin.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { type Counted, ownCause, type HarmSources } from './report-harms.ts';
+import { type Counted, ownCause, type HarmSources, orderClause } from './report-harms.ts';
 import { causesClause, faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import type { FactId } from '../../domain/ids.ts';
@@ -119,7 +119,7 @@ const clauseOf = (world: World, fact: Fact): string => {
   if (fact.data!.command === jobLabel('evictNode') && world.hosts[fact.ids.host!]?.node === null)
     return `${fact.data!.subject} was evicted`;
   const noun = actionNoun(fact);
-  return noun ? `${noun} began` : `an administrator chose "${fact.data!.command}" for ${fact.data!.subject}`;
+  return noun ? `${noun} began` : orderClause(world, fact);
 };
 
 const partsOf = (world: World, groups: readonly Group[]): Tangle['parts'] => {
@@ -143,7 +143,14 @@ const duringWork = (world: World, causes: readonly Fact[], names: string[]): str
   if (causes.length !== 2) return '';
   const [order, fault] = causes;
   const job = Object.values(world.jobs).find(({ because }) => because === order.id);
-  const noun = job && faultOf(fault) && fault.at <= (job.endedAt ?? Infinity) && actionNoun(order);
+  const noun =
+    job &&
+    faultOf(fault) &&
+    fault.at <= (job.endedAt ?? Infinity) &&
+    actionNoun(
+      order,
+      !order.ids.vm && !fault.ids.vm && order.ids.host !== undefined && order.ids.host === fault.ids.host,
+    );
   return noun
     ? `${ownCause(world, { names, event: fault.id, cause: clauseOf(world, fault) })} during ${noun}`
     : '';
@@ -205,14 +212,23 @@ const tangleOf = (sources: HarmSources, groups: readonly Group[]): Tangle => {
         it.root === root &&
         it.outages.some(({ vm, from }) => outages.some((other) => other.vm === vm && other.from < from)),
     );
+  // Later work on one machine, or during the restart of everything, is a cause only if it prolonged the longest outage.
+  const isBeside = (it: Fact) =>
+    !isOpen &&
+    it.kind === 'ordered' &&
+    it !== roots[0] &&
+    outages.length > 3 &&
+    (it.ids.vm !== undefined || isTotal(world, roots[0])) &&
+    !harmed.some(({ event, vms }) => event === it && vms.includes(outages[0].vm));
   const causes = suspects.filter(
     (it) =>
-      it === roots[0] ||
-      it === roots.find(faultOf) ||
-      played.includes(it) ||
-      hitsAgain(it) ||
-      isTotal(world, it) ||
-      (isOpen && needed.includes(it)),
+      !isBeside(it) &&
+      (it === roots[0] ||
+        it === roots.find(faultOf) ||
+        played.includes(it) ||
+        hitsAgain(it) ||
+        isTotal(world, it) ||
+        (isOpen && needed.includes(it))),
   );
   const names = [...new Set(outages.map(({ vm }) => vm))].map(nameOf);
   const at = Math.min(...rest.map(({ from }) => from));

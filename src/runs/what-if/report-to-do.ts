@@ -11,21 +11,20 @@ import { absencesIn } from '../../engine/answers/absences.ts';
 import { allFacts } from '../../engine/kernel/history.ts';
 import { hostAbsence } from '../../engine/checks/absence.ts';
 import { MINUTE } from '../../domain/units.ts';
-import type { HostId } from '../../domain/ids.ts';
+import type { HostId, AnyId } from '../../domain/ids.ts';
 import { withSeed } from '../../engine/engine.ts';
 import type { RecoveryPlan } from '../../domain/outages/recovery-plan.ts';
-import type { Fault } from '../../domain/faults.ts';
+import type { Fault, FaultKind } from '../../domain/faults.ts';
 import { PASSING } from './report-next-loss.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';
 import { planRecovery } from '../../engine/answers/recovery/plan.ts';
 import { atOnce } from '../../domain/slices.ts';
-import { lostPathsOf } from './report-faults.ts';
 import { rebalancing, staysPaused } from './report-placement.ts';
 import { can } from '../../domain/versions.ts';
 
 const MOST_TASKS = 6;
 const WITNESS_ONLINE = 'Bring the witness online';
-const FOR_QUORUM = ' so that its site keeps quorum if the sites lose contact';
+const FOR_QUORUM = ' so that the active site keeps quorum if the sites lose contact';
 const SPARE_THE_POOL = 'Take no other server down until the pool has repaired its data';
 
 /** The other actions of warnings give up data, or are a choice. */
@@ -90,6 +89,26 @@ const laterMoves = (world: World): string[] => {
       ? `Finally ${lowered(actionText(step, wordsIn(world)))}${FOR_QUORUM}`
       : [],
   );
+};
+
+const SHARED_REPAIRS: Partial<Record<FaultKind, string>> = {
+  nodePowerLoss: 'Restore power to',
+  partition: 'End the isolation of',
+  hostStorageLoss: 'Reconnect the storage paths of',
+  storagePathLoss: 'Reconnect the storage paths of',
+  lunFill: 'Delete the files that fill',
+  driveFailure: 'Replace the failed drives of',
+};
+
+/** The faults among `all` that need the same repair share one task. */
+const repairTask = (world: World, fault: Fault, all: readonly Fault[]): string => {
+  const [words, verb] = [wordsIn(world), SHARED_REPAIRS[fault.kind]];
+  const alike = all.filter(({ kind }) => verb && SHARED_REPAIRS[kind] === verb);
+  if (alike.length < 2 || !alike.includes(fault)) return repairText(fault, words);
+  const parts = alike.flatMap((it): AnyId[] =>
+    it.kind === 'lunFill' ? [it.lun] : 'host' in it && it.host ? [it.host] : [],
+  );
+  return `${verb} ${namesOf([...new Set(parts)], words)}`;
 };
 
 /** Unlike the recovery plan, it has the hosts that were taken out of service on purpose. What hosts need in order to start comes first, then what needs no repair, and what `recovery` has is left out. */
@@ -176,37 +195,11 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
     ({ vms, ready, repairs }) => repairs.length === 0 && ready.length === vms.length,
   );
 
-  const off = faults.flatMap((it) =>
-    it.kind === 'nodePowerLoss' && isLeft(repairText(it, words)) ? it.host : [],
-  );
-  const taskFor = (it: Fault) => {
-    if (it.kind === 'nodePowerLoss' && off.includes(it.host))
-      return `Restore power to ${namesOf(off, words)}`;
-    const pathless = faults.flatMap((other) =>
-      (other.kind === 'hostStorageLoss' ||
-        (other.kind === 'storagePathLoss' && lostPathsOf(world, other.host) > 1)) &&
-      isLeft(repairText(other, words))
-        ? other.host
-        : [],
-    );
-    if ((it.kind === 'hostStorageLoss' || it.kind === 'storagePathLoss') && pathless.includes(it.host))
-      return `Reconnect the storage paths of ${namesOf([...new Set(pathless)], words)}`;
-    const full = faults.flatMap((other) =>
-      other.kind === 'lunFill' && isLeft(repairText(other, words)) ? other.lun : [],
-    );
-    if (it.kind === 'lunFill' && full.includes(it.lun))
-      return `Delete the files that fill ${namesOf([...new Set(full)], words)}`;
-    const drives = faults.flatMap((other) =>
-      other.kind === 'driveFailure' && isLeft(repairText(other, words)) ? other.host : [],
-    );
-    return it.kind === 'driveFailure' && drives.length > 1
-      ? `Replace the failed drives of ${namesOf([...new Set(drives)], words)}`
-      : repairText(it, words);
-  };
   const urgent = faults.toSorted(
     (a, b) =>
       urgencyAmong(faults, b) - urgencyAmong(faults, a) || Number(isOfNetwork(b)) - Number(isOfNetwork(a)),
   );
+  const left = urgent.filter((it) => isLeft(repairText(it, words)));
   const tasks = [
     ...new Set([
       ...warnings.flatMap((it) =>
@@ -215,11 +208,11 @@ export const toDoIn = (world: World, recovery = '', plan: RecoveryPlan | null = 
           : [],
       ),
       ...urgent.flatMap((it) =>
-        comesFirst(world, it) && !faults.some(isOfSite) ? repairText(it, words) : [],
+        comesFirst(world, it) && !faults.some(isOfSite) ? repairTask(world, it, left) : [],
       ),
       ...actions.flatMap(({ text, waits }) => (waits ? [] : text)),
       ...(stale.length > 0 && canResync ? [`Resynchronize the ${replicas}`] : []),
-      ...urgent.map(taskFor),
+      ...urgent.map((it) => repairTask(world, it, left)),
       ...actions
         .flatMap(({ text, waits }) => (waits ? text : []))
         .sort((a, b) => Number(b === WITNESS_ONLINE) - Number(a === WITNESS_ONLINE)),

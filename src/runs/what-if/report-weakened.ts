@@ -85,10 +85,17 @@ const ABSENT = {
   evicted: 'was no longer in the cluster',
 };
 
-const absentState = (why: Absence['why'], order: Fact, root: Fact): string => {
+const absentState = ({ jobs }: World, why: Absence['why'], order: Fact, root: Fact): string => {
   if (isUpdate(order)) return 'was being updated';
   if (order.data!.command === jobLabel('restartHost')) return 'was restarting';
   if (order.data!.command === jobLabel('startMaintenanceMode')) return ABSENT.maintenance;
+  if (
+    why === 'off' &&
+    Object.values(jobs).some(
+      ({ because, endedAt }) => because === order.id && root.at < (endedAt ?? Infinity),
+    )
+  )
+    return 'was shutting down';
   return why === 'off' && root.kind === 'ordered' ? 'was already off' : ABSENT[why];
 };
 
@@ -99,7 +106,7 @@ export const weaknessesAt = (world: World, root: Fact, facts: readonly Fact[]): 
     const event = chainOf(world.history, begin.id).at(0);
     const isAway = begin.id < root.id && root.id < (end?.id ?? Infinity) && host !== root.ids.host;
     return isAway && event?.kind === 'ordered'
-      ? { event, name: nameIn(world)(host), state: absentState(why, event, root) }
+      ? { event, name: nameIn(world)(host), state: absentState(world, why, event, root) }
       : [];
   }),
 ];

@@ -38,7 +38,7 @@ import {
 } from './report-services.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
-import { wonAlone, reasonFor, unusedCopies, allSitesText } from './report-reason.ts';
+import { wonAlone, reasonFor, unusedCopies, allSitesText, frozenFirst } from './report-reason.ts';
 import { notesIn } from './report-notes.ts';
 import { eventOf, tanglesIn, isPart } from './report-tangles.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
@@ -246,7 +246,8 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       isBlocked: Boolean(blocker || plan?.steps.length),
     });
   const winner = wonAlone(run, head?.outages.at(0));
-  const explained = new Map(head && (reason || winner) ? [[head.event, reason!]] : []);
+  const note = reason || (head ? frozenFirst(world, head, failures) : '');
+  const explained = new Map(head && (note || winner) ? [[head.event, note]] : []);
   // Beside machines that are still down, the head has no room for why an earlier outage took so long.
   if (delay && head?.importance === 'stillDown' && !head.causes.includes(delay.event))
     explained.set(delay.event, `Later, ${delay.text}.`);
@@ -287,7 +288,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     outlook: sentences(
       ...((risks.risk?.isGrave || isHarmless) && plan?.back.length === 0 && !recovery.includes(toDoIn(world))
         ? [toDoIn(world), recovery]
-        : [recovery, toDoIn(world, recovery, plan), alternative]),
+        : [recovery, alternative, toDoIn(world, recovery, plan)]),
     ),
     followUps: followUpsIn(world, plan),
     wasWeakened: wasWeakened(facts, worst.at(0)),
@@ -311,6 +312,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
       noticed.flatMap(({ vm }) => (served.has(world.vms[vm]?.guestCluster ?? vm) ? [] : vm)),
     ).size,
     survivor: winner || unusedCopies(world, head) || allSitesText(world, head),
+    reason: reason ?? '',
     whyFrozen: whyFrozen(world),
     frozenServices,
     frozenBefore: head?.circumstances?.some((id) => id < head.event)

@@ -116,6 +116,18 @@ const failureText = ({ at, ids, data, cause }: Fact, world: World): string => {
             reason.at - it.at <= 10 * SECOND,
         );
   const fault = blow && causeOf([blow], nameOf)!.text;
+  const rival =
+    reason?.kind === 'updateStopped' &&
+    !fault &&
+    allFacts(world.history).findLast(
+      (it) =>
+        (it.data?.command === jobLabel('restartHost') || it.data?.command === jobLabel('shutDownHost')) &&
+        world.hosts[it.ids.host!]?.cluster === reason.ids.cluster &&
+        it.id < reason.id &&
+        reason.at - it.at <= MINUTE,
+    );
+  if (rival)
+    return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished after an administrator began ${actionNoun(rival)}`;
   if (reason?.kind === 'updateStopped')
     return `The update of ${nameOf(reason.ids.cluster!)} stopped unfinished ${fault ? `after ${fault}` : `with the message "${String(reason.data!.reason).length > LONGEST_REASON ? String(reason.data!.reason).split(':')[0] : reason.data!.reason}"`}`;
   if (reason?.kind === 'nodeNotEvacuated') {

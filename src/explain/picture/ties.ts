@@ -9,7 +9,7 @@ type Partner = { vm: VmId; host: HostId; isActive: boolean; isUp: boolean };
 export type Tie = Part & { id: GuestClusterId; members: Partner[] };
 
 const tieCondition = (
-  { application }: GuestCluster,
+  { application, members: all }: GuestCluster,
   members: readonly Partner[],
   tables: Tables,
 ): Condition => {
@@ -20,7 +20,9 @@ const tieCondition = (
     return failed(`Down on ${on}`);
   return members.every(({ isUp }) => isUp)
     ? fine(`Active on ${on}`)
-    : atRisk(`Active on ${on}, partner down`);
+    : atRisk(
+        `Active on ${on}, partner ${all.some(({ joinsAt }) => joinsAt !== null) ? 'rejoining' : 'down'}`,
+      );
 };
 
 const tieOf = (cluster: GuestCluster, tables: Tables): Tie => {

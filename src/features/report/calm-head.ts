@@ -133,7 +133,9 @@ export const calmHead = (report: Report): Worst => {
       lead: ['The I/O then continued, without a restart.'],
     };
   const hasFault =
-    openFaults.length > 0 || pastFaults.some(({ isMinor, ms }) => !isMinor && (ms ?? Infinity) > BRIEF_MS);
+    openFaults.length > 0 ||
+    (pastFaults.length > 0 && report.unprotected.length > 0 && planned?.names.length === 1) ||
+    pastFaults.some(({ isMinor, ms }) => !isMinor && (ms ?? Infinity) > BRIEF_MS);
   if (planned && (planned.held || !hasFault || planned.ms >= BRIEF_MS || 2 * planned.names.length >= vms))
     return plannedHead(report);
   // A guest cluster interrupts its service when it moves it.

@@ -128,5 +128,6 @@ export const mixedText = ({ harms: [{ names }], down, stopped, vms }: Report, ca
 
 export const twinsText = (twins: readonly Harm[], all: number): string => {
   const [first, second] = twins.toSorted((a, b) => a.at - b.at);
-  return `${who(first.names, all)} had an outage after ${first.cause}, and later ${second.names.length === all ? 'all ' : ''}${formatCount(second.names.length)} had one after ${second.cause}`;
+  const hit = countOf(new Set([...first.names, ...second.names]).size, all);
+  return `${hit} were down for up to ${formatDuration(Math.max(first.ms, second.ms))}: ${partText(first)}, and later ${partText(second)}`;
 };

@@ -7,6 +7,8 @@ import { joined } from './harm-text.ts';
 import type { Report, Remark } from '../../domain/outages/report.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 
+type Content = Pick<Page, 'report' | 'text' | 'advice'>;
+
 const MOST_WORDS = 325;
 /** Headings, the key and the footer. */
 const FIXED_WORDS = 36;
@@ -15,7 +17,7 @@ const UNPROTECTED = { least: 2, most: 5 };
 const wordsIn = (...texts: readonly string[]): number => texts.join(' ').match(/\S+/g)?.length ?? 0;
 
 /** A mark has its number twice, and its time in the list and perhaps on the axis. */
-const wordsAround = ({ report, text, advice }: Page): number => {
+const wordsAround = ({ report, text, advice }: Content): number => {
   const { lanes, away, marks, stretches } = report.chronicle;
   return (
     FIXED_WORDS +
@@ -67,7 +69,7 @@ const without = (text: string, told: string): string =>
   told ? sentences(...text.split(told).map((it) => it.trim())) : text;
 
 /** Leaves out what the head has word for word, so that the room goes to other facts. */
-const newsAmong = (warnings: readonly Remark[], { report: { nextLoss, risk }, text }: Page): Remark[] => {
+const newsAmong = (warnings: readonly Remark[], { report: { nextLoss, risk }, text }: Content): Remark[] => {
   const told = new Set([...text.lead, ...text.now]);
   const why = nextLoss && [...told].some((it) => it.includes(nextLoss.why)) ? sentence(nextLoss.why) : '';
   const isHeadline = (title: string) =>
@@ -79,7 +81,7 @@ const newsAmong = (warnings: readonly Remark[], { report: { nextLoss, risk }, te
     .map((it) => ({ ...it, detail: without(it.detail, why) }));
 };
 
-const fitted = (page: Page) => {
+const fitted = (page: Content) => {
   const room = MOST_WORDS - wordsAround(page);
   const told = new Set(page.text.lead);
   const warnings = newsAmong(warningsOf(page.report), page);
@@ -146,7 +148,7 @@ const fitted = (page: Page) => {
 };
 
 /** Advice on the past gives way to the worst risk of the present. */
-export const withinLimit = (page: Page) => {
+export const withinLimit = (page: Content) => {
   const whole = fitted(page);
   return page.advice && whole.warnings > 0 && whole.unprotected.length === 0
     ? fitted({ ...page, advice: null })

@@ -153,7 +153,7 @@ function* pauseBehind(
   const hosts = neededByVms ?? limit.hosts;
   for (const host of hosts) {
     const ending = yield* withoutHosts(world, { ...trial, resumed, work: trial.work / hosts.length }, [host]);
-    if (!ending || ending.up.length < trial.vms.length) return undefined;
+    if (!ending?.keepsQuorum || ending.up.length < trial.vms.length) return undefined;
   }
   return resumed;
 }

@@ -180,6 +180,12 @@ function* utmost(planner: Planner, world: World): Sliced<Attempt | null> {
 
 const countRisks = ({ steps }: Outcome): number => steps.filter(risksData).length;
 
+/** Such a plan finds room by trial and error, which is worse than a repair. */
+const movesTwice = ({ steps }: Outcome): boolean => {
+  const groups = steps.flatMap((it) => (it.name === 'moveGroup' ? it.args.group : []));
+  return new Set(groups).size < groups.length;
+};
+
 /**
  * Leaves out the repairs that bring nothing back and save little time, the last first.
  *
@@ -201,7 +207,7 @@ function* withFewRepairs(planner: Planner, world: World, best: Attempt): Sliced<
     const fewer = { ...means, repairs };
     const next = yield* planner.improvise(fewer, by);
     if (!isAsGood(next, outcome, by) || countRisks(next) > countRisks(outcome)) return false;
-    if (saved.some((vm) => next.hit.has(vm))) return false;
+    if (saved.some((vm) => next.hit.has(vm)) || (movesTwice(next) && !movesTwice(outcome))) return false;
     [means, outcome] = [fewer, next];
     return true;
   }

@@ -11,7 +11,7 @@ import { finished } from '../../../runs/what-if/testing/histories.ts';
 import { productDatacenter } from '../../../testing/product-datacenters.ts';
 import { reportText } from '../report-text.ts';
 
-export const pageOf = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+export const playedTo = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
   const scenario = { ...productDatacenter(sample), ...changes };
   const engine = createEngine(scenario);
   for (const { at, name, args } of actions) {
@@ -19,6 +19,11 @@ export const pageOf = (sample: string, actions: JournalEntry[], to: number, chan
     expect(engine.order(name, args)).toMatchObject({ ok: true });
   }
   engine.runUntil(to);
+  return { scenario, engine };
+};
+
+export const pageOf = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+  const { scenario, engine } = playedTo(sample, actions, to, changes);
   const told = finished(report({ scenario, actions, shown: shownSum(engine.world), at: to }));
   return {
     report: told,

@@ -154,10 +154,12 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       neededByVms = [],
       isMoot,
       awaits,
+      paused,
     } = answer(engine, 'tolerance', { cluster: id })!;
     if (component === null || nodes === null) return skipped('the cluster is stopped, split or too large');
-    const without = (hosts: readonly HostId[]) => {
+    const without = (hosts: readonly HostId[], resumed?: HostId) => {
       const copy = fork(engine);
+      if (resumed) copy.order('resumeNode', { host: resumed });
       for (const host of hosts) copy.order('injectFault', { fault: { kind: 'nodePowerLoss', host } });
       const { history, vms } = after(copy, HOUR - 1).world;
       const facts = factsSince(history, world.nextFact);
@@ -176,8 +178,8 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
     const stuck = diagnose(after(fork(engine), HOUR - 1).world).machines.flatMap((it) =>
       isTrouble(it) ? it.vms : [],
     );
-    const harmOf = (hosts: readonly HostId[]) => {
-      const { stops, up, on } = without(hosts);
+    const harmOf = (hosts: readonly HostId[], resumed?: HostId) => {
+      const { stops, up, on } = without(hosts, resumed);
       // One that runs without being available only has to run again.
       const isBack = (vm: VmId) => up.includes(vm) || (!idle.up.includes(vm) && on.includes(vm));
       return stops ? 'quorum' : wanted.filter((vm) => !isBack(vm)).length;
@@ -194,6 +196,9 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       ...differs('the nodes that quorum needs', needed.toSorted(), fatal.toSorted()),
       ...(awaits && hosts.every((host) => harmOf([...awaits, host]) === 0)
         ? [`no need to wait for a boot: ${awaits.join()}`]
+        : []),
+      ...(paused && [...limit!.hosts, ...neededByVms].some((host) => harmOf([host], paused) !== 0)
+        ? [`resuming does not help: ${paused}`]
         : []),
       ...neededByVms.flatMap((host) => (harmOf([host]) === 0 ? `no machine needs it: ${host}` : [])),
       ...(nodes === 0 && limit!.keepsQuorum && needed.length === 0 && hosts.length <= 4

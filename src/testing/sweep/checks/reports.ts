@@ -334,6 +334,29 @@ const ofAutomatic = ({ told, history, nameOf }: Case): string[] => {
   );
 };
 
+/** A manual start that the lead tells was ordered, and a guest that an administrator has reset did not come back automatically. */
+const ofHelp = ({ told: { harms }, history: { journal }, facts }: Case): string[] =>
+  harms.flatMap(({ repair, isAutomatic, event, at, ms, names }) => {
+    const root = facts.find(({ id }) => id === event);
+    const isReset =
+      root?.data?.kind === 'guestHang' &&
+      names.length === 1 &&
+      facts.some(
+        (it) =>
+          it.kind === 'faultHealed' &&
+          it.cause === 0 &&
+          it.data!.kind === 'guestHang' &&
+          it.ids.vm === root.ids.vm &&
+          at < it.at &&
+          it.at < at + ms,
+      );
+    const isOrdered = journal.some((it) => it.name === 'startVm' && it.at >= (repair?.at ?? 0));
+    return [
+      ...(isAutomatic && isReset ? ['automatic return: the guest was reset'] : []),
+      ...(repair?.isStarted && !isOrdered ? ['manual start: none was ordered'] : []),
+    ];
+  });
+
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
   facts.flatMap(({ kind, at, ids, data }) => {
@@ -388,6 +411,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofMigrations,
       ofStops,
       ofAutomatic,
+      ofHelp,
     ].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),
   ];

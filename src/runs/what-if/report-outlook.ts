@@ -1,5 +1,6 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
-import { replicaWayText, siteWayText, stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { replicaWayText, siteWayText } from '../../domain/diagnosis/outlook-text.ts';
+import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { MINUTE, type SimMs, SECOND } from '../../domain/units.ts';
 
 import { nameIn } from '../../engine/checks/names.ts';

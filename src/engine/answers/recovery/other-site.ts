@@ -1,5 +1,6 @@
 /** A failover of a site, or to replicas, as the other way back. Unless data is destroyed, it is no step of a plan, because it is a choice that can cost work. */
-import { lostIn, repairText } from '../../../domain/diagnosis/plan-text.ts';
+import { lostIn } from '../../../domain/diagnosis/outlook-text.ts';
+import { repairText } from '../../../domain/diagnosis/plan-text.ts';
 import type { VmId, FaultId } from '../../../domain/ids.ts';
 import { isActive, isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
 import type { RecoveryPlan, ReplicaWay, SiteWay } from '../../../domain/outages/recovery-plan.ts';

@@ -7,9 +7,9 @@ import {
   outlookText,
   replicaWayText,
   siteWayText,
-  stagesOf,
   protectionClaim,
-} from '../../../domain/diagnosis/plan-text.ts';
+} from '../../../domain/diagnosis/outlook-text.ts';
+import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { problemsOf } from '../../../domain/diagnosis/problems.ts';
 import { toldWarnings } from '../../../domain/diagnosis/told-warnings.ts';
 import { idOf } from '../../../domain/diagnosis/warnings.ts';

@@ -1,5 +1,5 @@
 /** Checks the steps that bring virtual machines back, in runs of their own and as a datacenter file has them. */
-import { leftDownIn, unplacedIn } from '../../../domain/diagnosis/plan-text.ts';
+import { leftDownIn, unplacedIn } from '../../../domain/diagnosis/outlook-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { risksData } from '../../../domain/outages/recovery-plan.ts';
 import type { ScenarioOrder } from '../../../domain/scenario.ts';

@@ -89,7 +89,7 @@ const ofSurvived = (report: Report): Worst => {
     !nextLoss &&
     (warning.title === sentence(open?.state ?? '')
       ? warning.detail
-      : sentences(warning.title, warning.detail));
+      : report.absent.length === 0 && sentences(warning.title, warning.detail));
   if (open) return told(`, but ${open.state}`, [open], meaning);
   const offline = pastFaults.find(({ isOffline }) => isOffline);
   if (offline)

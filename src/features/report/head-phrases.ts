@@ -113,7 +113,7 @@ export const pastFaultText = ({
   ms === null
     ? text
     : isSite
-      ? `${text} for ${formatDuration(ms)}`
+      ? `${text} (back in service after ${formatDuration(ms)})`
       : `${text} (${isReplaced ? 'replaced' : 'repaired'}${isOffline ? ', but still offline' : ` after ${formatDuration(ms)}`})`;
 
 /** Whether an event had a part in one of these outages. */

@@ -177,6 +177,7 @@ const ofDown = (report: Report, [head, ...rest]: readonly Harm[]): Worst => {
       // The figure below is that of an earlier outage.
       report.longestOutage?.isOpen === false &&
         report.longestOutage.from < head.at &&
+        report.services.every(({ isOpen, from }) => !isOpen || from >= head.at) &&
         `The current outage has lasted ${formatElapsed(head.ms)} so far.`,
       ...whyTexts(head, report),
       !isMixed && reasonText(head, report),

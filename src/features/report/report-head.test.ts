@@ -199,7 +199,7 @@ it('given a lost standby site beside a failure, then it is among the other event
     [fault(MINUTE, { kind: 'siteLoss', site: 'site:2' }), REPAIR, { ...POWER_LOSS, at: HOUR }],
     2 * HOUR,
   );
-  expect(text.others).toEqual(['At 10:01, Site B was lost for 24 min 40 s.']);
+  expect(text.others).toEqual(['At 10:01, Site B was lost (back in service after 24 min 40 s).']);
 });
 
 it('given a shutdown whose machines cannot start, then their services are drawn as failed too', () => {

@@ -124,3 +124,16 @@ it('given a wait and a risk that the head explains, then the timeline and the bo
   expect(marks[0].note).toBe('');
   expect(unprotected).toEqual([{ title: 'If HVNODE01 fails, HVCLUSTER01 will stop.', detail: '' }]);
 });
+
+it('given a restart whose only target is cut off, then the lead blames that, and not a host that was not emptied', () => {
+  const { text } = pageOf(
+    'cloud-witness',
+    [
+      fault(MINUTE, { kind: 'partition', host: 'host:1' }),
+      { at: 70 * SECOND, name: 'restartHost', args: { host: 'host:2' } },
+      { ...REPAIR, at: 80 * SECOND },
+    ],
+    HOUR,
+  );
+  expect(text.lead[0]).toMatch(/^Live migration could not move .* HVNODE01 was already cut off\.$/);
+});

@@ -350,7 +350,7 @@ const lossIn = (
     {
       title,
       loss: {
-        result: `the next host failure can ${isOfVotes ? `stop ${name}${holdsOnlyReplicas(world, id) ? ', which holds only replicas' : ''}` : `leave ${machines} down`}`,
+        result: `the next host failure can ${isOfVotes ? `stop ${name}${holdsOnlyReplicas(world, id) ? ' (the cluster of the replicas)' : ''}` : `leave ${machines} down`}`,
         why,
       },
       detail: sentences(

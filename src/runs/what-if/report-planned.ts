@@ -2,7 +2,7 @@
 import { jobLabel } from '../../domain/actions.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
-import { clauses } from '../../domain/diagnosis/wording.ts';
+import { clauses, sentences } from '../../domain/diagnosis/wording.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
 import type { PlannedDowntime, Report } from '../../domain/outages/report.ts';
 import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
@@ -19,7 +19,7 @@ import { eventOf } from './report-tangles.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
-import { pausedAt, weaknessText } from './report-weakened.ts';
+import { pausedAt, weaknessText, weaknessesAt } from './report-weakened.ts';
 import type { SideEffects } from './report-side-effects.ts';
 import { verdictOn, type Inquiry } from './report-causes.ts';
 import { MINUTE } from '../../domain/units.ts';
@@ -44,16 +44,26 @@ const TAKES_DOWN = ['restartHost', 'shutDownHost', 'evictNode'] as const;
 
 type Sources = Inquiry & { reasons: Reasons; sideEffects: SideEffects };
 
-const stopText = ({ history }: World, order: Fact): string => {
+/** A node that drains itself stops its machines only if that fails, so emptying it first would not have helped. */
+const stopText = ({ world, facts }: Sources, order: Fact): string => {
   const has = (kind: FactName) =>
-    allFacts(history).some((it) => it.kind === kind && chainOf(history, it.id).at(0)?.id === order.id);
-  return (
+    allFacts(world.history).some(
+      (it) => it.kind === kind && chainOf(world.history, it.id).at(0)?.id === order.id,
+    );
+  const how =
     [has('vmSaving') && 'saved', has('vmShuttingDown') && 'shut down'].filter(Boolean).join(' or ') ||
-    'stopped'
+    'stopped';
+  const host = nameIn(world)(order.ids.host!);
+  if (!has('nodeDrainsFirst')) return `${host} was not empty, so its machines were ${how}.`;
+  const weakness = weaknessText(weaknessesAt(world, order, facts));
+  return sentences(
+    `Live migration could not move these machines off ${host}, so they were ${how}.`,
+    weakness && `At that time, ${weakness}.`,
   );
 };
 
-const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): string => {
+const whyDown = (sources: Sources, chain: readonly Fact[]): string => {
+  const { world, sideEffects } = sources;
   const { history } = world;
   const stop = factsSince(history, Math.max(history.from, chain[0].id)).find(
     ({ id, kind }) => kind === 'clusterDown' && chainOf(history, id)[0].id === chain[0].id,
@@ -75,7 +85,7 @@ const whyDown = ({ world, sideEffects }: Sources, chain: readonly Fact[]): strin
   return host &&
     TAKES_DOWN.some((it) => jobLabel(it) === chain[0].data!.command) &&
     (world.hosts[host].cluster ?? chain[0].ids.cluster)
-    ? `${nameIn(world)(host)} was not empty, so its machines were ${stopText(world, chain[0])}.`
+    ? stopText(sources, chain[0])
     : '';
 };
 

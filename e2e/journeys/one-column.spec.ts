@@ -73,7 +73,7 @@ test('given 400 % zoom, when the search and a menu are opened, then their entrie
     await page.getByRole('button', { name }).click({ delay: 600 });
     await expectInSight(page.getByRole('menu'));
   }
-  await page.getByRole('menuitem', { name: 'File' }).click();
+  await page.getByRole('menuitem', { name: 'File' }).click({ delay: 600 });
   await page.getByRole('menuitem', { name: /^Start over/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
   await expect(page.getByRole('dialog')).toBeHidden();

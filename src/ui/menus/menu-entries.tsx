@@ -53,9 +53,11 @@ function Entry({ action }: { action: Action }) {
 const showSubmenu = (items: readonly Action[]) => <MenuSurface actions={items} side="inline-end" />;
 
 function Submenu({ action }: { action: Action }) {
+  // In one column it covers its parent, and would take the click that was meant to open it.
+  const isColumn = useIsColumn();
   return (
     <Menu.SubmenuRoot>
-      <Menu.SubmenuTrigger className={classOf(action)} label={action.label}>
+      <Menu.SubmenuTrigger className={classOf(action)} label={action.label} openOnHover={!isColumn}>
         <span className="ui-menu-icon">{action.icon && <Icon name={action.icon} />}</span>
         <span className="ui-menu-label">{action.label}</span>
         <Icon name="chevron-right" size={12} />

@@ -91,7 +91,7 @@ const untoldService = (report: Report, harms: readonly Harm[], { harm }: Worst):
           isAside: true,
           text: serviceOutageText(
             report,
-            report.services.filter(({ from, ms }) => from === longest.from && longest.ms - ms < SECOND),
+            report.services.filter(({ from, isOpen }) => !isOpen && Math.abs(from - longest.from) < MINUTE),
           ),
         },
       ];

@@ -10,7 +10,10 @@ import type { FactId } from '../../domain/ids.ts';
 /** Sentences, or nothing to say. */
 export type Text = string | false | null | undefined;
 
-/** `about`: the parts of the report that it tells. `harm`: its outage, if it is a failure. `isCalm`: it says that no machine failed. `asides`: the sentences of the lead that tell no cause. */
+/**
+ * `about`: the parts of the report that it tells. `harm`: its outage, if it is a failure. `isCalm`: it says that no
+ * machine failed. `asides`: the sentences of the lead that tell no cause.
+ */
 export type Worst = {
   about: readonly unknown[];
   headline: Text;
@@ -20,7 +23,10 @@ export type Worst = {
   asides?: Text[];
 };
 
-/** What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline. `inBrief`: shorter words for that, which leave it in its row too. `isAside`: a full page can do without it. */
+/**
+ * What a row says about one part of the report. `asHeadline`: its words if it is grave enough to share the headline.
+ * `inBrief`: shorter words for that, which leave it in its row too. `isAside`: a full page can do without it.
+ */
 export type Item = { about: unknown; text: Text; asHeadline?: Text; inBrief?: Text; isAside?: boolean };
 
 export const minuteOf = ({ startsAt }: Report, at: SimMs): string => momentText(startsAt, at, 0).slice(0, -3);

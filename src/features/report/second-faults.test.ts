@@ -137,3 +137,19 @@ it('given a restart whose only target is cut off, then the lead blames that, and
   );
   expect(text.lead[0]).toMatch(/^Live migration could not move .* HVNODE01 was already cut off\.$/);
 });
+
+it('given an array that fails during an update, then the rest of the update does not make a failover seem quicker', () => {
+  const { plan } = diagnosisOf(
+    'two-sites',
+    [
+      {
+        at: MINUTE,
+        name: 'updateCluster',
+        args: { cluster: 'cluster:1', updates: 'next', afterward: 'spread' },
+      },
+      LATER_ARRAY_LOSS,
+    ],
+    15 * MINUTE,
+  );
+  expect(plan.outlook).toMatch(/back within 6 min\..* needs no repair: .* within 15 min/);
+});

@@ -41,7 +41,7 @@ const DELAYS: Record<string, string> = {
   wrongOwner: 'in the Failed state, after the cluster had stopped trying other nodes',
   [OFFLINE]: 'for a volume to be brought online',
   'idle paused': 'to be resumed manually',
-  'idle failed': 'in the Failed state for a manual start or the next retry of the cluster',
+  'idle failed': 'in the Failed state, although a manual start was possible',
   'idle failedWhileStopping': TO_BE_STARTED,
   'idle hostDidNotFail': 'to be started, because VMware HA reacts only to the failure of a host',
   'idle hostStopped': TO_BE_STARTED,

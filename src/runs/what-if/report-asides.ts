@@ -76,7 +76,7 @@ const ABSENT = {
   evicted: 'been evicted',
 };
 
-/** One clause for each state, with the latest absence of each host.  */
+/** One clause for each state, with the latest absence of each host. */
 export const absentIn = ({ world, facts }: Past): string[] => {
   const lasting = absencesIn(world, facts).filter(
     ({ end, why, host }) =>

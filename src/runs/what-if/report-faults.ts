@@ -21,7 +21,7 @@ const isLastMember = ({ hosts, clusters, components }: World, host: HostId): boo
   return Boolean(component) && components[component!].members.join() === node;
 };
 
-export const lostPathsOf = ({ faults }: World, host: HostId): number =>
+const lostPathsOf = ({ faults }: World, host: HostId): number =>
   Object.values(faults).filter(({ fault }) => fault.kind === 'storagePathLoss' && fault.host === host).length;
 
 export const isForManagement = ({ networks }: Pick<World, 'networks'>, id: NetworkId): boolean =>

@@ -25,11 +25,11 @@ import { same } from '../../../domain/same.ts';
 import { otherCopiesName } from '../../../domain/replica/diagnosis-text.ts';
 import { Rehearsal } from './rehearsal.ts';
 
-/** The failover is foretold with usual durations, so a lead of a moment proves nothing. */
+/** The failover is foretold with usual durations, so a lead of a moment proves nothing. What planned work interrupts later is no part of the recovery. */
 const beats = (plan: RecoveryPlan, back: readonly VmId[], backAt: SimMs): boolean =>
   plan.awaited.length > 0 &&
   plan.awaited.every((vm) => back.includes(vm)) &&
-  backAt + MOMENT_MS < plan.servedAt;
+  backAt + MOMENT_MS < (plan.firstBackAt ?? plan.servedAt);
 
 const waitingIn = (plan: RecoveryPlan): Set<VmId> =>
   new Set([...(plan.steps.length > 0 ? plan.awaited : []), ...lostIn(plan)]);

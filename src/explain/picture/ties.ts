@@ -21,7 +21,7 @@ const tieCondition = (
   return members.every(({ isUp }) => isUp)
     ? fine(`Active on ${on}`)
     : atRisk(
-        `Active on ${on}, partner ${all.some(({ joinsAt }) => joinsAt !== null) ? 'rejoining' : 'down'}`,
+        `Active on ${on}, partner ${all.some(({ joinsAt }) => joinsAt !== null) ? 'not joined' : 'down'}`,
       );
 };
 

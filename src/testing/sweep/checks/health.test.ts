@@ -188,7 +188,11 @@ describe('the nodes that a cluster of two can lose', () => {
   it('given a paused node, then the machines of the other have nowhere to go', () => {
     const lab = openDatacenter('two-node');
     accepted(lab.engine, 'pauseNode', { host: 'host:2' });
-    expect(toleranceIn(lab)).toEqual({ nodes: 0, limit: { hosts: ['host:1'], keepsQuorum: true, down: 2 } });
+    expect(toleranceIn(lab)).toEqual({
+      nodes: 0,
+      paused: 'host:2',
+      limit: { hosts: ['host:1'], keepsQuorum: true, down: 2 },
+    });
   });
 });
 

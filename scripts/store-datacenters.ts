@@ -25,13 +25,14 @@ const CHECKPOINT_MS = 2_500;
 /** While the clock is running, the app stores its position once a second. */
 const CLOCK_MS = 1_500;
 
-/** Random orders are often refused, and that is part of a run. A request that the API cannot read is a mistake here. */
+/** Random orders are often refused, and that is part of a run. Any other failed request is a mistake here. */
 const send = (page: Page, request: ApiRequest): Promise<void> =>
   page.evaluate(async ({ method, path, body }) => {
     const headers = { 'Content-Type': 'application/json', 'Idempotency-Key': crypto.randomUUID() };
     const init = { method, headers, body: JSON.stringify(body) };
     const response = await fetch(`./api/v1${path}`, init);
-    if (!response.headers.has('X-Failover-Lab') || response.status === 400)
+    const isRefused = method !== 'PUT' && [404, 409].includes(response.status);
+    if (!response.headers.has('X-Failover-Lab') || !(response.ok || isRefused))
       throw new Error(`${method} ${path}: ${await response.text()}`);
   }, request);
 
@@ -64,7 +65,8 @@ const play = async (lab: Lab, fixture: Fixture): Promise<void> => {
   const file = fixture.file();
   const commands = ordersInFile ? [] : commandsIn(scenarioIn(file)).filter(({ at }) => at <= until);
   const saved = commands.filter(({ at }) => at < checkpointAt);
-  await open(lab, ordersInFile ? file : { ...file, orders: [] });
+  // Expectations may name what the orders create.
+  await open(lab, ordersInFile ? file : { ...file, orders: [], expect: [] });
   await giveAll(lab, saved);
   await advanceTo(lab, checkpointAt);
   await lab.page.waitForTimeout(CHECKPOINT_MS);
@@ -86,7 +88,7 @@ const addBranch = async (lab: Lab, asOf: number): Promise<Shown> => {
   return shown;
 };
 
-const copyLinks = async (lab: Lab): Promise<Released['links']> => {
+const copyLinks = async (lab: Lab, which: Fixture['links']): Promise<Released['links']> => {
   const { page } = lab;
   const hashOf = (link: string) => new URL(link).hash;
   await lab.choose('File', /^Share/);
@@ -94,6 +96,7 @@ const copyLinks = async (lab: Lab): Promise<Released['links']> => {
   await page.getByText('Copied').waitFor();
   const present = hashOf(await page.evaluate(() => navigator.clipboard.readText()));
   await page.keyboard.press('Escape');
+  if (which === 'present') return { present };
   const report = await openReport(lab);
   const incident = hashOf((await report.getByRole('link').getAttribute('href')) ?? '');
   await page.keyboard.press('Escape');
@@ -112,7 +115,7 @@ const store = async (lab: Lab, fixture: Fixture): Promise<Released> => {
   await turnClock(page, { kind: 'pause' });
   const shown = await readShown((path) => lab.read(path));
   const saved = await lab.read<object>('/datacenter/saved');
-  return { database, shown, waiting, saved, links: fixture.links && (await copyLinks(lab)) };
+  return { database, shown, waiting, saved, links: fixture.links && (await copyLinks(lab, fixture.links)) };
 };
 
 const { values } = parseArgs({

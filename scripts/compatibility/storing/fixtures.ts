@@ -25,8 +25,8 @@ export type Fixture = {
   playing?: true;
   /** A second branch begins at this instant and waits; the first one stays current. */
   branchAt?: SimMs;
-  /** Its links are kept, too. It must have an incident, and be small enough for a link. */
-  links?: true;
+  /** Its links are kept, too, so it must be small enough for one. `present`: it has no incident to link to. */
+  links?: true | 'present';
 };
 
 const fileAt = (path: string): CaseFile =>
@@ -144,6 +144,19 @@ const SHIPPED: readonly Fixture[] = [
     file: () => fileAt('scenarios/a-second-site-is-added/case.json'),
     checkpointAt: 5 * SECOND,
     until: MINUTE,
+  },
+  {
+    name: 'bare-hosts-are-half-set-up',
+    file: () => fileAt('scenarios/bare-hosts-become-a-cluster/case.json'),
+    checkpointAt: 150 * SECOND,
+    until: 220 * SECOND,
+    links: 'present',
+  },
+  {
+    name: 'bare-hosts-are-a-cluster',
+    file: () => fileAt('scenarios/bare-hosts-become-a-cluster/case.json'),
+    until: 15 * MINUTE,
+    links: 'present',
   },
   {
     name: 'machines-boot-after-a-failover',

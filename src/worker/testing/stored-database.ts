@@ -77,7 +77,7 @@ export type Released = {
   /** What *Save* writes; 7ff4477 couldn't save. */
   saved?: object;
   /** What follows the address of the app in *Copy link*, and in the replay link of its report. */
-  links?: { present: string; incident: string };
+  links?: { present: string; incident?: string };
 };
 export type Shown = {
   /** The simulated clock, in milliseconds. */

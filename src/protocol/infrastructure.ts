@@ -9,9 +9,13 @@ import type { SetupArgs } from '../domain/hosts/bare.ts';
 
 type Unsettled = ClusterIsDown | 'quorum-undecided';
 
-type SetupCommands = { [N in keyof SetupArgs]: { args: SetupArgs[N]; ok: { job: JobId }; no: RefusalCode } };
-
-export type InfrastructureCommands = SetupCommands & {
+export type InfrastructureCommands = {
+  installFeatures: { args: SetupArgs['installFeatures']; ok: { job: JobId }; no: RefusalCode };
+  createVirtualSwitch: { args: SetupArgs['createVirtualSwitch']; ok: { job: JobId }; no: RefusalCode };
+  startIscsiService: { args: SetupArgs['startIscsiService']; ok: { job: JobId }; no: RefusalCode };
+  claimIscsiDisks: { args: SetupArgs['claimIscsiDisks']; ok: { job: JobId }; no: RefusalCode };
+  connectIscsi: { args: SetupArgs['connectIscsi']; ok: { job: JobId }; no: RefusalCode };
+  prepareDisk: { args: SetupArgs['prepareDisk']; ok: { job: JobId }; no: RefusalCode };
   /** Heartbeats that are missed from now on count by the new settings. */
   configureHeartbeat: {
     args: InfrastructureArgs['configureHeartbeat'];

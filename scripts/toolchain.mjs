@@ -8,13 +8,16 @@ import {
   accessSync,
   constants,
   existsSync,
+  mkdtempSync,
   readFileSync,
   readdirSync,
+  rmSync,
   statSync,
   writeFileSync,
   closeSync,
   openSync,
 } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -188,22 +191,32 @@ function isProgram(path) {
 /** Makes sure that there is a browser for the tests: the machine's, else the distribution's, else Playwright's. */
 export async function ensureBrowser() {
   if (findChromium() || playwrightHasItsOwn()) return;
-  await installWithApt(['chromium', 'chromium-headless-shell']);
+  // Of the packages that Chromium recommends, such as printing and graphics drivers, the tests need only the font.
+  const packages = ['chromium', 'chromium-headless-shell', 'fonts-liberation'];
+  await installWithApt(packages, ['--no-install-recommends']);
   if (findChromium()) return;
   console.log('Chromium not found: downloading the version that Playwright uses ...');
-  await run(labNode(), [at('node_modules', 'playwright', 'cli.js'), 'install', 'chromium'], { minutes: 10 });
+  await runQuietly(labNode(), [at('node_modules', 'playwright', 'cli.js'), 'install', 'chromium']);
   if (!playwrightHasItsOwn())
     console.error('No browser found. Set CHROMIUM_PATH to the path of Chromium or Chrome.');
 }
 
 /** Installs packages of the distribution, if this is root on a Linux with apt. The caller checks what is there afterwards. */
-export async function installWithApt(packages) {
+export async function installWithApt(packages, flags = []) {
   if (process.platform !== 'linux' || process.getuid?.() !== 0 || !hasApt()) return;
   console.log(`Installing packages of the distribution: ${packages.join(', ')} ...`);
   const env = labEnvironment({ DEBIAN_FRONTEND: 'noninteractive' });
   const options = ['-qq', '-o', 'DPkg::Lock::Timeout=120', '-o', 'Acquire::Retries=3'];
-  await run('apt-get', [...options, 'update'], { env, minutes: 5 });
-  await run('apt-get', [...options, 'install', '-y', ...packages], { env, minutes: 10 });
+  await runQuietly('apt-get', [...options, 'update'], env);
+  await runQuietly('apt-get', [...options, 'install', '-y', ...flags, ...packages], env);
+}
+
+/** Runs an installer, and shows its hundreds of lines only if it fails. */
+async function runQuietly(command, args, env) {
+  const folder = mkdtempSync(join(tmpdir(), 'failover-lab-install-'));
+  const log = join(folder, 'output.log');
+  if ((await run(command, args, { env, log, minutes: 10 })) !== 0) console.error(readFileSync(log, 'utf8'));
+  rmSync(folder, { recursive: true });
 }
 
 function hasApt() {

@@ -117,6 +117,8 @@ export default defineConfig({
     // Fonts and scripts as data: URLs would be refused by the policy.
     assetsInlineLimit: 0,
     rolldownOptions: {
+      // Plugins build the workers, the still and the manual, and so take most of the time by design.
+      checks: { bundlerTimings: false },
       output: {
         codeSplitting: {
           groups: [

@@ -53,6 +53,7 @@ async function buildEntries(page: ResolvedConfig, entries: string[], { chunks, p
       license: page.build.license,
       target: page.build.target,
       rolldownOptions: {
+        checks: page.build.rolldownOptions.checks,
         input: entries.map((entry) => resolve(root, entry)),
         // An entry may then export nothing for other chunks, so the code that they share moves into a chunk of its own.
         preserveEntrySignatures: 'strict',

@@ -27,18 +27,28 @@ const everywhere = {
 
 const sharedProcess = { isolate: false, server: { deps: { external: LOADED_BY_NODE } } };
 
+const inNode = { ...sharedProcess, setupFiles: ['scripts/unit/each-file.ts'] };
+
+/** The tests of `npm test`: traces, compatibility, structure and documents, the API, and the rules of the simulation. */
+const QUICK = [
+  '{scripts,mocks}/**/*.test.ts',
+  'src/{format,domain,protocol,api,link,client,threads,store}/**/*.test.ts',
+  'src/engine/{,!(answers|testing)/**/}*.test.ts',
+];
+
 export default defineConfig({
   ...app,
   test: {
     ...everywhere,
     projects: [
+      { extends: true, test: { ...inNode, name: 'quick', include: QUICK } },
       {
         extends: true,
         test: {
-          ...sharedProcess,
+          ...inNode,
           name: 'node',
-          setupFiles: ['scripts/unit/each-file.ts'],
-          include: ['{src,mocks,scripts,bench}/**/*.test.ts', '!src/ui/**'],
+          include: ['{src,bench}/**/*.test.ts'],
+          exclude: [...QUICK, 'src/ui/**'],
         },
       },
       {

@@ -1,7 +1,6 @@
 /** Bad requests: each is answered in words that name the field, the reason and the next step, and changes nothing. */
 import { describe, expect, it } from 'vitest';
 import { PROBLEM_MEDIA_TYPE, problemSchema } from '../src/api/contract/problem.ts';
-import { sampled } from '../src/testing/sample-size.ts';
 import { openLab, type ApiLab } from './testing/api-lab.ts';
 import { BAD_PATHS } from './testing/bad-addresses.ts';
 import { BAD_BODIES } from './testing/bad-bodies.ts';
@@ -30,7 +29,7 @@ describe.each([
   ['datacenters to be opened', BAD_DATACENTERS],
   ['what the datacenter refuses', REFUSED_ORDERS],
 ])('%s', (_, cases) => {
-  it.each(sampled(cases))(
+  it.each(cases)(
     'given $given, when $request is sent, then field, reason and next step are told and nothing changes',
     async (bad) => {
       const lab = await openLab();

@@ -7,7 +7,6 @@ import type { CommandArgs } from '../src/api/contract/commands.ts';
 import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
 import type { Args, CommandName } from '../src/protocol/commands.ts';
-import { sampled } from '../src/testing/sample-size.ts';
 import { ofR2, ofToday } from './testing/files.ts';
 import { VMWARE_REQUESTS } from './testing/vmware-requests.ts';
 import { PROVISIONING_REQUESTS } from './testing/provisioning-requests.ts';
@@ -379,7 +378,7 @@ const askedOf = async (lab: ApiLab, name: OperationName): Promise<Asked> => {
   return { path: `${path}/${items[0]!.id}` };
 };
 
-it.each(sampled(Object.entries(OPERATIONS) as [OperationName, Operation][]))(
+it.each(Object.entries(OPERATIONS) as [OperationName, Operation][])(
   'given a busy datacenter, when %s is asked for, then its answer has every field of the contract and no other',
   async (name, { method, answer }) => {
     const lab = await (name === 'orderExercise' ? openLesson() : openBusyLab());

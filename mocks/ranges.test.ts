@@ -4,7 +4,6 @@ import { OPERATIONS } from '../src/api/contract/operations.ts';
 import { z } from '../src/api/contract/schema.ts';
 import { GUESTS } from '../src/domain/machines/guests.ts';
 import { datacenterFile } from '../src/scenario/schema/file-schema.ts';
-import { sampled } from '../src/testing/sample-size.ts';
 import { readPart } from './validation.ts';
 
 type Numbered = readonly [place: string, schema: z.ZodNumber];
@@ -37,7 +36,7 @@ const rangeOf = ({ minValue, maxValue }: z.ZodNumber): string =>
     ? `${written(minValue)} or more`
     : `from ${written(minValue)} to ${written(maxValue)}`;
 
-it.each(sampled([...numbersIn('file', datacenterFile), ...IN_REQUESTS]))(
+it.each([...numbersIn('file', datacenterFile), ...IN_REQUESTS])(
   'given a wrong number at %s, when it is read, then its whole range is said',
   (_, schema) => {
     for (const value of [schema.minValue! - 1, schema.maxValue! * 2, Infinity, '1024', null, undefined]) {

@@ -1,16 +1,19 @@
-/** `npm run test:more`: what `npm test` leaves out. `.ci/run` calls both. */
-import { BUILD, journeys, swarm, sweepTests, TYPES } from './steps/steps.ts';
+/** `npm run test:more`: what `npm test` leaves out. `npm run test:more -- unit` takes only the parts that are named. */
+import { BUILD, MORE } from './steps/steps.ts';
 import { takeSteps } from './steps/take.ts';
 import { buildIsStale, ensureBrowser } from './toolchain.mjs';
 
-await ensureBrowser();
+const named = process.argv.slice(2);
+const parts = named.length > 0 ? named : Object.keys(MORE);
+const unknown = parts.find((part) => !Object.hasOwn(MORE, part));
+if (unknown !== undefined) {
+  console.error(`There is no part "${unknown}". Name one of: ${Object.keys(MORE).join(', ')}.`);
+  process.exit(2);
+}
+
+const needsApp = parts.includes('browser');
+if (needsApp) await ensureBrowser();
 await takeSteps({
-  together: [
-    [TYPES],
-    [
-      ...(buildIsStale() ? [BUILD] : []),
-      { name: 'installed package', budget: 30, args: ['scripts/check-package.ts'] },
-    ],
-  ],
-  afterward: [sweepTests(), swarm(600, 10, 45), journeys('other', 900)],
+  together: [],
+  afterward: [...(needsApp && buildIsStale() ? [BUILD] : []), ...parts.flatMap((part) => MORE[part])],
 });

@@ -1,12 +1,12 @@
 /**
- * `npm run test:quick`: types, format, all traces, and the lint and the unit tests for what is not committed yet.
+ * `npm run test:quick`: types, format, and the lint and the nearest unit tests of what is not committed yet.
  * `npm run test:quick -- main` takes all that differs from a branch or commit.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { choiceFor } from './steps/changed.ts';
-import { ENGINE_TYPES, FORMAT, lint, TYPES, vitest } from './steps/steps.ts';
+import { FORMAT, lint, TYPES, unitTests } from './steps/steps.ts';
 import { takeSteps } from './steps/take.ts';
 import { root } from './toolchain.mjs';
 
@@ -21,27 +21,18 @@ const filesOfGit = (...args: string[]): string[] => {
   return process.exit(2);
 };
 
-const { linted, imported, tested } = choiceFor([
-  ...filesOfGit('diff', '--name-only', '-z', since, '--'),
-  ...filesOfGit('ls-files', '--others', '--exclude-standard', '-z'),
-]);
-
-const traces = { name: 'traces', budget: 25, args: ['scripts/golden.ts'] };
-const ofFolders = {
-  name: 'tests of changed folders',
-  budget: 60,
-  args: vitest('run', '--mode=sample', ...tested),
-};
-const ofImporters = {
-  name: 'tests that import a change',
-  budget: 60,
-  args: vitest('related', '--run', '--mode=sample', '--passWithNoTests', ...imported),
-};
+const { linted, tested } = choiceFor(
+  [
+    ...filesOfGit('diff', '--name-only', '-z', since, '--'),
+    ...filesOfGit('ls-files', '--others', '--exclude-standard', '-z'),
+  ],
+  filesOfGit('ls-files', '--cached', '--others', '--exclude-standard', '-z', '*.test.ts', '*.test.tsx'),
+);
 
 await takeSteps({
   together: [
-    [TYPES, ENGINE_TYPES],
-    [FORMAT, ...(linted.length > 0 ? [lint(linted)] : []), traces],
+    [FORMAT, TYPES, ...(linted.length > 0 ? [lint(linted)] : [])],
+    tested.length > 0 ? [unitTests('tests beside the changes', 30, tested)] : [],
   ],
-  afterward: [...(tested.length > 0 ? [ofFolders] : []), ...(imported.length > 0 ? [ofImporters] : [])],
+  afterward: [],
 });

@@ -4,4 +4,4 @@ import { ensureBrowser, install, labNode, requireNode, run } from './toolchain.m
 requireNode();
 await install();
 await ensureBrowser();
-process.exitCode = await run(labNode(), ['scripts/test-all.ts'], { minutes: 90 });
+process.exitCode = await run(labNode(), ['scripts/test-main.ts'], { minutes: 90 });

@@ -15,8 +15,17 @@ concurrency:
 
 jobs:
   test:
+    name: ${{ matrix.command }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # Together, what .ci/run runs.
+        command:
+          - npm test
+          - npm run test:more -- unit
+          - npm run test:more -- browser
     steps:
       - uses: actions/checkout@v5
         with:
@@ -25,5 +34,5 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - run: npm test
-      - run: npm run test:more
+      - run: npm ci
+      - run: ${{ matrix.command }}

@@ -61,7 +61,7 @@ const longRun = (seed: string) => {
   return { file: fileOf({ ...randomScenario(seed), seed, orders, untilMs: now }), now, hash };
 };
 
-test('given random datacenters with hours of random orders, when they run in Chromium and in Node, then each ends in the same state to the bit @main', async ({
+test('given random datacenters with hours of random orders, when they run in Chromium and in Node, then each ends in the same state to the bit', async ({
   page,
 }) => {
   // The view that costs least to draw.

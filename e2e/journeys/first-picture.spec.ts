@@ -59,7 +59,7 @@ for (const screen of SCREENS)
     });
   });
 
-test('given the still, when its button is pressed twice, then the power is cut once, and the next visit shows no still @main', async ({
+test('given the still, when its button is pressed twice, then the power is cut once, and the next visit shows no still', async ({
   page,
   context,
 }) => {

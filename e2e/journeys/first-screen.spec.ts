@@ -19,9 +19,7 @@ const controlsOf = (page: Page): Promise<string[]> =>
     return Array.from(new Set(controls), (one) => (one.ariaLabel ?? one.innerText).slice(0, 40));
   });
 
-test('given a first visit, then the screen and the menus stay within their limits @main', async ({
-  page,
-}) => {
+test('given a first visit, then the screen and the menus stay within their limits', async ({ page }) => {
   const lab = await Lab.open(page);
   await page.getByRole('button', { name: 'Cut the power to HVNODE02' }).waitFor();
   await page.getByRole('button', { name: /^VM-LNX01/ }).waitFor();

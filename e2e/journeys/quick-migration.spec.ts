@@ -33,7 +33,7 @@ const phases = async (lab: Lab) => {
   };
 };
 
-test('given two virtual machines, when each is quick-migrated, then its phases take what the model says and it lands where it was sent @main', async ({
+test('given two virtual machines, when each is quick-migrated, then its phases take what the model says and it lands where it was sent', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -11,7 +11,6 @@ import { readDrill } from '../../src/runs/drill/read.ts';
 import { drillJson } from '../../src/runs/drill/testing/drills.ts';
 import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
 import { readResult } from '../../src/runs/trainer/result-file.ts';
-import { sampled } from '../../src/testing/sample-size.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
 import { commandLineBreaks, outcomeOf } from './command-lines.ts';
 import { promisedDocuments } from '../docs/documents.ts';
@@ -59,7 +58,7 @@ const runOnce: typeof outcomeOf = (line, files) => {
   );
 };
 
-describe.each(sampled(releasesWith('openapi')))('given programs and files made for %s', (release) => {
+describe.each(releasesWith('openapi'))('given programs and files made for %s', (release) => {
   it('when they send requests and read answers, then every route and field is as it was', () => {
     expect(apiBreaks(readCopy(release, 'openapi'), openapi as ApiDocument)).toEqual([]);
   });
@@ -90,7 +89,7 @@ it.each([
   },
 );
 
-describe.each(sampled(releasesWith('drills')))('given drills written for %s', (release) => {
+describe.each(releasesWith('drills'))('given drills written for %s', (release) => {
   it('when one is checked against the schema, then all that was valid still is', () => {
     const [before, now] = [readCopy(release, 'drill.schema'), drillSchema as SchemaDocument];
     expect(schemaBreaks(before, now, 'request')(before, now)).toEqual([]);
@@ -117,7 +116,7 @@ describe.each(releasesWith('learner-files'))('given the files that a learner sav
   });
 });
 
-describe.each(sampled(releasesWith('stories')))('given stories written for %s', (release) => {
+describe.each(releasesWith('stories'))('given stories written for %s', (release) => {
   it('when one is checked against the schema, then all that was valid still is', () => {
     const [before, now] = [readCopy(release, 'story.schema'), storySchema as SchemaDocument];
     expect(schemaBreaks(before, now, 'request')(before, now)).toEqual([]);
@@ -153,7 +152,7 @@ describe.each(releasesWith('addresses'))('given addresses of %s', (release) => {
 });
 
 describe('given released command lines of the headless runner', () => {
-  it.each(sampled(releasesWith('command-lines')))(
+  it.each(releasesWith('command-lines'))(
     'when those of %s are run, then each has its exit code, its files and its fields',
     (release) => expect(commandLineBreaks(readCopy(release, 'command-lines'), runOnce)).toEqual([]),
   );

@@ -1,34 +1,29 @@
 /** Chooses what `npm run test:quick` checks after a change of some files. */
+import { posix } from 'node:path';
 
-/**
- * Nearly every test imports these folders, so "all tests that import a changed file" would be the whole suite. A change
- * in them gets their own tests, and the traces show what it does to the simulation.
- */
-const FOUNDATION = ['src/format/', 'src/domain/', 'src/protocol/', 'src/engine/'];
-
-/** Tests that read files instead of importing them, so that no import leads to them. */
-const READERS: readonly [reads: RegExp, tests: string][] = [
+/** Tests of whole folders, which stand somewhere else. */
+const DISTANT: readonly [changed: RegExp, tests: string][] = [
   [/^(src|mocks)\/.*\.tsx?$/, 'scripts/layers.test.ts'],
-  [/^src\/(domain|protocol|engine)\//, 'scripts/compatibility/stored-shape.test.ts'],
-  [/\.md$|^public\/|^src\/(domain|api|scenario)\//, 'scripts/docs/'],
+  [/^(src\/(domain|engine|scenario)|scenarios)\//, 'scripts/golden.test.ts'],
+  [/\.md$|^public\/|^src\/(api|scenario)\//, 'scripts/docs/'],
 ];
 
-export type Choice = {
-  linted: string[];
-  /** Files for which all tests run that import them, directly or not. */
-  imported: string[];
-  /** Paths below which all tests run. */
-  tested: string[];
+/**
+ * The tests in the folder of a file, or in the nearest folder above it that has some. Following imports instead would
+ * choose most of the suite for most files.
+ */
+const testsBeside = (file: string, tests: readonly string[]): string[] => {
+  const folder = posix.dirname(file);
+  const beside = tests.filter((test) => posix.dirname(test) === folder);
+  return beside.length > 0 || folder === '.' ? beside : testsBeside(folder, tests);
 };
 
-const isFoundation = (file: string): boolean => FOUNDATION.some((folder) => file.startsWith(folder));
-
-export const choiceFor = (changed: readonly string[]): Choice => {
-  const code = changed.filter((file) => /\.(tsx?|mjs)$/.test(file) && !file.startsWith('scripts/fixtures/'));
-  const readers = READERS.filter(([reads]) => changed.some((file) => reads.test(file)));
-  return {
-    linted: code,
-    imported: code.filter((file) => !isFoundation(file) && !file.startsWith('e2e/')),
-    tested: [...(code.some(isFoundation) ? FOUNDATION : []), ...readers.map(([, tests]) => tests)],
-  };
+/** `tests`: all files of unit tests. Returns the files to lint, and the paths of the tests to run. */
+export const choiceFor = (changed: readonly string[], tests: readonly string[]) => {
+  const linted = changed.filter(
+    (file) => /\.(tsx?|mjs)$/.test(file) && !file.startsWith('scripts/fixtures/'),
+  );
+  const near = linted.flatMap((file) => (tests.includes(file) ? file : testsBeside(file, tests)));
+  const distant = DISTANT.filter(([pattern]) => changed.some((file) => pattern.test(file)));
+  return { linted, tested: [...new Set([...near, ...distant.map(([, path]) => path)])] };
 };

@@ -1,38 +1,33 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { choiceFor } from './changed.ts';
+import { MORE } from './steps.ts';
 
 describe('test:quick', () => {
-  it('given a change of the engine, then its own tests and those of its structure run, and not all that import it', () => {
-    const { linted, imported, tested } = choiceFor(['src/engine/cluster/quorum/quorum.ts']);
-    expect({ linted, imported }).toEqual({ linted: ['src/engine/cluster/quorum/quorum.ts'], imported: [] });
-    expect(tested).toEqual(
-      expect.arrayContaining([
-        'src/engine/',
-        'scripts/layers.test.ts',
-        'scripts/compatibility/stored-shape.test.ts',
-      ]),
-    );
-  });
+  const LAYERS = 'scripts/layers.test.ts';
+  const TESTS = [
+    'src/engine/cluster/quorum.test.ts',
+    'src/ui/a.test.ts',
+    'src/ui/b.test.tsx',
+    'src/ui/c/c.test.ts',
+  ];
 
-  it('given a change of a view, then all tests run that import it', () => {
-    expect(choiceFor(['src/features/map/layout.ts', 'src/features/map/tile.css'])).toEqual({
-      linted: ['src/features/map/layout.ts'],
-      imported: ['src/features/map/layout.ts'],
-      tested: ['scripts/layers.test.ts'],
-    });
+  it.each([
+    ['src/ui/a.ts', ['src/ui/a.test.ts', 'src/ui/b.test.tsx', LAYERS]],
+    ['src/ui/without/tests.tsx', ['src/ui/a.test.ts', 'src/ui/b.test.tsx', LAYERS]],
+    ['src/ui/a.test.ts', ['src/ui/a.test.ts', LAYERS]],
+    ['src/engine/cluster/votes.ts', ['src/engine/cluster/quorum.test.ts', LAYERS, 'scripts/golden.test.ts']],
+    ['e2e/console.ts', []],
+  ])('given a change of %s, then it is linted, and the tests are %j', (file, tested) => {
+    expect(choiceFor([file], TESTS)).toEqual({ linted: [file], tested });
   });
 
   it('given a change of a page, then only the documents are tested', () => {
-    expect(choiceFor(['README.md'])).toEqual({ linted: [], imported: [], tested: ['scripts/docs/'] });
+    expect(choiceFor(['README.md'], TESTS)).toEqual({ linted: [], tested: ['scripts/docs/'] });
   });
 });
 
-it('given the journeys, then npm test has at most 20 of them, and at most one of each file', () => {
-  const folder = new URL('../../e2e/journeys/', import.meta.url);
-  const counts = readdirSync(folder).map(
-    (file) => readFileSync(new URL(file, folder), 'utf8').split('@main').length - 1,
-  );
-  expect(Math.max(...counts)).toBe(1);
-  expect(counts.filter((count) => count > 0).length).toBeLessThanOrEqual(20);
+it('given the workflow for GitHub, then it has a job for npm test and for each part of test:more', () => {
+  const commands = readFileSync('.github/workflows/test.yml', 'utf8').match(/(?<=^ +- )npm .*/gm);
+  expect(commands).toEqual(['npm test', ...Object.keys(MORE).map((part) => `npm run test:more -- ${part}`)]);
 });

@@ -1,5 +1,5 @@
 /** The steps that `npm test`, `test:more` and `test:quick` are made of. */
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../toolchain.mjs';
 import type { Count, Step } from './take.ts';
@@ -51,78 +51,54 @@ export const BUILD: Step = {
   args: [tool('vite', 'bin', 'vite.js'), 'build', '--logLevel', 'warn'],
 };
 
-export const vitest = (...args: string[]): string[] => [tool('vitest', 'vitest.mjs'), ...args];
+export const SIZE: Step = { name: 'size', budget: 5, args: ['scripts/size.mjs'] };
 
-/** Tests that go through every fault, form, export or sentence of the console. They take a third of the time of all. */
-const SWEEPS = [
-  'src/app/exports.test.tsx',
-  'src/app/list-input.test.tsx',
-  'src/app/dialogs/search.test.tsx',
-  'src/features/commands/every-form.test.tsx',
-  'src/features/stage/sentences.test.tsx',
-  'src/testing/drawn-faults.test.tsx',
-  'src/testing/drawn-questions.test.tsx',
-  'src/testing/hidden-faults.test.ts',
-  'src/testing/one-amount.test.tsx',
-  'src/testing/one-incident.test.tsx',
-  'src/testing/planted-bugs.test.ts',
-  'src/testing/planted-modules.test.ts',
-  'src/testing/screens/panes/panes.test.tsx',
-  'src/testing/switched-off.test.ts',
-];
-
-const unitTests = (name: string, budget: number, suite: string, files: readonly string[]): Step => ({
+/** `chosen`: projects of `vitest.config.ts`, or paths. */
+export const unitTests = (name: string, budget: number, chosen: readonly string[]): Step => ({
   name,
   budget,
-  args: vitest(
+  args: [
+    tool('vitest', 'vitest.mjs'),
     'run',
     '--reporter=dot',
     '--silent=passed-only',
     '--reporter=json',
-    `--outputFile.json=${reportOf(suite)}`,
-    ...files,
-  ),
+    `--outputFile.json=${reportOf('unit')}`,
+    ...chosen,
+  ],
   count: (): Count => {
-    const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport(suite);
+    const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = readReport('unit');
     return { passed: numPassedTests, failed: numFailedTests, skipped: numPendingTests + numTodoTests };
   },
-});
-
-export const UNIT_TESTS = unitTests('unit and property tests', 300, 'unit', [
-  '--mode=sample',
-  ...SWEEPS.map((file) => `--exclude=${file}`),
-]);
-
-/** The test files of which `npm test` runs only a sample. */
-const sampledFiles = (): string[] =>
-  globSync('{src,mocks,scripts,bench}/**/*.test.{ts,tsx}', { cwd: root }).filter((file) =>
-    /\b(sampled|IS_SAMPLE)\b/.test(readFileSync(join(root, file), 'utf8')),
-  );
-
-export const sweepTests = (): Step => ({
-  ...unitTests('sweeps and whole tables', 900, 'sweeps', [...SWEEPS, ...sampledFiles()]),
   minutes: 45,
 });
 
-export const swarm = (runs: number, full: number, budget: number): Step => ({
-  name: 'swarm',
+const journeys = (name: string, budget: number, chosen: readonly string[]): Step => ({
+  name,
   budget,
-  args: ['scripts/swarm.ts', '--runs', String(runs), '--full', String(full), '--seed', 'ci'],
-});
-
-/** The journeys whose names end in `@main`, or all others. */
-export const journeys = (which: 'main' | 'other', budget: number): Step => ({
-  name: `${which} journeys`,
-  budget,
-  args: [
-    tool('@playwright', 'test', 'cli.js'),
-    'test',
-    which === 'main' ? '--grep' : '--grep-invert',
-    '@main',
-  ],
+  args: [tool('@playwright', 'test', 'cli.js'), 'test', ...chosen],
   count: (): Count => {
     const { expected, flaky, unexpected, skipped } = readReport('e2e').stats;
     return { passed: expected + flaky, failed: unexpected, skipped };
   },
   minutes: 45,
 });
+
+export const QUICK_TESTS = unitTests('quick unit tests', 90, ['--project=quick']);
+
+/** Chosen by its file: to choose by a title, Playwright would first compile all journeys and what they import. */
+const MAIN_FILE = String.raw`\bmain\.spec\.ts`;
+
+export const MAIN_JOURNEY = journeys('main journey', 15, [MAIN_FILE]);
+
+/** The parts of `npm run test:more`. On GitHub, each is a job. */
+export const MORE: Record<string, Step[]> = {
+  unit: [
+    unitTests('other unit tests', 700, ['--project=!quick']),
+    { name: 'swarm', budget: 45, args: ['scripts/swarm.ts', '--runs=600', '--full=10', '--seed=ci'] },
+  ],
+  browser: [
+    { name: 'installed package', budget: 30, args: ['scripts/check-package.ts'] },
+    journeys('other journeys', 900, ['--grep-invert', MAIN_FILE]),
+  ],
+};

@@ -7,7 +7,6 @@ import { keptQuestion } from '../import/assessment/kept.ts';
 import { askFiles } from '../runs/files/file-worker.ts';
 import { savedFile } from '../runs/files/saved-file.ts';
 import { askTrainer } from '../runs/trainer/ask.ts';
-import { sampled } from '../testing/sample-size.ts';
 import { releasedProfiles } from '../worker/testing/released.ts';
 import { restoreDatabase } from '../worker/testing/stored-database.ts';
 import { createProfile } from './datacenters/testing/browser.ts';
@@ -25,7 +24,7 @@ const machinesIn = async (bytes: Blob | null | undefined) => {
   return (await lab.json<{ items: unknown[] }>('GET /vms')).items;
 };
 
-describe.each(sampled(releasedProfiles()))('given a browser in which %s was used', (_, stored) => {
+describe.each(releasedProfiles())('given a browser in which %s was used', (_, stored) => {
   let profile: ReturnType<typeof createProfile>;
 
   beforeEach(async () => {

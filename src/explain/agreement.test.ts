@@ -9,7 +9,7 @@ import { QUESTIONS, questionFile } from '../features/questions/questions.ts';
 import { createPlayer } from '../runs/play/player.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { PRODUCT_DATACENTERS } from '../testing/product-datacenters.ts';
-import { sampleSize, sampled } from '../testing/sample-size.ts';
+import { sampleSize } from '../testing/sample-size.ts';
 import { consoleOf } from './testing/datacenter.ts';
 import { contradictions, saidAbout } from '../testing/sweep/checks/sentences.ts';
 
@@ -43,7 +43,7 @@ const REASONS: Record<(typeof QUESTIONS)[number]['id'], [RegExp, number?]> = {
 };
 
 describe('the questions', () => {
-  it.each(sampled(QUESTIONS))(
+  it.each(QUESTIONS)(
     'given $id, then while a machine is down, the headline names the reason of the answer',
     (question) => {
       const read = parseScenario(questionFile(question));

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { sampled } from '../testing/sample-size.ts';
 import { readJsonFile } from './json-file.ts';
 import { parseNewScenario, parseScenario, parseScenarioText } from './parse.ts';
 import { BAD_BYTES } from './testing/bad-bytes.ts';
@@ -63,7 +62,7 @@ describe('values', () => {
     expect(problemsOf(parseScenario(fileWith()))).toEqual([]);
   });
 
-  it.each(sampled(BAD_FILES))(
+  it.each(BAD_FILES)(
     'given $given, when the file is read, then $field is named, with the reason and what to do',
     ({ changes, field, says }) => {
       const problems = problemsOf(parseScenario(fileWith(...changes)));

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
-import { eachNth, sampled } from '../testing/sample-size.ts';
+import { eachNth } from '../testing/sample-size.ts';
 import { parseScenario, parseScenarioText } from './parse.ts';
 import { toFile } from './to-file.ts';
 
@@ -12,7 +12,7 @@ const files = [
 ];
 
 describe('a datacenter file from what was read of one', () => {
-  it.each(sampled(eachNth(3, files)))(
+  it.each(eachNth(3, files))(
     'given %s, when it is written and read again, then it is the same datacenter',
     (file) => {
       const first = parseScenarioText(readFileSync(new URL(file, root), 'utf8'));

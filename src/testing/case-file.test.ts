@@ -5,12 +5,12 @@ import { randomRun } from '../engine/testing/random-run.ts';
 import { randomScenario, type Size } from '../engine/testing/random-scenario.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
 import { fileOf, named, scenarioIn } from './case-file.ts';
-import { sampleSize, sampled } from './sample-size.ts';
+import { sampleSize } from './sample-size.ts';
 
 const seeds = (length: number, size: Size) => Array.from({ length }, (_, i) => [`file-${i}`, size] as const);
 const SEEDS = [...seeds(sampleSize(10, 60), 'small'), ...seeds(sampleSize(2, 30), 'pool')];
 
-describe.each(sampled(SEEDS))('the random run of seed %s, %s', (seed, size) => {
+describe.each(SEEDS)('the random run of seed %s, %s', (seed, size) => {
   it('given its datacenter as a file, when it is read, then nothing is missing or different', () => {
     const scenario = randomScenario(seed, size);
     const read = scenarioIn(fileOf(scenario));

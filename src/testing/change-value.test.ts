@@ -11,7 +11,6 @@ import { revised } from '../runs/weak-points/fixes.ts';
 import { applyChange } from '../runs/what-if/changes/apply.ts';
 import { poolScenario } from './pool-files.ts';
 import { productDatacenter } from './product-datacenters.ts';
-import { sampled } from './sample-size.ts';
 
 const PLAYED = ['serverStops', 'switchFails'];
 const money = Object.fromEntries(
@@ -93,13 +92,10 @@ const differenceOf = (before: Scenario, after: Scenario) => ({
   price: shown(after).price - shown(before).price,
 });
 
-it.each(sampled(CHANGE_KINDS))(
-  'given the change %s, then its price is the difference that Cost shows',
-  (kind) => {
-    const { before, after } = caseOf(kind);
-    expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
-  },
-);
+it.each(CHANGE_KINDS)('given the change %s, then its price is the difference that Cost shows', (kind) => {
+  const { before, after } = caseOf(kind);
+  expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
+});
 
 it('given the fixes of an import, then they are priced alike: memory by the GB, and a second path by the port', () => {
   const [{ clusters, hosts }] = DATACENTERS;

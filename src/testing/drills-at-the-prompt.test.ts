@@ -9,7 +9,7 @@ import { openDrillShell, openShell, shellOver } from '../shell/testing/shell-lab
 import { workerLine } from '../shell/testing/worker-line.ts';
 import type { AnswerOf } from '../api/contract/operations.ts';
 import type { ApiLab } from '../../mocks/testing/api-lab.ts';
-import { IS_THOROUGH, sampled } from './sample-size.ts';
+import { IS_THOROUGH } from './sample-size.ts';
 import { openVeiledLab, scenarioWith } from './veiled-lab.ts';
 
 const verdictIn = async ({ send, json, clock }: ApiLab) => {
@@ -63,7 +63,7 @@ const TYPED_SOLUTIONS = DRILLS.flatMap(({ id }) => {
 
 describe('the commands that a debrief shows', () => {
   // An updating run is waited for second by second, which takes too long for the usual sample.
-  it.each(sampled(TYPED_SOLUTIONS.filter(({ id }) => IS_THOROUGH || id === 'empty-a-host')))(
+  it.each(TYPED_SOLUTIONS.filter(({ id }) => IS_THOROUGH || id === 'empty-a-host'))(
     'given $id, variant $variant, when those of solution $way are typed at their times, then the drill is passed',
     async ({ drill, variant, way, steps }) => {
       const { result, run, lab } = await openDrillShell(drill, variant, 'firstNode');

@@ -10,7 +10,7 @@ import { giveOrder } from '../engine/wiring/by-name.ts';
 import { parseScenarioText } from '../scenario/parse.ts';
 import { entriesOf } from '../shell/programs/event-log.ts';
 import { openShell } from '../shell/testing/shell-lab.ts';
-import { sampled, sampleSize } from './sample-size.ts';
+import { sampleSize } from './sample-size.ts';
 import { sweptHistory } from './sweep/histories.ts';
 import { replicaHistory } from './sweep/replica-histories.ts';
 
@@ -44,9 +44,7 @@ it.each([
 it('given the scenarios, which have the rare events, then each Windows event is in a log', async () => {
   const folder = new URL('../../scenarios/', import.meta.url);
   const missing: string[] = [];
-  for (const { name } of sampled(
-    readdirSync(folder, { withFileTypes: true }).filter((one) => one.isDirectory()),
-  )) {
+  for (const { name } of readdirSync(folder, { withFileTypes: true }).filter((one) => one.isDirectory())) {
     const read = parseScenarioText(readFileSync(new URL(`${name}/case.json`, folder), 'utf8'));
     if (!read.ok) throw new Error(`${name} cannot be read.`);
     const engine = createEngine(read.scenario);

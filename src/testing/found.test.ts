@@ -6,11 +6,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { CaseFile } from './case-file.ts';
 import { playCase } from './play-case.ts';
-import { sampled } from './sample-size.ts';
 
 const FOUND = new URL('./found/', import.meta.url);
 
-it.each(sampled(readdirSync(FOUND).map((file) => file.replace('.json', ''))))('%s', (name) => {
+it.each(readdirSync(FOUND).map((file) => file.replace('.json', '')))('%s', (name) => {
   const file = JSON.parse(readFileSync(new URL(`${name}.json`, FOUND), 'utf8')) as CaseFile;
   expect(playCase(file, { heal: true }).wrong).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { MINUTE, SECOND } from '../domain/units.ts';
 import { bundledDrill } from '../runs/drill/testing/drills.ts';
 import { openDrillShell } from '../shell/testing/shell-lab.ts';
 import { ALL_OFFERS } from './all-offers.ts';
-import { IS_THOROUGH, sampled } from './sample-size.ts';
+import { IS_THOROUGH } from './sample-size.ts';
 
 /** `harmless` is typed at the prompt. Some of it is refused, and the refusals must be the same, too. */
 const ALIKE: { id: string; harmless: string[]; tells: Omit<Inquiry, 'at'> }[] = [
@@ -105,7 +105,7 @@ it('given a drill with a seat, then its variants are meant to look alike', () =>
 });
 
 // Only the last one depends on the veil. With a seat, both variants show one and the same datacenter.
-describe.each(sampled(IS_THOROUGH ? ALIKE : ALIKE.slice(1)))(
+describe.each(IS_THOROUGH ? ALIKE : ALIKE.slice(1))(
   'given the first two variants of $id',
   ({ id, harmless, tells }) => {
     it('when time passes and the learner tries harmless things, then only evidence tells them apart', async () => {

@@ -7,7 +7,6 @@ import { MINUTE } from '../domain/units.ts';
 import { createEngine } from '../engine/engine.ts';
 import { kill } from '../engine/testing/run.ts';
 import { parseScenario } from '../scenario/parse.ts';
-import { sampled } from './sample-size.ts';
 
 const DESIGNS = (['2008R2', '2012R2', '2025'] as const).flatMap((os) =>
   [2, 3, 4, 5].flatMap((hosts) =>
@@ -28,7 +27,7 @@ const survived = (values: FormValues, isReversed: boolean): number => {
   });
 };
 
-it.each(sampled(DESIGNS))(
+it.each(DESIGNS)(
   'given $hosts hosts of $os with $quorum, then the cluster can lose as many as the preview says',
   (design) => {
     const { quorum, ...rest } = design;

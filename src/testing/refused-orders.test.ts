@@ -30,7 +30,6 @@ import { REFUSED_TIPS } from './refused/pro.ts';
 import { REFUSED_OF_VMWARE } from './refused/vmware.ts';
 import { REFUSED_OF_POOLS } from './refused/pools.ts';
 import { REFUSED_OF_REPLICAS } from './refused/replicas.ts';
-import { sampled } from './sample-size.ts';
 
 const REFUSED = [
   ...REFUSED_OF_MACHINES,
@@ -77,7 +76,7 @@ const inScenarios = readdirSync(SCENARIOS).flatMap((name) =>
 );
 
 describe('an order that is refused', () => {
-  it.each(sampled(REFUSED))(
+  it.each(REFUSED)(
     'given $given, when it orders $order.do, then it hears $says, and nothing happens',
     (row) => {
       const scenario = scenarioOf(row);

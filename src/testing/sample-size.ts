@@ -7,10 +7,3 @@ export const sampleSize = (usual: number, thorough: number): number => (IS_THORO
 /** Each nth case of a large table as a rule, and all of them under `npm run unit:thorough`. */
 export const eachNth = <T>(n: number, cases: readonly T[]): T[] =>
   cases.filter((_, i) => i % sampleSize(n, 1) === 0);
-
-/** True under `npm test`. `npm run test:more` finds the test files that name this or `sampled`, and runs them whole. */
-export const IS_SAMPLE = process.env.MODE === 'sample';
-
-/** Each nth case of a slow table under `npm test`, and otherwise all of them. */
-export const sampled = <T>(cases: readonly T[], n = 6): T[] =>
-  cases.filter((_, i) => !IS_SAMPLE || i % n === 0);

@@ -8,7 +8,6 @@ import { createEngine } from '../engine/engine.ts';
 import { kill } from '../engine/testing/run.ts';
 import { onVersion } from '../scenario/move-to-version.ts';
 import { scenarioIn, type CaseFile } from './case-file.ts';
-import { sampled } from './sample-size.ts';
 
 const FOLDER = 'public/datacenters';
 const fileOf = (name: string) =>
@@ -37,19 +36,16 @@ const OTHERS = readdirSync(FOLDER)
   .flatMap((name) => OFFERED.map((os) => [name, os] as const))
   .filter(([name, os]) => !(os === '2008' && name in LACKED_BY_2008));
 
-it.each(sampled(OTHERS))(
-  'given %s, when it is moved to %s, then it survives the loss of a node',
-  (name, os) => {
-    const moved = onVersion(scenarioIn(fileOf(name)), os);
-    if ('reason' in moved) throw new Error(moved.reason);
-    expect(versionAtStart(moved)).toBe(os);
-    const engine = createEngine(moved);
-    kill(engine, moved.clusters[0].nodes[1]);
-    engine.runUntil(900_000);
-    const { unavailable, isolation } = incidentsIn(engine.world).failure!;
-    expect([unavailable, isolation?.ms]).toEqual([[], os === '2025' ? 240_000 : undefined]);
-  },
-);
+it.each(OTHERS)('given %s, when it is moved to %s, then it survives the loss of a node', (name, os) => {
+  const moved = onVersion(scenarioIn(fileOf(name)), os);
+  if ('reason' in moved) throw new Error(moved.reason);
+  expect(versionAtStart(moved)).toBe(os);
+  const engine = createEngine(moved);
+  kill(engine, moved.clusters[0].nodes[1]);
+  engine.runUntil(900_000);
+  const { unavailable, isolation } = incidentsIn(engine.world).failure!;
+  expect([unavailable, isolation?.ms]).toEqual([[], os === '2025' ? 240_000 : undefined]);
+});
 
 it('given the reference file, when it is moved to 2025 and back, then each is the file with that "os" and its date', () => {
   const file = fileOf('reference.json');

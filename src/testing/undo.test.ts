@@ -2,14 +2,14 @@
 import { expect, it } from 'vitest';
 import { diceOf } from '../engine/testing/dice.ts';
 import { datacenterOf, DATACENTERS, MOVES, Play } from './gestures.ts';
-import { sampleSize, sampled } from './sample-size.ts';
+import { sampleSize } from './sample-size.ts';
 
 const SEEDS = Array.from({ length: sampleSize(4, 2_000) }, (_, n) => [
   `undo-${n}`,
   DATACENTERS[n % DATACENTERS.length],
 ]);
 
-it.each(sampled(SEEDS))(
+it.each(SEEDS)(
   'given the gestures of the seed %s in %s, then each Undo gives the state without the last one, which starts nothing more',
   async (seed, datacenter) => {
     const [play, dice] = [new Play(seed, datacenterOf(datacenter, seed)), diceOf(`${seed}/moves`)];

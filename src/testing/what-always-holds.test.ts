@@ -9,7 +9,6 @@ import type { Breach, Tools } from './breaches/breach.ts';
 import { BREACHES } from './breaches.ts';
 import { withSwitches } from './replaced.ts';
 import { ALWAYS } from './rules.ts';
-import { sampled } from './sample-size.ts';
 
 const { exports: tools, replacing } = await withSwitches<Tools & typeof datacenters & typeof watching>(
   BREACHES,
@@ -26,7 +25,7 @@ const play = ({ in: { but, ...shape }, play: act }: Breach): string[] => {
 };
 
 describe('what always holds', () => {
-  it.each(sampled(BREACHES.map((one) => [`${one.rule} ${one.slip}`, one] as const)))('%s', (_, breach) => {
+  it.each(BREACHES.map((one) => [`${one.rule} ${one.slip}`, one] as const))('%s', (_, breach) => {
     expect(play(breach)).toEqual([]);
     const wrong = replacing(breach, () => play(breach));
     const numbers = wrong.map((text) => /\b[A-Z]-\d\d\b/.exec(text)?.[0] ?? text);

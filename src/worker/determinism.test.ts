@@ -6,7 +6,6 @@ import { randomRun } from '../engine/testing/random-run.ts';
 import { randomScenario } from '../engine/testing/random-scenario.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import { SPEEDS } from '../protocol/frames.ts';
-import { sampled } from '../testing/sample-size.ts';
 import type { FakeWindow } from './testing/fake-window.ts';
 import { settled } from './testing/hand-clock.ts';
 import { createLab } from './testing/lab.ts';
@@ -84,7 +83,7 @@ const deathsOf = (seed: string): Set<number> => {
 };
 
 describe('the same scenario, seed and commands', () => {
-  it.each(sampled(SEEDS))(
+  it.each(SEEDS)(
     'given random handling of clock and orders (%s), when the commands run without a worker, then trace and state are the same',
     async (seed) => {
       const { console, at, hash, commands } = await handle(seed, new Set());
@@ -95,7 +94,7 @@ describe('the same scenario, seed and commands', () => {
     },
   );
 
-  it.each(sampled(SEEDS))(
+  it.each(SEEDS)(
     'given a worker that dies at ten random settled instants (%s), when it ends, then state and history are as if it had lived',
     async (seed) => {
       const { console, died, at, hash, commands } = await handle(seed, deathsOf(seed));

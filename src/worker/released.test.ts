@@ -9,7 +9,7 @@ import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ORDERS } from '../engine/testing/random-orders.ts';
 import { answer as askFiles } from '../runs/files/answer.ts';
 import { savedFile } from '../runs/files/saved-file.ts';
-import { IS_THOROUGH, sampled } from '../testing/sample-size.ts';
+import { IS_THOROUGH } from '../testing/sample-size.ts';
 import { createJournal } from './idb-journal.ts';
 import { parts } from './testing/parts.ts';
 import { readReleased, storedSamples } from './testing/released.ts';
@@ -95,7 +95,7 @@ const withoutTexts = (lists: Released['shown']['lists']): Released['shown']['lis
   };
 };
 
-describe.each(sampled(files))('%s', (file) => {
+describe.each(files)('%s', (file) => {
   it('given its database, when it is opened, then the API answers the same clock and the same fields of all that it lists', async () => {
     const { lab, shown } = await open(file);
     expect(await lab.json('GET /datacenter/reproduction')).toMatchObject({ at: shown.at });
@@ -103,7 +103,7 @@ describe.each(sampled(files))('%s', (file) => {
   });
 });
 
-describe.each(sampled(playedOn))('%s', (file) => {
+describe.each(playedOn)('%s', (file) => {
   it(`given random orders and faults of the seed ${file}, when it runs for two more hours, then all invariants hold`, async () => {
     const { lab, engine } = await open(file);
     await lab.json('GET /clusters');
@@ -111,7 +111,7 @@ describe.each(sampled(playedOn))('%s', (file) => {
   });
 });
 
-describe.each(sampled(files.filter((file) => sampleIn(file).saved)))('%s', (file) => {
+describe.each(files.filter((file) => sampleIn(file).saved))('%s', (file) => {
   it('given the file that it was saved to, when it is opened, then the API answers the same fields of all that it lists', async () => {
     const { saved, shown } = sampleIn(file);
     const lab = await openLab();
@@ -121,7 +121,7 @@ describe.each(sampled(files.filter((file) => sampleIn(file).saved)))('%s', (file
   });
 });
 
-describe.each(sampled(files.filter((file) => sampleIn(file).waiting)))('%s', (file) => {
+describe.each(files.filter((file) => sampleIn(file).waiting))('%s', (file) => {
   it.each(['database', 'saved file'])(
     'given its %s, when the user switches to the other branch, then that is as it was left',
     async (from) => {
@@ -137,7 +137,7 @@ describe.each(sampled(files.filter((file) => sampleIn(file).waiting)))('%s', (fi
   );
 });
 
-describe.each(sampled(files.filter((file) => sampleIn(file).links)))('%s', (file) => {
+describe.each(files.filter((file) => sampleIn(file).links))('%s', (file) => {
   const { links, shown } = sampleIn(file);
 
   it.each(Object.entries(links!))(

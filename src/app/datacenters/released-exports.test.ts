@@ -2,7 +2,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { report } from '../../runs/what-if/report.ts';
 import { finished } from '../../runs/what-if/testing/histories.ts';
-import { sampled } from '../../testing/sample-size.ts';
 import { createJournal } from '../../worker/idb-journal.ts';
 import { createLab } from '../../worker/testing/lab.ts';
 import { readReleased, storedSamples } from '../../worker/testing/released.ts';
@@ -52,7 +51,7 @@ const linkOf = (link: string | object): Incoming => {
   return { type: 'link', hash: new URL(link).hash };
 };
 
-describe.each(sampled(samples))('given %s', (path) => {
+describe.each(samples)('given %s', (path) => {
   it('when it is saved, linked and reported on, then each leads to its history and its state', async () => {
     const { files, profile, sent } = await afterTheUpdate(path);
     const { at, actions, shown, branches } = sent.past;

@@ -13,7 +13,6 @@ import { Replay } from '../../runs/what-if/replay.ts';
 import { finished } from '../../runs/what-if/testing/histories.ts';
 import { scenarioIn } from '../../testing/case-file.ts';
 import { layoutOf } from '../../domain/pools/layouts.ts';
-import { sampled } from '../../testing/sample-size.ts';
 
 const question = (id: string): Question => QUESTIONS.find((one) => one.id === id)!;
 
@@ -108,15 +107,12 @@ const MEASURED: Record<TopicId, () => number[]> = {
   cost: () => figuresOf('one-server-or-three', 3),
 };
 
-it.each(sampled(TOPICS))(
-  'given the picture of "$title", then its bars are those of the simulation',
-  ({ id }) => {
-    const { bars, format } = ANSWERS[id].picture;
-    expect(Object.values(bars).map(format)).toEqual(MEASURED[id]().map(format));
-  },
-);
+it.each(TOPICS)('given the picture of "$title", then its bars are those of the simulation', ({ id }) => {
+  const { bars, format } = ANSWERS[id].picture;
+  expect(Object.values(bars).map(format)).toEqual(MEASURED[id]().map(format));
+});
 
-it.each(sampled(TOPICS.filter(({ id }) => ANSWERS[id].on2008)))(
+it.each(TOPICS.filter(({ id }) => ANSWERS[id].on2008))(
   'given "$title", then its first picture is of 2025, and the bars of 2008 are those of the simulation',
   ({ id }) => {
     const { bars, format } = ANSWERS[id].on2008!;

@@ -4,7 +4,6 @@ import { globSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { WORDS, type Word } from '../../domain/words.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
-import { sampled } from '../../testing/sample-size.ts';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { Explained } from '../../ui/text/explained.tsx';
 import { Explanations } from './explanations.tsx';
@@ -28,7 +27,7 @@ const whileDeciding: readonly Word[] = (['regroup', 'arbitration'] as const).map
   clusterWord({ deciding, forced: false }),
 );
 
-describe.each(sampled(words))('the word %s', (word) => {
+describe.each(words)('the word %s', (word) => {
   const { title, text, example, today = '' } = WORDS[word];
 
   it('has a title, an explanation and an example, in about 60 words at most', () => {

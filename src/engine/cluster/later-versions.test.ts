@@ -6,7 +6,7 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { can, defaultThresholds, type Capability } from '../../domain/versions.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { createEngine, type Engine } from '../engine.ts';
 import { checkInvariants } from '../invariants.ts';
 import { factsSince } from '../kernel/history.ts';
@@ -109,35 +109,32 @@ describe('a drain', () => {
 });
 
 describe('faults of the same instant', () => {
-  it.each(sampled(seeds('votes')))(
-    'given %s, then the votes are the same in any order and at any time',
-    (seed) => {
-      const dice = diceOf(seed);
-      const scenario = randomCluster(dice, 'dynamicQuorum');
-      const first = createEngine(scenario);
-      const hosts = shuffled(hostsIn(first), dice).slice(
-        0,
-        1 + dice.below(Math.ceil(scenario.hosts.length / 2)),
-      );
-      const faults = [
-        ...(dice.roll() < 0.8 ? witnessFaults(first) : []),
-        ...hosts.map((host): Fault => ({ kind: 'nodePowerLoss', host })),
-      ];
-      const outcome = (order: readonly Fault[], at: number) => {
-        const engine = createEngine(scenario);
-        engine.runUntil(at);
-        for (const fault of order) inject(engine, fault);
-        runFor(engine, 10 * MINUTE);
-        const { component, votes } = clusterIn(engine);
-        return { isUp: component !== null, voters: votes!.voters, witnessVotes: votes!.witnessVotes };
-      };
-      // The health checks of the witness fall on full minutes.
-      const expected = outcome(faults, MINUTE);
-      for (const at of [MINUTE, 61 * SECOND, MINUTE + dice.below(HOUR)])
-        for (const order of [faults.toReversed(), shuffled(faults, dice)])
-          expect(outcome(order, at)).toEqual(expected);
-    },
-  );
+  it.each(seeds('votes'))('given %s, then the votes are the same in any order and at any time', (seed) => {
+    const dice = diceOf(seed);
+    const scenario = randomCluster(dice, 'dynamicQuorum');
+    const first = createEngine(scenario);
+    const hosts = shuffled(hostsIn(first), dice).slice(
+      0,
+      1 + dice.below(Math.ceil(scenario.hosts.length / 2)),
+    );
+    const faults = [
+      ...(dice.roll() < 0.8 ? witnessFaults(first) : []),
+      ...hosts.map((host): Fault => ({ kind: 'nodePowerLoss', host })),
+    ];
+    const outcome = (order: readonly Fault[], at: number) => {
+      const engine = createEngine(scenario);
+      engine.runUntil(at);
+      for (const fault of order) inject(engine, fault);
+      runFor(engine, 10 * MINUTE);
+      const { component, votes } = clusterIn(engine);
+      return { isUp: component !== null, voters: votes!.voters, witnessVotes: votes!.witnessVotes };
+    };
+    // The health checks of the witness fall on full minutes.
+    const expected = outcome(faults, MINUTE);
+    for (const at of [MINUTE, 61 * SECOND, MINUTE + dice.below(HOUR)])
+      for (const order of [faults.toReversed(), shuffled(faults, dice)])
+        expect(outcome(order, at)).toEqual(expected);
+  });
 });
 
 describe('an isolation that is shorter than the resiliency period', () => {

@@ -5,7 +5,7 @@ import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts'
 import type { Frame } from '../../protocol/frames.ts';
 import { fullContent } from '../../runs/play/frames.ts';
 import { veiledFrame } from '../../worker/veil/frames.ts';
-import { eachNth, sampled } from '../../testing/sample-size.ts';
+import { eachNth } from '../../testing/sample-size.ts';
 import { recoveryOf, type Recovery } from './recovery.ts';
 import { DATACENTERS, openDatacenter, type Opened } from '../testing/datacenter.ts';
 import { faultIn } from '../testing/faults.ts';
@@ -57,7 +57,7 @@ const wordsOf = (samples: Sample[] = []) => [...new Set(samples.map(({ word }) =
 describe('the bar from down to available', () => {
   const faults = ['nodePowerLoss', 'partition', 'vmWorkerCrash', 'guestBugcheck'] as const;
   const cases = DATACENTERS.flatMap((name) => faults.map((kind) => [kind, name] as const));
-  it.each(sampled(eachNth(3, cases)))(
+  it.each(eachNth(3, cases))(
     'given %s in %s, then it never goes back and the time left comes true',
     (kind, name) => {
       const lab = openDatacenter(name);

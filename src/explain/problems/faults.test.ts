@@ -4,7 +4,7 @@ import type { FaultKind } from '../../domain/faults.ts';
 import { SITE_FAULTS } from '../../domain/faults/site-faults.ts';
 import type { AnyId, HostId, VmId } from '../../domain/ids.ts';
 import { nameOfIn } from '../../store/name-of.ts';
-import { eachNth, sampled } from '../../testing/sample-size.ts';
+import { eachNth } from '../../testing/sample-size.ts';
 import { DATACENTERS, openDatacenter, type DatacenterName } from '../testing/datacenter.ts';
 import { FAULT_CASES, type FaultCase } from '../testing/fault-cases.ts';
 import { FAULT_KINDS, faultIn, PREPARED } from '../testing/faults.ts';
@@ -106,7 +106,7 @@ describe.each([
   ['at rest', false, cases],
   ['while another fault is in effect', true, eachNth(2, cases)],
 ] as const)('%s', (_, isBusy, tried) => {
-  it.each(sampled(tried))('given %s in %s, then the console tells what is so', (kind, datacenter) => {
+  it.each(tried)('given %s in %s, then the console tells what is so', (kind, datacenter) => {
     const lab = played(datacenter, kind, isBusy);
     const isWithout = NEEDS_WITNESS.has(kind) && datacenter === 'r2-shared-volumes';
     expect(lab.isPossible).toBe(!isWithout);

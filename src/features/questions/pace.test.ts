@@ -6,7 +6,6 @@ import { troubles } from '../../explain/problems/troubles.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { withStore } from '../../store/reel-store.ts';
 import { scenarioIn } from '../../testing/case-file.ts';
-import { sampled } from '../../testing/sample-size.ts';
 import { legsOf } from './pace.ts';
 import { questionFile, QUESTIONS, type Question } from './questions.ts';
 
@@ -47,7 +46,7 @@ const RESULTS: Record<(typeof QUESTIONS)[number]['id'], RegExp> = {
   'power-is-back': /have power again. 4 virtual machines are unavailable/,
 };
 
-describe.each(sampled(QUESTIONS))('$title', (question) => {
+describe.each(QUESTIONS)('$title', (question) => {
   it('given its pace, when it plays, then each sentence stands for 3 s, and it stops on its result within a minute', () => {
     const sentences = sentencesOf(question);
     const changes = sentences.slice(1).map(({ at }) => at);

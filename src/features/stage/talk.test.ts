@@ -3,7 +3,6 @@ import type { PlayedStory } from '../../domain/runs/story.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
 import { played as playedAnew } from '../../runs/story/testing/files.ts';
 import { reelOf } from '../../runs/story/reel.ts';
-import { sampled } from '../../testing/sample-size.ts';
 import { amountGroups } from './amount-groups.ts';
 import { drawingOf, WIDE } from './picture/drawing.ts';
 import { Talk } from './talk.ts';
@@ -40,7 +39,7 @@ const watch = (talk: Talk) => {
 };
 
 describe('a talk', () => {
-  it.each(sampled(STORIES))(
+  it.each(STORIES)(
     'given $title, then each sentence stands for 3 s and no picture for 6 s, each beat ends with its figures, and Back shows it again',
     ({ id }) => {
       const talk = new Talk(played(id), reelOf);

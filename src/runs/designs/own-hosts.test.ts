@@ -5,7 +5,7 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { savedAtStart } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured } from '../weak-points/testing/measured.ts';
@@ -31,7 +31,7 @@ const estateOf = (seed: string) => {
   return { ...shape, cores, cluster };
 };
 
-it.each(sampled(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-${i + 1}`)))(
+it.each(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-${i + 1}`))(
   'given the export of %s, then no hosts are bought where some of the owned ones, with more memory, do for less',
   async (seed) => {
     const { cluster, hosts, each, size, cpu, cores } = estateOf(seed);

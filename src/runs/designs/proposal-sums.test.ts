@@ -6,7 +6,7 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { savedAtStart } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured } from '../weak-points/testing/measured.ts';
@@ -45,7 +45,7 @@ const proposalOf = async (seed: string, renewal?: number): Promise<Recommendatio
 
 const numberIn = (text: string): number => Number(text.replace('−', '-').replaceAll(/[$,]/g, ''));
 
-describe.each(sampled(Array.from({ length: sampleSize(4, 40) }, (_, i) => `proposal-${i + 1}`)))(
+describe.each(Array.from({ length: sampleSize(4, 40) }, (_, i) => `proposal-${i + 1}`))(
   'given the export of %s',
   (seed) => {
     let result: Recommendation;

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { DRILLS } from '../../domain/learn/drills.ts';
-import { sampled } from '../../testing/sample-size.ts';
 import { explainedVerdict } from './costliest.ts';
 import { judge, solutionOf } from './judge.ts';
 import { prove } from './prove.ts';
@@ -12,7 +11,7 @@ it('given the list of drills, then it names every file in public/drills', () => 
   expect(DRILLS.map(({ id }) => `${id}.json`).toSorted()).toEqual(files.toSorted());
 });
 
-describe.each(sampled(DRILLS))('given the drill $title', ({ id, title, level, takes }) => {
+describe.each(DRILLS)('given the drill $title', ({ id, title, level, takes }) => {
   const drill = bundledDrill(id);
 
   it('then it matches its entry in the list, and has three hints and a solution in words', () => {

@@ -4,7 +4,7 @@ import type { Drill, Move } from '../../domain/learn/drill.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
 import { sampleNight } from './testing/nights.ts';
@@ -137,11 +137,11 @@ const passingIn = (drill: Drill, id: string): string[] =>
     }),
   );
 
-it.each(sampled(DRILLS))('given $id, when its solution is spoiled, then it does not pass', ({ id }) => {
+it.each(DRILLS)('given $id, when its solution is spoiled, then it does not pass', ({ id }) => {
   expect(passingIn(bundledDrill(id), id)).toEqual([]);
 });
 
-it.each(sampled(Array.from({ length: sampleSize(8, 20) }, (_, n) => n + 1)))(
+it.each(Array.from({ length: sampleSize(8, 20) }, (_, n) => n + 1))(
   'given night %i, when its solution is spoiled, then it does not pass',
   (night) => {
     expect(passingIn(sampleNight('three-nodes', night), 'night')).toEqual([]);

@@ -5,7 +5,7 @@ import { LESSONS } from '../../domain/learn/lessons/all.ts';
 import { kill } from '../../domain/learn/lessons/how-to.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { BEST_PRACTICES } from '../../domain/validation/best-practices.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { afterSteps, playOn2008, stateOf } from './follow.ts';
 import { datacenterOf, Learner } from './testing/learner.ts';
 
@@ -15,7 +15,7 @@ const WAITS = Array.from(
   (_, n) => (n * n * 7_919_311 + n * 4_337) % (20 * HOUR),
 );
 
-describe.each(sampled(COURSE))('$title', ({ id }) => {
+describe.each(COURSE)('$title', ({ id }) => {
   const lesson = LESSONS[id];
 
   it.each(WAITS)(

@@ -8,7 +8,6 @@ import { stateHash } from '../../engine/kernel/hash.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
-import { sampled } from '../../testing/sample-size.ts';
 import { STORIES } from './catalog.ts';
 import { openStory, type Opened } from './open.ts';
 import { storyFile, type WrittenScene } from './schema.ts';
@@ -36,7 +35,7 @@ it('the catalog lists every story', () => {
   expect(STORIES.map(({ id }) => id).toSorted()).toEqual(readdirSync(FOLDER).toSorted());
 });
 
-describe.each(sampled(STORIES))('given the story $title', ({ id, ...card }) => {
+describe.each(STORIES)('given the story $title', ({ id, ...card }) => {
   const { beats } = storyFile.parse(fileOf(id, 'story'));
 
   it('when it is played, then every beat and every branch that plays has claims, and all are true', () => {

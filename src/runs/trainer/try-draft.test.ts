@@ -5,7 +5,7 @@ import type { Move } from '../../domain/learn/drill.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { randomHistory } from '../../engine/testing/random-history.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { attemptOf, judge } from '../drill/judge.ts';
 import { drillFrom, firstEdition } from '../drill/testing/drills.ts';
 import { proposeChecks } from './propose.ts';
@@ -19,7 +19,7 @@ const SEEDS = [
   ...new Set([TWO_FAULTS, ...Array.from({ length: sampleSize(13, 300) }, (_, place) => `draft-${place}`)]),
 ];
 
-it.each(sampled(SEEDS))(
+it.each(SEEDS)(
   'given the random history %s, when the trainer takes over before its last action and heals everything, then the solution scores 100 and doing nothing 0',
   (seed) => {
     const { scenario, journal, engine } = randomHistory(seed);

@@ -4,7 +4,7 @@ import type { Analysis, Trial } from '../../domain/weak-points/analysis.ts';
 import { mendOf, otherWeaknesses } from '../../domain/weak-points/weak-point-text.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { sampled, sampleSize } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { importOf, wholeExport, type Guest } from './testing/inventories.ts';
 
 type Host = { name: string; size: number; cores: number; cpu: number; isPaused: boolean; uplinks: number };
@@ -118,7 +118,7 @@ const isOverloaded = ({ hosts }: Estate): boolean => {
   );
 };
 
-it.each(sampled(Array.from({ length: sampleSize(12, 300) }, (_, i) => `fix-${i}`)))(
+it.each(Array.from({ length: sampleSize(12, 300) }, (_, i) => `fix-${i}`))(
   'given the export of %s, when a proposed fix is written into it, then its weak point is gone, and no loss of a host overloads the others',
   async (seed) => {
     const estate = estateOf(diceOf(seed));

@@ -3,7 +3,7 @@ import { stateHash } from '../../engine/kernel/hash.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { fileOf, scenarioIn } from '../../testing/case-file.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { randomHistory } from '../what-if/testing/histories.ts';
 import { savedOf } from './job.ts';
 import { analyze } from './testing/analyze.ts';
@@ -18,7 +18,7 @@ const datacenterOf = (number: number) => {
 };
 
 describe('the cells of a random datacenter', () => {
-  it.each(sampled(Array.from({ length: sampleSize(2, 100) }, (_, number) => number)))(
+  it.each(Array.from({ length: sampleSize(2, 100) }, (_, number) => number))(
     'given datacenter %i, then each equals a headless run, and the datacenter is unchanged',
     (number) => {
       const { file, engine, history } = datacenterOf(number);

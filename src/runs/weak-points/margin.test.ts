@@ -6,7 +6,7 @@ import { clusterSummaries, verdictsSummary } from '../../domain/weak-points/summ
 import { verdictsOf } from '../../domain/weak-points/verdicts.ts';
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { moreMachines } from './more-machines.ts';
 import { hostsLostIn } from './testing/analyze.ts';
 import { collected, designOf, importOf, withApplied } from './testing/inventories.ts';
@@ -200,7 +200,7 @@ const survives = (scenario: Scenario | null): boolean =>
 const SEEDS = Array.from({ length: sampleSize(8, 150) }, (_, i) => `margin-${i}`);
 
 describe.each([false, true])('with settings that steer a failover: %s', (isSteered) => {
-  it.each(sampled(SEEDS))(
+  it.each(SEEDS)(
     'given the cluster of %s, then all come back with as many more machines as its margin says, in any order, and not with one more',
     async (seed) => {
       const [scenario, unsteered] = [

@@ -8,7 +8,7 @@ import { mendOf, otherWeaknesses, sortedPoints } from '../../domain/weak-points/
 import { diceOf, type Dice } from '../../engine/testing/dice.ts';
 import { ATTRIBUTES } from '../../import/inventory/forms/testing/whole-sheets.ts';
 import type { Question } from '../../import/inventory/review.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { singlesOf } from './testing/analyze.ts';
 import {
   collected,
@@ -190,7 +190,7 @@ const CASES = Array.from({ length: sampleSize(1, 40) * KINDS.length }, (_, i) =>
   `planted-${i}`,
 ]);
 
-it.each(sampled(CASES))(
+it.each(CASES)(
   'given %s planted by %s, then the headline names it whatever is assumed, and its remedy removes it',
   async (kind, seed) => {
     const dice = diceOf(seed);
@@ -204,7 +204,7 @@ it.each(sampled(CASES))(
   },
 );
 
-it.each(sampled(CASES.slice(0, sampleSize(5, CASES.length)).map(([, seed]) => seed)))(
+it.each(CASES.slice(0, sampleSize(5, CASES.length)).map(([, seed]) => seed))(
   'given a sound inventory from %s, then its headline has no weakness, whatever is assumed',
   async (seed) => {
     const dice = diceOf(seed);

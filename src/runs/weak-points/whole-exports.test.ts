@@ -15,7 +15,7 @@ import {
 import { ATTRIBUTES, type Values } from '../../import/inventory/forms/testing/whole-sheets.ts';
 import type { Cell } from '../../import/tables/sheet.ts';
 import { workbookOf } from '../../import/tables/testing/written.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { cellOf } from './testing/analyze.ts';
 import {
   collected,
@@ -86,7 +86,7 @@ describe('columns that say nothing about a failover', () => {
       .scenario;
 
   // A verdict is calculated from the datacenter alone.
-  it.each(sampled(Array.from({ length: sampleSize(12, 200) }, (_, i) => i)))(
+  it.each(Array.from({ length: sampleSize(12, 200) }, (_, i) => i))(
     'given some of them removed, or custom attributes added, by columns-%i, then the datacenter is the same',
     async (i) => {
       const { roll } = diceOf(`columns-${i}`);

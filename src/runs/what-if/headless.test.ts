@@ -1,6 +1,6 @@
 /** A fixed sample of `npm run what-if`. */
 import { describe, expect, it } from 'vitest';
-import { eachNth, sampleSize, sampled } from '../../testing/sample-size.ts';
+import { eachNth, sampleSize } from '../../testing/sample-size.ts';
 import { comparisonTrial, incidentTrials, TRIED_KINDS, type Trial } from './testing/trials.ts';
 
 const SAMPLES: Record<string, () => Trial[]> = {
@@ -11,7 +11,7 @@ const SAMPLES: Record<string, () => Trial[]> = {
 };
 
 describe('Compare and Why?', () => {
-  it.each(sampled(Object.keys(SAMPLES)))(
+  it.each(Object.keys(SAMPLES))(
     'given %s, then the results equal headless runs of edited files',
     (sample) => {
       const trials = SAMPLES[sample]();

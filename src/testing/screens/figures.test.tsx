@@ -3,7 +3,6 @@ import { afterAll, expect, it } from 'vitest';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { productDatacenter } from '../product-datacenters.ts';
-import { IS_SAMPLE, sampled } from '../sample-size.ts';
 import { closeAll, follow } from './clicks.ts';
 import { DATACENTER_SCREENS } from './figures/datacenter.ts';
 import { HOST_SCREENS } from './figures/hosts.ts';
@@ -73,35 +72,30 @@ const compareAll = async (history: History) => {
   window.close();
 };
 
-it.each(sampled(SAMPLES))(
-  `given %s and the seed ${SEED}, then each figure is that of the engine`,
-  async (sample) => {
-    const history = await beginHistory(productDatacenter(sample), sample);
-    const { twin, give, giveAny, wait } = history;
-    const isBooting = () =>
-      Object.values(twin.world.vms).some(({ outage, phase }) => outage && phase.kind === 'running');
-    await give('turnOffVm', { vm: Object.keys(twin.world.vms).at(-1) });
-    // A synchronous copy has no backlog to show.
-    await history.tryTo('configureReplication', { array: 'array:1', kind: 'scheduled', intervalMinutes: 15 });
-    await wait(2 * HOUR + 100 * SECOND);
-    if (!IS_SAMPLE) await compareAll(history);
-    await give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
-    for (let turns = 0; turns < 40 && !isBooting(); turns += 1) await wait(10 * SECOND);
-    await wait(15 * SECOND);
-    await compareAll(history);
-    expect(judged.get('Overview: last start')).toBeGreaterThan(0);
-    if (IS_SAMPLE) return;
-    await wait(10 * MINUTE);
-    for (const step of [giveAny, wait, giveAny, wait]) await step();
-    await compareAll(history);
-    await history.tryTo('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
-    await wait(10 * MINUTE);
-    await compareAll(history);
-  },
-);
+it.each(SAMPLES)(`given %s and the seed ${SEED}, then each figure is that of the engine`, async (sample) => {
+  const history = await beginHistory(productDatacenter(sample), sample);
+  const { twin, give, giveAny, wait } = history;
+  const isBooting = () =>
+    Object.values(twin.world.vms).some(({ outage, phase }) => outage && phase.kind === 'running');
+  await give('turnOffVm', { vm: Object.keys(twin.world.vms).at(-1) });
+  // A synchronous copy has no backlog to show.
+  await history.tryTo('configureReplication', { array: 'array:1', kind: 'scheduled', intervalMinutes: 15 });
+  await wait(2 * HOUR + 100 * SECOND);
+  await compareAll(history);
+  await give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
+  for (let turns = 0; turns < 40 && !isBooting(); turns += 1) await wait(10 * SECOND);
+  await wait(15 * SECOND);
+  await compareAll(history);
+  expect(judged.get('Overview: last start')).toBeGreaterThan(0);
+  await wait(10 * MINUTE);
+  for (const step of [giveAny, wait, giveAny, wait]) await step();
+  await compareAll(history);
+  await history.tryTo('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
+  await wait(10 * MINUTE);
+  await compareAll(history);
+});
 
-// A sample reaches only some.
 afterAll(() => {
   const never = [...judged].flatMap(([kind, times]) => (times === 0 ? kind : []));
-  if (!IS_SAMPLE && never.length > 0) throw new Error(`Never judged: ${never.join('; ')}`);
+  if (never.length > 0) throw new Error(`Never judged: ${never.join('; ')}`);
 });

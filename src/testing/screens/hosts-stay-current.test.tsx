@@ -1,7 +1,6 @@
 /** Each view, tab and dialog of hosts, sites and storage that stayed open through a history reads like one that was just opened. */
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { sampled } from '../sample-size.ts';
 import { SEED } from './history.ts';
 import { compareAllOf, compareWithReopened, type Visit } from './stays-current.ts';
 import { setUpPage } from './window.tsx';
@@ -45,7 +44,7 @@ const CASES: Record<string, Visit> = {
 
 const seen = new Set<string>();
 
-it.each(sampled(VIEWS, 20))(
+it.each(VIEWS)(
   `given $address in $sample and the seed ${SEED}, then all its screens stay current`,
   async (view) => {
     const { judged, skipped } = await compareAllOf(view, seen);

@@ -5,7 +5,6 @@ import type { Drill } from '../../domain/learn/drill.ts';
 import { newSitting } from '../../domain/learn/sitting.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { bundledDrill } from '../../runs/drill/testing/drills.ts';
-import { sampled } from '../sample-size.ts';
 import { readTranscript } from './reading.ts';
 import { openWindow, setUpPage } from './window.tsx';
 import { createLab } from '../../worker/testing/lab.ts';
@@ -41,7 +40,7 @@ const drawnIn = async (drill: Drill, variant: number): Promise<string> => {
   return lines.join('\n');
 };
 
-it.each(sampled(['sql-is-unreachable', 'site-a-is-silent', 'the-other-room-is-silent']))(
+it.each(['sql-is-unreachable', 'site-a-is-silent', 'the-other-room-is-silent'])(
   'given the first two variants of %s, then the three views are the same, and name no cause',
   async (id) => {
     const drill = bundledDrill(id);

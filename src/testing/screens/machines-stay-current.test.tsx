@@ -1,7 +1,6 @@
 /** Each view, tab and dialog of machines, services and their history that stayed open through a history reads like one that was just opened. */
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { sampled } from '../sample-size.ts';
 import { SEED, type History } from './history.ts';
 import { compareAllOf, compareWithReopened, type Visit } from './stays-current.ts';
 import { setUpPage } from './window.tsx';
@@ -77,7 +76,7 @@ const CASES: Record<string, Visit> = {
 
 const seen = new Set<string>();
 
-it.each(sampled(VIEWS, 20))(
+it.each(VIEWS)(
   `given $address in $sample and the seed ${SEED}, then all its screens stay current`,
   async (view) => {
     const { judged, skipped } = await compareAllOf(view, seen);
@@ -90,7 +89,7 @@ it.each(Object.entries(CASES))('given %s, then the screen follows', async (_, vi
   expect((await compareWithReopened(visit)).compared).toBe(1);
 });
 
-it.each(sampled(AFTER_MANY_CHANGES, 20))(
+it.each(AFTER_MANY_CHANGES)(
   'given %s through an eventful history, then the screen follows',
   async (address) => {
     const visit = { sample: 'reference', address: `#/${address}`, before: failedOver, stretches: eventful };

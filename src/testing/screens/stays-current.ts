@@ -1,7 +1,6 @@
 /** Compares a screen that stayed open through a history with one that was just opened, as after a reload. */
 import { expect } from 'vitest';
 import { productDatacenter } from '../product-datacenters.ts';
-import { sampled } from '../sample-size.ts';
 import { crawl, follow, waysOn, type Clicks } from './clicks.ts';
 import { beginHistory, type History } from './history.ts';
 import { choose, readChoices, readKind, readScreen } from './reading.ts';
@@ -61,10 +60,7 @@ export const compareAllOf = async (visit: Visit, seen: Set<string>) => {
     const { compared, ways } = await compareWithReopened({ ...visit, clicks });
     counts[compared > 0 ? 'judged' : 'skipped'] += 1;
     // A validation report says when it was made, and stays as it is.
-    return sampled(
-      ways.filter((label) => !label.startsWith('Validat')),
-      20,
-    );
+    return ways.filter((label) => !label.startsWith('Validat'));
   });
   return counts;
 };

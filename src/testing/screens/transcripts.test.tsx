@@ -7,7 +7,6 @@ import { USUAL_UPDATE } from '../../domain/hosts/updates.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import { productDatacenter } from '../product-datacenters.ts';
-import { sampled } from '../sample-size.ts';
 import { crawl, follow, openDialog, otherChoices, waysOn } from './clicks.ts';
 import { beginHistory } from './history.ts';
 import { readTranscript } from './reading.ts';
@@ -200,7 +199,7 @@ const SITUATIONS: Record<string, Situation> = {
   },
 };
 
-it.each(sampled(Object.entries(SITUATIONS), 20))(
+it.each(Object.entries(SITUATIONS))(
   'given the history %s, then its screens read as before',
   async (name, situation) => {
     const seen = new Set<string>();

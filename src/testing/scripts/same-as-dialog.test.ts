@@ -12,7 +12,7 @@ import { toPrompt } from '../../features/scripts/to-prompt.ts';
 import { preparationOf, sourcesOf, targetsOf } from '../../features/virtual-machines/replica/preparation.ts';
 import { openShell } from '../../shell/testing/shell-lab.ts';
 import { scenarioIn } from '../case-file.ts';
-import { IS_THOROUGH, sampleSize, sampled } from '../sample-size.ts';
+import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { bothWays } from './both-ways.ts';
 import { fixedCases, randomCases, REPLICA_FILES, WITHOUT_REPLICAS, type Case } from './cases.ts';
 
@@ -40,7 +40,7 @@ const compare = async (cases: Iterable<Case>, most: number): Promise<string[]> =
 /** In the small sample, the actions take the versions in turns. */
 const versionsFor = (turn: number) => (IS_THOROUGH ? OS_KEYS : [OS_KEYS[turn % OS_KEYS.length]]);
 
-it.each(sampled(SCRIPTED))(
+it.each(SCRIPTED)(
   'given the script of %s, when it is run, then the state is that after its dialog',
   async (name) => {
     const results = await compare(fixedCases(name), sampleSize(1, 20));

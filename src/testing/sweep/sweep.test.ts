@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CaseFile } from '../case-file.ts';
 import { smallSamples } from '../product-datacenters.ts';
-import { IS_SAMPLE, sampled, sampleSize } from '../sample-size.ts';
+import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { CHECKS, type Check } from './checks.ts';
 import { replicaHistory } from './replica-histories.ts';
 import { sweptDatacenter, sweptHistory } from './histories.ts';
@@ -24,18 +24,18 @@ describe('the sweep', () => {
     'given %s, which it once found, then all that the console claims is true',
     (name) => {
       const file = JSON.parse(readFileSync(new URL(name, FOUND), 'utf8')) as CaseFile;
-      expect(sweep(historyOf(file)!, IS_SAMPLE ? finderOf(file) : CHECKS)).toEqual([]);
+      expect(sweep(historyOf(file)!, IS_THOROUGH ? CHECKS : finderOf(file))).toEqual([]);
     },
   );
 
-  it.each(sampled(seeds(sampleSize(20, 500)), 10))(
+  it.each(seeds(sampleSize(20, 500)))(
     'given the history %s, then all that the console claims is true',
     (seed) => {
       expect(sweep(sweptHistory(seed))).toEqual([]);
     },
   );
 
-  it.each(sampled(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-replica-${i}`)))(
+  it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-replica-${i}`))(
     'given the history %s with replicas, then all that the console claims is true',
     (seed) => {
       expect(sweep(replicaHistory(seed))).toEqual([]);

@@ -10,7 +10,7 @@ import { explainedVerdict } from '../../runs/drill/costliest.ts';
 import { judge } from '../../runs/drill/judge.ts';
 import { deedsOf, runOf } from '../../runs/drill/play.ts';
 import { bundledDrill } from '../../runs/drill/testing/drills.ts';
-import { sampleSize, sampled } from '../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { parts } from '../testing/parts.ts';
 import { openExamRoom } from './testing/exam-room.ts';
 import { stateHash } from '../../engine/kernel/hash.ts';
@@ -20,7 +20,7 @@ const STEPS = 14;
 const SEATED = ['the-other-room-is-silent', 'site-a-is-silent'];
 const SEEDS = Array.from({ length: sampleSize(6, 300) }, (_, i) => `attempt ${i}`);
 
-it.each(sampled(SEEDS))(
+it.each(SEEDS)(
   'given the random %s with reloads, then each reload shows the same, and console and verdict equal a replay',
   async (seed) => {
     const dice = diceOf(seed);

@@ -6,7 +6,6 @@ import type { HostId } from '../../../domain/ids.ts';
 import type { DepartureChoice } from '../../../domain/hosts/maintenance.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
-import { sampled } from '../../../testing/sample-size.ts';
 import { createEngine, fork, type Engine } from '../../engine.ts';
 import { answer } from '../queries.ts';
 import { accepted, hostNamed, inject } from '../../testing/run.ts';
@@ -220,7 +219,7 @@ describe('with chance, 85 to 95 % of all outcomes lie in the range that was name
     }
   });
 
-  it.each(sampled(FILES))('given a host in %s that loses power', (file) => {
+  it.each(FILES)('given a host in %s that loses power', (file) => {
     const engine = opened(file, true);
     const [host] = hostsOf(engine);
     const told = answer(engine, 'restartForecast', { host })!;

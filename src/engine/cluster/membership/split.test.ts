@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { totalVotes, votesNeeded } from '../../../domain/clusters/quorum.ts';
 import type { QuorumModel } from '../../../domain/records/failover-cluster.ts';
-import { sampled } from '../../../testing/sample-size.ts';
 import { createEngine } from '../../engine.ts';
 import { checkInvariants } from '../../invariants.ts';
 import { datacenter } from '../../testing/datacenters.ts';
@@ -29,19 +28,20 @@ const survivor = (model: QuorumModel, n: number, sets: readonly number[][]): num
 const SHAPES = [2, 3, 4, 5].flatMap((n) => partitions(n).map((sets) => ({ n, sets })));
 
 describe.each(['NM', 'NDM', 'NFSM', 'DO'] as const)('a cluster with %s that falls apart', (quorumModel) => {
-  it.each(
-    sampled(SHAPES.map(({ n, sets }) => [sets.map((set) => set.join('+')).join(' | '), n, sets] as const)),
-  )('given the sets %s, when it has been decided, then the one with the votes goes on', (_, n, sets) => {
-    const engine = createEngine(datacenter({ nodes: n, vmsPerNode: 1, quorumModel }));
-    engine.runUntil(2_500);
-    for (const set of sets)
-      if (set.length < n)
-        inject(engine, { kind: 'split', hosts: set.map((i) => hostNamed(engine, `NODE${i}`)) });
-    engine.runUntil(30_000);
-    expect(checkInvariants(engine.world)).toEqual([]);
-    const { component } = engine.world.clusters['cluster:1']!;
-    const members = component === null ? null : engine.world.components[component]!.members;
-    const expected = survivor(quorumModel, n, sets);
-    expect(members).toEqual(expected === null ? null : expected.map((i) => `node:${i}`));
-  });
+  it.each(SHAPES.map(({ n, sets }) => [sets.map((set) => set.join('+')).join(' | '), n, sets] as const))(
+    'given the sets %s, when it has been decided, then the one with the votes goes on',
+    (_, n, sets) => {
+      const engine = createEngine(datacenter({ nodes: n, vmsPerNode: 1, quorumModel }));
+      engine.runUntil(2_500);
+      for (const set of sets)
+        if (set.length < n)
+          inject(engine, { kind: 'split', hosts: set.map((i) => hostNamed(engine, `NODE${i}`)) });
+      engine.runUntil(30_000);
+      expect(checkInvariants(engine.world)).toEqual([]);
+      const { component } = engine.world.clusters['cluster:1']!;
+      const members = component === null ? null : engine.world.components[component]!.members;
+      const expected = survivor(quorumModel, n, sets);
+      expect(members).toEqual(expected === null ? null : expected.map((i) => `node:${i}`));
+    },
+  );
 });

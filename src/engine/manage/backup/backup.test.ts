@@ -4,7 +4,7 @@ import { OS_KEYS, type ClusterOs } from '../../../domain/cluster-os.ts';
 import type { ScenarioVm } from '../../../domain/scenario.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
-import { sampleSize, sampled } from '../../../testing/sample-size.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
 import { createEngine, reopenEngine, type Engine } from '../../engine.ts';
 import { checkInvariants } from '../../invariants.ts';
 import { stateHash } from '../../kernel/hash.ts';
@@ -259,7 +259,7 @@ const MIX = [
   'cancelJob',
 ] as const;
 
-it.each(sampled(Array.from({ length: sampleSize(30, 2_000) }, (_, i) => `backup-${i}`)))(
+it.each(Array.from({ length: sampleSize(30, 2_000) }, (_, i) => `backup-${i}`))(
   'given backups, restores, other actions and faults at random (%s), then everything holds, and every job ends',
   (seed) => {
     const dice = diceOf(seed);

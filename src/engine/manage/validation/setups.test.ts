@@ -6,7 +6,6 @@ import type { Scenario, ScenarioVm } from '../../../domain/scenario.ts';
 import type { LookedAt, ValidationResult, ValidationTestName } from '../../../domain/validation.ts';
 import { BEST_PRACTICES } from '../../../domain/validation/best-practices.ts';
 import { summaryText } from '../../../domain/validation/report-text.ts';
-import { sampled } from '../../../testing/sample-size.ts';
 import { accepted } from '../../testing/run.ts';
 import { opened, reportOf, testIn, type Bundled } from '../../../testing/validated.ts';
 
@@ -571,22 +570,19 @@ const reportAfter = (row: (typeof rows)[number], os?: ClusterOs) => {
 };
 
 describe('a test of the report', () => {
-  it.each(sampled(rows))(
-    '$name, given $given, finds it; given the bundled datacenter, it succeeds',
-    (row) => {
-      const { result, says, findings } = testIn(reportAfter(row), row.name);
-      expect([says, ...findings.map(({ text }) => text)]).toContain(row.says);
-      expect(result).toBe(row.result ?? 'Failed');
-      const clean = testIn(reportOf(opened(row.in ?? '2008')), row.name);
-      expect([clean.result, clean.says ?? 'a note']).toEqual(['Success', expect.any(String)]);
-    },
-  );
+  it.each(rows)('$name, given $given, finds it; given the bundled datacenter, it succeeds', (row) => {
+    const { result, says, findings } = testIn(reportAfter(row), row.name);
+    expect([says, ...findings.map(({ text }) => text)]).toContain(row.says);
+    expect(result).toBe(row.result ?? 'Failed');
+    const clean = testIn(reportOf(opened(row.in ?? '2008')), row.name);
+    expect([clean.result, clean.says ?? 'a note']).toEqual(['Success', expect.any(String)]);
+  });
 });
 
 describe('a test that only Failover Lab has', () => {
   const FIRST: Partial<Record<Bundled, ClusterOs>> = { '2008R2': '2008R2', pool: '2016' };
 
-  it.each(sampled(rows.filter(({ name }) => Object.hasOwn(BEST_PRACTICES, name))))(
+  it.each(rows.filter(({ name }) => Object.hasOwn(BEST_PRACTICES, name)))(
     '$name, given $given in any version, never makes the configuration "not suitable for clustering"',
     (row) => {
       for (const os of OS_KEYS.slice(OS_KEYS.indexOf(FIRST[row.in ?? '2008'] ?? '2008'))) {

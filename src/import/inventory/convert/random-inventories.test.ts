@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import { parseNewScenario } from '../../../scenario/parse.ts';
-import { sampleSize, sampled } from '../../../testing/sample-size.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
 import { runCase } from '../../../runs/conditions/run-case.ts';
 import type { Inventory } from '../inventory.ts';
 import { SUGGESTED, type ImportChoices, type Review } from '../review.ts';
@@ -62,7 +62,7 @@ const changedSilently = (
 };
 
 describe('random inventories with random choices', () => {
-  it.each(sampled(SEEDS))(
+  it.each(SEEDS)(
     'given %s, then its datacenter passes the check, accounts for every machine, rests, and survives a run with a fault',
     (seed) => {
       const inventory = randomInventory(seed);

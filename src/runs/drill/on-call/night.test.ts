@@ -7,7 +7,7 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { randomScenario } from '../../../engine/testing/random-scenario.ts';
 import { parseScenarioText } from '../../../scenario/parse.ts';
-import { sampleSize, sampled } from '../../../testing/sample-size.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
 import { tryOut } from '../trial.ts';
@@ -139,7 +139,7 @@ describe('given nights in the three nodes', () => {
 });
 
 describe('given a night on call', () => {
-  it.each(sampled(numbers(sampleSize(16, 200))))(
+  it.each(numbers(sampleSize(16, 200)))(
     'when it is night %i in a sample datacenter, then it has an outage and can be solved',
     (n) => {
       expect(outcomeOf(nightIn(DATACENTERS[n % DATACENTERS.length], n))).toEqual(SOLVABLE);

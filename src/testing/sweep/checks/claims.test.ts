@@ -3,7 +3,7 @@ import { shownIncident, waitIn } from '../../../domain/outages/incidents.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import { openDatacenter, type Opened } from '../../../explain/testing/datacenter.ts';
 import type { CommandName } from '../../../protocol/commands.ts';
-import { sampleSize, sampled } from '../../sample-size.ts';
+import { sampleSize } from '../../sample-size.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './claims.ts';
 import { sweptHistory } from '../histories.ts';
 import { sweep } from '../sweep.ts';
@@ -176,7 +176,7 @@ describe('what the Overview claims', () => {
     expect(lab.headline().sentence).toMatch(/^HV-A2 lost power\. \d virtual machines have become/);
   });
 
-  it.each(sampled(Array.from({ length: sampleSize(10, 500) }, (_, i) => `claims-${i}`)))(
+  it.each(Array.from({ length: sampleSize(10, 500) }, (_, i) => `claims-${i}`))(
     'given the history %s, then it is true',
     (seed) => {
       expect(

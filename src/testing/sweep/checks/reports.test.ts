@@ -5,7 +5,6 @@ import { createEngine } from '../../../engine/engine.ts';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import type { JournalEntry } from '../../../protocol/commands.ts';
 import { smallSamples } from '../../product-datacenters.ts';
-import { sampled } from '../../sample-size.ts';
 import { untrueInReport } from './reports.ts';
 
 const inject = (fault: Fault) => ({ name: 'injectFault', args: { fault } }) as const;
@@ -26,23 +25,20 @@ const CASES = {
   ],
 } as const;
 
-it.each(sampled(Object.entries(CASES)))(
-  'given %s in some small samples, then its report is true',
-  (name, actions) => {
-    const reports = smallSamples()
-      .filter((_, i) => i % 3 === 0)
-      .map((scenario) => {
-        const engine = createEngine(scenario);
-        const journal = actions.flatMap((action, i) => {
-          const entry = { ...action, at: 2 * (i + 1) * MINUTE } as JournalEntry;
-          engine.runUntil(entry.at);
-          return engine.order(entry.name, entry.args).ok ? entry : [];
-        });
-        engine.runUntil(10 * MINUTE);
-        const untrue = untrueInReport(engine, diceOf(name), { scenario, journal, engine });
-        expect(untrue, `in ${scenario.name}`).toEqual([]);
-        return journal;
+it.each(Object.entries(CASES))('given %s in some small samples, then its report is true', (name, actions) => {
+  const reports = smallSamples()
+    .filter((_, i) => i % 3 === 0)
+    .map((scenario) => {
+      const engine = createEngine(scenario);
+      const journal = actions.flatMap((action, i) => {
+        const entry = { ...action, at: 2 * (i + 1) * MINUTE } as JournalEntry;
+        engine.runUntil(entry.at);
+        return engine.order(entry.name, entry.args).ok ? entry : [];
       });
-    expect(reports.filter(({ length }) => length === actions.length)).not.toEqual([]);
-  },
-);
+      engine.runUntil(10 * MINUTE);
+      const untrue = untrueInReport(engine, diceOf(name), { scenario, journal, engine });
+      expect(untrue, `in ${scenario.name}`).toEqual([]);
+      return journal;
+    });
+  expect(reports.filter(({ length }) => length === actions.length)).not.toEqual([]);
+});

@@ -2,13 +2,13 @@
 import { expect, it } from 'vitest';
 import { diceOf } from '../../../engine/testing/dice.ts';
 import { randomHistory } from '../../../engine/testing/random-history.ts';
-import { sampleSize, sampled } from '../../sample-size.ts';
+import { sampleSize } from '../../sample-size.ts';
 import { replicaHistory } from '../replica-histories.ts';
 import { asImported, untruePrice, untrueTiles } from './risks.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, number) => `risks/${number}`);
 
-it.each(sampled(seeds(sampleSize(2, 40))))(
+it.each(seeds(sampleSize(2, 40)))(
   'given the history %s, then each tile says what its failure plays',
   (seed) => expect(untrueTiles(randomHistory(seed))).toEqual([]),
 );

@@ -8,7 +8,7 @@ import { diceOf } from '../../../engine/testing/dice.ts';
 import { consoleOf, openDatacenter } from '../../../explain/testing/datacenter.ts';
 import { CARRY_OUT, waysBackOf } from '../../../features/stage/ways-back.ts';
 import { productDatacenter, smallSamples } from '../../product-datacenters.ts';
-import { sampleSize, sampled } from '../../sample-size.ts';
+import { sampleSize } from '../../sample-size.ts';
 import { Presenter, untrueTalk, untrueWayBack } from './stage.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => `talk-${i}`);
@@ -16,14 +16,11 @@ const seeds = (count: number) => Array.from({ length: count }, (_, i) => `talk-$
 const downIn = ({ engine }: Presenter) => Object.values(engine.world.vms).filter((vm) => !isServing(vm));
 
 describe('the menu of the stage', () => {
-  it.each(sampled(smallSamples()))(
-    'given requests in $name, then it brings back what the console could',
-    (sample) => {
-      const talk = (seed: string) =>
-        untrueTalk(new Presenter(createEngine({ ...sample, seed })), diceOf(seed + sample.name));
-      expect(seeds(sampleSize(1, 25)).flatMap(talk)).toEqual([]);
-    },
-  );
+  it.each(smallSamples())('given requests in $name, then it brings back what the console could', (sample) => {
+    const talk = (seed: string) =>
+      untrueTalk(new Presenter(createEngine({ ...sample, seed })), diceOf(seed + sample.name));
+    expect(seeds(sampleSize(1, 25)).flatMap(talk)).toEqual([]);
+  });
 
   describe('given an array that was repaired too late for its machines', () => {
     const untrueWith = (ways: typeof waysBackOf) => {

@@ -7,7 +7,7 @@ import { accepted } from '../../../engine/testing/run.ts';
 import type { JournalEntry } from '../../../protocol/commands.ts';
 import { openShell } from '../../../shell/testing/shell-lab.ts';
 import { productDatacenter } from '../../product-datacenters.ts';
-import { sampleSize, sampled } from '../../sample-size.ts';
+import { sampleSize } from '../../sample-size.ts';
 import { CHECKS } from '../checks.ts';
 import { sweptHistory } from '../histories.ts';
 import { shownOf, untrueIn, untrueReport, type Shown } from './states.ts';
@@ -94,7 +94,7 @@ const CASES: [string, string, JournalEntry[]][] = [
   ],
 ];
 
-it.each(sampled(CASES))('given %s, then all views agree after every event', (_, sample, journal) => {
+it.each(CASES)('given %s, then all views agree after every event', (_, sample, journal) => {
   const { states, report } = CHECKS;
   expect(sweep(played(sample, journal, MINUTE), { states, report })).toEqual([]);
 });

@@ -31,8 +31,12 @@ const { linted, tested } = choiceFor(
 
 await takeSteps({
   together: [
-    [FORMAT, TYPES, ...(linted.length > 0 ? [lint(linted)] : [])],
-    tested.length > 0 ? [unitTests('tests beside the changes', 30, tested)] : [],
+    [TYPES],
+    [
+      FORMAT,
+      ...(linted.length > 0 ? [lint(linted)] : []),
+      ...(tested.length > 0 ? [unitTests('tests beside the changes', 30, tested)] : []),
+    ],
   ],
   afterward: [],
 });

@@ -17,6 +17,7 @@ import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured, type MeasuredCluster } from '../weak-points/testing/measured.ts';
 import { jobOf } from './open.ts';
 import { Comparison, tableIn, tableOf } from './table.ts';
+import { listedIn, pricedIn } from './testing/tables.ts';
 
 const { standard, critical } = PRESETS;
 
@@ -25,8 +26,6 @@ const threeHosts = (): Scenario => {
   if (!read.ok) throw new Error(read.problems[0].reason);
   return read.scenario;
 };
-
-const pricedIn = (scenario: Scenario) => Comparison.of({ saved: savedAtStart(scenario) })!.table.designs;
 
 describe('three hosts with one switch and one array', () => {
   const table = tableIn(threeHosts())!;
@@ -95,8 +94,9 @@ describe('an import from VMware', () => {
   });
 
   it('when fixes are applied to owned hosts, then they are still due, at the same price', async () => {
-    const job = { saved: savedAtStart(await imported(cluster('Main', 90))) };
-    const fixed = tableOf(job)!.designs.filter(({ source }) => source.kind === 'fixed');
+    const scenario = await imported(cluster('Main', 90));
+    const job = { saved: savedAtStart(scenario) };
+    const fixed = listedIn(scenario).designs.filter(({ source }) => source.kind === 'fixed');
     expect(fixed.length).toBeGreaterThan(2);
     for (const { source, bills, additions, staysOnVmware } of fixed)
       expect(Comparison.of(jobOf(job, source))!.table.designs[staysOnVmware ? 1 : 0]).toMatchObject({
@@ -115,7 +115,7 @@ describe('an import from VMware', () => {
   });
 
   it('given two equal clusters, then each design has two equal rows, and shares the rest', async () => {
-    for (const { bills } of pricedIn(await imported(cluster('North'), cluster('South')))) {
+    for (const { bills } of pricedIn(await imported(cluster('North'), cluster('South'))).designs) {
       const { clusters } = bills.owned.byCluster!;
       expect(clusters).toEqual(['North', 'South'].map((name) => ({ ...clusters[0], name, machines: 6 })));
       expect(sumOf(clusters, ({ total }) => total)).toBeLessThan(bills.owned.total);

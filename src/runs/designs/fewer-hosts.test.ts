@@ -18,6 +18,7 @@ import { alike, measured } from '../weak-points/testing/measured.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { jobOf } from './open.ts';
 import { Comparison, tableIn } from './table.ts';
+import { pricedIn } from './testing/tables.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { amountOf } from '../../domain/targets/bill-items.ts';
 
@@ -89,7 +90,7 @@ it.each([false, true])(
 it('when hosts are retired, then the file remembers them, and the bill stays the same', () => {
   for (const { source, bills, keeps } of table.designs.filter((it) => it.keeps)) {
     const { scenario } = openSaved(jobOf({ saved: savedAtStart(FOUR) }, source).saved).history;
-    const [opened] = Comparison.of({ saved: savedAtStart(read(toFile(scenario))) })!.table.designs;
+    const [opened] = pricedIn(read(toFile(scenario))).designs;
     expect([opened.bills, opened.keeps]).toEqual([bills, keeps]);
   }
 });
@@ -149,7 +150,7 @@ it('given 50 machines on owned hosts, then no design gets a refund for licenses,
 });
 
 it('given owned hosts on Windows Server 2016, then every design pays all its licenses, and four hours for each server', () => {
-  const { designs } = Comparison.of({ saved: savedAtStart(onVersion(FOUR, '2016') as Scenario) })!.table;
+  const { designs } = pricedIn(onVersion(FOUR, '2016') as Scenario);
   for (const { bills, hosts, shape } of designs)
     expect(upgradeIn(bills.owned)).toBe(
       bills.bought.lines.find(({ key }) => key === 'licenses')!.now + (hosts + shape.sites) * 4 * 65,
@@ -160,7 +161,7 @@ it('given owned hosts on Windows Server 2016, then every design pays all its lic
 it('given twelve machines, then the assumed edition is the same on eight hosts as on two', () => {
   const [eight, two] = [8, 2].map((hosts) => {
     const file = read(fileOf(answered(OPENING_ANSWERS, { hosts, machines: typicalMix(12) }).values));
-    return Comparison.of({ saved: savedAtStart(file) })!.table;
+    return pricedIn(file);
   });
   expect([eight.licenses, two.licenses]).toEqual(
     [16, 4].map((packs) => `Windows Server and System Center Datacenter, ${packs}×16 cores`),

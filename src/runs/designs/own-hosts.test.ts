@@ -6,10 +6,10 @@ import { decisionOf } from '../../domain/targets/text.ts';
 import { keyedInTurn } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
-import { savedAtStart } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured } from '../weak-points/testing/measured.ts';
-import { tableIn, Comparison } from './table.ts';
+import { tableIn } from './table.ts';
+import { listedIn, pricedIn } from './testing/tables.ts';
 
 const USUAL_GB = [128, 192, 256, 384, 512, 768, 1_024];
 
@@ -61,7 +61,7 @@ it.each(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-${i + 1}`
         guests: Array.from({ length: Math.ceil((guests - i) / kept) }, () => size),
       }));
       const { scenario } = await designOf(measured([{ ...cluster, hosts: subset }]));
-      const [moving, staying] = Comparison.of({ saved: savedAtStart(scenario) })!.table.designs;
+      const [moving, staying] = pricedIn(scenario).designs;
       // Memory costs $8 a gigabyte, and retiring a host four hours at $65.
       const price =
         Math.min(moving.bills.owned.total, staying.bills.owned.total) +
@@ -79,7 +79,8 @@ it.each(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-${i + 1}`
 it('given hosts of two sizes, then the small one is retired, and only the memory that the others lack is bought', async () => {
   const cluster = alike({ hosts: 3, each: 2, size: 40, cpu: 10, used: 50 });
   for (const host of cluster.hosts.slice(1)) host.size = 256;
-  const { bills, caveats } = (await playedFrom([cluster])).designs.find(({ keeps }) => keeps?.hosts === 2)!;
+  const { scenario } = await designOf(measured([cluster]));
+  const { bills, caveats } = listedIn(scenario).designs.find(({ keeps }) => keeps?.hosts === 2)!;
   expect(bills.owned.lines.find(({ key }) => key === 'hosts')!.now).toBe(2 * (384 - 256) * 8);
   expect(caveats).toContain('We retire main1.');
 });
@@ -120,7 +121,7 @@ it.each([
     const cluster = { ...alike({ hosts: 4, each: 1, size: 4, cpu: 10, used: 10 }), isVsan: true };
     const { scenario } = await designOf(measured([cluster]), { 'disk-size': size });
     // 4 × 454 GB × 1.25 × 3 copies are more than the 6 TB of three hosts.
-    expect(tableIn(scenario)!.designs.some(({ keeps }) => keeps?.hosts === 3)).toBe(isEnough);
+    expect(listedIn(scenario).designs.some(({ keeps }) => keeps?.hosts === 3)).toBe(isEnough);
   },
 );
 
@@ -134,7 +135,7 @@ it.each([
     const cluster = { ...alike({ hosts: 4, each: 1, size: 4, cpu: 10, used: 10 }), isVsan: true };
     const { scenario } = await designOf(measured([cluster]), { 'disk-size': size });
     // 4 × 454 GB × 1.25 × 3 copies and a reserve of 2 TB are 8.7 TB. With 1,500 GB it is 24 TB.
-    const [moving, staying] = tableIn(scenario)!.designs.map(
+    const [moving, staying] = pricedIn(scenario).designs.map(
       ({ bills }) => bills.owned.lines.find(({ key }) => key === 'storage')?.now ?? 0,
     );
     expect([moving, staying]).toEqual([1_000 * drives, 0]);

@@ -25,6 +25,7 @@ import { jobOf } from './open.ts';
 import { outcomesIn } from './outcomes.ts';
 import { playDesigns } from './start.ts';
 import { Comparison, tableOf } from './table.ts';
+import { pricedIn } from './testing/tables.ts';
 
 const chooser = (seed: string, purpose: string) => {
   const draw = keyedInTurn(seed, purpose, 'test');
@@ -121,9 +122,7 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
       expect(bought('Array') + (source.reuses?.arrays ?? 0) > 0).toBe(shape.storage === 'array');
       const { scenario } = source;
       const unquoted = { ...scenario, money: { ...scenario.money, quote: 0 } };
-      const atList = scenario.money?.quote
-        ? Comparison.of({ saved: savedAtStart(unquoted) })!.table.designs[0].bills
-        : bills;
+      const atList = scenario.money?.quote ? pricedIn(unquoted).designs[0].bills : bills;
       expect(bills.owned.perYear).toBe(atList.bought.perYear);
     }
   });

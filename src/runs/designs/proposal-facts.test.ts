@@ -6,6 +6,7 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { HOUR } from '../../domain/units.ts';
 import { csv, designOf } from '../weak-points/testing/inventories.ts';
 import { tableIn } from './table.ts';
+import { listedIn, pricedIn } from './testing/tables.ts';
 import { sum } from '../../format/numbers.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 
@@ -48,7 +49,7 @@ it('given machines on a share and an entered disk size, then they have that size
 
 it('given the memory and threads of hosts, then only their cores are marked as assumed', async () => {
   const { scenario } = await designOf(exported('C:\\ClusterStorage\\Volume1', 'True'));
-  const result = recommend(tableIn(scenario)!, WISHES);
+  const result = recommend(pricedIn(scenario), WISHES);
   expect(clusterTable(result.yours, result).rows[0].cells[1]).toMatch(/^2 × ~20 cores, 64\sGB$/);
 });
 
@@ -106,7 +107,7 @@ it.each([
 it('given single hosts of unknown size, then every price is only a budget', async () => {
   const { scenario } = await designOf([exported('D:\\VMs')[0]]);
   expect(scenario.name).toBe('HV1 and HV2');
-  expect(new Set(tableIn(scenario)!.designs.map(({ filesLack }) => filesLack))).toEqual(
+  expect(new Set(listedIn(scenario).designs.map(({ filesLack }) => filesLack))).toEqual(
     new Set(['lack the size of the hosts']),
   );
 });
@@ -114,7 +115,7 @@ it('given single hosts of unknown size, then every price is only a budget', asyn
 it('given only the functional level of 2016, then its end of support comes first', async () => {
   const level = csv(['Name', 'DynamicQuorum', 'ClusterFunctionalLevel'], ['East', 1, 9]);
   const { scenario } = await designOf([...exported('C:\\ClusterStorage\\Volume1', 'True'), level]);
-  expect(tableIn(scenario)!.designs[0].caveats[0]).toMatch(/Server.2016.*2027/);
+  expect(pricedIn(scenario).designs[0].caveats[0]).toMatch(/Server.2016.*2027/);
 });
 
 it('given thin disks and desktops, then each replica host has the same space, and only servers are licensed', async () => {

@@ -6,10 +6,10 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf, verdictOf } from '../../domain/targets/text.ts';
 import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { savedAtStart } from '../weak-points/job.ts';
 import { csv, designOf, rvtools } from '../weak-points/testing/inventories.ts';
 import { alike, measured } from '../weak-points/testing/measured.ts';
-import { Comparison, tableIn } from './table.ts';
+import { tableIn } from './table.ts';
+import { listedIn, pricedIn } from './testing/tables.ts';
 import { otherPlatform } from '../../domain/targets/platforms.ts';
 
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
@@ -28,8 +28,7 @@ const exported = (host: Record<string, number | string>, stopped = 0) => [
   ),
 ];
 
-const priced = (scenario: Scenario) =>
-  recommend(Comparison.of({ saved: savedAtStart(scenario) })!.table, WISHES);
+const priced = (scenario: Scenario) => recommend(pricedIn(scenario), WISHES);
 const stayOf = async (files: string[]) =>
   priced((await designOf(files)).scenario).all.find(({ key }) => key === 'stay')!;
 const SUMS = { '# VMs': 3, '# vCPUs': 9, vRAM: 40_960 };
@@ -107,6 +106,7 @@ it('given more clusters than rows, then the fullest is named, and the rows add u
 
 const cluster = (hosts: number, each: number, size: number) =>
   alike({ hosts, each, size, cpu: 10, used: 10 });
+const listedFrom = async (files: string[]) => recommend(listedIn((await designOf(files)).scenario), WISHES);
 const playedFrom = async (files: string[]) => recommend(tableIn((await designOf(files)).scenario)!, WISHES);
 
 it.each([
@@ -159,7 +159,7 @@ it('given a local machine beside shared storage, then both platforms buy a mirro
   const { scenario } = await designOf(
     Object.values(rvtools({ hosts: ['a', 'b'], hostSize: 64, guests, stores: { own: ['a'] } })),
   );
-  const { all } = recommend(tableIn(scenario)!, WISHES);
+  const { all } = recommend(listedIn(scenario), WISHES);
   const fixed = all.filter(({ design }) => design.purchase === 'shared storage');
   expect(fixed.map(({ bill }) => bill.lines.find(({ key }) => key === 'storage')?.now)).toEqual([
     2_000, 2_000,
@@ -193,7 +193,7 @@ it('given new vSAN hosts with 32 cores for 8 TB of disks, then 28 TiB of drives 
 });
 
 it('given 336 GB on six hosts of 128 GB, then five are kept, as four would be 88 % full, or two with 512 GB', async () => {
-  const { all } = await playedFrom(measured([cluster(6, 4, 14)]));
+  const { all } = await listedFrom(measured([cluster(6, 4, 14)]));
   const sizes = all.flatMap(({ key, design }) =>
     key === 'stay' && design.keeps && design.shape.sites === 1
       ? [design.clusters![0].hosts.map(({ ramGB }) => ramGB)]

@@ -7,9 +7,9 @@ import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { savedAtStart } from '../weak-points/job.ts';
 import { csv, designOf } from '../weak-points/testing/inventories.ts';
-import { tableIn, Comparison } from './table.ts';
+import { tableIn } from './table.ts';
+import { pricedIn } from './testing/tables.ts';
 
 type Estate = { place: string; size: number; type: string };
 
@@ -58,9 +58,7 @@ it.each([
     expect(decisionOf(result)!.detail).toContain('The machines of solo move into Main. Keeping all 3 hosts');
     expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
     const { scenario } = best.design.source as { scenario: Scenario };
-    const opened = Comparison.of({ saved: savedAtStart(scenario) })!.table.designs[
-      best.key === 'stay' ? 1 : 0
-    ];
+    const opened = pricedIn(scenario).designs[best.key === 'stay' ? 1 : 0];
     expect(opened.bills.owned.perYear).toBe(best.bill.perYear);
   },
 );
@@ -77,6 +75,6 @@ it('given a single host in another datacenter, then it gets a partner there, and
     ]);
   expect(stay.bill.lines.find(({ key }) => key === 'subscription')!.perYear).toBe(4 * 16 * 190);
   const { scenario } = move.design.source as { scenario: Scenario };
-  const [after] = tableIn({ ...scenario, evidence: evidenceAfter(move, scenario) })!.designs;
+  const [after] = pricedIn({ ...scenario, evidence: evidenceAfter(move, scenario) }).designs;
   expect(after.bills.owned).toMatchObject({ now: 0, perYear: move.bill.perYear });
 });

@@ -136,7 +136,7 @@ export const drawCase = async (
     disconnect();
     film.setState(film.getInitialState());
     line.setState(line.getInitialState());
-    drawer.setState(drawer.getInitialState());
+    drawer.setState(drawer.getInitialState(), true);
     await keepQuestion(null);
     await timers.runAll();
     await takeOutgoing();

@@ -3,6 +3,8 @@ import type { Page } from '@playwright/test';
 import { restoreDatabase, type StoredDatabase } from '../src/worker/testing/stored-database.ts';
 
 type Key = string | number;
+/** Without `shelf`, the store is one of the open datacenter. */
+type Overwriting = { shelf?: string; store: string; keys: Key[]; value?: unknown };
 
 /** Goes to a page of the same address that starts no console, and waits until the last worker has ended. */
 export const leaveConsole = async (page: Page): Promise<void> => {
@@ -14,13 +16,13 @@ export const leaveConsole = async (page: Page): Promise<void> => {
 };
 
 /** Runs in the page, so it uses no import. Puts the value in place of some records, and returns all keys in order. */
-const overwrite = async ({ store, keys, value }: { store: string; keys: Key[]; value?: unknown }) => {
+const overwrite = async ({ shelf, store, keys, value }: Overwriting) => {
   const settled = <T>(request: IDBRequest<T>) =>
     new Promise<T>((resolve, reject) => {
       request.onsuccess = () => resolve(request.result);
       request.onerror = () => reject(request.error ?? new Error('The request failed.'));
     });
-  const [{ name = '' }] = await indexedDB.databases();
+  const name = ['failover-lab', shelf, new URL('.', location.href).pathname].filter(Boolean).join(' ');
   const db = await settled(indexedDB.open(name));
   const records = db.transaction(store, 'readwrite').objectStore(store);
   const known = await settled(records.getAllKeys());
@@ -42,6 +44,12 @@ export const deleteStored = async (page: Page, store: string, keys: Key[]): Prom
 
 export const overwriteStored = async (page: Page, store: string, keys: Key[]): Promise<void> =>
   void (await page.evaluate(overwrite, { store, keys, value: 'damaged' }));
+
+/** Replaces every file of My datacenters, or the one that is set aside, with the word "damaged". */
+export const damageShelf = async (page: Page, shelf: 'kept' | 'aside'): Promise<void> => {
+  const keys = await page.evaluate(overwrite, { shelf, store: 'files', keys: [] });
+  await page.evaluate(overwrite, { shelf, store: 'files', keys, value: 'damaged' });
+};
 
 /** Writes a database as another version of the console left it, for a console that was never opened here. */
 export const restoreStored = async (page: Page, database: StoredDatabase): Promise<void> => {

@@ -121,7 +121,16 @@ const layers: Record<string, Layer> = {
     packages: ['node:'],
   },
   worker: {
-    folders: ['runs/drill', 'runs/timeline', 'runs/years', 'runs/play', 'engine', 'protocol', 'domain'],
+    folders: [
+      'runs/drill',
+      'runs/files',
+      'runs/timeline',
+      'runs/years',
+      'runs/play',
+      'engine',
+      'protocol',
+      'domain',
+    ],
     packages: [],
   },
   link: { folders: ['protocol', 'domain'], packages: [] },

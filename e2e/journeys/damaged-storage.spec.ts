@@ -1,7 +1,10 @@
 /** A browser, a tool or a bad disk damages what is stored: the console opens all the same, and tells what was lost. */
 import { expect, test, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { Lab } from '../console.ts';
-import { deleteStored, leaveConsole, overwriteStored, storedKeys } from '../stored.ts';
+import { openDrill } from '../drills.ts';
+import { damageShelf, deleteStored, leaveConsole, overwriteStored, storedKeys } from '../stored.ts';
 
 const MACHINES = ['VM-WEB01', 'VM-WEB02', 'VM-SQL01'];
 
@@ -22,7 +25,25 @@ const expectPaused = async (lab: Lab, machines: string[]) => {
 
 const damageNotice = (lab: Lab) => lab.statusBar.getByText(/damaged|could not be|cannot store data/);
 
-const ONE_IS_MISSING = /The present state is complete, but 1 action is missing from its history\.$/;
+/** Saves the latest entry of My datacenters that did not open, and returns its bytes. */
+const saveUnopened = async (page: Page): Promise<Buffer> => {
+  await page.getByRole('menuitem', { name: 'File' }).click();
+  await page.getByRole('menuitem', { name: 'Open…' }).click();
+  await page
+    .getByRole('button', { name: /^Save as file/ })
+    .first()
+    .click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save with real names' }).click();
+  const bytes = readFileSync(await (await download).path());
+  await page
+    .getByRole('dialog', { name: 'Open' })
+    .getByRole('button', { name: 'Close', exact: true })
+    .click();
+  return bytes;
+};
+
+const ONE_IS_MISSING = /The present state is complete, but 1 action is missing from its history\. A copy/;
 
 /** What is damaged, how, and what the console then says. */
 const DAMAGES: [string, (page: Page) => Promise<unknown>, RegExp?][] = [
@@ -59,11 +80,35 @@ test('given an action and all checkpoints that are gone, when the console is ope
   await deleteStored(page, 'checkpoints', await storedKeys(page, 'checkpoints'));
   const lab = await openList(page);
   await expect(damageNotice(lab)).toHaveText(
-    /^A part of the stored datacenter was damaged\. The datacenter continues from 08:\d\d:\d\d; 2 actions after that were lost\.$/,
+    /^A part of the stored datacenter was damaged\. The datacenter continues from 08:\d\d:\d\d; 2 actions after that were lost\. A copy/,
   );
   await expectPaused(lab, ['VM-WEB01']);
   await lab.pauseVm('VM-SQL01');
   await page.reload();
   await expectPaused(lab, ['VM-WEB01', 'VM-SQL01']);
   await expect(damageNotice(lab)).toBeHidden();
+
+  await test.step('the copy of what was stored can be saved', async () => {
+    const text = gunzipSync(await saveUnopened(page)).toString();
+    expect(JSON.parse(text)).toMatchObject({
+      actions: [{}, {}],
+      stored: {
+        entries: [
+          [0, {}],
+          [2, {}],
+        ],
+      },
+    });
+  });
+
+  await test.step('a drill is left although the datacenter that waits is damaged', async () => {
+    const panel = await openDrill(page, 'Users cannot reach SQL Server');
+    await damageShelf(page, 'kept');
+    await damageShelf(page, 'aside');
+    await page.reload();
+    await panel.getByRole('button', { name: /^Leave/ }).click();
+    await expect(damageNotice(lab)).toContainText('could not be opened. It is kept under File, Open');
+    await expect(panel).toBeHidden();
+    expect((await saveUnopened(page)).toString()).toBe('damaged');
+  });
 });

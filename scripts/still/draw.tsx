@@ -45,7 +45,15 @@ const never = () => new Promise<never>(() => {});
 async function firstLab(): Promise<Lab> {
   const clock = createHandClock();
   const journal = createMemoryDisk().journal();
-  const host = createHost({ parts: partsLater, clock, journal, locks: null, writerLock: '', build: '' });
+  const host = createHost({
+    parts: partsLater,
+    clock,
+    journal,
+    locks: null,
+    writerLock: '',
+    build: '',
+    keep: async () => {},
+  });
   const [store, queries] = [createDatacenterStore(), createQueryClient()];
   const openFirst = async () => withAnswers(first, store, queries);
   const link = connectLink({ openFirst }, createPage(clock, host).page);

@@ -9,6 +9,7 @@ import type {
   Keeping,
   LinkError,
   LinkStatus,
+  Opened,
   QueryMessage,
   TimelineMessage,
   ToWorker,
@@ -36,13 +37,8 @@ export type Link = {
   transport: (order: TransportOrder) => Result<TransportReply>;
   timeline: <N extends TimelineOrder>(name: N, args: TimelineArgs<N>) => Result<TimelineValue<N>>;
   /** `past`: what happened to it before it was saved. */
-  open: (
-    scenario: Scenario,
-    seed: string | null,
-    past?: Saved | null,
-    keeping?: Keeping,
-  ) => Result<{ run: number }>;
-  startAgain: () => Result<{ run: number }>;
+  open: (scenario: Scenario, seed: string | null, past?: Saved | null, keeping?: Keeping) => Promise<Opened>;
+  startAgain: () => Promise<Opened>;
   /**
    * Both return a function that removes the listener. A new listener gets a full frame and the current status at once.
    */

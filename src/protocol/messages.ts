@@ -9,7 +9,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineOrder, TimelineValue } from './timeline.ts';
 
 /** Grows with every change of these messages. What is stored has a version of its own. */
-export const PROTOCOL_VERSION = 8;
+export const PROTOCOL_VERSION = 9;
 
 /** The name of the Web Lock of each open window begins with this, in every version. */
 export const WINDOW_LOCK = 'failover-lab window ';
@@ -40,7 +40,12 @@ export type Keeping = {
   replaces?: number;
   /** The lesson or drill that the datacenter is opened for. */
   exercise?: Exercise;
+  /** Tells every window why this datacenter is opened instead of another. */
+  notice?: string;
 };
+
+/** `isPartial`: the history did not open as it was saved, and the notice says how. */
+export type Opened = { ok: true; value: { run: number }; isPartial?: true } | LinkError;
 
 export type ToWorker =
   /** First word of a window. `lock` is a Web Lock that the window holds for as long as it lives. */
@@ -95,7 +100,7 @@ export type ReplyMessage =
       type: 'reply';
       call: number;
       to: 'open' | 'startAgain';
-      reply: { ok: true; value: { run: number } } | LinkError;
+      reply: Opened;
     };
 
 /**
@@ -133,6 +138,8 @@ export type Crash = {
   reproduction: Reproduction | null;
   /** null if there is no state to show. */
   before: BeforeError | null;
+  /** It stopped a lesson or a drill, which can be left. */
+  isExercise?: true;
 };
 
 /** How a window stands with its worker, as the link tells it and the store keeps it. */

@@ -48,6 +48,7 @@ export const crashOf = (
   at,
   reproduction: { scenario: record.scenario, commands: entries.map(({ entry }) => entry) },
   before: null,
+  ...(record.exercise && { isExercise: true }),
 });
 
 const running = (datacenter: Datacenter | null) =>

@@ -9,6 +9,7 @@ import type {
 } from '../protocol/messages.ts';
 import { PROTOCOL_VERSION } from '../protocol/messages.ts';
 import { LIVE, type TransportOrder } from '../protocol/frames.ts';
+import type { Remains } from '../runs/files/unopened.ts';
 import { currentOf, FIRST_TREE } from '../runs/timeline/tree.ts';
 import { drills } from './begin.ts';
 import type { Clock, EngineParts, Locks, Port } from './environment.ts';
@@ -45,11 +46,13 @@ export type HostOptions = {
   journal: Journal;
   /** Identifies this build, because other builds may simulate by other rules. */
   build: string;
+  /** Copies a stored datacenter that did not open to My datacenters. */
+  keep: (remains: Remains) => Promise<void>;
 };
 
 export type Host = { attach: (port: Port) => void };
 
-export const createHost = ({ parts, clock, locks, writerLock, journal, build }: HostOptions): Host => {
+export const createHost = ({ parts, clock, locks, writerLock, journal, build, keep }: HostOptions): Host => {
   /** Whether this worker owns the journal; null until that is known and the journal has been read. */
   let owner: boolean | null = null;
   let early: (() => void)[] = [];
@@ -91,6 +94,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build }: 
     build,
     clock,
     journal,
+    keep,
     gate,
     tempo: () => playback.tempo(),
     opened: (engine, tempo) => {

@@ -149,6 +149,10 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
         checkpoints: [...checkpoints.values()].flatMap(checkpointOf).toReversed(),
       };
     },
+    contents: async () => {
+      const stores = await readEach(await database(isOwner), STORES);
+      return Object.fromEntries(stores.map((values, i) => [STORES[i], [...values]]));
+    },
     replace: ({ record, entries, tree, checkpoint, mark }: Whole) =>
       write('strict', (stores) => {
         for (const store of STORES) stores(store).clear();

@@ -45,6 +45,8 @@ export type Journal = {
   release: () => Promise<void>;
   /** null: nothing is stored. Damaged: what is left belongs to no datacenter any more. */
   load: () => Promise<Stored | 'damaged' | null>;
+  /** Returns all stored values, including those that `load` does not understand. */
+  contents: () => Promise<unknown>;
   /** Replaces everything that is stored. */
   replace: (whole: Whole) => Promise<void>;
   /** Resolves when the entry is on the disk. */

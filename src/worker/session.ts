@@ -7,8 +7,9 @@ import { WORLD_VERSION } from '../engine/kernel/world.ts';
 import type { CommandName, JournalEntry, Reply } from '../protocol/commands.ts';
 import type { DatacenterInfo } from '../protocol/frames.ts';
 import { gestureIn, keyInGesture } from '../protocol/gesture.ts';
-import type { CommandMessage, Crash, Keeping, LinkError } from '../protocol/messages.ts';
+import type { CommandMessage, Crash, Keeping, LinkError, Opened } from '../protocol/messages.ts';
 import type { Saved } from '../protocol/saved.ts';
+import type { Remains } from '../runs/files/unopened.ts';
 import type { Begun, Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { can } from '../domain/versions.ts';
 import { FIRST_TREE, type Tree } from '../runs/timeline/tree.ts';
@@ -41,11 +42,12 @@ const MOST_COMMANDS = 50_000;
 /** The beginning of a message; the recorder adds what happens on a reload. */
 const NOT_STORED = 'This browser cannot store data for this page';
 const BEYOND_REPAIR = 'The datacenter that was stored in this browser was damaged and could not be opened.';
+const KEPT = 'A copy of the datacenter as it was stored is under File, Open.';
+const NOT_KEPT =
+  'Nothing is stored for now, because that would overwrite a datacenter that could not be opened';
 
 /** How many refused actions of the file are shown to the user; older ones are dropped. */
 const MOST_NOTICES = 5;
-
-type Opened = { ok: true; value: { run: number } } | LinkError;
 
 type Stop = Pick<Datacenter, 'crash' | 'lost'>;
 
@@ -110,6 +112,7 @@ type Options = {
   build: string;
   clock: Clock;
   journal: Journal;
+  keep: (remains: Remains) => Promise<void>;
   gate: Pick<FrameGate, 'during'>;
   tempo: () => Tempo;
   /** Called when the engine was replaced or removed. */
@@ -135,6 +138,14 @@ const beginsDown = ({ vms, hosts }: Scenario): boolean =>
   vms.some(({ state }) => state !== 'running') ||
   hosts.some(({ power, paused }) => power === 'off' || paused);
 
+const needsWholeEngine = (scenario: Scenario): boolean =>
+  scenario.vms.some(changesAlone) ||
+  // Load balancing moves virtual machines without any action. Every cluster with a pool has it.
+  scenario.clusters.some(({ os }) => can(os, 'loadBalancing')) ||
+  hasScript(scenario) ||
+  beginsDown(scenario) ||
+  usesReplica(scenario);
+
 const keysOf = (entries: readonly StoredEntry[]): Set<string> =>
   new Set(entries.flatMap(({ key }) => (key === null ? [] : [key])));
 
@@ -143,6 +154,7 @@ export const createSession = ({
   build,
   clock,
   journal,
+  keep,
   gate,
   tempo,
   opened,
@@ -305,16 +317,36 @@ export const createSession = ({
     }
   };
 
+  /**
+   * Copies a stored datacenter that did not open as it was left, before anything overwrites it. Without a copy, nothing is
+   * stored from then on. A lesson or a drill is not the user's own work, and a copy would reveal hidden faults.
+   */
+  const rescue = async (): Promise<string[]> => {
+    try {
+      const found = await journal.load();
+      const timeline = found === 'damaged' ? null : found;
+      if (found === null || timeline?.record.exercise) return [];
+      await keep({ timeline, at: timeline?.mark?.at ?? 0, stored: await journal.contents() });
+      return [KEPT];
+    } catch {
+      recorder.stop(NOT_KEPT);
+      return [];
+    }
+  };
+
   const load = async (owner: boolean) => {
     notices = [];
     if (owner) recorder.start();
     else recorder.stop(null);
     const stored = await read();
     const found = stored && (await resumeLater(parts, stored, build));
+    const isDamaged = found?.kind === 'running' ? found.notice !== null : notices.includes(BEYOND_REPAIR);
+    const rescued = owner && isDamaged ? await rescue() : [];
     if (found?.kind === 'running') {
       adopt(found);
       recorder.found(found.engine.world.now);
     }
+    notices = [...notices, ...rescued];
     if (found?.kind === 'failed') {
       const { record, entries } = found;
       current = { record, engine: null, entries, tree: FIRST_TREE, crash: crashOf(record, entries, found) };
@@ -336,20 +368,12 @@ export const createSession = ({
     keptAs,
     replaces,
     exercise,
+    notice,
   }: ToOpen): Promise<Opened> => {
     const scenario = seed === null ? given : { ...given, seed };
+    let isPartial: boolean;
     try {
-      // Load balancing moves virtual machines without any action. Every cluster with a pool has it.
-      const balances = scenario.clusters.some(({ os }) => can(os, 'loadBalancing'));
-      if (
-        past !== null ||
-        scenario.vms.some(changesAlone) ||
-        exercise ||
-        balances ||
-        hasScript(scenario) ||
-        beginsDown(scenario) ||
-        usesReplica(scenario)
-      )
+      if (past !== null || exercise || needsWholeEngine(scenario))
         await Promise.all([
           parts.ready(scenario, past !== null || Boolean(exercise)),
           loadDrills({ exercise }),
@@ -369,9 +393,12 @@ export const createSession = ({
       };
       const built = resume ? resume.reopened(parts, record, past) : anew(parts, record);
       const found = drills?.staged(parts, built) ?? built;
+      isPartial = found.notice !== null;
+      // Not before now, because a reload may open a datacenter that only lacked a part of the app.
+      const rescued = current?.engine === null ? await rescue() : [];
       undone.clear();
       // What it was begun with is said once.
-      notices = current === null ? notices : [];
+      notices = current === null ? notices : [...rescued, ...(notice ? [notice] : [])];
       opened(adopt(found), {
         mode: past === null && exercise?.kind !== 'drill' ? 'playing' : 'paused',
         speed: 1,
@@ -381,7 +408,7 @@ export const createSession = ({
     }
     const [all, { run }] = [whole(), current!.record];
     if (all) await recorder.replace(past === null ? { ...all, checkpoint: null } : all);
-    return { ok: true, value: { run } };
+    return { ok: true, value: { run }, ...(isPartial && { isPartial }) };
   };
 
   const carryOut = async ({

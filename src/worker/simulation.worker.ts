@@ -35,6 +35,7 @@ const host = createHost({
     id: crypto.getRandomValues(new Uint32Array(4)).join('-'),
     now: () => Date.now(),
   }),
+  keep: async (remains) => (await import('../runs/files/unopened.ts')).keepRemains(place, remains),
   // The name of a built file tells what is in it.
   build: new URL(import.meta.url).pathname.split('/').at(-1)!,
 });

@@ -1,7 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import type { EngineParts } from '../../worker/environment.ts';
 import { throwsIn } from '../../worker/testing/bugs.ts';
-import { createLab } from '../../worker/testing/lab.ts';
 import { twoNodes } from '../../worker/testing/two-nodes.ts';
 import { createProfile, openTab, sample, type Tab } from './testing/browser.ts';
 
@@ -10,8 +9,8 @@ afterEach(() => void vi.unstubAllGlobals());
 const VM = { vm: 'vm:1' } as const;
 
 const stopped = async () => {
-  const { disk } = createProfile();
-  const start = async (parts: Partial<EngineParts>) => openTab(await createLab({ disk, parts }));
+  const profile = createProfile();
+  const start = async (parts: Partial<EngineParts>) => openTab(await profile.start('first', parts));
   const tab = await start(throwsIn('resumeVm'));
   await tab.link.send('pauseVm', VM);
   await tab.until(tab.link.send('resumeVm', VM));

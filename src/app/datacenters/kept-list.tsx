@@ -2,17 +2,26 @@
 import { useEffect, useState } from 'react';
 import { useReplacement } from '../../client/commands.ts';
 import { Button } from '../../ui/controls/button.tsx';
+import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { letOut } from '../../ui/export/let-out.ts';
 import type { Listed, MyDatacenters } from './my-datacenters.ts';
 
 type Props = { mine: MyDatacenters; onOpened: () => void };
 
 const STAYS_OPEN = 'Delete removes only this entry. The datacenter stays open with its history.';
 
+const UNOPENED = 'This datacenter did not open as it was stored. It is kept unchanged.';
+
 const reason = (error: unknown) => (error instanceof Error ? error.message : String(error));
 
 /** `21 Dec 2026, 20:59`, in the time zone of the user. */
 const dateText = (keptAt: string): string =>
   new Date(keptAt).toLocaleString('en-US', { dateStyle: 'medium', timeStyle: 'short', hourCycle: 'h23' });
+
+const stateOf = ({ isOpen, unopened, state }: Listed, isDeleting: boolean) => {
+  if (isOpen) return isDeleting ? STAYS_OPEN : 'Every change is stored as you make it.';
+  return unopened ? <StatusBadge status="warning" text={UNOPENED} /> : state;
+};
 
 export function KeptList({ mine, onOpened }: Props) {
   const [all, setAll] = useState<Listed[] | null>(null);
@@ -34,6 +43,13 @@ export function KeptList({ mine, onOpened }: Props) {
     if (opened.ok) return onOpened();
     setProblem(opened.message);
   };
+  // Nothing tells whether such a file has the user's own names, so the door asks.
+  const save = ({ id, name }: Listed) =>
+    letOut({
+      kind: 'datacenter',
+      isReal: true,
+      real: async () => ({ title: name, file: await mine.fileOf(id) }),
+    });
 
   if (problem === null && !all?.length) return null;
   return (
@@ -60,11 +76,7 @@ export function KeptList({ mine, onOpened }: Props) {
                 <strong>{one.name}</strong>
                 {one.isOpen && ' (currently open)'}
                 <p className="ui-muted">
-                  {one.isOpen
-                    ? deleting === one.id
-                      ? STAYS_OPEN
-                      : 'Every change is stored as you make it.'
-                    : one.state}
+                  {stateOf(one, deleting === one.id)}
                   <br />
                   {!one.isOpen && `Saved ${dateText(one.keptAt)}`}
                 </p>
@@ -80,9 +92,15 @@ export function KeptList({ mine, onOpened }: Props) {
             <Button onClick={() => setNaming(one.id)} aria-label={`Rename ${one.name}`}>
               Rename
             </Button>
-            <Button onClick={() => void act(mine.duplicate(one))} aria-label={`Duplicate ${one.name}`}>
-              Duplicate
-            </Button>
+            {one.unopened ? (
+              <Button onClick={() => void act(save(one))} aria-label={`Save as file: ${one.name}`}>
+                Save as file
+              </Button>
+            ) : (
+              <Button onClick={() => void act(mine.duplicate(one))} aria-label={`Duplicate ${one.name}`}>
+                Duplicate
+              </Button>
+            )}
             {deleting === one.id ? (
               <Button look="danger" onClick={() => void act(mine.remove(one.id))}>
                 Delete permanently

@@ -56,7 +56,7 @@ it('given storage that lost the actions of an open entry, when another one opens
   profile.disk.edit((stored) => (stored.entries = []));
   const tab = await openTab(await profile.start());
   await openSample(tab);
-  expect(await tab.files.mine.list()).toHaveLength(2);
+  expect((await tab.files.mine.list()).filter(({ unopened }) => !unopened)).toHaveLength(2);
   await tab.files.mine.openKept(id);
   expect(await actionsIn(tab)).toBe(1);
 });

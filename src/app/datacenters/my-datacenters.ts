@@ -5,18 +5,20 @@
  *
  * Every way of opening another datacenter goes through here. The worker refuses to replace a datacenter that changed
  * after it was kept.
+ *
+ * A stored datacenter that does not open as it was stored, wherever it waited, ends up here as an `unopened` entry.
  */
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
 import { versionAtStart } from '../../domain/other-versions.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
-import type { Crash, LinkError } from '../../protocol/messages.ts';
+import type { LinkError, Opened } from '../../protocol/messages.ts';
 import type { Answer } from '../../protocol/queries.ts';
-import { stepsOf, type Saved } from '../../protocol/saved.ts';
+import type { Saved } from '../../protocol/saved.ts';
 import { designSum } from '../../runs/files/designs.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
-import { createShelf, type Entry, type Kept } from '../../runs/files/shelf.ts';
+import { createShelf, keptShelf, type Entry, type Kept } from '../../runs/files/shelf.ts';
 import { momentText } from '../../store/clock.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { availableIn } from '../../store/never-started.ts';
@@ -32,8 +34,8 @@ type Next = {
   seed?: string | null;
   keptAs?: number;
   exercise?: Exercise;
+  notice?: string;
 };
-type Opened = Awaited<ReturnType<Link['open']>>;
 /** The entry that the open datacenter has now, and the revision of it that is safe. */
 type Safe = { id: number | null; revision?: number };
 
@@ -59,17 +61,41 @@ const keptAsIn = ({ run, keptAs }: Answer<'saved'>['open']): number | null => {
 };
 
 /** A name has at most 100 characters. */
-const copyName = (name: string): string => `${Array.from(name).slice(0, 93).join('').trim()} (copy)`;
+const withSuffix = (name: string, suffix: string): string =>
+  `${Array.from(name)
+    .slice(0, 99 - suffix.length)
+    .join('')
+    .trim()} ${suffix}`;
 
 export const ownActions = ({ actions }: Pick<Saved, 'actions'>): number =>
   actions.filter(({ order }) => order === undefined).length;
 
 const placeOf = ({ applied = [] }: Scenario): number => applied.length;
 
-const readKept = async (bytes: Blob) => {
+const unopened = ({ name, keptAt }: Omit<Entry, 'id'>): Omit<Kept, 'id'> => ({
+  name,
+  keptAt,
+  state: '',
+  unopened: true,
+});
+
+/** Tells the user what happened to a datacenter that has become an `unopened` entry. */
+export const unopenedText = (name: string): string =>
+  `"${name}" could not be opened. It is kept under File, Open, where you can save it as a file.`;
+
+/** Opens the bytes of a stored datacenter, and calls `keep` unless they opened as they were stored. */
+const openStored = async (
+  { name, bytes }: { name: string; bytes: Blob },
+  open: (read: Next) => Promise<Opened>,
+  keep: () => Promise<unknown>,
+): Promise<Opened> => {
   const read = await askFiles({ type: 'read', bytes });
-  if (!read.ok) throw new Error(`${read.problems[0].reason} ${read.problems[0].next}`);
-  return read;
+  const opened: Opened = read.ok
+    ? await open(read)
+    : { ok: false, error: 'crashed', message: read.problems[0].reason };
+  if (opened.ok ? !opened.isPartial : opened.error !== 'crashed') return opened;
+  await keep();
+  return opened.ok ? opened : { ...opened, message: `${opened.message} ${unopenedText(name)}` };
 };
 
 const isUntouched = ({ actions, branches }: Saved): boolean =>
@@ -97,7 +123,7 @@ export class MyDatacenters {
     this.#link = link;
     this.#store = store;
     this.#base = base;
-    this.#shelf = createShelf(`failover-lab kept ${base.pathname}`);
+    this.#shelf = keptShelf(base.pathname);
     this.#earlier = createShelf<Earlier>(`failover-lab earlier ${base.pathname}`);
   }
 
@@ -135,14 +161,14 @@ export class MyDatacenters {
   /** Asks the worker, because another window may have left the lesson or drill a moment ago. */
   async isExerciseOpen(): Promise<boolean> {
     const shown = await this.#link.timeline('exercise', { kind: 'show' });
-    return (shown.ok ? shown.value : this.#store.getState()).exercise !== null;
+    if (shown.ok) return shown.value.exercise !== null;
+    const { status, exercise } = this.#store.getState();
+    return status.kind === 'crashed' ? status.isExercise === true : exercise !== null;
   }
 
   /** The entry is read after the open datacenter was kept, because they may be the same. */
   openKept(id: number): Promise<{ ok: true } | LinkError> {
-    return this.#afterKeeping(async (safe) =>
-      safe?.id === id ? { ok: true } : this.#replace(await this.#read(id), safe),
-    );
+    return this.#afterKeeping(async (safe) => (safe?.id === id ? { ok: true } : this.#openEntry(id, safe)));
   }
 
   /**
@@ -150,8 +176,8 @@ export class MyDatacenters {
    * again, because its entry is the way back. That entry notes `movesTo`; with false, nothing is kept.
    */
   openVersion(next: Next | number, movesTo: string[] | false): Promise<Opened> {
-    const open = async (safe?: Safe) =>
-      this.#replace(typeof next === 'number' ? await this.#read(next) : next, safe);
+    const open = (safe?: Safe) =>
+      typeof next === 'number' ? this.#openEntry(next, safe) : this.#replace(next, safe);
     return movesTo ? this.#afterKeeping(open, movesTo) : open();
   }
 
@@ -181,18 +207,26 @@ export class MyDatacenters {
       const earlier = await this.#earlierOf(safe?.id ?? null, scenario);
       const file = earlier && (await this.#earlier.fileOf(earlier.id));
       if (!file) throw new Error(NO_EARLIER);
-      const [read, { entry, bytes }] = [await readKept(file), await this.#entry(earlier.of)];
+      const { entry, bytes } = await this.#entry(earlier.of);
       const name = entry.name === changedName(earlier.name) ? earlier.name : entry.name;
       // A changed datacenter begins with one branch.
       const hasWork = ownActions(past) !== earlier.actions || past.branches !== undefined;
-      const copy = hasWork ? await this.#addCopy(entry, bytes) : null;
-      const replaced = await this.#replaceIn(
-        entry.id,
-        { scenario: { ...read.scenario, name }, past: read.past },
-        safe,
+      const before = { ...earlier, name: withSuffix(earlier.name, '(before a change)'), bytes: file };
+      const replaced = await openStored(
+        before,
+        async (read) => {
+          const copy = hasWork ? await this.#addCopy(entry, bytes) : null;
+          const done = await this.#replaceIn(
+            entry.id,
+            { ...read, scenario: { ...read.scenario, name } },
+            safe,
+          );
+          if (!done.ok && copy !== null) await this.#shelf.remove(copy);
+          return done;
+        },
+        () => this.keepUnopened(before, file).then(() => this.#earlier.remove(earlier.id)),
       );
       if (replaced.ok) await this.#earlier.remove(earlier.id);
-      else if (copy !== null) await this.#shelf.remove(copy);
       return replaced;
     }, []);
     if (opened.ok) this.keepOpen();
@@ -233,8 +267,17 @@ export class MyDatacenters {
     for (const it of await this.#earlier.list()) if (it.of === id) await this.#earlier.remove(it.id);
   }
 
+  /** Gives an entry to a datacenter that waited elsewhere and did not open. */
+  async keepUnopened(about: Omit<Entry, 'id'>, bytes: Blob): Promise<void> {
+    await this.#shelf.add(unopened(about), bytes);
+  }
+
+  async fileOf(id: number): Promise<Blob> {
+    return (await this.#entry(id)).bytes;
+  }
+
   #addCopy({ name, keptAt, state, work }: Kept, bytes: Blob): Promise<number> {
-    return this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
+    return this.#shelf.add({ name: withSuffix(name, '(copy)'), keptAt, state, work }, bytes);
   }
 
   async #earlierOfOpen(): Promise<Earlier | undefined> {
@@ -266,16 +309,21 @@ export class MyDatacenters {
     return { entry, bytes };
   }
 
-  async #read(id: number): Promise<Next> {
+  async #openEntry(id: number, safe?: Safe): Promise<Opened> {
     const { entry, bytes } = await this.#entry(id);
-    const read = await readKept(bytes);
-    // Version 15 accepted any text as the name of an entry, and a file with such a name could not be opened.
-    const name = LINE_PATTERN.test(entry.name) ? entry.name : read.scenario.name;
-    return { scenario: { ...read.scenario, name }, past: read.past, keptAs: id };
+    const open = ({ scenario, past }: Next) => {
+      // Version 15 accepted any text as the name of an entry, and a file with such a name could not be opened.
+      const name = LINE_PATTERN.test(entry.name) ? entry.name : scenario.name;
+      const keptAs = entry.unopened ? undefined : id;
+      return this.#replace({ scenario: { ...scenario, name }, past, keptAs }, safe);
+    };
+    // The bytes are safe even if a full disk refuses the mark.
+    const mark = () => this.#shelf.replace(entry, unopened(entry), bytes).catch(() => false);
+    return openStored({ name: entry.name, bytes }, open, mark);
   }
 
-  #replace({ scenario, past, seed = null, keptAs, exercise }: Next, safe?: Safe): Promise<Opened> {
-    return this.#link.open(scenario, seed, past, { keptAs, exercise, replaces: safe?.revision });
+  #replace({ scenario, past, seed = null, keptAs, exercise, notice }: Next, safe?: Safe): Promise<Opened> {
+    return this.#link.open(scenario, seed, past, { keptAs, exercise, notice, replaces: safe?.revision });
   }
 
   /** Keeps the open datacenter, then acts. Begins again if another window changed the datacenter or its entry between. */
@@ -299,7 +347,8 @@ export class MyDatacenters {
     // A lesson or a drill can be begun again, and is not the user's own work.
     if (await this.isExerciseOpen()) return { id: null };
     const { status } = this.#store.getState();
-    if (status.kind === 'crashed' && !status.before) return this.#keepSteps(status);
+    // The worker has no state of this datacenter, and keeps what is stored of it when it opens the next.
+    if (status.kind === 'crashed' && !status.before) return { id: null };
     // The list describes the present, which the store has only while the window shows it.
     if (this.#store.getState().past) await this.#link.timeline('look', { asOf: 'live' });
     // A browser that stores nothing can still leave a datacenter that need not be kept.
@@ -328,19 +377,6 @@ export class MyDatacenters {
     // If it stays open after all, it has this entry from now on.
     if (!own) await this.#link.timeline('label', { run, keptAs: id });
     return { id, revision };
-  }
-
-  /** The worker has no state of this datacenter, so its actions are all that can be kept. */
-  async #keepSteps({ reproduction, at }: Crash): Promise<Safe> {
-    if (!reproduction) return { id: null };
-    const { scenario } = reproduction;
-    const bytes = await askFiles({ type: 'write', scenario, past: stepsOf(reproduction, at) });
-    const about = {
-      name: scenario.name,
-      keptAt: new Date().toISOString(),
-      state: 'Stopped by an internal error',
-    };
-    return { id: await this.#shelf.add(about, bytes) };
   }
 
   async #isRepeatable(): Promise<boolean> {

@@ -27,9 +27,11 @@ export function BrokenConsole({ error }: { error: unknown }) {
 /** The worker is gone, or cannot build the datacenter. An error in a running one leaves the console: see `stopped.tsx`. */
 export function Crashed({ crash, files }: { crash: Crash; files: FilesLater }) {
   const [problem, setProblem] = useState<string | null>(null);
-  const openFirst = async () => {
-    const [{ mine }, first] = await Promise.all([files(), import('virtual:first-datacenter')]);
-    const opened = await mine.open({ scenario: first.default, past: null }, true);
+  const leave = async () => {
+    const [{ mine, exercises }, first] = await Promise.all([files(), import('virtual:first-datacenter')]);
+    const opened = await (crash.isExercise
+      ? exercises.leave()
+      : mine.open({ scenario: first.default, past: null }, true));
     if (!opened.ok) throw new Error(opened.message);
   };
   return (
@@ -40,9 +42,9 @@ export function Crashed({ crash, files }: { crash: Crash; files: FilesLater }) {
         <pre>{problem ?? crash.message}</pre>
         <div className="app-broken-buttons">
           <ReloadButton look="primary" />
-          {crash.reproduction && (
-            <Button onClick={() => void openFirst().catch(({ message }: Error) => setProblem(message))}>
-              Keep in My datacenters and open a sample
+          {(crash.isExercise ?? crash.reproduction) && (
+            <Button onClick={() => void leave().catch(({ message }: Error) => setProblem(message))}>
+              {crash.isExercise ? 'Leave the lesson or drill' : 'Keep in My datacenters and open a sample'}
             </Button>
           )}
         </div>

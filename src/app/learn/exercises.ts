@@ -7,8 +7,9 @@ import type { Exercise } from '../../domain/learn/exercise.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../link/link.ts';
 import { askFiles } from '../../runs/files/file-worker.ts';
+import type { Entry } from '../../runs/files/shelf.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { valueOf, type MyDatacenters } from '../datacenters/my-datacenters.ts';
+import { unopenedText, valueOf, type MyDatacenters } from '../datacenters/my-datacenters.ts';
 import { createAside, type Waiting } from './aside.ts';
 
 export type ToBegin = { scenario: Scenario; exercise: Exercise };
@@ -32,15 +33,34 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
     await aside.put({ about, bytes: await askFiles({ type: 'write', scenario, past }) });
   };
 
-  /** Its entry in My datacenters comes first, because the user may have renamed it. */
-  const reopen = async ({ about, bytes }: Waiting): Promise<Begun> => {
-    const entry = (await mine.list().catch(() => [])).find(({ id }) => id === about.resume?.keptAs);
-    if (entry) return mine.openKept(entry.id);
+  const openFirst = async (notice?: string) =>
+    mine.open({ scenario: await firstDatacenter(), past: null, notice }, true);
+
+  const openFile = async (bytes: Blob) => {
     const read = await askFiles({ type: 'read', bytes });
-    return read.ok ? mine.open(read, true) : openFirst();
+    return read.ok ? mine.open(read, true) : null;
   };
 
-  const openFirst = async () => mine.open({ scenario: await firstDatacenter(), past: null }, true);
+  /** Returns null if neither copy opens. The entry in My datacenters comes first, because the user may have renamed it. */
+  const reopen = async ({ bytes }: Waiting, entry?: Entry): Promise<Begun | null> => {
+    const kept = entry && (await mine.openKept(entry.id).catch(() => null));
+    const opened = kept?.ok ? kept : await openFile(bytes).catch(() => null);
+    return opened?.ok ? opened : null;
+  };
+
+  /** Leaves for the first sample. The datacenter stays aside unless My datacenters has it. */
+  const leaveWithout = async ({ about, bytes }: Waiting, entry?: Entry): Promise<Begun> => {
+    const isKept =
+      entry !== undefined ||
+      (await mine.keepUnopened(about, bytes).then(
+        () => true,
+        () => false,
+      ));
+    const { name } = entry ?? about;
+    const opened = await openFirst(isKept ? unopenedText(name) : `"${name}" could not be opened.`);
+    if (opened.ok && isKept) await aside.clear();
+    return opened;
+  };
 
   const resume = async ({ isPlaying, speed, address }: NonNullable<Waiting['about']['resume']>) => {
     await link.transport({ kind: 'speed', speed });
@@ -58,13 +78,17 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
       await setAside(null).catch(() => {});
       return mine.open({ ...next, past: null }, false);
     },
-    /** Returns to the datacenter that was open before the first of them. */
+    /** Returns to the datacenter that was open before the first of them, or to a sample if that one cannot be opened. */
     leave: async (): Promise<Begun> => {
       if (!(await mine.isExerciseOpen())) return { ok: true };
+      const { status } = store.getState();
+      if (status.kind === 'read-only') return { ok: false, message: status.reason };
       const waiting = await aside.get();
-      const opened = await (waiting ? reopen(waiting) : openFirst());
-      if (!opened.ok) return opened;
-      if (waiting?.about.resume) await resume(waiting.about.resume);
+      if (!waiting) return openFirst();
+      const entry = (await mine.list().catch(() => [])).find(({ id }) => id === waiting.about.resume?.keptAs);
+      const opened = await reopen(waiting, entry);
+      if (!opened) return leaveWithout(waiting, entry);
+      if (waiting.about.resume) await resume(waiting.about.resume);
       await aside.clear();
       return opened;
     },

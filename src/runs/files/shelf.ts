@@ -25,6 +25,8 @@ export type Kept = Entry & {
    * has gone to one from here. Entries of version 21 and earlier lack this.
    */
   design?: { sum: string; version: Version; movesTo: string[]; isUntouched: boolean };
+  /** It did not open as it was stored. Such an entry is never overwritten, so it has neither `work` nor `design`. */
+  unopened?: true;
   /** Only of the datacenter that waits during a lesson or a drill: its entry in My datacenters, its clock and its view. */
   resume?: { keptAs: number | null; isPlaying: boolean; speed: Speed; address: string };
 };
@@ -112,3 +114,6 @@ export const createShelf = <E extends Entry = Kept>(name: string): Shelf<E> => {
       }),
   };
 };
+
+/** The shelf of My datacenters. `place` is the base path of the app. */
+export const keptShelf = (place: string): Shelf => createShelf(`failover-lab kept ${place}`);

@@ -76,7 +76,7 @@ type DoorDialogProps = {
 };
 
 export function DoorDialog({ parcel, title: own, children, onChoose, onCopied, onClose }: DoorDialogProps) {
-  const [isNeutral, setNeutral] = useState(parcel.isReal);
+  const [isNeutral, setNeutral] = useState(parcel.isReal && parcel.neutral !== undefined);
   const packed = usePacked(parcel, isNeutral ? 'neutral' : 'real');
   const { goods, failed } = packed;
   const { title, contains } = EXPORTS[parcel.kind];
@@ -107,10 +107,12 @@ export function DoorDialog({ parcel, title: own, children, onChoose, onCopied, o
       }
     >
       {children}
-      <label className="ui-door-option">
-        <input type="checkbox" checked={isNeutral} onChange={({ target }) => setNeutral(target.checked)} />
-        Replace all names with neutral ones
-      </label>
+      {parcel.neutral && (
+        <label className="ui-door-option">
+          <input type="checkbox" checked={isNeutral} onChange={({ target }) => setNeutral(target.checked)} />
+          Replace all names with neutral ones
+        </label>
+      )}
       <p role="status">{statusOf(packed, isNeutral, parcel)}</p>
       {failed !== undefined && (
         <FormProblem>

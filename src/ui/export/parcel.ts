@@ -22,7 +22,8 @@ export type Parcel = {
   /** What it contains besides the usual content of its kind. */
   also?: string | undefined;
   real: () => Goods | Promise<Goods>;
-  neutral: () => Promise<NeutralGoods>;
+  /** Missing if the content cannot be read, so that no name can be replaced. */
+  neutral?: () => Promise<NeutralGoods>;
 };
 
 const unchanged: Rename = (text) => text;

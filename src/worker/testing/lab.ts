@@ -1,7 +1,7 @@
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { EngineParts, Locks } from '../environment.ts';
 import type { Journal } from '../journal.ts';
-import { createHost } from '../host.ts';
+import { createHost, type HostOptions } from '../host.ts';
 import type { FakeWindow } from './fake-window.ts';
 import { openWindow } from './fake-window.ts';
 import type { HandClock } from './hand-clock.ts';
@@ -22,6 +22,7 @@ type Options = {
   parts?: Partial<EngineParts>;
   journal?: Journal;
   build?: string;
+  keep?: HostOptions['keep'];
 };
 
 /** A worker that died has let go of its lock; windows keep theirs. */
@@ -38,6 +39,7 @@ export const createLab = async ({
   parts = {},
   journal = disk.journal(),
   build = 'today',
+  keep = async () => {},
 }: Options = {}) => {
   const host = createHost({
     parts: { ...realParts, ...parts },
@@ -46,6 +48,7 @@ export const createLab = async ({
     writerLock: 'writer',
     journal,
     build,
+    keep,
   });
   await settled();
   return { host, clock, disk, window: (lock: string | null = null) => openWindow(host, lock) };

@@ -44,8 +44,10 @@ export const createMemoryDisk = (now: () => number = () => 0) => {
       release: () => write('release', () => void (owner = { id, at: Number.NEGATIVE_INFINITY })),
       load: async () => {
         const { record } = disk;
-        return record && structuredClone({ ...disk, record, checkpoints: disk.checkpoints.toReversed() });
+        if (!record) return disk.entries.length > 0 ? 'damaged' : null;
+        return structuredClone({ ...disk, record, checkpoints: disk.checkpoints.toReversed() });
       },
+      contents: async () => structuredClone(disk),
       replace: ({ record, entries, tree, checkpoint, mark }) =>
         write('replace', () => {
           disk = structuredClone({

@@ -7,6 +7,8 @@ import { connectLink } from '../../../link/link.ts';
 import { createPage } from '../../../link/testing/fake-page.ts';
 import { createShelf } from '../../../runs/files/shelf.ts';
 import { stubDatabases } from '../../../runs/files/testing/databases.ts';
+import { keepRemains } from '../../../runs/files/unopened.ts';
+import type { EngineParts } from '../../../worker/environment.ts';
 import { applyFrames, applyStatus, createDatacenterStore } from '../../../store/datacenter-store.ts';
 import { settled } from '../../../worker/testing/hand-clock.ts';
 import { createLab } from '../../../worker/testing/lab.ts';
@@ -83,6 +85,7 @@ export const createProfile = () => {
     downloads,
     shelf: createShelf('failover-lab kept /'),
     /** Starts a worker that finds only what is stored. */
-    start: (build = 'first') => createLab({ disk, build }),
+    start: (build = 'first', parts: Partial<EngineParts> = {}) =>
+      createLab({ disk, build, parts, keep: (remains) => keepRemains('/', remains) }),
   };
 };

@@ -1,0 +1,38 @@
+/**
+ * Copies the browser's stored datacenter to My datacenters, because it did not open as it was left and is about to be
+ * overwritten. The copy is a saved file with the actions that are left. Its field `stored` has all the rest as it was found.
+ */
+import { stepsOf } from '../../protocol/saved.ts';
+import { placeIn } from '../timeline/order-key.ts';
+import type { Timeline } from '../timeline/timeline.ts';
+import { writeBytes } from './file-bytes.ts';
+import { SAVED_FORMAT, savedFile } from './saved-file.ts';
+import { keptShelf } from './shelf.ts';
+
+/** `timeline` is null if the record is gone. `at`: how far the clock had come. */
+export type Remains = { timeline: Timeline | null; at: number; stored: unknown };
+
+const NOTHING_READABLE = { name: 'Damaged datacenter', file: { format: SAVED_FORMAT } };
+
+const readablePart = ({ timeline, at }: Remains) => {
+  if (!timeline) return NOTHING_READABLE;
+  try {
+    const { scenario, version } = timeline.record;
+    const commands = timeline.entries.map(({ entry, key }) => ({
+      ...entry,
+      order: placeIn(key) ?? undefined,
+    }));
+    const steps = stepsOf({ commands }, Math.max(at, commands.at(-1)?.at ?? 0));
+    return { name: scenario.name.trim(), file: savedFile(scenario, { ...steps, version }) };
+  } catch {
+    // Damaged values need not have their types.
+    return NOTHING_READABLE;
+  }
+};
+
+/** `place` is the base path of the app. */
+export const keepRemains = async (place: string, remains: Remains): Promise<void> => {
+  const { name, file } = readablePart(remains);
+  const bytes = await writeBytes({ ...file, stored: remains.stored });
+  await keptShelf(place).add({ name, keptAt: new Date().toISOString(), state: '', unopened: true }, bytes);
+};

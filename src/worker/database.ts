@@ -40,7 +40,15 @@ export const openDatabase = async (
   request.onupgradeneeded = ({ oldVersion }) => {
     if (oldVersion === 0) makeStores(request.result);
   };
-  const db = await within(OPEN_TIMEOUT_MS, settled(request));
+  const opening = settled(request);
+  const db = await within(OPEN_TIMEOUT_MS, opening).catch((error: unknown) => {
+    // Nobody would close a connection that comes late, and it would block the next upgrade.
+    opening.then(
+      (late) => late.close(),
+      () => {},
+    );
+    throw error;
+  });
   db.onversionchange = () => {
     db.close();
     lost();

@@ -1,5 +1,5 @@
 import { IDBFactory } from 'fake-indexeddb';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { storedForm } from '../engine/stored/form.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../runs/timeline/timeline.ts';
 import { createJournal } from './idb-journal.ts';
@@ -131,6 +131,20 @@ describe('the journal in IndexedDB', () => {
       expect(await loaded()).toMatchObject({ mark: { at: 99 } });
     },
   );
+});
+
+it('given a database that opens only after the time limit, when a later version upgrades it, then nothing blocks that', async () => {
+  const { factory, journal } = browser();
+  vi.useFakeTimers({ toFake: ['setTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const loading = journal().load();
+  vi.runAllTimers();
+  await expect(loading).rejects.toThrow('The database failed.');
+  const outcome = await new Promise((resolve) => {
+    const upgrade = factory.open('lab', 99);
+    upgrade.onblocked = upgrade.onsuccess = ({ type }) => resolve(type);
+  });
+  expect(outcome).toBe('success');
 });
 
 describe('damaged storage', () => {

@@ -51,6 +51,7 @@ async function firstLab(): Promise<Lab> {
     journal,
     locks: null,
     writerLock: '',
+    place: '/',
     build: '',
     keep: async () => {},
   });

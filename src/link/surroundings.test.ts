@@ -6,7 +6,7 @@ it('given a page that has lost its lock in the back-forward cache, when it is sh
   const [window, locks, reload] = [new EventTarget(), createLocks(), vi.fn<() => void>()];
   onTestFinished(() => void vi.unstubAllGlobals());
   vi.stubGlobal('window', window);
-  vi.stubGlobal('document', new EventTarget());
+  vi.stubGlobal('document', Object.assign(new EventTarget(), { baseURI: 'http://lab.test/deep/index.html' }));
   vi.stubGlobal('location', { reload });
   vi.stubGlobal('navigator', {
     locks: { request: (name: string, held: () => void) => locks.request(name, {}, held) },
@@ -23,7 +23,7 @@ it('given a page that has lost its lock in the back-forward cache, when it is sh
   show(true);
 
   const names = await Promise.all(connectedWith);
-  expect(names).toHaveLength(1);
+  expect(names).toEqual([expect.stringMatching(/^failover-lab window \/deep\/ \S+$/)]);
   expect(await locks.query()).toMatchObject({ held: [{ name: names[0] }] });
   expect(reload).toHaveBeenCalledOnce();
 });

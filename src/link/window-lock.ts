@@ -1,4 +1,4 @@
-import { WINDOW_LOCK } from '../protocol/messages.ts';
+import { windowLockOf } from '../protocol/messages.ts';
 
 /**
  * Holds a Web Lock while this window is open. The worker waits for the same lock, so it notices when the window closes.
@@ -6,7 +6,7 @@ import { WINDOW_LOCK } from '../protocol/messages.ts';
  */
 export const holdWindowLock = (locks: Pick<LockManager, 'request'> | null): Promise<string | null> => {
   if (!locks) return Promise.resolve(null);
-  const name = WINDOW_LOCK + crypto.randomUUID();
+  const name = windowLockOf(new URL('.', document.baseURI).pathname, crypto.randomUUID());
   return new Promise((resolve) => {
     const held = () => {
       resolve(name);

@@ -13,6 +13,8 @@ export const PROTOCOL_VERSION = 9;
 
 /** The name of the Web Lock of each open window begins with this, in every version. */
 export const WINDOW_LOCK = 'failover-lab window ';
+/** Locks span the origin, so the name has the base path of the app. */
+export const windowLockOf = (place: string, id = ''): string => `${WINDOW_LOCK}${place} ${id}`;
 
 export type CommandMessage = {
   [N in CommandName]: {

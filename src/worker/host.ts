@@ -43,6 +43,8 @@ export type HostOptions = {
   locks: Locks | null;
   /** Name of the lock that the owner of the journal holds. */
   writerLock: string;
+  /** The base path of the app. */
+  place: string;
   journal: Journal;
   /** Identifies this build, because other builds may simulate by other rules. */
   build: string;
@@ -52,7 +54,16 @@ export type HostOptions = {
 
 export type Host = { attach: (port: Port) => void };
 
-export const createHost = ({ parts, clock, locks, writerLock, journal, build, keep }: HostOptions): Host => {
+export const createHost = ({
+  parts,
+  clock,
+  locks,
+  writerLock,
+  place,
+  journal,
+  build,
+  keep,
+}: HostOptions): Host => {
   /** Whether this worker owns the journal; null until that is known and the journal has been read. */
   let owner: boolean | null = null;
   let early: (() => void)[] = [];
@@ -199,6 +210,7 @@ export const createHost = ({ parts, clock, locks, writerLock, journal, build, ke
   const ownership = claimOwnership({
     locks,
     name: writerLock,
+    place,
     clock,
     journal,
     isWanted: () => windows.awake().length > 0,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { WINDOW_LOCK } from '../protocol/messages.ts';
+import { WINDOW_LOCK, windowLockOf } from '../protocol/messages.ts';
 import { createHandClock, settled, type HandClock } from './testing/hand-clock.ts';
 import { createLab, createRunningLab } from './testing/lab.ts';
 import { createLocks } from './testing/locks.ts';
@@ -89,6 +89,20 @@ describe('a writer that the browser has suspended with its page', () => {
     expect(second.got).not.toContainEqual(expect.objectContaining({ readOnly: expect.any(String) }));
     expect(await second.order('resumeVm', { vm: SQL01 })).toMatchObject({ ok: true });
   });
+
+  it.each([
+    ['another copy of the app', '/other/', null],
+    ['this copy', '/', expect.stringMatching(/Another tab/)],
+  ])(
+    'given an open window of %s, when the next version starts, then only one of this copy keeps it from taking over',
+    async (_, place, readOnly: unknown) => {
+      const { locks, second, turn } = await versions();
+      locks.release(`${WINDOW_LOCK}old`);
+      void locks.request(windowLockOf(place, 'id'), {}, () => new Promise<void>(() => {}));
+      await turn(2_000);
+      expect(second.last('welcome')).toMatchObject({ readOnly });
+    },
+  );
 
   it('given a window that is still open, when the next version starts, then it only reads until that page is left', async () => {
     const { locks, second, turn } = await versions();

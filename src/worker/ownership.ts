@@ -1,4 +1,4 @@
-import { WINDOW_LOCK } from '../protocol/messages.ts';
+import { WINDOW_LOCK, windowLockOf } from '../protocol/messages.ts';
 import type { Clock, Locks } from './environment.ts';
 import { LEASE_MS, type Journal } from './journal.ts';
 
@@ -13,6 +13,8 @@ type Options = {
   locks: Locks | null;
   /** Name of the lock. */
   name: string;
+  /** The base path of the app. */
+  place: string;
   clock: Clock;
   journal: Claim;
   /** Whether an open window uses this worker. If not, another worker can take over. */
@@ -36,10 +38,14 @@ type Ownership = {
  */
 const claimed = ({ claim }: Claim, force: boolean): Promise<boolean> => claim(force).catch(() => true);
 
+/** The locks of earlier versions have no base path, so their windows may belong to any copy of the app. */
+const isWindowAt = (place: string, name: string): boolean =>
+  name.startsWith(name.startsWith(`${WINDOW_LOCK}/`) ? windowLockOf(place) : WINDOW_LOCK);
+
 /** Whether windows are open, and all of them use this worker. Each holds its own lock, and holds it exclusively. */
-const hasAllWindows = async (locks: Locks, own: ReadonlySet<string>): Promise<boolean> => {
+const hasAllWindows = async (locks: Locks, place: string, own: ReadonlySet<string>): Promise<boolean> => {
   const { held = [] } = await locks.query();
-  const open = held.filter(({ name, mode }) => mode === 'exclusive' && name?.startsWith(WINDOW_LOCK));
+  const open = held.filter(({ name = '', mode }) => mode === 'exclusive' && isWindowAt(place, name));
   return open.length > 0 && open.every(({ name }) => own.has(name!));
 };
 
@@ -47,7 +53,10 @@ const hasAllWindows = async (locks: Locks, own: ReadonlySet<string>): Promise<bo
  * Waits for the lock, and takes it away from a worker that has no open window. WebKit suspends the worker of a page in
  * its back-forward cache, lock and all, which would lock out the next version of the app for as long as it stays there.
  */
-const withLock = (locks: Locks, { name, clock, journal, windowLocks, settled }: Options): Ownership => {
+const withLock = (
+  locks: Locks,
+  { name, place, clock, journal, windowLocks, settled }: Options,
+): Ownership => {
   /** Requests that were granted and not taken away. There are two for a moment if this worker takes the lock from itself. */
   const granted = new Set<object>();
   let isReading = false;
@@ -64,7 +73,8 @@ const withLock = (locks: Locks, { name, clock, journal, windowLocks, settled }: 
     clock.schedule(() => void look(), GRACE_MS);
   };
   const look = async () => {
-    const isAbandoned = granted.size === 0 && (await hasAllWindows(locks, windowLocks).catch(() => false));
+    const isAbandoned =
+      granted.size === 0 && (await hasAllWindows(locks, place, windowLocks).catch(() => false));
     if (granted.size > 0) return;
     if (isAbandoned) request({ steal: true });
     else read();

@@ -28,6 +28,7 @@ const host = createHost({
   clock,
   locks: 'locks' in navigator ? navigator.locks : null,
   writerLock: `failover-lab writer ${place}`,
+  place,
   journal: createJournal({
     factory: () => indexedDB,
     name: `failover-lab ${place}`,

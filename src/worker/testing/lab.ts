@@ -46,6 +46,7 @@ export const createLab = async ({
     clock,
     locks,
     writerLock: 'writer',
+    place: '/',
     journal,
     build,
     keep,

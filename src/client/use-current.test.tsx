@@ -1,12 +1,14 @@
+import { QueryObserver } from '@tanstack/react-query';
 import { waitFor } from '@testing-library/react';
 import { useEffect } from 'react';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { VmId } from '../domain/ids.ts';
 import { answer } from '../engine/answers/queries.ts';
 import { openConsole } from '../features/faults/testing/console.tsx';
 import { productDatacenter } from '../testing/product-datacenters.ts';
+import { createQueryClient } from './client.tsx';
 import { useRestarts } from './forecasts.ts';
-import { useAnswer } from './use-current.ts';
+import { provideAnswers, useAnswer, type KnownAnswer } from './use-current.ts';
 
 const PAUSED = { transport: { mode: 'paused', speed: 1, reached: 0 } } as const;
 
@@ -37,6 +39,19 @@ it.each([
     expect(onDrawn.mock.calls.flat()).toEqual(texts);
   },
 );
+
+it('given an answer that was provided ahead, when nothing shows it any more, then it is dropped like any other', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const queries = createQueryClient();
+  provideAnswers(queries, 'scope', [{ name: 'cost', options: {}, answer: {} } as KnownAnswer]);
+  vi.advanceTimersByTime(1_000);
+  const observer = new QueryObserver(queries, { queryKey: ['scope', 'cost', {}], enabled: false, gcTime: 0 });
+  expect(observer.getCurrentResult().data).toEqual({ answer: {} });
+  observer.subscribe(() => {})();
+  vi.advanceTimersByTime(1);
+  expect(queries.getQueryCache().getAll()).toEqual([]);
+});
 
 function Restarts({ onDrawn }: Telling) {
   const restarts = useRestarts('host:2').forecast;

@@ -97,5 +97,11 @@ export type KnownAnswer = { [N in OperationName]: { name: N; options: CallOption
 
 /** Lets `useAnswer` show these at once. It asks for them all the same. */
 export const provideAnswers = (queries: QueryClient, scope: string, known: readonly KnownAnswer[]): void => {
-  for (const { name, options, answer } of known) queries.setQueryData([scope, name, options], { answer });
+  for (const { name, options, answer } of known) {
+    const queryKey = [scope, name, options];
+    queries.setQueryData(queryKey, { answer });
+    // The default time, which is already running, lets the answer wait for its component. react-query would keep that time
+    // for later, too, because it never shortens one.
+    queries.getQueryCache().find({ queryKey })!.gcTime = 0;
+  }
 };

@@ -92,6 +92,13 @@ describe('validate', () => {
     expect(JSON.parse(out[0]!)).toMatchObject({ name: 'CLUSTER1', at: 0, result: 'Success' });
   });
 
+  it('given an action that creates the cluster, when --until is after it, then that cluster is validated', () => {
+    const orders = [{ at: '0s', do: 'createCluster', name: 'BUILT', nodes: ['NODE1', 'NODE2'] }];
+    const files = { 'case.json': smallCase({ clusters: [], vms: [], orders, expect: [] }) };
+    const { out } = runLab(['validate', 'case.json', '--until', '10m'], files);
+    expect(out).toEqual([expect.stringMatching(/^BUILT at 10:00\.000: /)]);
+  });
+
   it('given no cluster, ends with 2', () => {
     const files = { 'case.json': smallCase({ clusters: [], vms: [], orders: [], expect: [] }) };
     expect(runLab(['validate', 'case.json'], files)).toMatchObject({

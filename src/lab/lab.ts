@@ -81,14 +81,13 @@ export const readUntil = (until: string): SimMs => {
 const run = (args: RunArguments, outside: Outside): number => {
   const given = readGiven(args, outside);
   const scenario = { ...given.scenario, untilMs: endOf(args, given) };
-  if (args.command === 'validate' && scenario.clusters.length === 0)
-    throw new BadInput(`${args.file} has no cluster to validate.`);
   if (args.state !== null) prepareState(args.state, outside);
   const start = given.past === null ? undefined : startOf(scenario, given.past);
   if (start?.notice) outside.err(start.notice);
   const played = runCase(scenario, undefined, start);
   const { engine, hash } = played;
   const reports = args.command === 'validate' ? reportsOn(engine.world) : null;
+  if (reports?.lines.length === 0) throw new BadInput(`${args.file} has no cluster to validate.`);
   const diagnosis = args.command === 'diagnose' ? diagnosisOf(engine.world, args.format) : null;
   const lines = reports?.lines ?? diagnosis ?? played.lines;
   const wrong = [...played.wrong, ...(reports?.wrong ?? [])];

@@ -21,17 +21,35 @@ export const startMsw = async (
 ): ReturnType<Browser['startWorker']> => {
   // Importing MSW 3.0 creates a default source that is never started, and that keeps every request and response in memory.
   for (const source of defaultNetworkOptions.sources) if ('terminate' in source) void source.terminate();
-  const worker = setupWorker(http.all(`${root}/*`, ({ request }) => answer(request)));
-  // The service worker streams a copy of each response to the page. Reading it closes the stream.
-  worker.events.on('response:mocked', ({ response }) => void response.arrayBuffer().catch(() => {}));
-  const existing = await navigator.serviceWorker.getRegistration(scope);
-  if (existing) ignoreFailedUpdates(existing);
-  const registration = await worker.start({
-    serviceWorker: { url, options: { scope } },
-    onUnhandledFrame: 'bypass',
-    quiet: true,
+  const { serviceWorker } = navigator;
+  const registration = await serviceWorker.getRegistration(scope);
+  if (registration) ignoreFailedUpdates(registration);
+  let ours: ServiceWorker | null = null;
+
+  /** MSW listens only to the worker that it was started with. A new start takes the place of the one before. */
+  const listen = async () => {
+    const { controller } = serviceWorker;
+    const worker = setupWorker(http.all(`${root}/*`, ({ request }) => answer(request)));
+    // The service worker streams a copy of each response to the page. Reading it closes the stream.
+    worker.events.on('response:mocked', ({ response }) => void response.arrayBuffer().catch(() => {}));
+    await worker.start({
+      serviceWorker: { url, options: { scope } },
+      onUnhandledFrame: 'bypass',
+      quiet: true,
+    });
+    ours = controller;
+  };
+
+  // An update can take over during the first start, which then never ends.
+  await new Promise((resolve, reject) => {
+    const start = () => void listen().then(resolve, reject);
+    start();
+    serviceWorker.addEventListener('controllerchange', () => {
+      // MSW would register its script again, and so displace the worker of another program.
+      if (serviceWorker.controller?.scriptURL !== new URL(url, root).href) return;
+      // Two starts that look for the registration at the same time would both answer each request.
+      void serviceWorker.getRegistrations().then(start);
+    });
   });
-  // MSW listens to this worker only. One that replaces it, from a newer deployment, would wait for us in vain.
-  const ours = (registration ?? existing)?.active ?? null;
-  return () => ours !== null && navigator.serviceWorker.controller === ours;
+  return () => ours !== null && serviceWorker.controller === ours;
 };

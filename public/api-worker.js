@@ -1,6 +1,8 @@
 /**
  * The console's service worker. It passes requests to the API on to the mock service worker, and keeps a copy of the
  * console's files, so that a reload works without the server. docs/decisions/0003 gives the reasons.
+ *
+ * Names that this file does not define are those of `mockServiceWorker.js`.
  */
 const { scope } = self.registration;
 const { pathname: folder } = new URL(scope);
@@ -23,8 +25,16 @@ addEventListener('install', (event) => {
   if ('addRoutes' in event) event.waitUntil(event.addRoutes(assets).catch(() => {}));
 });
 
-// The page is requested while the worker starts.
+/** The mock service worker inherits the pages of the one that it replaces, although they do not listen to it yet. */
+const forgetPages = async () => {
+  await activeClientIdsRestorePromise;
+  activeClientIds.clear();
+  await storeActiveClientIds();
+};
+
 addEventListener('activate', (event) => {
+  event.waitUntil(forgetPages());
+  // The page is requested while the worker starts.
   event.waitUntil(self.registration.navigationPreload?.enable().catch(() => {}));
 });
 
@@ -106,26 +116,64 @@ const mayBeTooLarge = ({ method, url, cache }) =>
 
 /**
  * The mock service worker copies a body several times before the page can refuse it. A blob tells its size without being
- * read, so the page gets only the size of one that is too large. The two last names are those of `mockServiceWorker.js`.
+ * read, so the page gets only the size of one that is too large.
  */
-const measured = async ({ request, clientId }) => {
+const measured = async (request) => {
   const blob = await request.blob();
   const isTooLarge = blob.size > MOST_BODY_BYTES;
   const headers = new Headers(request.headers);
   if (isTooLarge) headers.set('X-Failover-Lab-Body-Bytes', String(blob.size));
   const body = isTooLarge ? new Blob() : blob;
+  return new Request(request, { method: request.method, headers, body });
+};
+
+/** Time for a page to start the API, after it was loaded or this worker has taken over. */
+const PAGE_PATIENCE_MS = 5_000;
+const LOOK_EVERY_MS = 100;
+
+/** It lacks the header of the API, so the console repeats its own requests in the page. */
+const noPage = () =>
+  Response.json(
+    {
+      type: '/problems/not-loaded',
+      title: 'Not loaded yet',
+      status: 503,
+      detail: 'No page of Failover Lab answered the request.',
+      field: null,
+      next: 'Open or reload Failover Lab, then try again.',
+    },
+    { status: 503, headers: { 'Content-Type': 'application/problem+json', 'Cache-Control': 'no-store' } },
+  );
+
+/** Returns the page that answers a request, or null if none listens to this worker in time. */
+const pageFor = async (event) => {
   await activeClientIdsRestorePromise;
-  return handleRequest({
-    clientId,
-    request: new Request(request, { method: request.method, headers, body }),
+  for (const end = Date.now() + PAGE_PATIENCE_MS; ;) {
+    const page = await resolveMainClient(event);
+    if (activeClientIds.has(page?.id)) return page;
+    if (Date.now() > end) return null;
+    await new Promise((resolve) => setTimeout(resolve, LOOK_EVERY_MS));
+  }
+};
+
+/** A request may take minutes, so it has no time limit for as long as its page is open. */
+const fromPage = async (event) => {
+  const request = mayBeTooLarge(event.request) ? await measured(event.request) : event.request;
+  const page = await pageFor(event);
+  if (!page) return noPage();
+  let watch;
+  const closed = new Promise((resolve) => {
+    watch = setInterval(async () => (await self.clients.get(page.id)) ?? resolve(noPage()), PAGE_PATIENCE_MS);
   });
+  return Promise.race([handleRequest({ clientId: page.id, request }), closed]).finally(() =>
+    clearInterval(watch),
+  );
 };
 
 addEventListener('fetch', (event) => {
   const { request } = event;
-  if (isOfTheApi(request.url) && !mayBeTooLarge(request)) return;
   event.stopImmediatePropagation();
-  if (isOfTheApi(request.url)) return event.respondWith(measured(event));
+  if (isOfTheApi(request.url)) return event.respondWith(fromPage(event));
   if (request.method !== 'GET' || request.cache === 'no-store' || !request.url.startsWith(scope)) return;
   if (isAsset(request.url))
     return event.respondWith(copyOf(request.url).then((copy) => copy ?? fetch(request)));

@@ -11,6 +11,14 @@ const strayRequests = (page: Page): string[] => {
   return stray;
 };
 
+/** Sends a request as a user's own script does, and returns the body of the answer. */
+const ownRequest = (page: Page, method: string, path: string): Promise<unknown> =>
+  page.evaluate(
+    async ([url, init]) =>
+      (await fetch(url, { ...init, signal: AbortSignal.timeout(60_000) })).json() as Promise<unknown>,
+    [`./api/v1${path}`, { method }] as const,
+  );
+
 const notices = (page: Page) => page.getByRole('region', { name: 'Notices' }).getByRole('alert');
 
 /** Something that only a working API can do, and its undoing: both are seen. */
@@ -28,6 +36,10 @@ test('given a service worker that comes and goes, when orders are given, then al
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
   const browser = await context.newCDPSession(page);
+  let activeVersion = '';
+  browser.on('ServiceWorker.workerVersionUpdated', ({ versions }) => {
+    activeVersion = versions.find(({ status }) => status === 'activated')?.versionId ?? activeVersion;
+  });
   await browser.send('ServiceWorker.enable');
 
   await test.step('the files of the console do not depend on it', async () => {
@@ -62,6 +74,40 @@ test('given a service worker that comes and goes, when orders are given, then al
     expect(await post(2 ** 16)).toMatchObject({ status: 422, field: 'kind' });
   });
 
+  const stopWorker = (versionId = activeVersion) => browser.send('ServiceWorker.stopWorker', { versionId });
+
+  const replaceScript = async (url: string) => {
+    const old = activeVersion;
+    await page.evaluate((it) => navigator.serviceWorker.register(it, { scope: './' }).then(() => {}), url);
+    // A request during the handover wakes the old worker, and Chromium then lets the new one wait until that has stopped.
+    // Stopping the new one, too, would make Chromium send the page's requests to the server.
+    const activeAfterStop = async () => {
+      await stopWorker(old).catch(() => {});
+      return activeVersion;
+    };
+    await expect.poll(activeAfterStop, { intervals: [2_000] }).not.toBe(old);
+  };
+
+  await test.step('one takes over that the page does not listen to: a program gets 503, and the console works', async () => {
+    await replaceScript('./api-worker.js?another=script');
+    await stopWorker();
+    expect(await ownRequest(page, 'GET', '/transport')).toMatchObject({
+      status: 503,
+      type: '/problems/not-loaded',
+    });
+    await pauseAndResume(lab, 'VM-WEB01');
+  });
+
+  await test.step('an update takes over: the requests of a program are carried out, once, also after it was stopped', async () => {
+    await replaceScript('./api-worker.js');
+    const { total } = await lab.read<{ total: number }>('/jobs');
+    expect(await ownRequest(page, 'POST', '/virtual-machines/vm:1/pause')).toHaveProperty('job');
+    await stopWorker();
+    expect(await ownRequest(page, 'GET', '/jobs')).toMatchObject({ total: total + 1 });
+    expect(await ownRequest(page, 'POST', '/virtual-machines/vm:1/resume')).toHaveProperty('job');
+    expect(stray).toEqual([]);
+  });
+
   await test.step('it is stopped between clicks', async () => {
     for (let i = 0; i < 2; i += 1) {
       await lab.select('Virtual Machines', 'VM-WEB01');
@@ -73,7 +119,7 @@ test('given a service worker that comes and goes, when orders are given, then al
       await expect.poll(() => lab.cell('Virtual Machines', 'VM-WEB01', 'Status')).toBe('Running');
     }
     const { items } = await lab.read<{ items: { state: string }[] }>('/jobs');
-    expect(items.map(({ state }) => state)).toEqual(Array.from({ length: 4 }, () => 'completed'));
+    expect(items.map(({ state }) => state)).toEqual(Array.from({ length: 8 }, () => 'completed'));
     expect(stray).toEqual([]);
   });
 
@@ -83,23 +129,6 @@ test('given a service worker that comes and goes, when orders are given, then al
     await pauseAndResume(lab, 'VM-SQL01');
     const at = await lab.seconds();
     await expect.poll(() => lab.seconds()).toBeGreaterThan(at);
-  });
-
-  await test.step('its script is replaced', async () => {
-    await page.evaluate(async () => {
-      await navigator.serviceWorker.register('./api-worker.js?another=script', { scope: './' });
-    });
-    // A request during the handover wakes the old worker, and Chromium then lets the new one wait until that has stopped.
-    const scriptInControl = async () => {
-      const { isWaiting, script } = await page.evaluate(async () => ({
-        isWaiting: Boolean((await navigator.serviceWorker.getRegistration())?.waiting),
-        script: navigator.serviceWorker.controller?.scriptURL,
-      }));
-      if (isWaiting) await browser.send('ServiceWorker.stopAllWorkers');
-      return script;
-    };
-    await expect.poll(scriptInControl, { intervals: [2_000] }).toContain('another=script');
-    await pauseAndResume(lab, 'VM-WEB01');
   });
 
   await test.step('it is unregistered', async () => {

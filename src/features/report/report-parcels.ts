@@ -13,7 +13,8 @@ export type Page = Omit<ReportDraft, 'link'> & {
   link: string | NoLink | null;
 };
 
-const WITH_LINK = 'Its replay link contains the whole datacenter and all its actions.';
+const WITH_LINK =
+  'Its replay link contains the whole datacenter and all its actions, including text that was typed in Connect.';
 
 export const csvParcel = ({ report: { name, machines, startsAt } }: Page): Parcel =>
   textParcel('reportCsv', (rename) => ({

@@ -3,23 +3,22 @@
 export type ExportKind = keyof typeof EXPORTS;
 
 const REPORT = 'The report lists the events, outages and cost of the whole history.';
+const NOTES = 'With real names, this includes all text that was typed in Connect, even text that was lost.';
 const DRILL =
   'the whole datacenter of the drill, its solution and its texts. In the texts, only the names of objects can be replaced.';
 
 export const EXPORTS = {
   datacenter: {
     title: 'Save',
-    contains: 'The file contains the whole datacenter, with all actions and branches.',
+    contains: `The file contains the whole datacenter, with all actions and branches. ${NOTES}`,
   },
   link: {
     title: 'Copy link',
-    contains:
-      'The link contains the whole datacenter and all actions of the current branch. It opens a copy with the current state. Nothing is sent to a server.',
+    contains: `The link contains the whole datacenter and all actions of the current branch. ${NOTES} The link opens a copy with the current state. Nothing is sent to a server.`,
   },
   replayLink: {
     title: 'Copy replay link',
-    contains:
-      'The link contains the whole datacenter, not only the incident, and all actions up to the end of the period.',
+    contains: `The link contains the whole datacenter, not only the incident, and all actions up to the end of the period. ${NOTES}`,
   },
   reportMarkdown: { title: 'Save as Markdown', contains: REPORT },
   reportPrint: { title: 'Print report', contains: REPORT },
@@ -58,11 +57,11 @@ export const EXPORTS = {
   },
   steps: {
     title: 'Copy steps to reproduce',
-    contains: 'The text contains the whole datacenter and all actions.',
+    contains: `The text contains the whole datacenter and all actions. ${NOTES}`,
   },
   stepsFile: {
     title: 'Save steps to reproduce',
-    contains: 'The file contains the whole datacenter and all actions.',
+    contains: `The file contains the whole datacenter and all actions. ${NOTES}`,
   },
   errorReport: {
     title: 'Copy report',

@@ -25,11 +25,15 @@ type Ordered = { name: CommandName; args: CommandArgs[CommandName]; gesture?: st
 
 /**
  * Asks all queries again after a request. A mutation waits for what this returns, and a dialog for its mutation, so it waits
- * only where a form has to show settings that somebody else changed: forecasts can take seconds.
+ * only for the settings that somebody else changed: forecasts can take seconds.
  */
 export const renewing = (queries: QueryClient) => (_: unknown, problem: ApiProblem | null) => {
-  const renewed = queries.invalidateQueries();
-  return problem?.status === 412 ? renewed : undefined;
+  void queries.invalidateQueries();
+  if (problem?.status !== 412) return undefined;
+  return queries.refetchQueries(
+    { predicate: ({ queryKey }) => queryKey[1] === 'present' },
+    { cancelRefetch: false },
+  );
 };
 
 /** Sends a command with its own idempotency key, so that it is carried out only once, even if it is sent again. */

@@ -59,6 +59,26 @@ describe('the properties of a virtual machine', () => {
     },
   );
 
+  it('given that another administrator changes an edited setting, then the dialog says so, and overwrites it only at the second attempt', async () => {
+    const { engine, vm, show, answered } = await withProperties('VM01');
+    const id = vm('VM01');
+    openTab('Processors and Memory');
+    type('Memory', '4096');
+    accepted(engine, 'configureVm', { vm: id, ramMB: 3_072, name: 'OTHER' });
+    show({ transport: { mode: 'paused', speed: 1, reached: 0 } });
+    await waitFor(() => expect(screen.getByRole('dialog').textContent).toContain('OTHER'));
+    await answered();
+    apply();
+    expect((await screen.findByRole('alert')).textContent).toMatch(
+      /^Another administrator has changed this setting/,
+    );
+    expect(document.activeElement).toBe(screen.getByLabelText('Memory'));
+    expect(engine.world.vms[id].ramMB).toBe(3_072);
+    apply();
+    await closed();
+    expect(engine.world.vms[id]).toMatchObject({ ramMB: 4_096, name: 'OTHER' });
+  });
+
   it('given that it runs, then what needs it stopped says so, and its disks have their own dialogs', async () => {
     const { onCommand, vm } = await withProperties('VM02');
     openTab('Processors and Memory');

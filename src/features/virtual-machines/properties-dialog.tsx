@@ -16,8 +16,10 @@ import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import {
   changesOf,
+  conflictOf,
   problemOf,
   typingMistake,
+  withSeen,
   type Draft,
   type Page,
   type Problem,
@@ -55,6 +57,8 @@ function Properties({ vm, goTo, onCommand, onClose }: PropertiesDoors & { vm: Vm
   const options = useAnswer('vmOptions', { params: { vm: vm.id } });
   const { mutate, isPending } = useCommand();
   const [draft, setDraft] = useState<Draft>({});
+  /** What each field of the draft had when its editing began. The other fields follow the present values. */
+  const [seen, setSeen] = useState<Draft>({});
   const [problem, setProblem] = useState<Problem | null>(null);
   const [tab, setTab] = useState('general');
   const changes = properties.data ? changesOf(properties.data, draft) : {};
@@ -71,8 +75,12 @@ function Properties({ vm, goTo, onCommand, onClose }: PropertiesDoors & { vm: Vm
   const apply = (event: FormEvent) => {
     event.preventDefault();
     const mistake = typingMistake(changes);
+    const conflict = properties.data && conflictOf(changes, seen, properties.data);
     if (mistake) show(mistake);
-    else if (!isChanged) onClose();
+    else if (conflict) {
+      show(conflict);
+      setSeen(withSeen({}, draft, properties.data!));
+    } else if (!isChanged) onClose();
     else if (readOnly !== undefined) show({ field: '', text: readOnly });
     else if (!isPending)
       mutate(
@@ -87,6 +95,7 @@ function Properties({ vm, goTo, onCommand, onClose }: PropertiesDoors & { vm: Vm
       options: options.data,
       change: (part) => {
         setDraft({ ...draft, ...part });
+        setSeen(withSeen(seen, part, properties.data!));
         setProblem(null);
       },
       problemAt: (field) => (problem?.field === field ? problem.text : undefined),

@@ -27,6 +27,21 @@ export const changesOf = (present: VmProperties, draft: Draft): Draft =>
 
 export type Problem = { field: string; text: string };
 
+/** The first of these changes that would overwrite a value which the user has not seen. */
+export const conflictOf = (changes: Draft, seen: Draft, present: VmProperties): Problem | null => {
+  const fields = Object.keys(changes) as (keyof VmProperties)[];
+  const field = fields.find((one) => !same(seen[one], present[one]));
+  const text =
+    'Another administrator has changed this setting since you began to edit it. Your changes were not applied. To overwrite the setting, apply them again.';
+  return field === undefined ? null : { field, text };
+};
+
+/** Notes the present value of each field that is edited for the first time. */
+export const withSeen = (seen: Draft, part: Draft, present: VmProperties): Draft => ({
+  ...Object.fromEntries(Object.entries(present).filter(([field]) => field in part)),
+  ...seen,
+});
+
 const numbersIn = ({ dynamicMemory, ...draft }: Draft): [string, unknown][] => [
   ...Object.entries(draft),
   ...Object.entries(dynamicMemory ?? {}).map(([name, value]): [string, unknown] => [

@@ -10,7 +10,7 @@ type Props = { mine: MyDatacenters; onOpened: () => void };
 
 const STAYS_OPEN = 'Delete removes only this entry. The datacenter stays open with its history.';
 
-const UNOPENED = 'This datacenter did not open as it was stored. It is kept unchanged.';
+const UNOPENED = 'Did not open as stored';
 
 const reason = (error: unknown) => (error instanceof Error ? error.message : String(error));
 

@@ -95,7 +95,7 @@ const openStored = async (
     : { ok: false, error: 'crashed', message: read.problems[0].reason };
   if (opened.ok ? !opened.isPartial : opened.error !== 'crashed') return opened;
   await keep();
-  return opened.ok ? opened : { ...opened, message: `${opened.message} ${unopenedText(name)}` };
+  return opened.ok ? opened : { ...opened, message: `${unopenedText(name)} Reason: ${opened.message}` };
 };
 
 const isUntouched = ({ actions, branches }: Saved): boolean =>

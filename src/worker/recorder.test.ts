@@ -76,6 +76,7 @@ describe('storage that fails', () => {
     const written: string[] = [];
     const write = (what: string) => async () => void written.push(what);
     const journal: Journal = {
+      contents: async () => null,
       claim: async () => true,
       release: async () => {},
       load: () => Promise.reject(new Error('private window')),

@@ -357,43 +357,46 @@ export const createSession = ({
     if (all) await recorder.replace(all);
   };
 
-  /**
-   * Opens a datacenter. `past` is what happened before it was saved: then it opens paused, while a new one starts to
-   * run.
-   */
-  const begin = async ({
+  /** Loads the code that a datacenter needs, and returns the function that builds it. */
+  const prepare = async ({
     scenario: given,
     seed,
     past,
     keptAs,
-    replaces,
     exercise,
-    notice,
-  }: ToOpen): Promise<Opened> => {
+  }: ToOpen): Promise<() => Running> => {
     const scenario = seed === null ? given : { ...given, seed };
-    let isPartial: boolean;
-    try {
-      if (past !== null || exercise || needsWholeEngine(scenario))
-        await Promise.all([
-          parts.ready(scenario, past !== null || Boolean(exercise)),
-          loadDrills({ exercise }),
-        ]);
-      const resume = past && (await import('./resume.ts'));
-      if (replaces !== undefined && replaces !== revision)
-        return linkError('storage-failed', 'The open datacenter was changed after it was kept.');
-      const run = (current?.record.run ?? 0) + 1;
+    const hasActions = past !== null || Boolean(exercise);
+    if (hasActions || needsWholeEngine(scenario))
+      await Promise.all([parts.ready(scenario, hasActions), loadDrills({ exercise })]);
+    const resume = past && (await import('./resume.ts'));
+    return () => {
       const record = {
         version: WORLD_VERSION,
         build,
-        run,
+        run: (current?.record.run ?? 0) + 1,
         scenario,
         exact: true,
         keptAs: keptAs ?? null,
         ...(exercise && { exercise }),
       };
       const built = resume ? resume.reopened(parts, record, past) : anew(parts, record);
-      const found = drills?.staged(parts, built) ?? built;
-      isPartial = found.notice !== null;
+      return drills?.staged(parts, built) ?? built;
+    };
+  };
+
+  /**
+   * Opens a datacenter. `past` is what happened before it was saved: then it opens paused, while a new one starts to
+   * run.
+   */
+  const begin = async (what: ToOpen): Promise<Opened> => {
+    const { past, replaces, exercise, notice } = what;
+    let found: Running;
+    try {
+      const create = await prepare(what);
+      if (replaces !== undefined && replaces !== revision)
+        return linkError('storage-failed', 'The open datacenter was changed after it was kept.');
+      found = create();
       // Not before now, because a reload may open a datacenter that only lacked a part of the app.
       const rescued = current?.engine === null ? await rescue() : [];
       undone.clear();
@@ -406,9 +409,9 @@ export const createSession = ({
     } catch (cause) {
       return linkError('crashed', `This datacenter could not be opened: ${text(cause)}`);
     }
-    const [all, { run }] = [whole(), current!.record];
+    const all = whole();
     if (all) await recorder.replace(past === null ? { ...all, checkpoint: null } : all);
-    return { ok: true, value: { run }, ...(isPartial && { isPartial }) };
+    return { ok: true, value: { run: found.record.run }, ...(found.notice !== null && { isPartial: true }) };
   };
 
   const carryOut = async ({

@@ -2,7 +2,7 @@
 import { commandOperations } from '../src/api/contract/command-operations.ts';
 import { newKey } from '../src/api/new-key.ts';
 import { ACTION_NAMES } from '../src/domain/actions.ts';
-import type { Args, CommandName, Commands } from '../src/protocol/commands.ts';
+import type { Args, CommandName, Results } from '../src/protocol/commands.ts';
 import { keyInGesture } from '../src/protocol/gesture.ts';
 import { allOf, shown } from './entities.ts';
 import { etagOf, matches } from './etag.ts';
@@ -10,7 +10,7 @@ import type { Answer, Call } from './handling.ts';
 import { changed, linkProblem, refused, type Problem } from './problem.ts';
 import { ifUnchanged } from './settings.ts';
 
-type Result = Commands[CommandName]['ok'];
+type Result = Results[CommandName];
 type CommandHandler<N extends CommandName> = (call: Call<N>) => Promise<Answer<Result>>;
 
 /** The worker remembers keys beyond a reload of the page; one that comes with another order then is another key. */
@@ -34,7 +34,7 @@ const order = async <N extends CommandName>(
   return { body: reply.value, location: locationOf(reply.value) };
 };
 
-/** The arguments are the object in the path and the fields of the body; a test has the compiler compare their types. */
+/** The arguments are the object in the path and the fields of the body. */
 const regular =
   (name: CommandName): CommandHandler<CommandName> =>
   (call) =>

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { WORLD_VERSION } from '../src/engine/kernel/world.ts';
 import { publishedDocuments } from './docs/documents.ts';
-import { changes, KEPT, keptShape, namesSince, shapeOf } from './compatibility/stored-shape.ts';
+import { changes, KEPT, keptShape, namesSince, storedShape } from './compatibility/stored-shape.ts';
 
 for (const { path, file, text } of publishedDocuments()) {
   if (process.argv.includes('--check')) {
@@ -19,7 +19,7 @@ for (const { path, file, text } of publishedDocuments()) {
 }
 
 const kept = keptShape();
-const shape = shapeOf();
+const shape = storedShape();
 const written = { version: WORLD_VERSION, names: namesSince(kept.names), shape };
 const changed = changes(kept.shape, shape);
 if (changed.length > 0 && (kept.version === WORLD_VERSION || process.argv.includes('--check'))) {

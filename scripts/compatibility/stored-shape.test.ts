@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { WORLD_VERSION } from '../../src/engine/kernel/world.ts';
-import { changes, keptShape, lostNames, shapeOf } from './stored-shape.ts';
+import { changes, keptShape, lostNames, shapeOf, storedShape } from './stored-shape.ts';
 
 describe('the shape of what is stored', () => {
   it('given the version that it was written down for, when the types are read, then no field has changed (else: raise WORLD_VERSION, then npm run docs:generate)', () => {
     const kept = keptShape();
-    expect(changes(kept.shape, shapeOf())).toEqual([]);
+    expect(changes(kept.shape, storedShape())).toEqual([]);
     expect(kept.version).toBe(WORLD_VERSION);
   });
 

@@ -1,11 +1,15 @@
 /**
  * The shape of all that is stored, read from the types of the source: each field that a stored datacenter can have, with
  * its type as it is written there. Types that others refer to are followed, so a change far away is seen as well.
+ * The arguments of actions come from their tables of fields instead.
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseSync } from 'vite';
+import { ACTION_NAMES, argumentsOf } from '../../src/domain/actions.ts';
+import type { Field, Fields } from '../../src/domain/actions/field.ts';
+import { JOB_KINDS } from '../../src/domain/actions/job-labels.ts';
 import { FACTS } from '../../src/domain/facts.ts';
 import { RENAMED } from '../../src/engine/stored/upgrades.ts';
 import { laterRules } from '../../src/engine/wiring/later.ts';
@@ -31,6 +35,9 @@ const ROOTS: readonly (readonly [file: string, type: string])[] = [
   ['src/worker/journal.ts', 'Stored'],
   ['src/protocol/saved.ts', 'Saved'],
 ];
+
+/** The types there are calculated, so their text says nothing. */
+const CATALOGUE = 'src/domain/actions';
 
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string';
@@ -82,8 +89,8 @@ const variantOf = (code: string, object: Node): string => {
 };
 
 export const shapeOf = (
-  roots: readonly (readonly [file: string, type: string])[] = ROOTS,
-  readFile: ReadFile = fromDisk,
+  roots: readonly (readonly [file: string, type: string])[],
+  readFile: ReadFile,
 ): Shape => {
   const shape: Shape = {};
   const sources = new Map<string, Source>();
@@ -98,6 +105,7 @@ export const shapeOf = (
   const follow = (file: string, name: string): void => {
     const { types, imports } = sourceOf(file);
     const imported = imports.get(name);
+    if (imported?.from.startsWith(CATALOGUE)) return;
     if (imported) return follow(imported.from, imported.name);
     const type = types.get(name);
     const place = `${name} of ${posix.basename(file)}`;
@@ -150,6 +158,32 @@ export const shapeOf = (
   for (const [file, name] of roots) follow(file, name);
   return shape;
 };
+
+const wordsOf = (values: readonly unknown[]): string =>
+  values.map((value) => (typeof value === 'string' ? `'${value}'` : String(value))).join(' | ');
+
+const typeOf = (field: Field): string => {
+  if (field.is === 'id') return `${field.of} id`;
+  if (field.is === 'list') return `list of ${typeOf(field.of)}`;
+  return field.is === 'choice' ? wordsOf(field.among.toSorted()) : field.is;
+};
+
+const linesOf = (path: string, fields: Fields): [string, string][] =>
+  Object.entries(fields).flatMap(([name, field]) => {
+    const own = `${path}.${name}${field.optional ? '?' : ''}`;
+    const inner = field.is === 'list' ? field.of : field;
+    return [
+      [own, typeOf(field) + (field.nullable || field.orNull ? ' | null' : '')] as [string, string],
+      ...(inner.is === 'group' ? linesOf(own, inner.fields) : []),
+    ];
+  });
+
+export const storedShape = (): Shape => ({
+  ...shapeOf(ROOTS, fromDisk),
+  JobKind: wordsOf(JOB_KINDS),
+  ActionName: wordsOf(ACTION_NAMES.toSorted()),
+  ...Object.fromEntries(ACTION_NAMES.flatMap((name) => linesOf(`Actions.${name}`, argumentsOf(name)))),
+});
 
 /** What is stored by name, and has to be found under it in every later version. */
 const names = {

@@ -1,11 +1,11 @@
 /** Forecasts that several views ask for. Each is undefined until it is there, and null if its request failed. */
 import type { MigrationForecast } from '../api/contract/forecast.ts';
 import type { ActionForecast } from '../domain/action-forecast.ts';
+import type { ActionArgs } from '../domain/actions.ts';
 import { moveText, type Move, type Restart } from '../domain/forecast.ts';
 import type { UpdateSettings } from '../domain/hosts/updates.ts';
 import type { ClusterId, HostId } from '../domain/ids.ts';
 import type { MoveChoice } from '../domain/machines/vm-move.ts';
-import type { SiteArgs } from '../domain/sites/actions.ts';
 import { useCurrent, useForecast, type Ask } from './use-current.ts';
 
 export type { Departure } from '../api/contract/answers.ts';
@@ -58,7 +58,7 @@ export const useRestarts = (host: HostId) =>
     restartsIn: (restarts) => restarts,
   });
 
-export const useFailoverForecast = ({ site, to, forced, updateDns }: SiteArgs['failOverSite']) =>
+export const useFailoverForecast = ({ site, to, forced, updateDns }: ActionArgs['failOverSite']) =>
   useForecast('siteFailoverForecast', {
     params: { site },
     query: { to: to ?? undefined, forced: `${forced}`, updateDns: `${updateDns}` },

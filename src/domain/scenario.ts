@@ -2,35 +2,28 @@
  * A scenario as the engine takes it: checked, times in milliseconds, references still by name. The file format, its
  * JSON Schema and the checks stand in `src/scenario`; names are unique inside their kind.
  */
+import type { ActionName, NamedArgs } from './actions.ts';
+import type { Flat } from './actions/values.ts';
 import type { OwnedHardware } from './targets/owned.ts';
 import type { ClusterResiliency, GroupResiliency, Some } from './clusters/resiliency.ts';
 import type { Assumption } from './assumptions.ts';
-import type { NoteOrder } from './connect/actions.ts';
 import type { ControllerKey } from './storage/controllers.ts';
 import type { ClusterOs } from './cluster-os.ts';
 import type { Condition } from './runs/condition.ts';
 import type { NamedVotes } from './clusters/votes.ts';
-import type { Customers, CustomersOrder } from './customers/customers.ts';
+import type { Customers } from './customers/customers.ts';
 import type { MemorySettings } from './machines/memory-settings.ts';
 import type { Evidence } from './evidence.ts';
 import type { AppliedChange } from './weak-points/analysis.ts';
 import type { FaultFieldName, FaultKind } from './faults.ts';
 import type { FailbackWindow } from './clusters/failback.ts';
-import type { GroupSettings } from './clusters/group-settings.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './clusters/guest-clusters.ts';
 import type { ScenarioHostGroup } from './hosts/host-groups.ts';
-import type { InfrastructureOrder } from './hosts/infrastructure.ts';
-import type { SiteOrder } from './sites/actions.ts';
 import type { GivenIntegration } from './machines/integration.ts';
-import type { LifecycleOrder } from './machines/lifecycle.ts';
-import type { BackupOrder } from './backup/actions.ts';
-import type { ReplicationOrder } from './replication/actions.ts';
 import type { ScenarioReplication } from './replication/replication.ts';
-import type { StorageOrder } from './storage/storage-actions.ts';
 import type { Edition } from './limits.ts';
 import type { LoadSettings } from './load/profiles.ts';
 import type { AppKey, GuestKey } from './machines/guests.ts';
-import type { MaintenanceChoice } from './hosts/maintenance.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
 import type {
   FabricKey,
@@ -45,28 +38,20 @@ import type {
 import type { ScenarioLibraryItem } from './records/library.ts';
 import type { ScenarioSite, ScenarioSiteLink } from './records/sites.ts';
 import type { OfflineAction } from './records/virtual-machines.ts';
-import type { MoneyOrder, OwnMoney } from './money/money.ts';
+import type { OwnMoney } from './money/money.ts';
 import type { MpioPolicy } from './storage/mpio.ts';
-import type { PlacementOrder } from './load/placement.ts';
 import type { PowerPlan } from './hosts/power.ts';
-import type { ProOrder } from './load/pro.ts';
 import type { ResourcePolicies } from './clusters/policies.ts';
-import type { ProvisioningOrder } from './machines/provisioning.ts';
 import type { ClusterRoles, Role } from './roles/settings.ts';
-import type { ScenarioService, ServiceOrder } from './services/settings.ts';
+import type { ScenarioService } from './services/settings.ts';
 import type { SimMs } from './units.ts';
-import type { AfterUpdate, UpdateChoice } from './hosts/updates.ts';
-import type { DiskPlan, OwnDiskType } from './machines/virtual-disks.ts';
+import type { DiskPlan } from './machines/virtual-disks.ts';
 import type { AdapterSettings, DvdSettings } from './machines/vm-devices.ts';
-import type { VmwareOrder } from './vmware/actions.ts';
 import type { EsxSettings } from './vmware/esx.ts';
 import type { PoolHardware, VolumeLayout } from './pools/pool.ts';
-import type { PoolAction } from './pools/actions.ts';
 import type { VmVersion } from './machines/vm-versions.ts';
-import type { ReplicaOrder } from './replica/actions.ts';
 import type { ScenarioReplica, ScenarioReplicaServer } from './replica/replica.ts';
-import type { StoredTargets, TargetsOrder } from './stored-targets.ts';
-import type { SetupOrder } from './hosts/bare.ts';
+import type { StoredTargets } from './stored-targets.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -270,117 +255,12 @@ export type ScenarioCluster = Some<ClusterResiliency> &
 /** The fields of a fault as a file has them: things by their names, several in a list, amounts as numbers. */
 export type NamedFaultFields = { [F in FaultFieldName]?: string | number | boolean | readonly string[] };
 
-/** A timed order. Names stand for ids, as an administrator would write them. */
+type FaultAction = 'injectFault' | 'healFault';
+
+/** A timed order. Names stand for ids, as an administrator would write them. A fault is named by its kind and its fields. */
 export type ScenarioOrder =
-  | ReplicaOrder
-  | { at: SimMs; do: 'quickMigrate' | 'liveMigrate'; vm: string; to: string }
-  | {
-      at: SimMs;
-      do:
-        | 'startVm'
-        | 'shutDownVm'
-        | 'turnOffVm'
-        | 'saveVm'
-        | 'pauseVm'
-        | 'resumeVm'
-        | 'resetVm'
-        | 'discardSavedState';
-      vm: string;
-    }
-  | { at: SimMs; do: 'createCheckpoint'; vm: string; checkpoint: string; description: string }
-  | { at: SimMs; do: 'restoreCheckpoint' | 'deleteCheckpoint'; vm: string; checkpoint: string }
-  /** Without a place on the next one of SCSI, without a LUN on its first one. */
-  | {
-      at: SimMs;
-      do: 'addDisk';
-      vm: string;
-      disk: string;
-      type: OwnDiskType;
-      sizeMB: number;
-      place?: string;
-      lun?: string;
-    }
-  | { at: SimMs; do: 'removeDisk'; vm: string; disk: string }
-  | LifecycleOrder
-  | { at: SimMs; do: 'convertDisk'; vm: string; disk: string; type: OwnDiskType }
-  | { at: SimMs; do: 'expandDisk'; vm: string; disk: string; sizeMB: number }
-  | ProvisioningOrder
-  | {
-      at: SimMs;
-      do:
-        | 'pauseNode'
-        | 'startClusterService'
-        | 'evictNode'
-        | 'clearNode'
-        | 'shutDownHost'
-        | 'restartHost'
-        | 'startHost'
-        | 'stopMaintenanceMode'
-        | 'evacuateNode'
-        | 'forceQuorum';
-      host: string;
-    }
-  | { at: SimMs; do: 'changePowerPlan'; host: string; plan: PowerPlan }
-  | PlacementOrder
-  | { at: SimMs; do: 'resumeNode'; host: string; failback?: boolean | undefined }
-  | { at: SimMs; do: 'stopClusterService'; host: string; keepQuorum?: boolean | undefined }
-  | ({ at: SimMs; do: 'configureRoles'; cluster: string } & Some<ClusterRoles>)
-  | { at: SimMs; do: 'startMaintenanceMode'; host: string; machines: MaintenanceChoice }
-  | { at: SimMs; do: 'updateCluster'; cluster: string; updates: UpdateChoice; afterward: AfterUpdate }
-  | ProOrder
-  /** Without `to`: to the best possible node. */
-  | { at: SimMs; do: 'moveGroup'; group: string; to?: string }
-  | { at: SimMs; do: 'offlineGroup' | 'onlineGroup'; group: string }
-  /** With the LUN or the share that is to be its witness, as the model needs it. */
-  | ({ at: SimMs; do: 'configureGroup'; group: string; preferredOwners?: string[] } & Partial<
-      Omit<GroupSettings, 'preferredOwners'>
-    >)
-  | {
-      at: SimMs;
-      do: 'configureResource';
-      resource: string;
-      /** null: every node. */
-      possibleOwners?: string[] | null;
-      policies?: Partial<ResourcePolicies>;
-    }
-  | ({
-      at: SimMs;
-      do: 'changeQuorum';
-      cluster: string;
-      model: QuorumModel;
-      lun?: string;
-      share?: string;
-    } & NamedVotes)
-  | { at: SimMs; do: 'bringWitnessOnline'; cluster: string }
-  | { at: SimMs; do: 'addNode'; cluster: string; host: string }
-  | InfrastructureOrder
-  | SetupOrder
-  | VmwareOrder
-  | SiteOrder
-  /** Without `to`: to its next node. */
-  | { at: SimMs; do: 'failOverApplication'; guestCluster: string; to?: string }
-  | { at: SimMs; do: 'rebalanceLuns'; array: string }
-  | StorageOrder
-  | { at: SimMs; do: PoolAction; host: string }
-  | ReplicationOrder
-  | BackupOrder
-  | NoteOrder
-  /** By the number that the console shows: jobs are counted from 1. */
-  | { at: SimMs; do: 'cancelJob'; job: number }
-  | {
-      at: SimMs;
-      do: 'configureMemory';
-      vm: string;
-      ramMB?: number | undefined;
-      dynamicMemory?: MemorySettings | null | undefined;
-    }
-  | ServiceOrder
-  | CustomersOrder
-  | MoneyOrder
-  | TargetsOrder
-  | { at: SimMs; do: 'changeDriveLetter'; lun: string; letter: string | null }
-  | { at: SimMs; do: 'healEverything' }
-  | ({ at: SimMs; do: 'injectFault' | 'healFault'; fault: FaultKind } & NamedFaultFields);
+  | { [N in ActionName]: Flat<{ at: SimMs; do: N } & NamedArgs[N]> }[Exclude<ActionName, FaultAction>]
+  | ({ at: SimMs; do: FaultAction; fault: FaultKind } & NamedFaultFields);
 
 /** A condition that must hold at `at`, or with `when` at every or at some instant up to `at`. */
 export type ScenarioExpectation = { at: SimMs; when?: 'always' | 'once' } & Condition;

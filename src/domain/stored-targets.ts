@@ -1,7 +1,6 @@
-/** The targets as a datacenter keeps them, and the action that changes them. */
+/** The targets as a datacenter keeps them. */
 import type { HourOrigin } from './money/money.ts';
 import type { TargetName, Targets } from './targets/targets.ts';
-import type { SimMs } from './units.ts';
 
 export type StoredTargets = {
   /** Left out: no design is recommended. */
@@ -18,11 +17,6 @@ export const storedTargets = ({ targets, targetsAssumed, alreadyOwned }: StoredT
   ...(targetsAssumed && { targetsAssumed }),
   ...(alreadyOwned !== undefined && { alreadyOwned }),
 });
-
-/** A target that is left out stays as it is. If there were none, its risk is accepted. */
-export type TargetsChange = Partial<Targets> & { alreadyOwned?: boolean };
-
-export type TargetsOrder = { at: SimMs; do: 'setTargets' } & TargetsChange;
 
 /** All that a recommendation needs besides the played designs. */
 export type PresentTargets = {

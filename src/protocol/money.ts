@@ -1,18 +1,9 @@
-/** The commands and the queries of money and targets. */
+/** The queries of money and targets. */
 import type { VmId } from '../domain/ids.ts';
-import type { EnteredMoney, Money, MoneyChange } from '../domain/money/money.ts';
+import type { EnteredMoney, Money } from '../domain/money/money.ts';
 import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { PresentTargets, TargetsChange } from '../domain/stored-targets.ts';
-
-export type MoneyCommands = {
-  setTargets: { args: TargetsChange; ok: { at: SimMs }; no: 'bad-figure' | 'nothing-to-change' };
-  configureMoney: {
-    args: MoneyChange<VmId>;
-    ok: { at: SimMs };
-    no: 'bad-figure' | 'unknown-vm' | 'nothing-to-change';
-  };
-};
+import type { PresentTargets } from '../domain/stored-targets.ts';
 
 export type MoneyQueries = {
   money: { args: Record<string, never>; answer: Money };

@@ -1,37 +1,11 @@
-/** The commands and queries of load and placement. */
+/** The queries of load and placement. */
 import type { HostReading, HostStatus, VmReading } from '../domain/console-status.ts';
-import type { ClusterId, HostId, JobId } from '../domain/ids.ts';
-import type {
-  HostReserves,
-  PlacementArgs,
-  PlacementSettings,
-  RatingRequest,
-  Ratings,
-} from '../domain/load/placement.ts';
+import type { ClusterId, HostId } from '../domain/ids.ts';
+import type { HostReserves, PlacementSettings, RatingRequest, Ratings } from '../domain/load/placement.ts';
 import type { LoadHistory, LoadSubject, Period } from '../domain/load/history.ts';
 import type { Refusal } from '../domain/refusals.ts';
 import type { MemoryReserve } from '../domain/clusters/reserve.ts';
 import type { Slots } from '../domain/clusters/slots.ts';
-
-type Unchanged = 'amount-out-of-range' | 'nothing-to-change';
-
-export type PlacementCommands = {
-  configurePlacement: {
-    args: PlacementArgs['configurePlacement'];
-    ok: { job: JobId };
-    no: Unchanged | 'no-placement-weight';
-  };
-  configureHostReserves: {
-    args: PlacementArgs['configureHostReserves'];
-    ok: { job: JobId };
-    no: Unchanged | 'unknown-host';
-  };
-  configureClusterReserve: {
-    args: PlacementArgs['configureClusterReserve'];
-    ok: { job: JobId };
-    no: Unchanged | 'unknown-cluster';
-  };
-};
 
 /** An answer of null means that there is no such object. */
 export type PlacementQueries = {

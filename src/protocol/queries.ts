@@ -43,11 +43,11 @@ import type { MoneyQueries } from './money.ts';
 import type { PlacementQueries } from './placement.ts';
 import type { RoleQueries } from './roles.ts';
 import type { ProQueries } from './pro.ts';
-import type { LifecycleQueries } from './lifecycle-commands.ts';
+import type { LifecycleQueries } from './lifecycle.ts';
 import type { Saved } from './saved.ts';
 import type { ServiceQueries } from './services.ts';
 import type { DataProtectionQueries } from './data-protection.ts';
-import type { StorageQueries } from './storage-commands.ts';
+import type { StorageQueries } from './storage.ts';
 import type { ReplicaQueries } from './replicas.ts';
 import type { Chronicle } from '../domain/outages/chronicle.ts';
 

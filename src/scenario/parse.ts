@@ -1,4 +1,5 @@
 /** Reads a datacenter file and returns a scenario that the engine can run, or the problems of the file. */
+import { argumentsWith } from '../domain/actions.ts';
 import { USUAL_CROSS_SITE } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/runs/condition.ts';
 import { DRILL_FORMATS } from '../domain/learn/drill.ts';
@@ -6,6 +7,7 @@ import { PROGRESS_FORMAT } from '../domain/learn/progress.ts';
 import { RESULT_FORMAT } from '../domain/learn/result.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { shown } from '../domain/text/shown.ts';
+import { withoutUnit } from './schema/action-fields.ts';
 import { asMeant } from './schema/as-meant.ts';
 import { withHa } from './checks/check-esx.ts';
 import { usualModel } from './checks/check-guest-clusters.ts';
@@ -77,19 +79,13 @@ export const toOrder = (order: DatacenterFile['orders'][number]): ScenarioOrder 
     const { policies, ...rest } = order;
     return (policies === undefined ? rest : { ...rest, policies: toPolicies(policies) }) as ScenarioOrder;
   }
-  if (order.do === 'configureHeartbeat') {
-    const { delay, crossSubnetDelay, crossSiteDelay, ...rest } = order;
-    return {
-      ...rest,
-      ...(delay !== undefined && { delayMs: delay }),
-      ...(crossSubnetDelay !== undefined && { crossSubnetDelayMs: crossSubnetDelay }),
-      ...(crossSiteDelay !== undefined && { crossSiteDelayMs: crossSiteDelay }),
-    };
+  const read: Record<string, unknown> = { ...order };
+  for (const key of argumentsWith(order.do, ({ is }) => is === 'time')) {
+    const ms = read[withoutUnit(key)];
+    delete read[withoutUnit(key)];
+    if (ms !== undefined) read[key] = ms;
   }
-  if (order.do !== 'configureGroup') return order as ScenarioOrder;
-  const { failoverPeriod, ...rest } = order;
-  const told = failoverPeriod === undefined ? rest : { ...rest, failoverPeriodMs: failoverPeriod };
-  return told as ScenarioOrder;
+  return read as ScenarioOrder;
 };
 
 const toCluster = (

@@ -1,4 +1,5 @@
 /** Turns a scenario back into a datacenter file, for Save and for the form that changes a datacenter. */
+import { argumentsWith } from '../domain/actions.ts';
 import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { Scenario, ScenarioExpectation, ScenarioOrder } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -41,7 +42,7 @@ export const orderIn = (order: ScenarioOrder): Plain => {
     return { ...timed(rest), ...(policies && { policies: policiesIn(policies) }) };
   }
   if (order.do === 'addService' || order.do === 'changeService') return withNeeds(timed(order));
-  const hasTimes = order.do === 'configureGroup' || order.do === 'configureHeartbeat';
+  const hasTimes = argumentsWith(order.do, ({ is }) => is === 'time').length > 0;
   return hasTimes ? withTimes(timed(order)) : timed(order);
 };
 

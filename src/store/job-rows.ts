@@ -1,5 +1,5 @@
 /** The Jobs grid's rows, newest first. */
-import { jobLabel } from '../domain/actions.ts';
+import { jobLabel } from '../domain/actions/job-labels.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { Forecast } from '../domain/forecast.ts';
 import type { GroupId, HostId, JobId, MigrationId, VmId } from '../domain/ids.ts';

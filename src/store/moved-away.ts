@@ -1,6 +1,6 @@
 /** Virtual machines that left a host because it failed or was to be worked on, and have not come back. */
+import type { JobKind } from '../domain/actions/job-labels.ts';
 import type { FactId, HostId, VmId } from '../domain/ids.ts';
-import type { JobKind } from '../domain/records/management.ts';
 import type { Migration } from '../domain/records/virtual-machines.ts';
 import type { SimMs } from '../domain/units.ts';
 import { isActive } from '../domain/machines/vm-status.ts';

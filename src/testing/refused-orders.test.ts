@@ -1,10 +1,10 @@
 /** Orders of a datacenter file that the datacenter says no to: with the field, the reason and the next step, and for nothing. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { ACTION_NAMES } from '../domain/actions.ts';
 import { REFUSALS } from '../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { parseDuration } from '../scenario/schema/duration.ts';
-import { ORDERS } from '../scenario/schema/order-schema.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { changed } from '../scenario/testing/small-file.ts';
 import { runCase } from '../runs/conditions/run-case.ts';
@@ -102,6 +102,6 @@ describe('an order that is refused', () => {
 
   it('given the orders that a file can give, then each is refused in a line of the tables', () => {
     const given = new Set(REFUSED.map(({ order }) => order.do));
-    expect(ORDERS.filter((name) => !given.has(name))).toEqual([]);
+    expect(ACTION_NAMES.filter((name) => !given.has(name))).toEqual([]);
   });
 });

@@ -13,7 +13,7 @@ import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { restartSchema, spanSchema, precision, warnings } from './forecast.ts';
 import { arrayId, clusterId, groupId, hostId, lunId, simMs, siteId, vmId } from './ids.ts';
-import { witnessShare } from './names.ts';
+import { witnessShare } from './texts.ts';
 import { z } from './schema.ts';
 
 /** A query has no null and no empty list. */

@@ -1,10 +1,13 @@
 /** What the Create Cluster wizard asks before it creates anything. */
+import { ACTIONS } from '../../domain/actions.ts';
 import { validationSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
+import { shapeOf } from './fields.ts';
 import { lunId } from './ids.ts';
-import { nodes } from './infrastructure.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
+
+const { nodes } = shapeOf(ACTIONS.createCluster.fields);
 
 export const clusterProposal = operation({
   method: 'GET',

@@ -1,21 +1,8 @@
-/** The requests of Connect: what a guest shows, and typing and saving there. */
+/** What a guest shows in Connect. */
 import { GUEST_SCREENS, type GuestReading } from '../../domain/connect/guest.ts';
-import { LONGEST_NOTE } from '../../domain/connect/note.ts';
 import { simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
-
-export const NOTE_DETAILS = {
-  writeNote: {
-    summary: 'Write note: replaces the text that a running guest has in memory',
-    body: z.strictObject({
-      note: z
-        .string()
-        .meta({ title: 'Note', description: `Plain text of at most ${LONGEST_NOTE} characters` }),
-    }),
-  },
-  saveNote: { summary: 'Save note: writes the text from the memory of a running guest to its system disk' },
-} as const;
 
 const reading = z
   .object({

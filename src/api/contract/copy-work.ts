@@ -1,7 +1,8 @@
 /** The fields of the work that copies the files of a virtual machine to a host or to the library. */
+import { PATH_CHOICE } from '../../domain/actions/storage.ts';
+import { shapeOf } from './fields.ts';
 import { libraryItemId, simMs, vmId } from './ids.ts';
 import { z } from './schema.ts';
-import { pathChoice } from './storage-actions.ts';
 
 const waitsSince = simMs.nullable().meta({ description: 'Since when the other end cannot be reached' });
 
@@ -11,7 +12,7 @@ export const deploymentFields = {
   setupMs: z.number(),
   isLunNew: z.boolean(),
   path: z
-    .object(pathChoice)
+    .object(shapeOf(PATH_CHOICE))
     .optional()
     .meta({ description: 'The path that its LUN gets when it is complete' }),
   highlyAvailable: z.boolean(),

@@ -3,29 +3,9 @@ import { MOST_CUSTOMERS } from '../../domain/customers/customers.ts';
 import { RESOURCE_KINDS, type GrowthOutlook, type Strain } from '../../domain/customers/outlook.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { shows, whole, z } from './schema.ts';
+import { shows, z } from './schema.ts';
 
 const tag = 'Services';
-
-const change = z.strictObject({
-  count: whole(0, MOST_CUSTOMERS).meta({ title: 'Customers' }),
-  plannedFor: whole(1, MOST_CUSTOMERS)
-    .meta({
-      title: 'Planned for',
-      description: 'The number of customers with which the virtual machines have their stated load',
-    })
-    .optional(),
-});
-
-export const customerArgs = { changeCustomers: z.object(change.shape) };
-
-export const CUSTOMER_DETAILS = {
-  changeCustomers: {
-    tag,
-    summary: 'Change the number of customers: the load on processors, arrays and ports grows with it',
-    body: change,
-  },
-} as const;
 
 const strain = shows<Strain>()({
   kind: z.enum(RESOURCE_KINDS),

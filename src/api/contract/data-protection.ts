@@ -1,82 +1,14 @@
-/** The requests and questions of replication, backup and restore. */
+/** The questions of replication, backup and restore. */
+import { REPLICATION_SETTINGS } from '../../domain/actions/storage.ts';
 import { BACKUP_STAGES } from '../../domain/backup/backup.ts';
-import { LINK_MBITS } from '../../domain/replication/actions.ts';
-import {
-  COPY_STATES,
-  INTERVAL_MINUTES,
-  REPLICATION_KINDS,
-  type ReplicationReport,
-} from '../../domain/replication/replication.ts';
-import { KIND_LABELS } from '../../domain/replication/text.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { COPY_STATES, type ReplicationReport } from '../../domain/replication/replication.ts';
+import { shapeOf } from './fields.ts';
 import { arrayId, flowId, hostId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
-import { whole, z } from './schema.ts';
-
-const settings = z.strictObject({
-  kind: z.enum(REPLICATION_KINDS).meta({
-    title: 'Kind',
-    description: 'Synchronous loses no work, but every write waits for the other site',
-    'x-words': KIND_LABELS,
-  }),
-  intervalMinutes: whole(INTERVAL_MINUTES.least, INTERVAL_MINUTES.most).meta({
-    title: 'Minutes between snapshots',
-    description: 'Applies only to scheduled snapshots',
-  }),
-  linkMbits: whole(LINK_MBITS.least, LINK_MBITS.most).meta({
-    title: 'Link speed in Mbit/s',
-    description: 'The link between the two sites carries data with four fifths of this',
-  }),
-});
+import { z } from './schema.ts';
 
 /** A datacenter file can give a link a speed such as 1.5 Mbit/s. */
-const present = z.object({ ...settings.shape, linkMbits: z.number() });
-
-const restore = z.strictObject({
-  lun: lunId
-    .nullable()
-    .default(null)
-    .meta({ description: 'LUN that receives the files; null: its own, or the best one if that is lost' }),
-  newLunMB: whole(LUN_SIZES.least, LUN_SIZES.most).nullable().default(null).meta({
-    title: 'Size of a new LUN',
-    description: 'Creates a LUN for the files; null: only if one is needed',
-  }),
-});
-
-export const DATA_PROTECTION_DETAILS = {
-  configureReplication: {
-    summary: 'Change replication: sets how the copy in the other site is kept, and the speed of the link',
-    body: settings.partial(),
-    ifMatch: 'the replication settings',
-    present: 'replicationSettings',
-  },
-  resyncReplication: {
-    summary: 'Resynchronize replication: after a failover, the array that was the source becomes the copy',
-  },
-  backUpVm: {
-    summary: 'Back up virtual machine: its host takes a snapshot and copies its files to the backup server',
-  },
-  restoreVm: {
-    summary:
-      'Restore from backup: the backup replaces the files of a stopped virtual machine, which then starts',
-    body: restore,
-  },
-} as const;
-
-/** As the journal stores them. */
-export const dataProtectionArgs = {
-  configureReplication: z.object({
-    array: arrayId,
-    kind: z.enum(REPLICATION_KINDS).optional(),
-    intervalMinutes: z.int().optional(),
-    linkMbits: z.int().optional(),
-  }),
-  restoreVm: z.object({ vm: vmId, lun: lunId.nullable(), newLunMB: z.int().nullable() }),
-};
-
-export type DataProtectionArgs = {
-  [N in keyof typeof dataProtectionArgs]: z.infer<(typeof dataProtectionArgs)[N]>;
-};
+export const presentReplication = z.object({ ...shapeOf(REPLICATION_SETTINGS), linkMbits: z.number() });
 
 const amount = (description: string) => z.number().meta({ description });
 
@@ -86,7 +18,7 @@ const report = z
     source: arrayId.meta({ description: 'Array with the writable LUNs' }),
     target: arrayId.meta({ description: 'Array with the copy' }),
     luns: z.array(lunId),
-    ...present.shape,
+    ...presentReplication.shape,
     km: z.number(),
     state: z.enum(COPY_STATES),
     backlogMB: amount('What the copy lacks, in MB'),
@@ -112,13 +44,6 @@ const report = z
   .meta({ id: 'ReplicationReport' }) satisfies z.ZodType<ReplicationReport>;
 
 const onArray = { method: 'GET', tag: 'Storage', params: z.strictObject({ array: arrayId }) } as const;
-
-export const replicationSettings = operation({
-  ...onArray,
-  path: '/arrays/{array}/replication-settings',
-  summary: 'Settings of the replication that an array takes part in',
-  answer: { status: 200, schema: present },
-});
 
 export const dataProtectionOperations = {
   replication: operation({

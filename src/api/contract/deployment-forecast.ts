@@ -1,15 +1,18 @@
 /** The forecast of an action that creates a virtual machine: the action as query parameters, and the answer. */
+import { ACTIONS, argumentsOf } from '../../domain/actions.ts';
+import type { Field } from '../../domain/actions/field.ts';
 import type { DeploymentForecast, PlannedDeployment } from '../../domain/machines/deployment.ts';
 import { refusalSchema } from './answers.ts';
+import { shapeOf, valueOf } from './fields.ts';
 import { arrayId, hostId, libraryItemId, lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
-import { DEPLOYMENT_BODIES, provisioningArgs } from './provisioning.ts';
 import { z } from './schema.ts';
 import { warnings } from './forecast.ts';
 
-const { shape } = DEPLOYMENT_BODIES.createVm;
-const given = <T extends z.ZodType>(field: z.ZodDefault<z.ZodNullable<T>>) =>
-  field.unwrap().unwrap().optional();
+const { fields } = ACTIONS.createVm;
+const shape = shapeOf(fields);
+/** A query leaves out what a body sets to null. */
+const given = (field: Field) => valueOf(field).optional();
 const number = z.coerce.number<number | string>({ error: 'a number' }).optional();
 const flag = z.enum(['true', 'false']).optional();
 
@@ -19,20 +22,20 @@ const parameters = z.strictObject({
     .meta({ description: 'The operation that would be called. The other parameters are its fields' }),
   vm: vmId.optional().meta({ description: 'Required for cloneVm' }),
   libraryItem: libraryItemId.optional().meta({ description: 'Required for deployVm' }),
-  name: shape.name.optional(),
-  source: given(shape.source),
-  hardwareProfile: given(shape.hardwareProfile),
-  guestProfile: given(shape.guestProfile),
-  guest: given(shape.guest),
-  app: given(shape.app),
+  name: given(fields.name),
+  source: given(fields.source),
+  hardwareProfile: given(fields.hardwareProfile),
+  guestProfile: given(fields.guestProfile),
+  guest: given(fields.guest),
+  app: given(fields.app),
   ramMB: number,
   vcpus: number,
   diskMB: number,
-  diskType: given(shape.diskType),
+  diskType: given(fields.diskType),
   generation: z.coerce.number().optional(),
-  host: given(shape.host),
-  lun: given(shape.lun),
-  newLun: given(shape.newLun),
+  host: given(fields.host),
+  lun: given(fields.lun),
+  newLun: given(fields.newLun),
   newLunKind: shape.newLunKind,
   driveLetter: flag,
   mountedUnder: shape.mountedUnder,
@@ -43,7 +46,7 @@ const parameters = z.strictObject({
 type Parameters = z.infer<typeof parameters>;
 
 const argsIn = ({ action, highlyAvailable, start, driveLetter, ...others }: Parameters) =>
-  provisioningArgs[action].strict().safeParse({
+  z.strictObject(shapeOf(argumentsOf(action))).safeParse({
     ...others,
     ...(highlyAvailable && { highlyAvailable: highlyAvailable === 'true' }),
     ...(start && { start: start === 'true' }),

@@ -1,9 +1,12 @@
 /** Clusters, nodes, groups and resources in answers of the API. */
+import { MODEL_DESCRIPTION } from '../../domain/actions/clusters.ts';
+import { ROLE_SETTINGS } from '../../domain/actions/roles.ts';
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import type { Cluster, Node, NodePhase } from '../../domain/records/failover-cluster.ts';
 import type { Group, GroupWork, Resource } from '../../domain/records/groups.ts';
 import type { ResourcePolicies } from '../../domain/clusters/policies.ts';
 import { MODEL_NAMES, QUORUM_MODELS } from '../../domain/clusters/quorum.ts';
+import { shapeOf } from './fields.ts';
 import {
   clusterId,
   componentId,
@@ -19,12 +22,11 @@ import {
   vmId,
 } from './ids.ts';
 import { ofCluster, ofGroup, ofNode } from './resiliency.ts';
-import { roleShape } from './roles.ts';
 import { shows, z } from './schema.ts';
 import { replicaServer } from './replicas.ts';
 
 export const quorumModel = z.enum(QUORUM_MODELS).meta({
-  description: 'Determines which nodes and witnesses have a vote',
+  description: MODEL_DESCRIPTION,
   'x-words': MODEL_NAMES,
 });
 
@@ -199,7 +201,7 @@ export const groupSchema = shows<Group>()({
   preferredOwners: z.array(nodeId),
   antiAffinity: z.array(z.string()),
   role: z
-    .object(roleShape)
+    .object(shapeOf(ROLE_SETTINGS))
     .optional()
     .meta({ description: 'The settings of 2012 R2 and later that were set; the others have their defaults' }),
   failoverThreshold: z.int().nullable(),

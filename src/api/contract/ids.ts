@@ -1,5 +1,5 @@
 /** Ids in paths and bodies: the kind of object, a colon and a number. */
-import type { ObjectKind } from '../../domain/actions.ts';
+import type { ObjectKind } from '../../domain/actions/field.ts';
 import type {
   AnyId,
   ArrayId,

@@ -1,18 +1,14 @@
 /** Library items, as the API shows them. */
-import { APPS, GUESTS } from '../../domain/machines/guests.ts';
+import { labeled } from '../../domain/actions/field.ts';
+import { APP_WORDS, GUEST_WORDS } from '../../domain/actions/provisioning.ts';
 import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
 import type { LibraryItem, LibraryKind } from '../../domain/records/library.ts';
+import { shapeOf } from './fields.ts';
 import { libraryItemId } from './ids.ts';
 import { shows, z } from './schema.ts';
 import { ownDiskType } from './virtual-machine.ts';
 
-const labelled = <K extends string>(table: Record<K, { label: string }>) => {
-  const keys = Object.keys(table) as K[];
-  return z.enum(keys).meta({ 'x-words': Object.fromEntries(keys.map((key) => [key, table[key].label])) });
-};
-
-export const guestKey = labelled(GUESTS);
-export const appKey = labelled(APPS);
+const system = shapeOf({ guest: labeled(GUEST_WORDS), app: labeled(APP_WORDS) });
 
 export const libraryItemSchema = shows<LibraryItem>()({
   id: libraryItemId,
@@ -24,7 +20,7 @@ export const libraryItemSchema = shows<LibraryItem>()({
     .nullable()
     .meta({ description: 'Of templates, hardware profiles and stored virtual machines' }),
   system: z
-    .object({ guest: guestKey, app: appKey })
+    .object(system)
     .nullable()
     .meta({ description: 'Operating system and application; null: a hardware profile or an ISO image' }),
   disks: z

@@ -1,5 +1,5 @@
 /** Jobs, faults, facts and the datacenter itself in answers of the API. */
-import { ACTION_NAMES, hasJob } from '../../domain/actions.ts';
+import { JOB_KINDS } from '../../domain/actions/job-labels.ts';
 import type { Fact, FactName, Level, WindowsEvent } from '../../domain/facts.ts';
 import { FACTS } from '../../domain/facts.ts';
 import type { Fault } from '../../domain/faults.ts';
@@ -41,7 +41,7 @@ import { shows, whole, z } from './schema.ts';
 
 export const jobSchema = shows<Job>()({
   id: jobId,
-  kind: z.enum(ACTION_NAMES.filter(hasJob)),
+  kind: z.enum(JOB_KINDS),
   vm: vmId.nullable(),
   group: groupId.nullable(),
   guestCluster: guestClusterId.nullable(),

@@ -1,89 +1,22 @@
 /** Money in the API: the figures, the cost of outages, and the comparison of designs. */
+import { alreadyOwned, MONEY_FIGURES, TARGETS } from '../../domain/actions/business.ts';
 import { DESIGN_KEYS } from '../../domain/money/designs.ts';
-import {
-  CURRENCY_PATTERN,
-  CURRENCY_WORDS,
-  FIGURE_NAMES,
-  FIGURES,
-  VM_AMOUNT,
-  type Figure,
-} from '../../domain/money/figures.ts';
-import { HOUR_ORIGINS, type FigureName } from '../../domain/money/money.ts';
+import { HOUR_ORIGINS } from '../../domain/money/money.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
 import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
 import { RATE_NAMES } from '../../domain/money/rates.ts';
-import { rangeWords } from '../../domain/text/ranges.ts';
 import { DAY } from '../../domain/units.ts';
+import { shapeOf } from './fields.ts';
 import { vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { shows, whole, z } from './schema.ts';
-import { forEachTarget, TARGET_LABELS, type PresentTargets } from '../../domain/stored-targets.ts';
-import { MOST_TARGET_MINUTES } from '../../domain/targets/targets.ts';
+import { shows, z } from './schema.ts';
+import type { PresentTargets } from '../../domain/stored-targets.ts';
 
 export const COST_TAG = 'Cost';
 const tag = COST_TAG;
 
-const figure = ({ label, unit, least, most }: Pick<Figure, 'label' | 'unit' | 'least' | 'most'>) => {
-  const error = rangeWords({ least, most, whole: false });
-  const schema =
-    unit === 'count' ? whole(least, most) : z.number({ error }).min(least, { error }).max(most, { error });
-  return schema.meta({ title: unit === 'percent' ? `${label} (%)` : label });
-};
-
-const money = z.strictObject({
-  ...(Object.fromEntries(FIGURE_NAMES.map((name) => [name, figure(FIGURES[name])])) as Record<
-    FigureName,
-    z.ZodNumber
-  >),
-  currency: z.string().regex(CURRENCY_PATTERN, { error: CURRENCY_WORDS }).meta({ title: 'Currency' }),
-});
-
-const change = money
-  .extend({
-    restoreDefaults: z.boolean().meta({ description: 'First return all figures to their defaults' }),
-    vm: vmId.meta({ title: 'Virtual machine' }),
-    perHour: figure(VM_AMOUNT),
-  })
-  .partial();
-
-const targets = forEachTarget((name) =>
-  figure({ label: `${TARGET_LABELS[name]} (min)`, unit: 'number', least: 0, most: MOST_TARGET_MINUTES })
-    .nullable()
-    .meta({ description: 'In minutes; null: accept the risk' }),
-);
-
-const alreadyOwned = z.boolean().meta({ description: 'Only future spending counts' });
-const targetsChange = z.strictObject({ ...targets, alreadyOwned }).partial();
-
-export const moneyArgs = {
-  configureMoney: z.object(change.shape),
-  setTargets: z.object(targetsChange.shape),
-};
-
-export const MONEY_DETAILS = {
-  configureMoney: {
-    tag,
-    summary: 'Cost figures: employees, sales, prices and the currency, from which all amounts are calculated',
-    body: change,
-    ifMatch: 'the cost figures',
-    present: 'money',
-  },
-  setTargets: {
-    tag,
-    summary:
-      'Targets: the downtime and lost work that a recommended design may have. A risk that never got a target is accepted',
-    body: targetsChange,
-  },
-} as const;
-
-export const moneySettings = operation({
-  method: 'GET',
-  path: '/cost/figures',
-  tag,
-  summary: 'Figures from which all amounts are calculated, including the defaults',
-  answer: { status: 200, schema: z.object(money.shape) },
-});
+const figures = z.strictObject(shapeOf(MONEY_FIGURES));
 
 const amount = z.number();
 const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
@@ -250,7 +183,7 @@ export const moneyOperations = {
     path: '/cost/entered-figures',
     tag,
     summary: 'The cost figures that were entered, and the fixed amounts of virtual machines',
-    answer: { status: 200, schema: z.object({ figures: money.partial(), amounts, basis }) },
+    answer: { status: 200, schema: z.object({ figures: figures.partial(), amounts, basis }) },
   }),
   targets: operation({
     method: 'GET',
@@ -260,9 +193,9 @@ export const moneyOperations = {
     answer: {
       status: 200,
       schema: shows<PresentTargets>()({
-        targets: about(z.object(targets).nullable(), 'null until targets are set'),
+        targets: about(z.object(shapeOf(TARGETS)).nullable(), 'null until targets are set'),
         targetsAssumed: about(z.boolean(), 'The targets are an assumption of the datacenter file'),
-        alreadyOwned,
+        ...shapeOf({ alreadyOwned }),
         workingHour: plan.shape.workingHour,
         hourFrom: plan.shape.hourFrom,
       }),

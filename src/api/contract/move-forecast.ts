@@ -1,6 +1,6 @@
 /** The operation that says what the move of a virtual machine with its files would do. */
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { TRANSFERS, type MoveForecast } from '../../domain/machines/vm-move.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { refusalSchema } from './answers.ts';
 import { spanSchema, warnings } from './forecast.ts';
 import { hostId, lunId, vmId } from './ids.ts';

@@ -1,102 +1,20 @@
-/** Placement in the API: ratings of hosts, and the settings that they follow. */
-import {
-  CLUSTER_RESERVE_AMOUNTS,
-  GOAL_NAMES,
-  GOALS,
-  RESERVE_AMOUNTS,
-  WEIGHT_AMOUNTS,
-  ZERO_STAR_KINDS,
-  type Amounts,
-  type Ratings,
-} from '../../domain/load/placement.ts';
+/** Placement in the API: ratings of hosts, and the reserves of clusters. */
+import { PLACEMENT_SETTINGS } from '../../domain/actions/placement.ts';
+import { GOALS, ZERO_STAR_KINDS, type Ratings } from '../../domain/load/placement.ts';
 import { OVERCOMMIT_CHECKS } from '../../domain/clusters/overcommit.ts';
 import type { MemoryReserve } from '../../domain/clusters/reserve.ts';
 import type { Slots } from '../../domain/clusters/slots.ts';
 import { LARGEST } from '../../domain/versions.ts';
+import { shapeOf } from './fields.ts';
 import { PROCESSOR_DOUBT } from './hardware.ts';
 import { clusterId, hostId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { whole, z } from './schema.ts';
+import { z } from './schema.ts';
 
 const tag = 'Hosts';
 
-const fieldsOf = <K extends string>(amounts: Amounts<K>) =>
-  Object.fromEntries(
-    Object.entries<Amounts<K>[K]>(amounts).map(([name, [title, least, most]]) => [
-      name,
-      whole(least, most).meta({ title }),
-    ]),
-  ) as Record<K, z.ZodInt>;
-
-const settings = z.strictObject({
-  goal: z.enum(GOALS).meta({
-    title: 'Placement goal',
-    description:
-      'Load balancing prefers the host with the least load; resource maximization fills one host before the next',
-    'x-words': GOAL_NAMES,
-  }),
-  ...fieldsOf(WEIGHT_AMOUNTS),
-});
-const reserves = z.strictObject(fieldsOf(RESERVE_AMOUNTS));
-const clusterReserve = z.strictObject(fieldsOf(CLUSTER_RESERVE_AMOUNTS));
-
-export const placementArgs = {
-  configurePlacement: z.object(settings.partial().shape),
-  configureHostReserves: z.object({ host: hostId, ...reserves.partial().shape }),
-  configureClusterReserve: z.object({ cluster: clusterId, ...clusterReserve.shape }),
-};
-
-export const PLACEMENT_DETAILS = {
-  configurePlacement: {
-    tag,
-    summary: 'Placement settings: the goal of host ratings, and the importance of each resource from 0 to 10',
-    body: settings.partial(),
-    ifMatch: 'the placement settings',
-    present: 'placementSettings',
-  },
-  configureHostReserves: {
-    summary: 'Host reserves: what placement leaves free on the host. A failover ignores these reserves',
-    body: reserves.partial(),
-    ifMatch: 'the host reserves',
-    present: 'hostReserves',
-  },
-  configureClusterReserve: {
-    summary:
-      'Cluster reserve: the number of node failures after which all virtual machines must still find memory',
-    body: clusterReserve,
-    ifMatch: 'the cluster reserve',
-    present: 'clusterReserve',
-  },
-} as const;
-
 const onCluster = z.strictObject({ cluster: clusterId });
-
-export const placementSettingOperations = {
-  placementSettings: operation({
-    method: 'GET',
-    path: '/placement/settings',
-    tag,
-    summary: 'Goal and weights of host ratings',
-    answer: { status: 200, schema: z.object(settings.shape) },
-  }),
-  hostReserves: operation({
-    method: 'GET',
-    path: '/hosts/{host}/reserves',
-    tag,
-    summary: 'Reserves of a host',
-    params: z.strictObject({ host: hostId }),
-    answer: { status: 200, schema: z.object(reserves.shape) },
-  }),
-  clusterReserve: operation({
-    method: 'GET',
-    path: '/clusters/{cluster}/reserve',
-    tag: 'Clusters',
-    summary: 'Number of nodes that a cluster keeps in reserve',
-    params: onCluster,
-    answer: { status: 200, schema: z.object(clusterReserve.shape) },
-  }),
-};
 
 const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
 const moves = z.array(z.object({ vm: vmId, to: hostId }));
@@ -104,7 +22,7 @@ const share = z.number();
 
 const ratingsSchema = z
   .object({
-    settings: z.object(settings.shape),
+    settings: z.object(shapeOf(PLACEMENT_SETTINGS)),
     items: about(
       z.array(
         z.object({

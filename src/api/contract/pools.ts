@@ -1,9 +1,9 @@
-/** Storage Spaces Direct: a pool in the record of its array, a volume in that of its LUN, and the actions on drives. */
+/** Storage Spaces Direct: a pool in the record of its array, and a volume in that of its LUN. */
 import { RESILIENCIES } from '../../domain/pools/layouts.ts';
 import { clusterId, factId, hostId, lunId, simMs } from './ids.ts';
 import { z } from './schema.ts';
 
-export const resiliency = z.enum(RESILIENCIES);
+const resiliency = z.enum(RESILIENCIES);
 
 const server = z.object({
   host: hostId,
@@ -72,14 +72,3 @@ export const poolVolumeSchema = z
   })
   .optional()
   .meta({ description: 'Only for a volume of a pool' });
-
-export const POOL_DETAILS = {
-  addDrive: { summary: 'Add drive: the server gets one more capacity drive, which joins its storage pool' },
-  startStorageMaintenance: {
-    summary: 'Start storage maintenance mode: the pool stops using the drives of the server',
-  },
-  stopStorageMaintenance: {
-    summary:
-      'Stop storage maintenance mode: the drives of the server catch up with the writes that they missed',
-  },
-} as const;

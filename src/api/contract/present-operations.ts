@@ -1,79 +1,83 @@
 /** The current settings, at the address where they are changed. A request that changes them sends back their `ETag`. */
-import { replicationSettings } from './data-protection.ts';
-import { clusterId, groupId, hostId, lunId, resourceId, vmId } from './ids.ts';
-import { infrastructureSettings } from './infrastructure.ts';
-import { vmProperties } from './lifecycle.ts';
-import { moneySettings } from './money.ts';
+import { ACTIONS, type ActionName } from '../../domain/actions.ts';
+import { MONEY_FIGURES } from '../../domain/actions/business.ts';
+import { GROUP_SETTINGS, RESOURCE_SETTINGS } from '../../domain/actions/clusters.ts';
+import type { Fields } from '../../domain/actions/field.ts';
+import { HEARTBEAT } from '../../domain/actions/infrastructure.ts';
+import { MEMORY_SETTINGS, VM_PROPERTIES } from '../../domain/actions/lifecycle.ts';
+import { HOST_RESERVES, PLACEMENT_SETTINGS } from '../../domain/actions/placement.ts';
+import { REPLICA_SETTINGS } from '../../domain/actions/replicas.ts';
+import { commandOperations } from './command-operations.ts';
+import { presentReplication } from './data-protection.ts';
+import { shapeOf } from './fields.ts';
 import { operation, type Operation, type PresentName } from './operation.ts';
-import { placementSettingOperations } from './placement.ts';
-import { roleSettings } from './roles.ts';
-import { proSettings } from './pro.ts';
-import {
-  letterBody,
-  planBody,
-  presentGroup,
-  presentMemory,
-  presentResource,
-  quorumBody,
-} from './settings.ts';
 import { z } from './schema.ts';
-import { replicaSettings } from './replicas.ts';
+
+const reading = <N extends ActionName, S extends z.ZodType>(action: N, summary: string, schema: S) => {
+  const { path, tag } = commandOperations[action];
+  const params: (typeof commandOperations)[N]['params'] = commandOperations[action].params;
+  return operation({ method: 'GET', path, tag, summary, params, answer: { status: 200, schema } });
+};
+
+const settings = <G extends Fields>(fields: G) => z.object(shapeOf(fields));
 
 export const presentOperations = {
-  groupSettings: operation({
-    method: 'GET',
-    path: '/groups/{group}/configure',
-    tag: 'Clusters',
-    summary: 'Settings of a service or application',
-    params: z.strictObject({ group: groupId }),
-    answer: { status: 200, schema: presentGroup },
-  }),
-  resourceSettings: operation({
-    method: 'GET',
-    path: '/resources/{resource}/configure',
-    tag: 'Clusters',
-    summary: 'Policies and possible owners of a resource',
-    params: z.strictObject({ resource: resourceId }),
-    answer: { status: 200, schema: presentResource },
-  }),
-  memorySettings: operation({
-    method: 'GET',
-    path: '/virtual-machines/{vm}/memory-settings',
-    tag: 'Virtual machines',
-    summary: 'Memory settings of a virtual machine',
-    params: z.strictObject({ vm: vmId }),
-    answer: { status: 200, schema: presentMemory },
-  }),
-  ...placementSettingOperations,
-  roleSettings,
-  proSettings,
-  replicationSettings,
-  replicaSettings,
-  vmProperties,
-  quorum: operation({
-    method: 'GET',
-    path: '/clusters/{cluster}/quorum',
-    tag: 'Clusters',
-    summary: 'Quorum configuration of a cluster',
-    params: z.strictObject({ cluster: clusterId }),
-    answer: { status: 200, schema: quorumBody },
-  }),
-  ...infrastructureSettings,
-  money: moneySettings,
-  powerPlan: operation({
-    method: 'GET',
-    path: '/hosts/{host}/power-plan',
-    tag: 'Hosts',
-    summary: 'Power plan of a host',
-    params: z.strictObject({ host: hostId }),
-    answer: { status: 200, schema: planBody },
-  }),
-  driveLetter: operation({
-    method: 'GET',
-    path: '/storage/luns/{lun}/drive-letter',
-    tag: 'Storage',
-    summary: 'Drive letter of a volume',
-    params: z.strictObject({ lun: lunId }),
-    answer: { status: 200, schema: letterBody },
-  }),
+  groupSettings: reading(
+    'configureGroup',
+    'Settings of a service or application',
+    // The virtual machines of a group can have different offline actions.
+    settings(GROUP_SETTINGS).partial({ offlineAction: true }),
+  ),
+  resourceSettings: reading(
+    'configureResource',
+    'Policies and possible owners of a resource',
+    settings(RESOURCE_SETTINGS),
+  ),
+  memorySettings: reading(
+    'configureMemory',
+    'Memory settings of a virtual machine',
+    settings(MEMORY_SETTINGS),
+  ),
+  placementSettings: reading(
+    'configurePlacement',
+    'Goal and weights of host ratings',
+    settings(PLACEMENT_SETTINGS),
+  ),
+  hostReserves: reading('configureHostReserves', 'Reserves of a host', settings(HOST_RESERVES)),
+  clusterReserve: reading(
+    'configureClusterReserve',
+    'Number of nodes that a cluster keeps in reserve',
+    settings(ACTIONS.configureClusterReserve.fields),
+  ),
+  roleSettings: reading(
+    'configureRoles',
+    'Migration and balancing settings of a cluster, as far as its version has them',
+    settings(ACTIONS.configureRoles.fields),
+  ),
+  proSettings: reading('configurePro', 'PRO settings of a cluster', settings(ACTIONS.configurePro.fields)),
+  replicationSettings: reading(
+    'configureReplication',
+    'Settings of the replication that an array takes part in',
+    presentReplication,
+  ),
+  replicaSettings: reading(
+    'configureVmReplication',
+    'Settings of the replication of a virtual machine',
+    settings(REPLICA_SETTINGS),
+  ),
+  vmProperties: reading('configureVm', 'Properties of a virtual machine', settings(VM_PROPERTIES)),
+  quorum: reading('changeQuorum', 'Quorum configuration of a cluster', settings(ACTIONS.changeQuorum.fields)),
+  heartbeat: reading('configureHeartbeat', 'Heartbeat settings of a cluster', settings(HEARTBEAT)),
+  networkRole: reading('changeNetworkRole', 'Role of a network', settings(ACTIONS.changeNetworkRole.fields)),
+  money: reading(
+    'configureMoney',
+    'Figures from which all amounts are calculated, including the defaults',
+    settings(MONEY_FIGURES),
+  ),
+  powerPlan: reading('changePowerPlan', 'Power plan of a host', settings(ACTIONS.changePowerPlan.fields)),
+  driveLetter: reading(
+    'changeDriveLetter',
+    'Drive letter of a volume',
+    settings(ACTIONS.changeDriveLetter.fields),
+  ),
 } satisfies { [N in PresentName]: Operation };

@@ -1,57 +1,14 @@
-/** Isolation, quarantine and lost storage: the settings, and what nodes and groups show of them. */
-import {
-  CLUSTER_SETTINGS,
-  CRITICAL_ERROR_ACTIONS,
-  described,
-  MACHINE_SETTINGS,
-  RESILIENCY_LEVELS,
-  RESILIENCY_RANGES as RANGES,
-} from '../../domain/clusters/resiliency-settings.ts';
+/** Isolation, quarantine and lost storage: what clusters, nodes and groups show of them. */
+import { CLUSTER_RESILIENCY_SETTINGS, GROUP_RESILIENCY_SETTINGS } from '../../domain/actions/roles.ts';
+import { shapeOf } from './fields.ts';
 import { factId, nodeId, simMs } from './ids.ts';
-import { whole, z } from './schema.ts';
-
-const meta = (setting: (typeof CLUSTER_SETTINGS)['resiliencyLevel'], words?: object) => ({
-  title: setting.title,
-  description: described(setting),
-  'x-if-present': true,
-  ...(words && { 'x-words': words }),
-});
-
-export const clusterResiliencyShape = {
-  resiliencyLevel: z
-    .literal([1, 2])
-    .meta(meta(CLUSTER_SETTINGS.resiliencyLevel, RESILIENCY_LEVELS))
-    .optional(),
-  resiliencyPeriodSeconds: whole(...RANGES.resiliencyPeriodSeconds)
-    .meta(meta(CLUSTER_SETTINGS.resiliencyPeriodSeconds))
-    .optional(),
-  quarantineThreshold: whole(...RANGES.quarantineThreshold)
-    .meta(meta(CLUSTER_SETTINGS.quarantineThreshold))
-    .optional(),
-  quarantineSeconds: whole(...RANGES.quarantineSeconds)
-    .meta(meta(CLUSTER_SETTINGS.quarantineSeconds))
-    .optional(),
-};
-
-export const groupResiliencyShape = {
-  resiliencyPeriodSeconds: whole(...RANGES.resiliencyPeriodSeconds)
-    .nullable()
-    .meta(meta(MACHINE_SETTINGS.resiliencyPeriodSeconds))
-    .optional(),
-  criticalErrorAction: z
-    .enum(['pause', 'none'])
-    .meta(meta(MACHINE_SETTINGS.criticalErrorAction, CRITICAL_ERROR_ACTIONS))
-    .optional(),
-  criticalErrorMinutes: whole(...RANGES.criticalErrorMinutes)
-    .meta(meta(MACHINE_SETTINGS.criticalErrorMinutes))
-    .optional(),
-};
+import { z } from './schema.ts';
 
 const SET = {
   description: 'The settings for isolation and lost storage that were set; the others have their defaults',
 };
 
-export const ofCluster = { resiliency: z.object(clusterResiliencyShape).optional().meta(SET) };
+export const ofCluster = { resiliency: z.object(shapeOf(CLUSTER_RESILIENCY_SETTINGS)).optional().meta(SET) };
 
 export const ofNode = {
   isolation: z
@@ -69,7 +26,7 @@ export const ofNode = {
 };
 
 export const ofGroup = {
-  resiliency: z.object(groupResiliencyShape).nullish().meta(SET),
+  resiliency: z.object(shapeOf(GROUP_RESILIENCY_SETTINGS)).nullish().meta(SET),
   unmonitored: z.object({ node: nodeId, until: simMs.nullable() }).nullish().meta({
     description: 'The group stays on an isolated node until then; null: the node has not been missed yet',
   }),

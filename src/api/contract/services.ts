@@ -1,90 +1,15 @@
-/** Services in the API: their states and outages, and the actions on them. */
-import { CURVE_KEYS } from '../../domain/load/curves.ts';
-import { cleanName, isVisible, NAME_PATTERN, NAME_RULE } from '../../domain/names.ts';
-import { CLIENT_KINDS, SERVICE_STATES, type MemberId } from '../../domain/services/service.ts';
-import { CLIENT_WORDS, CURVE_WORDS } from '../../domain/services/setting-words.ts';
-import { SERVICE_LIMITS } from '../../domain/services/settings.ts';
+/** Services in the API: their states and outages. */
+import { service, SERVICE_SETTINGS } from '../../domain/actions/business.ts';
+import { SERVICE_STATES, type MemberId } from '../../domain/services/service.ts';
 import type { ServiceOutage, ServiceStatus, Told } from '../../domain/services/status.ts';
-import { anyId, guestClusterId, serverId, simMs, vmId } from './ids.ts';
+import { shapeOf } from './fields.ts';
+import { anyId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
-import { whole, z } from './schema.ts';
+import { z } from './schema.ts';
 
 const tag = 'Services';
 const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
-
-const error = `a name: ${NAME_RULE}`;
-const name = z
-  .string({ error })
-  .overwrite(cleanName)
-  .regex(NAME_PATTERN, { error })
-  .refine(isVisible, { error });
-const wait = whole(0, SERVICE_LIMITS.waitMs);
-const some = <S extends z.ZodType>(item: S, most: number) =>
-  z.array(item).max(most, { error: `at most ${most} entries` });
-
-const need = z.strictObject({
-  service: name,
-  holdsMs: about(wait, 'How long the service is only Degraded without the other one'),
-  recoversMs: about(wait, 'How long it stays Unavailable after an outage of a minute or more'),
-});
-
-/** The dialog of the Services view edits these; the general form has no control for them. */
-const NOT_IN_FORM = { 'x-form': false };
-
-const settings = {
-  split: z.boolean().meta({ title: 'Each machine has its own users' }),
-  role: z.enum(['directory', 'dns']).meta(NOT_IN_FORM).optional(),
-  needs: about(some(need, SERVICE_LIMITS.services), 'Services without which it is Unavailable').meta(
-    NOT_IN_FORM,
-  ),
-  uses: about(some(name, SERVICE_LIMITS.services), 'Services without which it is Degraded').meta(NOT_IN_FORM),
-  users: about(whole(0, SERVICE_LIMITS.users), 'The highest number of a working day'),
-  curve: z.enum(CURVE_KEYS).meta({ title: 'Use over the day', 'x-words': CURVE_WORDS }),
-  client: z.enum(CLIENT_KINDS).meta({ title: 'Users connect with', 'x-words': CLIENT_WORDS }),
-  workLostPercent: about(whole(0, 100), 'The part of their work that its users lose without it'),
-  salesLostPercent: about(whole(0, 100), 'The part of all sales that stops without it'),
-};
-
-const changes = z
-  .object({
-    vms: some(vmId, SERVICE_LIMITS.machines).meta({ title: 'Virtual machines' }),
-    guestClusters: some(guestClusterId, SERVICE_LIMITS.machines),
-    servers: some(serverId, SERVICE_LIMITS.machines),
-    ...settings,
-  })
-  .partial().shape;
-
-const service = about(name, 'The name of the service');
-const bodies = {
-  addService: z.strictObject({ name, ...changes }),
-  changeService: z.strictObject({ service, name: name.optional().meta({ title: 'New name' }), ...changes }),
-  removeService: z.strictObject({ service }),
-};
-
-export const serviceArgs = {
-  addService: z.object(bodies.addService.shape),
-  changeService: z.object(bodies.changeService.shape),
-  removeService: z.object(bodies.removeService.shape),
-};
-
-export const SERVICE_DETAILS = {
-  addService: {
-    tag,
-    summary: 'Add service: something that users get from virtual machines',
-    body: bodies.addService,
-  },
-  changeService: {
-    tag,
-    summary: 'Change service: settings that are left out stay as they are',
-    body: bodies.changeService,
-  },
-  removeService: {
-    tag,
-    summary: 'Remove service: its virtual machines keep running',
-    body: bodies.removeService,
-  },
-} as const;
 
 const member = anyId as z.ZodType<MemberId, MemberId>;
 const told = z.object({
@@ -109,7 +34,7 @@ const status = z
   .object({
     name: z.string(),
     machines: about(z.array(member), 'Virtual machines, guest clusters and servers'),
-    ...settings,
+    ...shapeOf(SERVICE_SETTINGS),
     state: z.enum(SERVICE_STATES),
     since: about(simMs.nullable(), 'When it reached this state; null if that was at the start'),
     trouble: told.nullable(),
@@ -170,7 +95,7 @@ export const serviceOperations = {
       .strictObject({
         from: time,
         to: time,
-        service: service.optional(),
+        service: shapeOf({ service }).service.optional(),
         vm: about(vmId, 'Only what an outage of this virtual machine in the period caused').optional(),
       })
       .refine(({ from = 0, to }) => to === undefined || from <= to, {

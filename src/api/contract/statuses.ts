@@ -1,10 +1,11 @@
 /** The status and the present load of all virtual machines, and of all hosts. */
+import { HOST_RESERVES } from '../../domain/actions/placement.ts';
 import type { HostReading, HostStatus, ShownVmStatus, VmReading } from '../../domain/console-status.ts';
 import type { NodeState } from '../../domain/records/failover-cluster.ts';
 import type { VmPhase } from '../../domain/records/virtual-machines.ts';
+import { shapeOf } from './fields.ts';
 import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
-import { placementSettingOperations } from './placement.ts';
 import { z } from './schema.ts';
 
 /** Text with the type of its values. The values are not listed, so that the console can get new ones. */
@@ -40,7 +41,7 @@ const host = z
     node: word<NodeState>('The state of its node as its cluster shows it, such as Up or Paused').nullable(),
     cpuPercent,
     availableMB: z.number(),
-    reserves: placementSettingOperations.hostReserves.answer.schema,
+    reserves: z.object(shapeOf(HOST_RESERVES)),
   })
   .meta({ id: 'HostStatus' }) satisfies z.ZodType<HostReading>;
 

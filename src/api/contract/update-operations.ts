@@ -1,10 +1,11 @@
 /** What WSUS offers a cluster, and the forecast of a rolling update. */
+import { UPDATE_SETTINGS } from '../../domain/actions/nodes.ts';
 import type { ClusterUpdates, UpdateForecast } from '../../domain/hosts/updates.ts';
 import { refusalSchema } from './answers.ts';
+import { shapeOf } from './fields.ts';
 import { clusterId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
-import { updateSettings } from './updates.ts';
 import { warnings } from './forecast.ts';
 
 const count = (description: string) => z.int().meta({ description });
@@ -80,7 +81,7 @@ export const updateOperations = {
     summary:
       'What would happen if the cluster were updated now; during an update, what is still to come. Nothing is changed',
     params,
-    query: z.strictObject(updateSettings),
+    query: z.strictObject(shapeOf(UPDATE_SETTINGS)),
     answer: { status: 200, schema: forecast },
   }),
 };

@@ -1,5 +1,5 @@
 /** Whether actions would be accepted: the offers as query parameters, and the answer. */
-import { ACTION_NAMES, actionOf } from '../../domain/actions.ts';
+import { isAction, isPlain } from '../../domain/actions.ts';
 import {
   FORM_ACTIONS,
   idsIn,
@@ -22,11 +22,7 @@ const OFFER =
 const isForm = (action: string): boolean => FORM_ACTIONS.some((name) => name === action);
 
 const isOffered = (action: string): action is OfferedAction =>
-  isForm(action) ||
-  ACTION_NAMES.some((name) => {
-    const { on, names, values } = actionOf(name);
-    return name === action && on !== null && !names && !values;
-  });
+  isForm(action) || (isAction(action) && isPlain(action));
 
 /** Counts before the ids are listed, because a short range can stand for a billion. NaN if the text is no list of ids. */
 const countIn = (text: string): number =>

@@ -1,4 +1,5 @@
 /** Virtual machines and migrations in answers of the API. */
+import { OWN_DISK_WORDS } from '../../domain/actions/machines.ts';
 import { DISK_TYPES, OWN_DISK_TYPES, type DiskType } from '../../domain/machines/virtual-disks.ts';
 import type { AppKey, GuestKey } from '../../domain/machines/guests.ts';
 import { APPS, GUESTS } from '../../domain/machines/guests.ts';
@@ -12,7 +13,7 @@ import type {
   Vm,
   VmPhase,
 } from '../../domain/records/virtual-machines.ts';
-import { vmMoveSchema } from './storage-actions.ts';
+import { vmMoveSchema } from './vm-move.ts';
 import { deploymentFields, storingFields } from './copy-work.ts';
 import { esxVm } from './esx.ts';
 import { cpu } from './hardware.ts';
@@ -94,9 +95,7 @@ export const outageSchema = shows<Outage>()({
 }).meta({ id: 'Outage' });
 
 /** A virtual hard disk without a parent. */
-export const ownDiskType = z
-  .enum(OWN_DISK_TYPES)
-  .meta({ 'x-words': { fixed: DISK_TYPES.fixed, dynamic: DISK_TYPES.dynamic } });
+export const ownDiskType = z.enum(OWN_DISK_TYPES).meta({ 'x-words': OWN_DISK_WORDS });
 
 const disk = z.object({
   lun: lunId,

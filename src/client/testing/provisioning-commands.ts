@@ -1,6 +1,6 @@
 /** For each command that creates a virtual machine or changes the library: arguments, and the request that they become. */
 import type { CommandArgs } from '../../api/contract/commands.ts';
-import type { ProvisioningJob } from '../../domain/machines/provisioning.ts';
+import type { ProvisioningJob } from '../../domain/actions/provisioning.ts';
 
 const WHERE = { host: 'host:1', lun: null, newLun: null, highlyAvailable: null, start: true } as const;
 const UNSET = { hardwareProfile: null, guestProfile: null, guest: null, app: null, ramMB: null, vcpus: null };

@@ -1,5 +1,5 @@
 /** Backups of virtual machines from their hosts, and restores from them. */
-import type { FlowId, HostId, JobId, LunId, VmId } from '../ids.ts';
+import type { FlowId, HostId, JobId, LunId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 
 /** `at`: the instant of its snapshot; negative before the start of the simulation. */
@@ -28,9 +28,6 @@ export type BackupWork = {
 
 /** The last restore. `downtimeMs`: from the failure until users could work again; null while they cannot. */
 export type Restore = { at: SimMs; workLostMs: SimMs; downtimeMs: SimMs | null };
-
-/** Without a LUN and a size: its own LUNs, or if one is lost, the best LUN or a new one. */
-export type RestoreChoice = { vm: VmId; lun: LunId | null; newLunMB: number | null };
 
 /** What a backup or a restore of a virtual machine would mean now, in sentences. */
 export type BackupOutlook = { backup: string; restore: string };

@@ -1,8 +1,18 @@
 /** The settings of heartbeats and networks that an administrator can change, in the words of Failover Cluster Manager. */
 import type { ClusterOs } from '../cluster-os.ts';
-import type { HeartbeatSettings } from '../hosts/infrastructure.ts';
 import type { NetworkRole } from '../records/hardware.ts';
 import { can, LARGEST, VERSIONS, type Capability } from '../versions.ts';
+
+export type HeartbeatSettings = {
+  delayMs: number;
+  threshold: number;
+  crossSubnetDelayMs: number;
+  crossSubnetThreshold: number;
+  /** These are left out for a version that lacks them. */
+  crossSiteDelayMs?: number | undefined;
+  crossSiteThreshold?: number | undefined;
+  routeHistoryLength?: number | undefined;
+};
 
 type Setting = { label: string; property: string; least: number; most: number; needs?: Capability };
 

@@ -1,6 +1,5 @@
 /** The customers of a company, with whom the load of its virtual machines grows. */
 import { CURVE_KEYS, type CurveKey } from '../load/curves.ts';
-import type { SimMs } from '../units.ts';
 
 export type Customers = {
   count: number;
@@ -9,9 +8,6 @@ export type Customers = {
   /** Virtual machines on these curves work for customers. */
   curves: CurveKey[];
 };
-
-export type CustomersChange = { count: number; plannedFor?: number | undefined };
-export type CustomersOrder = { at: SimMs; do: 'changeCustomers' } & CustomersChange;
 
 export const MOST_CUSTOMERS = 10_000_000;
 

@@ -1,6 +1,6 @@
 /** The updates that WSUS offers, and the job that installs them on a cluster one node at a time. */
-import type { Forecast, Warned } from '../forecast.ts';
-import type { ClusterId, FactId, HostId, JobId, VmId } from '../ids.ts';
+import type { Warned } from '../forecast.ts';
+import type { FactId, HostId, JobId, VmId } from '../ids.ts';
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
 
@@ -115,11 +115,4 @@ export type UpdateForecast = Warned & {
   moves: UpdateMove[];
   /** The virtual machines that move or stop. */
   machines: { vm: VmId; moves: number; downtimeMs: SimMs }[];
-};
-
-export type UpdateArgs = {
-  cluster: ClusterId;
-  updates: UpdateChoice;
-  afterward: AfterUpdate;
-  forecast?: Forecast | undefined;
 };

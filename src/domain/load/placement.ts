@@ -1,7 +1,6 @@
 /** Intelligent placement of VMM 2008: its settings, the actions that change them, and the ratings of hosts. */
 import type { Move } from '../forecast.ts';
 import type { ClusterId, HostId, VmId } from '../ids.ts';
-import type { SimMs } from '../units.ts';
 
 export const GOALS = ['loadBalancing', 'resourceMaximization'] as const;
 export type Goal = (typeof GOALS)[number];
@@ -64,18 +63,6 @@ export const RESERVE_AMOUNTS: Amounts<keyof HostReserves> = {
   networkPercent: ['Network capacity reserve', 0, 99],
 };
 export const CLUSTER_RESERVE_AMOUNTS: Amounts<'nodes'> = { nodes: ['Cluster reserve in nodes', 0, 15] };
-
-/** A setting that is left out does not change. */
-export type PlacementArgs = {
-  configurePlacement: Partial<PlacementSettings>;
-  configureHostReserves: { host: HostId } & Partial<HostReserves>;
-  configureClusterReserve: { cluster: ClusterId; nodes: number };
-};
-
-export type PlacementOrder =
-  | ({ at: SimMs; do: 'configurePlacement' } & Partial<PlacementSettings>)
-  | ({ at: SimMs; do: 'configureHostReserves'; host: string } & Partial<HostReserves>)
-  | { at: SimMs; do: 'configureClusterReserve'; cluster: string; nodes: number };
 
 /** A virtual machine that does not exist yet. */
 export type PlannedVm = {

@@ -1,6 +1,5 @@
 /** PRO tips (Performance and Resource Optimization): what VMM recommends when a host or a virtual machine is overloaded. */
 import type { ArrayId, ClusterId, HostId, JobId, VmId } from '../ids.ts';
-import type { SimMs } from '../units.ts';
 
 export type TipKind =
   | 'hostCpu'
@@ -70,23 +69,3 @@ export const isOpen = ({ state }: Pick<ProTip, 'state'>): boolean =>
 
 /** Of the job that implements or dismisses a tip. `child`: the job that carries out its running step. */
 export type TipWork = { finding: Finding; child: JobId | null };
-
-/** Chooses the first open tip that matches; null matches all. */
-export type TipChoice = { tip: TipKind | null; vm: VmId | null; host: HostId | null; array: ArrayId | null };
-
-export type ProArgs = {
-  implementTip: TipChoice;
-  dismissTip: TipChoice;
-  configurePro: { cluster: ClusterId; automatic: ProAutomation };
-};
-
-export type ProOrder =
-  | {
-      at: SimMs;
-      do: 'implementTip' | 'dismissTip';
-      tip?: TipKind;
-      vm?: string;
-      host?: string;
-      array?: string;
-    }
-  | { at: SimMs; do: 'configurePro'; cluster: string; automatic: ProAutomation };

@@ -1,6 +1,7 @@
 /** The move of a virtual machine with its files: to another LUN, to a single host or to another cluster. */
+import type { ActionArgs } from '../actions.ts';
 import type { Span, Warned } from '../forecast.ts';
-import type { FlowId, HostId, JobId, LunId, VmId } from '../ids.ts';
+import type { FlowId, HostId, JobId, LunId } from '../ids.ts';
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
 
@@ -9,13 +10,7 @@ export type Transfer = 'network' | 'san';
 export const TRANSFERS = ['network', 'san'] as const satisfies readonly Transfer[];
 
 /** What is null is chosen by the datacenter; `to`: the virtual machine stays on its host. */
-export type MoveChoice = {
-  vm: VmId;
-  to: HostId | null;
-  transfer: Transfer | null;
-  lun: LunId | null;
-  newLunMB: number | null;
-};
+export type MoveChoice = Omit<ActionArgs['moveVm'], 'forecast'>;
 
 /** A move in progress. Until its transfer ends, the virtual machine is whole at the source; from then on, at the target. */
 export type VmMove = {

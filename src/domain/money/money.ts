@@ -1,6 +1,5 @@
 /** The figures from which all amounts are calculated. `figures.ts` has their defaults, ranges and sources. */
 import type { VmId } from '../ids.ts';
-import type { SimMs } from '../units.ts';
 
 /** Amounts are in the currency of the datacenter. */
 export type Figures = {
@@ -159,8 +158,3 @@ export type VmAmount = { vm: VmId; name: string; perHour: number };
 
 /** What was entered for a datacenter, and what the other figures follow from. */
 export type EnteredMoney = { figures: OwnFigures; amounts: VmAmount[]; basis: Basis };
-
-/** `restoreDefaults` comes first, and keeps the amounts of virtual machines. `perHour` is the amount of `vm`. */
-export type MoneyChange<Vm> = OwnFigures & { restoreDefaults?: boolean; vm?: Vm; perHour?: number };
-
-export type MoneyOrder = { at: SimMs; do: 'configureMoney' } & MoneyChange<string>;

@@ -10,7 +10,7 @@ import {
   whyNotOffered,
 } from '../pools/layouts.ts';
 import type { PoolHardware, Resiliency } from '../pools/pool.ts';
-import { LUN_SIZES } from '../storage/storage-actions.ts';
+import { LUN_SIZES } from '../storage/volume-limits.ts';
 import { can } from '../versions.ts';
 import type { FormValues } from './values.ts';
 

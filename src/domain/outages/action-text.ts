@@ -1,5 +1,5 @@
 /** An action among sentences. Its event has only the label of its command, which reads like an instruction. */
-import { jobLabel } from '../actions.ts';
+import { jobLabel } from '../actions/job-labels.ts';
 import type { Fact } from '../facts.ts';
 import { factText, type NameOf } from './fact-text.ts';
 

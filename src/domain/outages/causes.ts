@@ -1,5 +1,5 @@
 /** What an outage began with: the fault in so many words, or else the first thing that happened. */
-import { jobLabel } from '../actions.ts';
+import { jobLabel } from '../actions/job-labels.ts';
 import { capitalized } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../facts.ts';

@@ -1,11 +1,11 @@
 /** The repairs and actions that bring back what is down, as they were tried on a copy of the datacenter. */
+import type { ActionArgs } from '../actions.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Warning } from '../diagnosis/warnings.ts';
 import type { Fault } from '../faults.ts';
 import type { ArrayId, ClusterId, FaultId, GroupId, HostId, LunId, SiteId, VmId } from '../ids.ts';
 import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
-import type { SetupArgs } from '../hosts/bare.ts';
 
 export type PlanAction =
   | { name: 'healFault'; args: { fault: FaultId } }
@@ -13,8 +13,8 @@ export type PlanAction =
       name: 'startHost' | 'startClusterService' | 'resumeNode' | 'forceQuorum' | 'stopStorageMaintenance';
       args: { host: HostId };
     }
-  | { name: 'connectIscsi'; args: SetupArgs['connectIscsi'] }
-  | { name: 'createVirtualSwitch'; args: SetupArgs['createVirtualSwitch'] }
+  | { name: 'connectIscsi'; args: ActionArgs['connectIscsi'] }
+  | { name: 'createVirtualSwitch'; args: ActionArgs['createVirtualSwitch'] }
   | { name: 'clearNode'; args: { host: HostId } }
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }

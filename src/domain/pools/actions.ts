@@ -1,11 +1,7 @@
-/** The actions on the drives of a server: their rows in the catalogue, and their names in events. */
-export const POOL_ACTIONS = {
-  addDrive: { on: 'host', path: 'add-drive' },
-  startStorageMaintenance: { on: 'host', path: 'start-storage-maintenance' },
-  stopStorageMaintenance: { on: 'host', path: 'stop-storage-maintenance' },
-} as const;
+/** The names of the actions on the drives of a server, in events and menus. */
+import type { POOL_ACTIONS } from '../actions/storage.ts';
 
-export type PoolAction = 'addDrive' | 'startStorageMaintenance' | 'stopStorageMaintenance';
+export type PoolAction = keyof typeof POOL_ACTIONS;
 
 export const POOL_ACTION_LABELS: Record<PoolAction, string> = {
   addDrive: 'Add drive',

@@ -1,5 +1,5 @@
 /** Jobs, and the faults that are in effect. */
-import type { BackupJob } from '../backup/actions.ts';
+import type { JobKind } from '../actions/job-labels.ts';
 import type { Fault } from '../faults.ts';
 import type { Forecast } from '../forecast.ts';
 import type {
@@ -14,75 +14,8 @@ import type {
   MigrationId,
   VmId,
 } from '../ids.ts';
-import type { InfrastructureJob } from '../hosts/infrastructure.ts';
-import type { SiteJob } from '../sites/actions.ts';
-import type { LifecycleJob } from '../machines/lifecycle.ts';
-import type { StorageJob } from '../storage/storage-actions.ts';
-import type { ProvisioningJob } from '../machines/provisioning.ts';
 import type { SimMs } from '../units.ts';
 import type { TipWork } from '../load/pro.ts';
-import type { VmwareJob } from '../vmware/actions.ts';
-import type { ReplicaJob } from '../replica/actions.ts';
-import type { SetupJob } from '../hosts/bare.ts';
-
-export type JobKind =
-  | ReplicaJob
-  | 'quickMigrate'
-  | 'liveMigrate'
-  | 'startVm'
-  | 'shutDownVm'
-  | 'turnOffVm'
-  | 'saveVm'
-  | 'pauseVm'
-  | 'resumeVm'
-  | 'resetVm'
-  | 'discardSavedState'
-  | 'createCheckpoint'
-  | 'restoreCheckpoint'
-  | 'deleteCheckpoint'
-  | 'addDisk'
-  | 'removeDisk'
-  | ProvisioningJob
-  | 'convertDisk'
-  | 'expandDisk'
-  | StorageJob
-  | BackupJob
-  | 'configureMemory'
-  | LifecycleJob
-  | 'configurePlacement'
-  | 'configureHostReserves'
-  | 'configureClusterReserve'
-  | 'configureRoles'
-  | 'pauseNode'
-  | 'resumeNode'
-  | 'stopClusterService'
-  | 'startClusterService'
-  | 'addNode'
-  | 'evictNode'
-  | 'clearNode'
-  | 'startMaintenanceMode'
-  | 'stopMaintenanceMode'
-  | 'evacuateNode'
-  | 'updateCluster'
-  | 'implementTip'
-  | 'dismissTip'
-  | 'configurePro'
-  | 'shutDownHost'
-  | 'restartHost'
-  | 'startHost'
-  | 'moveGroup'
-  | 'offlineGroup'
-  | 'onlineGroup'
-  | 'configureGroup'
-  | 'configureResource'
-  | 'changeQuorum'
-  | 'bringWitnessOnline'
-  | 'forceQuorum'
-  | InfrastructureJob
-  | SetupJob
-  | VmwareJob
-  | SiteJob
-  | 'failOverApplication';
 
 export type JobStep = {
   name: string;

@@ -107,3 +107,5 @@ export type ReplicationReport = ReplicationSettings &
     /** A drill hides what was written since the last contact. Backlog and losses say nothing then. */
     unknown?: true | undefined;
   };
+
+export const LINK_MBITS = { least: 1, most: 100_000 };

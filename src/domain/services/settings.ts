@@ -1,6 +1,6 @@
 /** What can be set of a service, in files and actions, and its limits. */
 import type { GuestClusterId, ServerId, VmId } from '../ids.ts';
-import { DAY, type SimMs } from '../units.ts';
+import { DAY } from '../units.ts';
 import type { Service } from './service.ts';
 
 export const SERVICE_LIMITS = { services: 100, machines: 10_000, users: 1_000_000, waitMs: 7 * DAY };
@@ -15,20 +15,6 @@ type Own = Omit<Service, 'machines' | 'from' | 'until'>;
 
 export type ServiceSettings = Own & MachineLists;
 export type ScenarioService = Own & MachineLists<string, string, string>;
-
-type Optional<T> = { [K in keyof T]?: T[K] | undefined };
-
-export type ServiceArgs<Settings extends Own = ServiceSettings> = {
-  /** What is left out is as in `USUAL_SERVICE`. */
-  addService: { name: string } & Optional<Omit<Settings, 'name'>>;
-  changeService: { service: string } & Optional<Settings>;
-  removeService: { service: string };
-};
-
-export type ServiceOrder =
-  | ({ at: SimMs; do: 'addService' } & ServiceArgs<ScenarioService>['addService'])
-  | ({ at: SimMs; do: 'changeService' } & ServiceArgs<ScenarioService>['changeService'])
-  | { at: SimMs; do: 'removeService'; service: string };
 
 export const USUAL_SERVICE: Omit<Own, 'name'> = {
   split: false,

@@ -1,8 +1,10 @@
 /** What a VirtualCenter server brings along when it is added. Its names follow from its own, so a file can use them. */
+import type { ActionArgs } from '../actions.ts';
 import type { AppKey } from '../machines/guests.ts';
-import type { NewVirtualCenter } from './actions.ts';
 
-export const USUAL_VIRTUAL_CENTER: NewVirtualCenter = { name: 'VC01', version: '3.5U2', hosts: 2, vms: 4 };
+export type NewVirtualCenter = ActionArgs['addVirtualCenter'];
+
+export const USUAL_VIRTUAL_CENTER = { name: 'VC01', version: '3.5U2', hosts: 2, vms: 4 } as const;
 
 /** The name leaves room for what the names of its hosts and virtual machines add to it. */
 export const INVENTORY_LIMITS = { name: 40, hosts: [1, 8], vms: [0, 32] } as const;

@@ -2,7 +2,8 @@
  * Which actions the console has for ESX (R-921), for the engine and for the menus alike. An action that is not listed is
  * refused, so that a new one is never applied to ESX by accident.
  */
-import { jobLabel, hasJob, type ActionName } from '../actions.ts';
+import type { ActionName } from '../actions.ts';
+import { jobLabel, hasJob } from '../actions/job-labels.ts';
 import type { Refusal, RefusalCode } from '../refusals.ts';
 import type { EsxSettings } from './esx.ts';
 

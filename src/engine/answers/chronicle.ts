@@ -1,4 +1,5 @@
 /** Reduces a history of any size to at most 15 lanes and 10 numbered marks. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { FactId } from '../../domain/ids.ts';
 import {
@@ -21,7 +22,6 @@ import { rootOf } from './incident-list.ts';
 import { isAction, isTold, sharedText } from './moments.ts';
 import { serviceDowntime } from './recent.ts';
 import { onFrozen } from '../kernel/frozen.ts';
-import { jobLabel } from '../../domain/actions.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 
 const MOST_MARKS = 10;

@@ -1,4 +1,5 @@
 /** The events that tell what happened in a history, in words. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { linkPhrase, networkPhrase } from '../../domain/clusters/network-phrase.ts';
 import { capitalized } from '../../domain/diagnosis/wording.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
@@ -10,7 +11,6 @@ import { listed } from '../../domain/text/listed.ts';
 import { chainOf, factOf, allFacts } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
-import { jobLabel } from '../../domain/actions.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { formatDuration } from '../../format/format.ts';
 import { titleIn } from './titles.ts';

@@ -1,5 +1,5 @@
 /** The other faults and actions that hit a virtual machine while it was unavailable. They can cost its memory, and most of the time. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import type { LunId, VmId } from '../../domain/ids.ts';
 import { FAULTS_OF_VOTES, faultOf } from '../../domain/outages/outage-cause.ts';

@@ -2,9 +2,9 @@
 import type { ArrayId, ClusterId, HostId, LunId } from '../../domain/ids.ts';
 import { pathsOf } from '../../domain/storage/fabrics.ts';
 import { nameKey } from '../../domain/names.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import { worksInSites } from '../../domain/sites/new-site.ts';
 import { isApart } from '../../domain/sites/reach.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { can } from '../../domain/versions.ts';
 import { keeperOf } from '../cluster/groups/group.ts';
 import { lunsOfOwner, type LunOwner, ownerName } from '../cluster/storage/presentation.ts';

@@ -1,7 +1,6 @@
 /** What orders are made of: checks one after the other, a refusal, or acceptance with a job that does it. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
 import type { HostId, Ids } from '../../domain/ids.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
 import { lunOfVolume } from '../../domain/storage/lun-sharing.ts';
 import type { Args, CommandName, Reply } from '../../protocol/commands.ts';

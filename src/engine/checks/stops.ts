@@ -1,6 +1,6 @@
 /** The actions with which an administrator starts or stops a virtual machine. */
+import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { GroupId, VmId } from '../../domain/ids.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import { vmsOf } from '../cluster/resources/resource.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { noteTurn } from '../kernel/outages.ts';

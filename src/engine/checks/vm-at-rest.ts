@@ -1,5 +1,5 @@
 /** What must hold before the cluster resources of a virtual machine can be added or removed. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { JobId, VmId } from '../../domain/ids.ts';
 import { isCorrupt } from '../cluster/resources/configuration.ts';
 import type { ReadWorld } from '../kernel/context.ts';

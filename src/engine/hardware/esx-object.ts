@@ -1,5 +1,5 @@
 /** Finds out whether an id from outside names something of ESX. */
-import type { ObjectKind } from '../../domain/actions.ts';
+import type { ObjectKind } from '../../domain/actions/field.ts';
 import type { EsxObject } from '../../domain/vmware/limits.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 

@@ -1,14 +1,17 @@
 /** Random actions of replication, backup and restore. */
+import type { DATA_PROTECTION_ACTIONS } from '../../domain/actions/storage.ts';
 import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Args } from '../../protocol/commands.ts';
-import type { DataProtectionCommands } from '../../protocol/data-protection.ts';
 import { hasLostFiles } from '../manage/backup/lost.ts';
 import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';
 
 type Choices = {
-  [N in keyof DataProtectionCommands]: (engine: Engine, dice: Dice) => { name: N; args: Args<N> } | null;
+  [N in keyof typeof DATA_PROTECTION_ACTIONS]: (
+    engine: Engine,
+    dice: Dice,
+  ) => { name: N; args: Args<N> } | null;
 };
 
 /** One that is suitable, if there is any. */

@@ -1,17 +1,15 @@
 /** Random actions that set up hosts, host groups and clusters. */
+import type { ActionArgs } from '../../domain/actions.ts';
+import type { InfrastructureJob } from '../../domain/actions/infrastructure.ts';
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import { GUEST_CLUSTER_KINDS, GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import type { HostGroupId, HostId } from '../../domain/ids.ts';
-import type { InfrastructureArgs } from '../../domain/hosts/infrastructure.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
 
 type Orders = {
-  [N in keyof InfrastructureArgs]: (
-    engine: Engine,
-    dice: Dice,
-  ) => { name: N; args: InfrastructureArgs[N] } | null;
+  [N in InfrastructureJob]: (engine: Engine, dice: Dice) => { name: N; args: ActionArgs[N] } | null;
 };
 
 const isEmpty = (table: object): boolean => Object.keys(table).length === 0;

@@ -1,5 +1,5 @@
 /** Random actions that change or delete a virtual machine. */
-import type { LifecycleJob } from '../../domain/machines/lifecycle.ts';
+import type { LifecycleJob } from '../../domain/actions/lifecycle.ts';
 import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { adapterObstacle, type AdapterSettings } from '../../domain/machines/vm-devices.ts';

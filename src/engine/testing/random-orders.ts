@@ -1,5 +1,6 @@
 /** Orders and faults that a random run gives: mostly what makes sense at the instant, now and then what does not. */
-import { isNoteAction } from '../../domain/connect/actions.ts';
+import { isNoteAction } from '../../domain/actions/notes.ts';
+import { POOL_ACTIONS } from '../../domain/actions/storage.ts';
 import { FAULT_KINDS, faultFields, isAmount, isChoice, isTarget, type Fault } from '../../domain/faults.ts';
 import { SITE_FAULTS } from '../../domain/faults/site-faults.ts';
 import { diskName } from '../../domain/machines/disk-places.ts';
@@ -32,7 +33,7 @@ import { DATA_PROTECTION_ORDERS } from './random-data-protection.ts';
 import { STORAGE_ORDERS } from './random-storage.ts';
 import { VMWARE_ORDERS } from './random-vmware.ts';
 import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
-import { POOL_ACTIONS, type PoolAction } from '../../domain/pools/actions.ts';
+import type { PoolAction } from '../../domain/pools/actions.ts';
 import { REPLICA_ORDERS } from './random-replicas.ts';
 import { SETUP_ORDERS } from './random-setup.ts';
 

@@ -1,10 +1,12 @@
 /** Random changes of placement settings. */
-import { GOALS, type PlacementArgs } from '../../domain/load/placement.ts';
+import type { ActionArgs } from '../../domain/actions.ts';
+import type { PlacementJob } from '../../domain/actions/placement.ts';
+import { GOALS } from '../../domain/load/placement.ts';
 import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';
 
 export const PLACEMENT_ORDERS: {
-  [N in keyof PlacementArgs]: (engine: Engine, dice: Dice) => { name: N; args: PlacementArgs[N] } | null;
+  [N in PlacementJob]: (engine: Engine, dice: Dice) => { name: N; args: ActionArgs[N] } | null;
 } = {
   configurePlacement: (_, dice) => ({
     name: 'configurePlacement',

@@ -1,7 +1,7 @@
 /** Storage Spaces Direct in random datacenters. Nothing is drawn for a datacenter without a pool. */
+import { POOL_ACTIONS } from '../../domain/actions/storage.ts';
 import { OS_KEYS } from '../../domain/cluster-os.ts';
 import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
-import { POOL_ACTIONS } from '../../domain/pools/actions.ts';
 import { LAYOUTS, RESILIENCIES, whyNotOffered } from '../../domain/pools/layouts.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can } from '../../domain/versions.ts';

@@ -1,6 +1,5 @@
 /** Random actions that create virtual machines or change the library. */
-import type { Destination } from '../../domain/machines/deployment.ts';
-import type { ProvisioningJob } from '../../domain/machines/provisioning.ts';
+import type { Destination, ProvisioningJob } from '../../domain/actions/provisioning.ts';
 import type { LibraryKind } from '../../domain/records/library.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';

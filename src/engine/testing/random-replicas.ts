@@ -1,9 +1,11 @@
 /** Hyper-V Replica in random datacenters. Nothing is drawn for a datacenter without it. */
 import { readFileSync } from 'node:fs';
+import { isPlain, type PlainAction } from '../../domain/actions.ts';
+import { JOB_KINDS } from '../../domain/actions/job-labels.ts';
+import { REPLICA_ACTIONS, type ReplicaJob } from '../../domain/actions/replicas.ts';
 import { fileOf } from '../../domain/new-datacenter/file.ts';
 import { usualPool } from '../../domain/new-datacenter/pool.ts';
 import { changed, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
-import { PLAIN_REPLICA_ACTIONS, REPLICA_ACTIONS, type ReplicaJob } from '../../domain/replica/actions.ts';
 import { FREQUENCIES, REPLICA_ENDS, STARTING_STATES } from '../../domain/replica/replica.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
@@ -73,10 +75,12 @@ const onVm =
 
 const anyEnd = (dice: Dice) => (coin(dice) ? {} : { end: dice.pick(REPLICA_ENDS) });
 
-type Plain = (typeof PLAIN_REPLICA_ACTIONS)[number];
+const ALL = JOB_KINDS.filter((name) => name in REPLICA_ACTIONS);
+
+type Plain = ReplicaJob & PlainAction;
 
 export const REPLICA_ORDERS: { [N in ReplicaJob]: Choice<N> } = {
-  ...(Object.fromEntries(PLAIN_REPLICA_ACTIONS.map((name) => [name, onVm(name, () => ({}))])) as {
+  ...(Object.fromEntries(ALL.filter(isPlain).map((name) => [name, onVm(name as Plain, () => ({}))])) as {
     [N in Plain]: Choice<N>;
   }),
   startInitialReplication: onVm('startInitialReplication', (dice) =>
@@ -115,8 +119,6 @@ export const REPLICA_ORDERS: { [N in ReplicaJob]: Choice<N> } = {
   failOverVm: onVm('failOverVm', (dice) => ({ point: dice.pick([0, 0, 1]), start: coin(dice) })),
   reverseVmReplication: onVm('reverseVmReplication', () => ({ start: true })),
 };
-
-const ALL = Object.keys(REPLICA_ACTIONS) as CommandName[];
 
 /** What a datacenter with replicas adds to the mix of actions. */
 export const replicaActions = (world: World): CommandName[] =>

@@ -1,7 +1,7 @@
 /** Random changes of services. */
+import type { ServiceAction } from '../../domain/actions/business.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Args } from '../../protocol/commands.ts';
-import type { ServiceCommands } from '../../protocol/services.ts';
 import type { Engine } from '../engine.ts';
 import { presentServices } from '../business/services/defined.ts';
 import type { Dice } from './dice.ts';
@@ -15,7 +15,7 @@ const settings = (engine: Engine, dice: Dice) => ({
 });
 
 export const SERVICE_ORDERS: {
-  [N in keyof ServiceCommands]: (engine: Engine, dice: Dice) => { name: N; args: Args<N> };
+  [N in ServiceAction]: (engine: Engine, dice: Dice) => { name: N; args: Args<N> };
 } = {
   addService: (engine, dice) => ({
     name: 'addService',

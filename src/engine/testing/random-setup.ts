@@ -1,9 +1,11 @@
 /** Random actions that set up bare hosts and blank disks. */
-import { DISK_STEPS, type SetupArgs, type SetupJob } from '../../domain/hosts/bare.ts';
+import type { ActionArgs } from '../../domain/actions.ts';
+import type { SetupJob } from '../../domain/actions/setup.ts';
+import { DISK_STEPS } from '../../domain/hosts/bare.ts';
 import type { Engine } from '../engine.ts';
 import type { Dice } from './dice.ts';
 
-type Orders = { [N in SetupJob]: (engine: Engine, dice: Dice) => { name: N; args: SetupArgs[N] } | null };
+type Orders = { [N in SetupJob]: (engine: Engine, dice: Dice) => { name: N; args: ActionArgs[N] } | null };
 
 const onHost = ({ world }: Engine, dice: Dice) => ({ host: dice.pick(Object.values(world.hosts)).id });
 const mostly = (dice: Dice): boolean => dice.roll() < 0.7;

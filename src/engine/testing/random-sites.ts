@@ -1,7 +1,8 @@
 /** Random datacenters with two sites, and random actions on sites. */
+import type { ActionArgs } from '../../domain/actions.ts';
+import type { SiteJob } from '../../domain/actions/sites.ts';
 import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { SiteArgs } from '../../domain/sites/actions.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import { whyApart } from '../hardware/array-pair.ts';
@@ -38,7 +39,7 @@ export const addSecondSite = (scenario: Scenario, dice: Dice): void => {
 };
 
 type Orders = {
-  [N in keyof SiteArgs]: (engine: Engine, dice: Dice) => { name: N; args: SiteArgs[N] } | null;
+  [N in SiteJob]: (engine: Engine, dice: Dice) => { name: N; args: ActionArgs[N] } | null;
 };
 
 export const SITE_ORDERS: Orders = {

@@ -1,10 +1,10 @@
 /** Random actions on LUNs, and random moves of virtual machines with their files. */
+import type { LUN_ACTIONS, Presentation } from '../../domain/actions/storage.ts';
 import type { PathChoice } from '../../domain/storage/drive-letters.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { VOLUME_KINDS, type StorageJob } from '../../domain/storage/storage-actions.ts';
 import { TRANSFERS } from '../../domain/machines/vm-move.ts';
+import { VOLUME_KINDS } from '../../domain/storage/volume-limits.ts';
 import type { Args, CommandName } from '../../protocol/commands.ts';
-import type { Presentation } from '../../protocol/storage-commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import type { Dice } from './dice.ts';
@@ -51,7 +51,7 @@ export const bootFromPassThrough = ({ vms, arrays }: Scenario, dice: Dice): void
 const SIZES_MB = [64, 2_048, 61_440, 204_800, 4_000_000];
 
 export const STORAGE_ORDERS: {
-  [N in StorageJob]: Choice<N>;
+  [N in keyof typeof LUN_ACTIONS]: Choice<N>;
 } = {
   createLun: ({ world }, dice) => ({
     name: 'createLun',

@@ -1,6 +1,6 @@
 /** ESX hosts beside the cluster of a random datacenter, and random actions on them. */
+import type { VmwareJob } from '../../domain/actions/vmware.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { VmwareJob } from '../../domain/vmware/actions.ts';
 import { ESX_VERSIONS } from '../../domain/vmware/esx.ts';
 import type { Args } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';

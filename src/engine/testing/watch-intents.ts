@@ -1,10 +1,10 @@
 /** What people asked for, machine by machine: from the orders that were accepted, not from what the engine made of them. */
+import { REPLICA_ACTIONS } from '../../domain/actions/replicas.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { ResourceId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { World } from '../kernel/world.ts';
-import { REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
 
 const FAILOVER_STEPS = new Set(['replicaFailedOver', 'replicaFailoverChanged', 'replicaPrepared']);
 const STARTS: ReadonlySet<string> = new Set(['startVm', 'onlineGroup']);

@@ -1,8 +1,8 @@
 /** Jobs as the console shows them: one per accepted order, with steps that follow the facts. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
 import type { FactName } from '../../domain/facts.ts';
 import type { CauseId, HostId, Ids, JobId, VmId } from '../../domain/ids.ts';
-import type { Job, JobKind } from '../../domain/records/management.ts';
+import type { Job } from '../../domain/records/management.ts';
 import { vmsOf } from '../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { noteEnded } from '../kernel/ended.ts';

@@ -1,5 +1,6 @@
 /** Timed orders of a datacenter file, by names, as commands to the engine. */
-import { actionOf, namingFields, type ObjectKind } from '../../domain/actions.ts';
+import { namingFields, argumentsWith } from '../../domain/actions.ts';
+import type { ObjectKind } from '../../domain/actions/field.ts';
 import { faultSubject, traceTime } from '../../domain/outages/fact-text.ts';
 import {
   faultFields,
@@ -84,7 +85,7 @@ const healed = (engine: Orderable, order: FaultOrder): Outcome => {
 const argsOf = (world: World, order: ScenarioOrder): Args<CommandName> => {
   const { at: _, do: name, ...fields } = order;
   const args: Record<string, unknown> = fields;
-  for (const field of actionOf(name).orNull ?? []) args[field] ??= null;
+  for (const field of argumentsWith(name, ({ orNull }) => orNull)) args[field] ??= null;
   for (const [field, kind] of namingFields(name))
     if (args[field] !== undefined && args[field] !== null) args[field] = idsOf(world, kind, args[field]);
   return args;

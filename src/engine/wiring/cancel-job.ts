@@ -1,5 +1,5 @@
 /** Canceling a job, as VMM has it: only what can stop without leaving anything half done. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { JobId } from '../../domain/ids.ts';
 import type { Job } from '../../domain/records/management.ts';
 import type { Reply } from '../../protocol/commands.ts';

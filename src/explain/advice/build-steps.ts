@@ -1,5 +1,5 @@
 /** The steps from bare hosts to a highly available virtual machine, and how far a datacenter has come. */
-import type { JobKind } from '../../domain/records/management.ts';
+import type { JobKind } from '../../domain/actions/job-labels.ts';
 import { lacks } from '../../domain/hosts/bare.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions.ts';

@@ -1,5 +1,5 @@
 /** A job that has failed, until the administrator starts another one. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';
 import { HOUR } from '../../domain/units.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';

@@ -1,6 +1,6 @@
 /** What the Overview and the stage share when they offer the recovery plan. */
+import type { ActionArgs } from '../../domain/actions.ts';
 import type { ReplicaWay, SiteWay, ToldPlan } from '../../domain/outages/recovery-plan.ts';
-import type { SiteArgs } from '../../domain/sites/actions.ts';
 
 export const TRYING = 'Trying repairs on a copy of the datacenter…';
 
@@ -10,7 +10,7 @@ export const carryOutOffer = (plan?: ToldPlan) => {
   return { mayRiskData, label: mayRiskData ? 'Carry out the plan and risk data' : 'Carry out the plan' };
 };
 
-export const failoverArgs = ({ site, to, forced, updateDns }: SiteWay): SiteArgs['failOverSite'] => ({
+export const failoverArgs = ({ site, to, forced, updateDns }: SiteWay): ActionArgs['failOverSite'] => ({
   site,
   to,
   forced,

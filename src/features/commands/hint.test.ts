@@ -1,11 +1,11 @@
 /** Whatever a form suggests for a field, that field accepts. */
 import { expect, it } from 'vitest';
 import { orderForms } from '../../client/order-forms.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { gigabytesAsMB, gigabytesWanted } from '../../ui/controls/form-row.tsx';
 import { hintOf } from './hint.ts';
 import { readForm } from './read-form.ts';
 import { initialValues, keyOf, usualText, type FormValue } from './start-values.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 
 const FIELDS = orderForms().flatMap((form) =>
   form.fields.map((field) => {

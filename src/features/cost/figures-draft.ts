@@ -1,4 +1,5 @@
 /** What was typed into the dialog of all figures, and the actions that it stands for. */
+import type { ActionArgs } from '../../domain/actions.ts';
 import type { VmId } from '../../domain/ids.ts';
 import {
   CURRENCY_PATTERN,
@@ -8,7 +9,7 @@ import {
   usualOf,
   VM_AMOUNT,
 } from '../../domain/money/figures.ts';
-import type { Basis, FigureName, Money, MoneyChange, VmAmount } from '../../domain/money/money.ts';
+import type { Basis, FigureName, Money, VmAmount } from '../../domain/money/money.ts';
 import { readAmount, typedText, type Typed } from '../../domain/money/typed-amount.ts';
 import { fieldText, readField } from './figure-field.ts';
 
@@ -55,7 +56,7 @@ export const readDraft = (
   const differs =
     currency !== present.currency || FIGURE_NAMES.some((name) => values[name] !== present[name]);
   const own = figures.filter(({ name, read }) => valueOf(read) !== usualOf(name, basis, exchangeRate));
-  const changes: MoneyChange<VmId>[] = [
+  const changes: ActionArgs['configureMoney'][] = [
     ...(differs
       ? [
           {

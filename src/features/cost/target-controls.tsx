@@ -1,7 +1,8 @@
 /** The controls that set targets. Each choice is one action, and so one Undo. */
 import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
-import { TARGET_LABELS, type TargetsChange } from '../../domain/stored-targets.ts';
+import type { ActionArgs } from '../../domain/actions.ts';
+import { TARGET_LABELS } from '../../domain/stored-targets.ts';
 import { targetText } from '../../domain/targets/cell-text.ts';
 import {
   PRESET_NAMES,
@@ -15,7 +16,7 @@ import {
 import { useReadOnly } from '../../store/rows.ts';
 
 /** Shows a choice before the datacenter has it, so that the next arrow key continues from there. Another control may overrule it. */
-const useChosen = <T,>(present: T, changeOf: (value: T) => TargetsChange) => {
+const useChosen = <T,>(present: T, changeOf: (value: T) => ActionArgs['setTargets']) => {
   const [order, readOnly] = [useOrder(), useReadOnly()];
   const [sent, setSent] = useState<{ value: T } | null>(null);
   if (sent?.value === present) setSent(null);

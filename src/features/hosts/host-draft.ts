@@ -1,7 +1,7 @@
 /** The values in the Add Host dialog, and the action that they stand for. */
+import type { HostOptions } from '../../domain/actions/infrastructure.ts';
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import type { HostId, NetworkId } from '../../domain/ids.ts';
-import type { HostOptions } from '../../domain/hosts/infrastructure.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { gigabytesAsMB } from '../../ui/controls/form-row.tsx';
 import { HOST_LIMITS } from '../../domain/hosts/new-host.ts';
@@ -56,7 +56,7 @@ export const optionsOf = (draft: HostDraft, start: HostDraft): HostOptions => {
     ramMB: changed(({ memoryGB }) => gigabytesAsMB(memoryGB, MEMORY_SIZES)),
     logicalCpus: changed(({ logicalCpus }) => Number(logicalCpus)),
     adapters: changed(({ adapters }) => listOf(adapters)),
-    fabric: changed(({ fabric }) => fabric),
+    fabric: changed(({ fabric }) => (fabric === 'pool' ? null : fabric)),
     os: changed(({ os }) => os),
     edition: changed(({ edition }) => edition),
     install: changed(({ install }) => install),

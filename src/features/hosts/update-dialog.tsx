@@ -2,6 +2,7 @@ import { useId, useState } from 'react';
 import { useUpdateForecast } from '../../client/forecasts.ts';
 import { useOrder } from '../../client/order.tsx';
 import { ViewScript } from '../../client/view-script.tsx';
+import type { ActionArgs } from '../../domain/actions.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { refusalText } from '../../domain/refusals.ts';
@@ -11,7 +12,6 @@ import {
   FAILBACK_WORDS,
   UPDATE_WORDS,
   USUAL_UPDATE,
-  type UpdateArgs,
   type UpdateForecast,
 } from '../../domain/hosts/updates.ts';
 import { can } from '../../domain/versions.ts';
@@ -31,7 +31,11 @@ import { ForecastWarnings } from '../../widgets/forecast-warnings.tsx';
 import './hosts.css';
 
 /** `earlier`: the settings of the job that is restarted. */
-type UpdateDialogProps = { cluster: ClusterId; earlier?: Partial<UpdateArgs>; onClose: () => void };
+type UpdateDialogProps = {
+  cluster: ClusterId;
+  earlier?: Partial<ActionArgs['updateCluster']>;
+  onClose: () => void;
+};
 
 /** Updates the nodes of a cluster one at a time, and says before how long that takes and what users will notice. */
 export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {

@@ -1,8 +1,8 @@
 /** The dialog of an action that ends with a new virtual machine. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
+import type { DeployJob } from '../../domain/actions/provisioning.ts';
 import type { JobId, LibraryItemId, VmId } from '../../domain/ids.ts';
 import { cleanName } from '../../domain/names.ts';
-import type { DeployJob } from '../../domain/machines/provisioning.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { useNotify } from '../../ui/layout/notices.tsx';
 import { CopyDialog } from './wizard/copy-dialog.tsx';

@@ -1,5 +1,6 @@
 /** The steps that are left until bare hosts are a cluster. */
-import { jobLabel, type ActionName } from '../../domain/actions.ts';
+import type { ActionName } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { buildStepsOf } from '../../explain/advice/build-steps.ts';
 import { useTables } from '../../store/use-tables.ts';
 import { useReadOnly } from '../../store/rows.ts';

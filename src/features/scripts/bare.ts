@@ -1,6 +1,7 @@
 /** Scripts that set up a bare host, and prepare a blank disk. */
+import type { SetupJob } from '../../domain/actions/setup.ts';
 import { hostOs } from '../../domain/cluster-os.ts';
-import { DISK_STEPS, hasReached, lacks, type SetupJob } from '../../domain/hosts/bare.ts';
+import { DISK_STEPS, hasReached, lacks } from '../../domain/hosts/bare.ts';
 import type { HostId } from '../../domain/ids.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { pathsOf } from '../../domain/storage/fabrics.ts';

@@ -1,8 +1,8 @@
 /** Scripts of the actions that change or delete a virtual machine. Source: cmdlet reference of VMM. */
 import type { ScriptArgs } from '../../client/view-script.tsx';
+import type { LifecycleJob } from '../../domain/actions/lifecycle.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { IntegrationService } from '../../domain/machines/integration.ts';
-import type { LifecycleJob } from '../../domain/machines/lifecycle.ts';
 import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
 import { meantBy } from '../../domain/machines/meant-adapters.ts';
 import type { AdapterSettings, DvdSettings, VmAdapter } from '../../domain/machines/vm-devices.ts';

@@ -1,6 +1,7 @@
 /** Scripts for PRO tips, with the cmdlets of VMM 2008. */
 import type { CommandName } from '../../client/order.tsx';
-import { TIP_NAMES, type TipChoice } from '../../domain/load/pro.ts';
+import type { ActionArgs } from '../../domain/actions.ts';
+import { TIP_NAMES } from '../../domain/load/pro.ts';
 import { PRO_LEVELS } from '../../domain/vmm-names.ts';
 import { hostLine, inVmm, vmLine } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';
@@ -8,7 +9,7 @@ import { nameIn, type Write, type Writer } from './script.ts';
 
 /** Where several tips may match, the action skips those that it cannot take. `suitable` does the same. */
 const onTip =
-  (cmdlet: string, suitable: string[]): Write<TipChoice> =>
+  (cmdlet: string, suitable: string[]): Write<ActionArgs['implementTip']> =>
   (around, { tip, vm, host, array }) => {
     const source = vm ? [vmLine(around, vm)] : host ? [hostLine(around, host)] : [];
     const of = vm ? '-VM $VM' : host ? '-VMHost $VMHost' : '-VMMServer $VMMServer';

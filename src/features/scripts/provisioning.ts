@@ -1,9 +1,9 @@
 /** Scripts of the actions that create virtual machines or change the library. Source: cmdlet reference of VMM. */
-import type { CreateVm, Destination } from '../../domain/machines/deployment.ts';
+import type { Destination, ProvisioningJob } from '../../domain/actions/provisioning.ts';
+import type { CreateVm } from '../../domain/machines/deployment.ts';
 import { GUESTS, type GuestKey } from '../../domain/machines/guests.ts';
 import type { LibraryItemId } from '../../domain/ids.ts';
 import { USUAL_DISK_MB } from '../../domain/machines/library.ts';
-import type { ProvisioningJob } from '../../domain/machines/provisioning.ts';
 import { DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import { LIBRARY_NOUNS } from '../../domain/vmm-names.ts';
 import { hostLine, inVmm, JOB_GROUP_LINE, vmLine } from './machines.ts';

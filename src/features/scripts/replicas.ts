@@ -1,10 +1,10 @@
 /** The scripts of Hyper-V Replica. Each line names the host of the copy that it is about. */
+import type { GivenReplicaSettings, ReplicaJob } from '../../domain/actions/replicas.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { diskNamed, placeOf } from '../../domain/machines/disk-places.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
-import type { GivenReplicaSettings, ReplicaJob } from '../../domain/replica/actions.ts';
 import {
   USUAL_PORTS,
   USUAL_REPLICA,

@@ -4,8 +4,8 @@ import { createPortal } from 'react-dom';
 import { useUpdateForecast } from '../../client/forecasts.ts';
 import { useAnswer } from '../../client/use-current.ts';
 import type { ScriptOrder, ScriptProps } from '../../client/view-script.tsx';
+import type { ActionArgs } from '../../domain/actions.ts';
 import type { HostId } from '../../domain/ids.ts';
-import type { UpdateArgs } from '../../domain/hosts/updates.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -76,7 +76,7 @@ function Written({ orders }: { orders: readonly ScriptOrder[] | null }) {
   return <Lines orders={orders} destinations={null} />;
 }
 
-function Update({ orders, args }: { orders: readonly ScriptOrder[]; args: UpdateArgs }) {
+function Update({ orders, args }: { orders: readonly ScriptOrder[]; args: ActionArgs['updateCluster'] }) {
   const update = useUpdateForecast(args);
   if (update === undefined) return <p>Loading the target node of each virtual machine…</p>;
   return <Lines orders={orders} destinations={null} update={update} />;

@@ -1,7 +1,6 @@
 /** Scripts for VirtualCenter servers, ESX hosts and their virtual machines. Credentials are always asked for, never written. */
 import type { CommandName } from '../../client/order.tsx';
-import type { NewVirtualCenter } from '../../domain/vmware/actions.ts';
-import { USUAL_VIRTUAL_CENTER as USUAL } from '../../domain/vmware/inventory.ts';
+import { USUAL_VIRTUAL_CENTER as USUAL, type NewVirtualCenter } from '../../domain/vmware/inventory.ts';
 import { hostLine, inVmm, vmLine } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { nameIn, type Writer } from './script.ts';

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { PathChoice } from '../../domain/storage/drive-letters.ts';
 import type { ArrayId, LunId } from '../../domain/ids.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { pathHint, pathKey, pathOf, usePathOptions } from '../../explain/path-choice.ts';
 import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';

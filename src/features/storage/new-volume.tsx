@@ -9,7 +9,7 @@ import {
   whyNotOffered,
 } from '../../domain/pools/layouts.ts';
 import type { Pool, Resiliency } from '../../domain/pools/pool.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { formatMB } from '../../format/format.ts';
 import { unallocatedIn } from '../../store/array-room.ts';
 import { useDatacenter, useEntity } from '../../store/hooks.tsx';

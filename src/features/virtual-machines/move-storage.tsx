@@ -1,8 +1,8 @@
 /** Where the files of a virtual machine go in a move: along with their LUNs, to an existing LUN, or to a new one. */
 import type { HostId, LunId, VmId } from '../../domain/ids.ts';
 import { refusalText } from '../../domain/refusals.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
 import type { MoveChoice, MoveForecast } from '../../domain/machines/vm-move.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { formatMB } from '../../format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';

@@ -12,7 +12,7 @@ import type {
 } from '../../domain/scenario.ts';
 import { allocatedMB } from '../../domain/storage/array-capacity.ts';
 import { isLocalDisks, LOCAL_DISKS } from '../../domain/storage/local-disks.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { can, defaultThresholds } from '../../domain/versions.ts';
 import { usualSettings } from '../../engine/build/clusters.ts';
 import type { World } from '../../engine/kernel/world.ts';

@@ -16,7 +16,7 @@ import {
 import { pricesOf, type Pricing } from '../../domain/money/plan.ts';
 import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import { POOL_SERVERS, usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Machine } from './machines.ts';

@@ -1,4 +1,5 @@
 /** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
+import { ACTION_NAMES } from '../../domain/actions.ts';
 import {
   DRILL_FORMAT,
   FIRST_DRILL_FORMAT,
@@ -14,7 +15,6 @@ import { checkOrder, inTime } from '../../scenario/checks/check-orders.ts';
 import type { Tell } from '../../scenario/checks/check.ts';
 import type { Names } from '../../scenario/checks/created-names.ts';
 import { formatDuration } from '../../scenario/schema/duration.ts';
-import { ORDERS } from '../../scenario/schema/order-schema.ts';
 import type { Path } from '../../scenario/problems.ts';
 import type { ReadFile } from './schema.ts';
 
@@ -57,7 +57,7 @@ export const checkCriterion = (
     if (values && !used) tell([...here, 'with'], 'Only "used" has this field.', 'Remove it.');
     if (inService !== undefined && !condition.host)
       tell([...here, 'inService'], 'Only a host has this field.', 'Remove it.');
-    if (refused && !ORDERS.some((name) => name === refused))
+    if (refused && !ACTION_NAMES.some((name) => name === refused))
       tell([...here, 'refused'], 'A drill counts refusals by their action.', 'Use the name of an action.');
     if ((fact ?? used ?? steps ?? refused ?? inService) === undefined && Object.keys(condition).length === 1)
       tell(

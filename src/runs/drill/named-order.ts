@@ -1,5 +1,5 @@
 /** An action with ids as a datacenter file writes it, with names. */
-import { actionOf, namingFields, type ActionName } from '../../domain/actions.ts';
+import { namingFields, argumentsWith, type ActionName } from '../../domain/actions.ts';
 import { faultValues, isTarget, type Fault } from '../../domain/faults.ts';
 import type { AnyId, FaultId } from '../../domain/ids.ts';
 import type { TakenAction } from '../../domain/learn/attempt.ts';
@@ -29,8 +29,10 @@ const fieldsOf = (world: World, name: ActionName, args: Record<string, unknown>)
   if (name === 'injectFault') return faultFieldsOf(world, args.fault as Fault);
   if (name === 'healFault') return faultFieldsOf(world, world.faults[args.fault as FaultId]?.fault);
   // A datacenter file holds neither an earlier way of choosing nor what a dialog showed.
-  const { byFreeMemory: _, forecast: __, ...fields } = args;
-  for (const field of actionOf(name).orNull ?? []) if (fields[field] === null) delete fields[field];
+  const fields = { ...args };
+  for (const field of argumentsWith(name, ({ inFile }) => inFile === null)) delete fields[field];
+  for (const field of argumentsWith(name, ({ orNull }) => orNull))
+    if (fields[field] === null) delete fields[field];
   for (const [field, kind] of namingFields(name)) {
     const id = fields[field];
     if (id === undefined || id === null) continue;
@@ -41,4 +43,8 @@ const fieldsOf = (world: World, name: ActionName, args: Record<string, unknown>)
 
 /** Call it before the action is carried out, which may rename or remove its objects. */
 export const namedOrder = (world: World, { at, name, args }: TakenAction): ScenarioOrder =>
-  ({ at, do: name, ...fieldsOf(world, name as ActionName, { ...args }) }) as ScenarioOrder;
+  ({
+    at,
+    do: name,
+    ...fieldsOf(world, name as ActionName, args as Record<string, unknown>),
+  }) as ScenarioOrder;

@@ -2,11 +2,11 @@
  * Plays what a learner did on an engine of its own, and follows criteria on the way. A condition can ask whether an
  * action was refused.
  */
+import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { repairOrder, type Criterion, type HealOrder, type Repair } from '../../domain/learn/drill.ts';
 import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';

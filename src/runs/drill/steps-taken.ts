@@ -1,10 +1,10 @@
 /** What a learner did, in words and in the order of time. */
-import { actionOf, hasJob, jobLabel } from '../../domain/actions.ts';
+import { actionOf } from '../../domain/actions.ts';
+import { hasJob, jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
 import type { TakenStep, Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import { inquiryText } from '../../domain/learn/evidence.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { ALREADY_SO } from '../../domain/refusals/already-so.ts';

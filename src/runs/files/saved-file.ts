@@ -37,7 +37,7 @@ export const isSavedFile = (file: unknown): file is SavedFile =>
 
 let misfit: Misfit | null = null;
 /** Loaded only when a saved datacenter is opened, because the description of its fields is larger than the reader. */
-export const shapes = async (): Promise<Misfit> =>
+const shapes = async (): Promise<Misfit> =>
   (misfit ??= createMisfit(
     (await import('../../engine/stored/shape.json', { with: { type: 'json' } })).default.shape,
   ));

@@ -1,5 +1,5 @@
 /** What a learner did instead of the task of a step, and what it does to the virtual machines. */
-import { isNoteAction } from '../../domain/connect/actions.ts';
+import { isNoteAction } from '../../domain/actions/notes.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';

@@ -2,7 +2,7 @@
  * Follows a learner through a lesson. Everything is derived from the history of the datacenter, so any way to the result
  * counts, and Undo, branches and a reload need no care.
  */
-import { isNoteAction } from '../../domain/connect/actions.ts';
+import { isNoteAction } from '../../domain/actions/notes.ts';
 import { EVIDENCE_TAKES, type Inquiry } from '../../domain/learn/evidence.ts';
 import type { Seat } from '../../domain/learn/seat.ts';
 import type {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { misfitInAction } from '../../domain/actions/misfit.ts';
 import { KINDS } from '../../domain/records.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { storedForm } from '../../engine/stored/form.ts';
@@ -19,7 +20,7 @@ describe('values and the types that they are stored as', () => {
       for (const { at, name, args } of randomRun(seed).journal) {
         engine.runUntil(at);
         engine.order(name, args as never);
-        expect([name, misfit(`Commands.${name}.args`, args)]).toEqual([name, null]);
+        expect([name, misfitInAction({ name, args })]).toEqual([name, null]);
         const state = storedForm(engine.world);
         expect(misfit('StoredWorld', state)).toBeNull();
         for (const kind of KINDS)

@@ -124,18 +124,13 @@ export const createMisfit = (shape: Shape): Misfit => {
     return others ?? inVariants(type, value);
   };
 
-  /** A field may come from a type that this one is intersected with. */
-  const fieldOf = (type: Type | undefined, name: string): Type | undefined =>
-    type?.variants.get('')?.get(name) ??
-    type?.words
-      ?.split(/ [|&] /)
-      .map((word) => fieldOf(types.get(word), name))
-      .find((found) => found !== undefined);
-
-  /** Finds a type or a field within one, such as `Commands.pauseVm.args`. */
+  /** Finds a type or a field within one, such as `Entities.vms`. */
   const fieldAt = (path: string): Type | undefined => {
     const [name, ...fields] = path.split('.');
-    return fields.reduce(fieldOf, types.get(name));
+    return fields.reduce<Type | undefined>(
+      (type, field) => type?.variants.get('')?.get(field),
+      types.get(name),
+    );
   };
 
   return (path, value) => {

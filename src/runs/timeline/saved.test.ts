@@ -57,7 +57,7 @@ describe('a datacenter that is saved and opened elsewhere', () => {
     [
       'an action of another program',
       (it) => ({ ...it, actions: [{ at: 0, name: 'rm', args: {} }] }),
-      '.actions[0].args',
+      '.actions[0].name',
     ],
     [
       'an action on nothing',

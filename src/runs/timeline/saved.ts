@@ -1,4 +1,5 @@
 /** Converts a timeline to a saved datacenter and back. */
+import { misfitInAction } from '../../domain/actions/misfit.ts';
 import { KINDS } from '../../domain/records.ts';
 import { branchNameProblem, MOST_BRANCHES } from '../../domain/runs/timeline.ts';
 import { DAY } from '../../domain/units.ts';
@@ -109,11 +110,11 @@ export const misfitIn = (misfit: Misfit, saved: unknown): string | null => {
   const { at: end, actions } = saved as Saved;
   if (!isInstant(end, 0, LONGEST_MS)) return '.at';
   let from = 0;
-  for (const [place, { at, name, args }] of actions.entries()) {
-    if (!isInstant(at, from, end)) return `.actions[${place}].at`;
-    from = at;
-    const inArgs = misfit(`Commands.${name}.args`, args);
-    if (inArgs !== null) return `.actions[${place}].args${inArgs}`;
+  for (const [place, action] of actions.entries()) {
+    if (!isInstant(action?.at, from, end)) return `.actions[${place}].at`;
+    from = action.at;
+    const inAction = misfitInAction(action);
+    if (inAction !== null) return `.actions[${place}]${inAction}`;
   }
   const inState = misfitInState(misfit, (saved as Saved).state);
   return inState === null ? misfitInBranches(misfit, saved as Saved) : `.state${inState}`;

@@ -11,8 +11,6 @@ import { EDITIONS } from '../drill/on-call/editions.ts';
 import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
-import { shapes } from '../files/saved-file.ts';
-import type { Misfit } from '../timeline/misfit.ts';
 import { doneIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
@@ -63,11 +61,11 @@ const mismatchOf = ({ score, version }: Result, played: Verdict): string =>
   `The file says ${score} points, but playing the attempt again gives ${played.score}.` +
   (version === WORLD_VERSION ? '' : ' The learner used another version of Failover Lab.');
 
-const replayed = (drill: Drill, result: Result, misfit: Misfit): ResultCheck => {
+const replayed = (drill: Drill, result: Result): ResultCheck => {
   const { attempt } = result;
   if (result.drill.title !== drill.title)
     return notPlayed('failed', `The attempt belongs to another drill, "${drill.title}".`);
-  const impossible = impossibleIn(drill, attempt, misfit);
+  const impossible = impossibleIn(drill, attempt);
   if (impossible !== null) return notPlayed('failed', impossible);
   const verdict = judge(drill, attempt);
   const { score, passed, missed = [], mistakes, rows } = verdict;
@@ -104,15 +102,11 @@ export const drillOfResult = (result: Result, files: readonly unknown[]): Drill 
   drillAmong(editionsIn(files), result) ?? null;
 
 /** `files` are the drills that the browser has. */
-export const checkResults = async (
-  results: readonly Result[],
-  files: readonly unknown[],
-): Promise<ResultCheck[]> => {
-  const misfit = await shapes();
+export const checkResults = (results: readonly Result[], files: readonly unknown[]): ResultCheck[] => {
   const drills = editionsIn(files);
   const check = (result: Result): ResultCheck => {
     const drill = drillAmong(drills, result);
-    if (drill) return replayed(drill, result, misfit);
+    if (drill) return replayed(drill, result);
     return drills.some((one) => one.title === result.drill.title) ? OTHER_VERSION : UNKNOWN;
   };
   return results.map((result) => {

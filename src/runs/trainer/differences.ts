@@ -1,5 +1,6 @@
 /** Says in words and as conditions how one run ends differently from another. */
 import { actionOf } from '../../domain/actions.ts';
+import { hasJob, jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Condition } from '../../domain/runs/condition.ts';
 import type { Sign } from '../../domain/learn/draft.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
@@ -101,8 +102,9 @@ export const placesOf = ({ world }: Run, other: Run): Sign[] => {
 
 /** "pauseNode" reads "Pause node". */
 const labelOf = (name: ScenarioOrder['do']): string =>
-  actionOf(name).job ??
-  name[0].toUpperCase() + name.slice(1).replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
+  hasJob(name)
+    ? jobLabel(name)
+    : name[0].toUpperCase() + name.slice(1).replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
 
 const usedSigns = (order: ScenarioOrder, other: Run): Sign[] => {
   const { on } = actionOf(order.do);

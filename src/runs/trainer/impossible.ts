@@ -1,5 +1,5 @@
 /** Finds what the console would not have allowed in an attempt, which shows that its file was edited. */
-import { ACTION_NAMES } from '../../domain/actions.ts';
+import { misfitInAction } from '../../domain/actions/misfit.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
 import { forbiddenBy, type Drill, type Fixed } from '../../domain/learn/drill.ts';
@@ -7,7 +7,6 @@ import { repairIn } from '../../domain/learn/repairs.ts';
 import { shown } from '../../domain/text/shown.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { isOffered } from '../drill/play.ts';
-import type { Misfit } from '../timeline/misfit.ts';
 
 const ofChoices = (
   drill: Drill,
@@ -48,19 +47,18 @@ const DEEDS: Record<Fixed, string> = {
   customers: 'changes the number of customers, which a drill does not allow',
 };
 
-const ofAction = ({ scenario }: Drill, { at, name, args }: TakenAction, misfit: Misfit): string | null => {
+const ofAction = ({ scenario }: Drill, { at, name, args }: TakenAction): string | null => {
   const when = `At ${timeText(scenario.startsAt, at)}`;
   if (name === 'injectFault') return `${when}, the attempt injects a fault, which a drill does not allow.`;
   const fixed = forbiddenBy(name);
   if (fixed) return `${when}, the attempt ${DEEDS[fixed]}.`;
-  const isKnown =
-    ACTION_NAMES.some((known) => known === name) && misfit(`Commands.${name}.args`, args) === null;
+  const isKnown = misfitInAction({ name, args }) === null;
   return isKnown ? null : `${when}, the attempt has an action that the console cannot send: ${shown(name)}.`;
 };
 
 /** Returns the first reason, or null if the attempt is possible. */
-export const impossibleIn = (drill: Drill, attempt: Attempt, misfit: Misfit): string | null =>
+export const impossibleIn = (drill: Drill, attempt: Attempt): string | null =>
   ofChoices(drill, attempt) ??
   ofTimes(drill, attempt) ??
-  attempt.actions.map((action) => ofAction(drill, action, misfit)).find((reason) => reason !== null) ??
+  attempt.actions.map((action) => ofAction(drill, action)).find((reason) => reason !== null) ??
   null;

@@ -35,7 +35,7 @@ it('given a learner who passes with a useless repair, then the mistakes of the r
     attempt,
     scenario,
   });
-  expect(await checkResults([result], [file])).toMatchObject([
+  expect(checkResults([result], [file])).toMatchObject([
     { outcome: 'verified', played: { mistakes: ['1 useless repair'] } },
   ]);
 });
@@ -52,7 +52,7 @@ it('given a trainer who has only the drill with real names, then a result with n
   const { result } = neutralResult(real, file);
 
   expect(result.drill.identity).toBe(drillFrom(neutralDrill(file).file).identity);
-  expect(await checkResults([result, real], [file])).toMatchObject([
+  expect(checkResults([result, real], [file])).toMatchObject([
     { outcome: 'verified' },
     { outcome: 'verified' },
   ]);

@@ -1,5 +1,5 @@
 /** A history as steps that can be repeated, in its own datacenter and in a changed one. */
-import { isNoteAction } from '../../domain/connect/actions.ts';
+import { isNoteAction } from '../../domain/actions/notes.ts';
 import type { Change } from '../../domain/runs/changes.ts';
 import type { NotApplicable, RefusedAction } from '../../domain/runs/comparison.ts';
 import { factSentence } from '../../domain/outages/fact-text.ts';

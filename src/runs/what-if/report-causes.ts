@@ -1,4 +1,5 @@
 /** Which events had a part in some outages. The records name suspects, and a play without each decides. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { periodOf, type Effect, type Trial } from './report-trials.ts';
 import { weaknessesAt, type Weakness } from './report-weakened.ts';
 import type { Fact } from '../../domain/facts.ts';
@@ -12,7 +13,6 @@ import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { factOf, chainOf } from '../../engine/kernel/history.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
-import { jobLabel } from '../../domain/actions.ts';
 import { poolsIn } from '../../engine/hardware/pools.ts';
 import { rejoinOf } from '../../engine/answers/comebacks.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';

@@ -1,4 +1,5 @@
 /** What ended the outages of one cause. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { Harm } from '../../domain/outages/report.ts';
 import { isTold, sharedText } from '../../engine/answers/moments.ts';
@@ -9,7 +10,6 @@ import type { VmOutage } from './replay.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { Effect } from './report-trials.ts';
 import { actionNoun } from '../../domain/outages/action-text.ts';
-import { jobLabel } from '../../domain/actions.ts';
 
 /** The repair of a fault, if all its outages lasted until then. */
 export const repairBefore = (

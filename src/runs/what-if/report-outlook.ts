@@ -1,4 +1,5 @@
 /** How the virtual machines that are down at the end of a report come back, from the recovery plan. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { replicaWayText, siteWayText } from '../../domain/diagnosis/outlook-text.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { MINUTE, type SimMs, SECOND } from '../../domain/units.ts';
@@ -19,7 +20,6 @@ import { wordsIn } from '../../engine/answers/diagnosis/words.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { obstacleOn } from '../../engine/checks/obstacles.ts';
 import { allFacts, factsSince } from '../../engine/kernel/history.ts';
-import { jobLabel } from '../../domain/actions.ts';
 import { toDoIn } from './report-to-do.ts';
 import { shownStages } from '../../engine/answers/recovery/stages.ts';
 import { withProtection } from '../../engine/answers/recovery/protection.ts';

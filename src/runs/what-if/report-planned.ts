@@ -1,5 +1,5 @@
 /** The planned downtime of a history, for the head of its report. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import { isTrouble } from '../../domain/diagnosis.ts';
 import { clauses, sentences } from '../../domain/diagnosis/wording.ts';

@@ -1,4 +1,5 @@
 /** Follows the faults of a replay, to tell afterward what they did that no outage shows. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/chronicle.ts';
@@ -17,7 +18,6 @@ import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts'
 import type { ClusterId, FactId, HostId } from '../../domain/ids.ts';
 import { LastCopies } from './report-last-copies.ts';
 import { clusterOfFact, isWitnessBack } from '../../engine/answers/comebacks.ts';
-import { jobLabel } from '../../domain/actions.ts';
 import { lacksStorage } from './report-weakened.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { lacksDirectory } from './report-next-loss.ts';

@@ -1,4 +1,5 @@
 /** Finds the outages of different causes that ran into each other. A report tells them as one. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { rootOf } from '../../engine/answers/incident-list.ts';
 import { factOf, allFacts } from '../../engine/kernel/history.ts';
 import type { Tangle } from '../../domain/outages/report.ts';
@@ -17,7 +18,6 @@ import { actionNoun } from '../../domain/outages/action-text.ts';
 import { earlyAmong, remedyAmong, takeover, repairBefore } from './report-endings.ts';
 import { cutsAfter, weaknessText } from './report-weakened.ts';
 import { verdictOn, type Inquiry, isTotal } from './report-causes.ts';
-import { jobLabel } from '../../domain/actions.ts';
 
 /** Explaining an outage is costly, and those of one cause are much alike. */
 const MOST_EXPLAINED = 16;

@@ -1,4 +1,5 @@
 /** What had already weakened a cluster when a fault hit it. */
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { faultOf, FAULTS_OF_VOTES } from '../../domain/outages/outage-cause.ts';
 import { nameIn } from '../../engine/checks/names.ts';
@@ -11,7 +12,6 @@ import type { VmOutage } from './replay.ts';
 import type { FaultKind } from '../../domain/faults.ts';
 import { isWitnessBack, rejoinOf, witnessBackAt } from '../../engine/answers/comebacks.ts';
 import { networkPhrase, linkPhrase } from '../../domain/clusters/network-phrase.ts';
-import { jobLabel } from '../../domain/actions.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { titleIn } from '../../engine/answers/titles.ts';
 import { isUpdate } from '../../domain/outages/action-text.ts';

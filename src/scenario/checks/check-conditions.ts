@@ -1,11 +1,11 @@
 /** Checks that a condition has one subject, only the fields of that subject, and names that are defined. */
+import { ACTION_NAMES } from '../../domain/actions.ts';
 import { SERVICE_STATES } from '../../domain/services/service.ts';
 import { known } from './check-names.ts';
 import { inTime, knownGroup, onlyFields } from './check-orders.ts';
 import type { Tell } from './check.ts';
 import type { Names } from './created-names.ts';
 import type { DatacenterFile } from '../schema/file-schema.ts';
-import { ORDERS } from '../schema/order-schema.ts';
 import type { Path } from '../problems.ts';
 
 type Expectation = DatacenterFile['expect'][number];
@@ -126,7 +126,7 @@ const checkSubject = (e: Expectation, path: Path, names: Names, tell: Tell): voi
 
 const checkRefusal = (e: Expectation, path: Path, file: DatacenterFile, tell: Tell): void => {
   if (e.refused === undefined) return;
-  const isAction = ORDERS.some((name) => name === e.refused);
+  const isAction = ACTION_NAMES.some((name) => name === e.refused);
   const [own, other] = isAction ? (['times', 'order'] as const) : (['order', 'times'] as const);
   if (e[other] !== undefined)
     tell(

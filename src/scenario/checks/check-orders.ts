@@ -1,5 +1,6 @@
+import type { ObjectKind } from '../../domain/actions/field.ts';
 import { CORE_GROUP_NAMES, coreGroupOf } from '../../domain/text/free-names.ts';
-import { namingFields, type ObjectKind } from '../../domain/actions.ts';
+import { namingFields } from '../../domain/actions.ts';
 import {
   FAULT_CATALOGUE,
   FAULT_FIELDS,
@@ -205,7 +206,7 @@ export const checkOrder = (order: Order, path: Path, names: Names, tell: Tell): 
     checkPolicies(order.policies, [...path, 'policies'], tell);
 };
 
-const fieldsNaming = (order: Order): [field: string, kind: string][] =>
+const fieldsNaming = (order: Order): readonly (readonly [field: string, kind: string])[] =>
   isFaultOrder(order)
     ? faultFields(order.fault).flatMap(([name, field]) => (isTarget(field) ? [[name, field.is]] : []))
     : namingFields(order.do);

@@ -1,9 +1,9 @@
 /** Names that a file does not define, but that its actions give to the objects that they create or rename. */
-import { actionOf, type ActionName, type ObjectKind } from '../../domain/actions.ts';
+import { creatingFields, type ActionName } from '../../domain/actions.ts';
+import type { ObjectKind } from '../../domain/actions/field.ts';
 import { namesInSite } from '../../domain/sites/new-site.ts';
 import { volumeName } from '../../domain/storage/lun-sharing.ts';
-import type { NewVirtualCenter } from '../../domain/vmware/actions.ts';
-import { namesInInventory } from '../../domain/vmware/inventory.ts';
+import { namesInInventory, type NewVirtualCenter } from '../../domain/vmware/inventory.ts';
 import type { Index } from './check.ts';
 import { LunNames } from './default-luns.ts';
 import { testName } from '../../domain/replica/actions.ts';
@@ -52,7 +52,7 @@ type Given = [ObjectKind | 'service' | 'siteLink', string];
 const namedBy = (order: Order): Given[] =>
   order.do === 'addVirtualCenter'
     ? namesInInventory(order as Order & NewVirtualCenter)
-    : Object.entries(actionOf(order.do).creates ?? {}).flatMap(([field, kind]) => {
+    : creatingFields(order.do).flatMap(([field, kind]) => {
         const name: unknown = Reflect.get(order, field);
         return typeof name === 'string' ? [[kind, name]] : [];
       });

@@ -1,5 +1,6 @@
 /** Schema of conditions: the expectations of a datacenter file, and what ends a beat of a story. */
 import { z } from 'zod';
+import { ACTION_NAMES } from '../../domain/actions.ts';
 import { GUEST_SCREENS } from '../../domain/connect/guest.ts';
 import { FACTS, type FactName } from '../../domain/facts.ts';
 import { REFUSALS, type RefusalCode } from '../../domain/refusals.ts';
@@ -13,7 +14,6 @@ import { LARGEST } from '../../domain/versions.ts';
 import { LIMITS } from '../limits.ts';
 import { amount, timeAmount } from './comparison.ts';
 import { duration, name, noteText, oneOf, whole } from './fields.ts';
-import { ORDERS } from './order-schema.ts';
 import { REPLICA_HEALTHS, REPLICA_STATES } from '../../domain/replica/replica.ts';
 
 const VM_STATES = [
@@ -44,12 +44,12 @@ export const condition = z
     guestCluster: name.optional(),
     service: name.optional(),
     fact: oneOf(Object.keys(FACTS) as [FactName, ...FactName[]]).optional(),
-    refused: oneOf([...(Object.keys(REFUSALS) as [RefusalCode, ...RefusalCode[]]), ...ORDERS])
+    refused: oneOf([...(Object.keys(REFUSALS) as [RefusalCode, ...RefusalCode[]]), ...ACTION_NAMES])
       .optional()
       .meta({ description: 'The reason of a refusal, with "order"; or the name of an action, with "times"' }),
     all: yes.optional().meta({ description: 'The whole datacenter' }),
     steps: yes.optional().meta({ description: 'All accepted actions' }),
-    used: oneOf(ORDERS as [string, ...string[]])
+    used: oneOf(ACTION_NAMES as [string, ...string[]])
       .optional()
       .meta({ description: 'The accepted actions with this name' }),
     state: z

@@ -1,8 +1,8 @@
-/** Schemas of the customers of a datacenter file, and of the action that changes their number. */
+/** Schema of the customers of a datacenter file. */
 import { z } from 'zod';
 import { MOST_CUSTOMERS, usualCurves } from '../../domain/customers/customers.ts';
 import { CURVE_KEYS } from '../../domain/load/curves.ts';
-import { duration, list, oneOf, whole } from './fields.ts';
+import { list, oneOf, whole } from './fields.ts';
 
 const count = whole(0, MOST_CUSTOMERS).meta({ description: 'The number of customers' });
 const plannedFor = whole(1, MOST_CUSTOMERS).meta({
@@ -18,10 +18,3 @@ export const customers = z
       .meta({ description: 'The load of virtual machines on these curves grows with the customers' }),
   })
   .meta({ description: 'The customers of the company; default: the load does not depend on them' });
-
-export const customersOrder = z.strictObject({
-  at: duration.meta({ description: 'Simulated time since the start' }),
-  do: z.literal('changeCustomers'),
-  count,
-  plannedFor: plannedFor.optional(),
-});

@@ -1,4 +1,4 @@
-/** Schema of the memory settings of virtual machines, in files and in their actions. */
+/** Schema of the memory settings of virtual machines. */
 import { MEMORY_LIMITS, USUAL_MEMORY } from '../../domain/machines/memory-settings.ts';
 import { whole } from './fields.ts';
 

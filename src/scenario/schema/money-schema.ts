@@ -1,14 +1,9 @@
-/** Schemas of the figures of money in a datacenter file, and of the action that changes them. */
+/** Schemas of the figures of money in a datacenter file. */
 import { z } from 'zod';
-import {
-  CURRENCY_PATTERN,
-  CURRENCY_WORDS,
-  FIGURE_NAMES,
-  FIGURES,
-  VM_AMOUNT,
-} from '../../domain/money/figures.ts';
+import { FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../domain/money/figures.ts';
 import { COMPANY_FIGURES, type Assumed, type FigureName } from '../../domain/money/money.ts';
-import { duration, measure, name, whole } from './fields.ts';
+import { TEXTS } from './action-fields.ts';
+import { measure, name, whole } from './fields.ts';
 
 const figure = (field: FigureName) => {
   const { label, unit, least, most, usual, today } = FIGURES[field];
@@ -16,17 +11,12 @@ const figure = (field: FigureName) => {
   return (unit === 'count' ? whole : measure)(least, most).meta({ description }).optional();
 };
 
-const error = `${CURRENCY_WORDS} is needed`;
 const figures = {
   ...(Object.fromEntries(FIGURE_NAMES.map((field) => [field, figure(field)])) as Record<
     FigureName,
     z.ZodOptional<z.ZodNumber>
   >),
-  currency: z
-    .string({ error })
-    .regex(CURRENCY_PATTERN, { error })
-    .meta({ description: 'Written in front of amounts; default: $' })
-    .optional(),
+  currency: TEXTS.currency({}).meta({ description: 'Written in front of amounts; default: $' }).optional(),
 };
 
 const amount = measure(VM_AMOUNT.least, VM_AMOUNT.most);
@@ -57,12 +47,3 @@ export const money = z
     sizedFor: sizedFor.optional(),
   })
   .meta({ description: 'The figures from which the cost of downtime and of the design is calculated' });
-
-export const moneyOrder = z.strictObject({
-  at: duration.meta({ description: 'Simulated time since the start' }),
-  do: z.literal('configureMoney'),
-  ...figures,
-  restoreDefaults: z.boolean().optional(),
-  vm: name.optional(),
-  perHour: amount.optional().meta({ description: 'The fixed amount of "vm" for each hour of downtime' }),
-});

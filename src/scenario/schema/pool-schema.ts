@@ -1,7 +1,7 @@
 /** Schema of a pool of Storage Spaces Direct. */
 import { z } from 'zod';
 import { POOL_DRIVES, RESILIENCIES } from '../../domain/pools/layouts.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
+import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { list, measure, name, oneOf, whole } from './fields.ts';
 import { LIMITS } from '../limits.ts';
 

@@ -1,9 +1,7 @@
-/** Schema of the replication of an array, and of the timed actions of replication and backup. */
+/** Schema of the replication of an array, and of the age of a backup. */
 import { z } from 'zod';
 import { INTERVAL_MINUTES, REPLICATION_KINDS } from '../../domain/replication/replication.ts';
-import { LINK_MBITS } from '../../domain/replication/actions.ts';
-import { LUN_SIZES } from '../../domain/storage/storage-actions.ts';
-import { duration, list, name, oneOf, whole } from './fields.ts';
+import { list, name, oneOf, whole } from './fields.ts';
 import { LIMITS } from '../limits.ts';
 
 const interval = whole(INTERVAL_MINUTES.least, INTERVAL_MINUTES.most, 'minutes');
@@ -29,27 +27,3 @@ export const replication = z
 export const backupAgeHours = whole(0, 8_784, 'hours')
   .optional()
   .meta({ description: 'Age of its last backup at the start; default: it has none' });
-
-const at = duration.meta({ description: 'Simulated time since the start' });
-
-export const dataProtectionOrders = [
-  z.strictObject({
-    at,
-    do: z.literal('configureReplication'),
-    array: name,
-    kind: oneOf(REPLICATION_KINDS).optional(),
-    intervalMinutes: interval.optional(),
-    linkMbits: whole(LINK_MBITS.least, LINK_MBITS.most, 'Mbit/s').optional(),
-  }),
-  z.strictObject({
-    at,
-    do: z.literal('restoreVm'),
-    vm: name,
-    lun: name
-      .optional()
-      .meta({ description: 'The LUN that receives the files; default: the best one, or a new one' }),
-    newLunMB: whole(LUN_SIZES.least, LUN_SIZES.most, 'MB')
-      .optional()
-      .meta({ description: 'Creates a LUN of this size for the files' }),
-  }),
-] as const;

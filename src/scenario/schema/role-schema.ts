@@ -12,14 +12,14 @@ import {
   TRANSPORTS,
   MOVE_TYPES,
 } from '../../domain/roles/settings.ts';
-import { duration, line, list, name, oneOf, whole } from './fields.ts';
+import { line, list, oneOf, whole } from './fields.ts';
 
 const optional = <S extends z.ZodType>(schema: S, description: string) =>
   schema.optional().meta({ description });
 
 const seconds = whole(0, LONGEST_WAIT_SECONDS, 'seconds');
 
-/** Fields of a virtual machine, and of `configureGroup`. */
+/** Fields of a virtual machine. */
 export const roleFields = {
   priority: optional(oneOf(PRIORITIES), 'Start order and preemption; none: No Auto Start. Default: medium'),
   protectedNetwork: optional(z.boolean(), 'Live migrate it if its host loses its network. Default: true'),
@@ -52,24 +52,3 @@ export const roleSettings = optional(
   z.strictObject(clusterFields),
   'How the cluster moves and starts its roles; needs 2012 R2',
 );
-
-const at = duration.meta({ description: 'Simulated time since the start' });
-
-export const roleOrders = [
-  z.strictObject({ at, do: z.literal('configureRoles'), cluster: name, ...clusterFields }),
-  z.strictObject({
-    at,
-    do: z.literal('resumeNode'),
-    host: name,
-    failback: optional(z.boolean(), 'The roles that were drained from the node move back; needs 2012 R2'),
-  }),
-  z.strictObject({
-    at,
-    do: z.literal('stopClusterService'),
-    host: name,
-    keepQuorum: optional(
-      z.boolean(),
-      'Refuse the stop if the cluster would lose quorum, as Stop-ClusterNode does',
-    ),
-  }),
-] as const;

@@ -1,8 +1,8 @@
-/** Schemas of the targets in a datacenter file, and of the action that changes them. */
+/** Schemas of the targets in a datacenter file. */
 import { z } from 'zod';
 import { forEachTarget, TARGET_LABELS } from '../../domain/stored-targets.ts';
 import { MOST_TARGET_MINUTES } from '../../domain/targets/targets.ts';
-import { duration, measure } from './fields.ts';
+import { measure } from './fields.ts';
 
 const targets = z.strictObject(
   forEachTarget((name) =>
@@ -30,10 +30,3 @@ export const TARGET_FIELDS = {
     .optional(),
   alreadyOwned,
 };
-
-export const targetsOrder = z.strictObject({
-  at: duration.meta({ description: 'Simulated time since the start' }),
-  do: z.literal('setTargets'),
-  ...targets.partial().shape,
-  alreadyOwned,
-});

@@ -1,4 +1,4 @@
-/** The settings of the votes, in a cluster and in the action that changes its quorum. */
+/** The settings of the votes of a cluster. */
 import { z } from 'zod';
 import { list, name } from './fields.ts';
 import { LIMITS } from '../limits.ts';

@@ -1,4 +1,4 @@
-import { ORDERS } from '../schema/order-schema.ts';
+import { ACTION_NAMES } from '../../domain/actions.ts';
 import { FAULT_KINDS } from '../../domain/faults.ts';
 import { FACTS } from '../../domain/facts.ts';
 import { REFUSALS } from '../../domain/refusals.ts';
@@ -58,7 +58,7 @@ export const BAD_ORDERS: BadFile[] = [
     given: 'an order that there is not',
     changes: [['orders[0].do', 'drainNode']],
     field: 'orders[0].do',
-    says: `The value is "drainNode". It must be one of: ${ORDERS.join(', ')}.`,
+    says: `The value is "drainNode". It must be one of: ${ACTION_NAMES.join(', ')}.`,
   },
   {
     given: 'an order without a time',
@@ -262,7 +262,7 @@ export const BAD_ORDERS: BadFile[] = [
     given: 'a refusal that there is not',
     changes: [['expect[0]', { at: '1m', refused: 'bad-mood', order: 0 }]],
     field: 'expect[0].refused',
-    says: `The value is "bad-mood". It must be one of: ${someOf({ ...REFUSALS, ...Object.fromEntries(ORDERS.map((name) => [name, name])) })}.`,
+    says: `The value is "bad-mood". It must be one of: ${someOf({ ...REFUSALS, ...Object.fromEntries(ACTION_NAMES.map((name) => [name, name])) })}.`,
   },
   {
     given: 'an expectation after the end',

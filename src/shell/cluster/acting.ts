@@ -1,6 +1,6 @@
 /** Starts actions and waits for them as the cmdlets of FailoverClusters do. */
+import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { JobId } from '../../domain/ids.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import { ALREADY_SO } from '../../domain/refusals/already-so.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Connection, Fields } from '../connection/connection.ts';

@@ -8,10 +8,10 @@ import type { AnswerOf, BodyInput, OperationName, ParamsOf } from '../../api/con
 import { LIVE_VIEW, type View } from '../../api/contract/query.ts';
 import { call, type CallOptions, type Transporter } from '../../client/call.ts';
 import { ApiProblem } from '../../client/problem.ts';
+import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { unpacked, type PackedItem } from '../../domain/packed.ts';
 import type { IdOf } from '../../domain/records.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { gone, notForOtherCopy, replaced, rethrow } from './errors.ts';
 import { followJob } from './jobs.ts';

@@ -1,6 +1,6 @@
 /** Follows a job to its end. */
 import { COLLECTIONS } from '../../api/contract/collections.ts';
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel } from '../../domain/actions/job-labels.ts';
 import { factText } from '../../domain/outages/fact-text.ts';
 import type { AnyId, JobId } from '../../domain/ids.ts';
 import { removedName } from '../../domain/outages/removed.ts';

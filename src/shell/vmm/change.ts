@@ -1,7 +1,6 @@
 /** Starts the actions of cmdlets, with -WhatIf, and waits for their jobs. */
-import { jobLabel } from '../../domain/actions.ts';
+import { jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
 import type { JobId } from '../../domain/ids.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import type { Fields } from '../connection/connection.ts';
 import { ShellError } from '../language/errors.ts';
 import type { Value } from '../language/values.ts';

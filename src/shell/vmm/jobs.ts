@@ -1,7 +1,7 @@
 /** Lists, cancels and restarts jobs. */
 import { orderOf } from '../../client/order-of.ts';
 import type { ScriptOrder } from '../../client/view-script.tsx';
-import { hasJob, jobLabel } from '../../domain/actions.ts';
+import { hasJob, jobLabel } from '../../domain/actions/job-labels.ts';
 import { guidOf } from '../../domain/text/guid.ts';
 import { HOUR } from '../../domain/units.ts';
 import type { Shown } from '../connection/records.ts';

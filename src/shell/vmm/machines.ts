@@ -1,9 +1,9 @@
 /** Finds, starts, stops and removes virtual machines. */
 import type { PlainAction } from '../../domain/actions.ts';
+import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { VmReading } from '../../domain/console-status.ts';
 import { guidOf } from '../../domain/text/guid.ts';
 import type { VmId } from '../../domain/ids.ts';
-import type { JobKind } from '../../domain/records/management.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Shown } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';

@@ -1,18 +1,11 @@
 /** Refused: actions of Hyper-V Replica. */
-import { END_ACTIONS, PLAIN_REPLICA_ACTIONS } from '../../domain/replica/actions.ts';
+import { REPLICA_ACTIONS } from '../../domain/actions/replicas.ts';
 import type { Change } from '../../scenario/testing/small-file.ts';
 import { fault, refused, type FileOrder, type RefusedOrder } from './row.ts';
 
-const OF_A_REPLICA = [
-  ...PLAIN_REPLICA_ACTIONS,
-  ...END_ACTIONS,
-  'startInitialReplication',
-  'configureVmReplication',
-  'startTestFailover',
-  'plannedFailover',
-  'failOverVm',
-  'reverseVmReplication',
-];
+const OF_A_REPLICA = Object.entries(REPLICA_ACTIONS).flatMap(([name, { on }]) =>
+  on === 'vm' && name !== 'enableReplication' ? [name] : [],
+);
 
 const BROKER: Change[] = [
   ['clusters[0].os', '2022'],

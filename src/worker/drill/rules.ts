@@ -1,5 +1,5 @@
 /** What a learner can do in each phase of a drill. */
-import { isNoteAction } from '../../domain/connect/actions.ts';
+import { isNoteAction } from '../../domain/actions/notes.ts';
 import { HIDDEN } from '../../domain/hidden.ts';
 import type { TakenAction } from '../../domain/learn/attempt.ts';
 import { forbiddenBy, scenarioOf, type Move, type Fixed } from '../../domain/learn/drill.ts';

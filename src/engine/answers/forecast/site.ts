@@ -1,7 +1,7 @@
 /** Predicts a site failover by playing it on a copy of the datacenter. */
+import type { ActionArgs } from '../../../domain/actions.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { joinedFlaws } from '../../../domain/replication/loss.ts';
-import type { SiteArgs } from '../../../domain/sites/actions.ts';
 import type { FailoverForecast } from '../../../domain/sites/failover.ts';
 import { DAY } from '../../../domain/units.ts';
 import type { Sliced } from '../../../domain/slices.ts';
@@ -14,7 +14,7 @@ const LIMITS = { ms: 7 * DAY, work: 4 * MOST_WORK };
 
 export function* forecastFailover(
   world: World,
-  args: SiteArgs['failOverSite'],
+  args: ActionArgs['failOverSite'],
   play: Player = playUsually,
 ): Sliced<FailoverForecast> {
   let refusal: Refusal | null = null;

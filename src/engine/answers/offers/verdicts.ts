@@ -1,5 +1,6 @@
 /** Answers "may I?" for menus, cards and forms, by the rules that carry the actions out. */
-import { actionOf, type ObjectKind } from '../../../domain/actions.ts';
+import { actionOf } from '../../../domain/actions.ts';
+import type { ObjectKind } from '../../../domain/actions/field.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { FormAction, Offer, OfferedAction, Verdict } from '../../../domain/offers.ts';
 import { KINDS } from '../../../domain/records.ts';

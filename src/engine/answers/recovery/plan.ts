@@ -7,6 +7,7 @@
  * The work is limited in queue entries and not in time, so that every computer finds the same plan. `plan.test.ts`
  * checks plans on random histories.
  */
+import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import { HEALTHY, isTrouble, type Diagnosis } from '../../../domain/diagnosis.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
@@ -16,7 +17,6 @@ import {
   type PlanStep,
   type RecoveryPlan,
 } from '../../../domain/outages/recovery-plan.ts';
-import type { JobKind } from '../../../domain/records/management.ts';
 import { same } from '../../../domain/same.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';

@@ -1,4 +1,5 @@
 /** The figures of money that a datacenter keeps, and the action that changes them. */
+import type { ActionArgs } from '../../../domain/actions.ts';
 import type { ClusterOs } from '../../../domain/cluster-os.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import {
@@ -16,7 +17,7 @@ import {
 import { averageCost, combined, workingCost, type Stake } from '../../../domain/money/cost.ts';
 import { fixedStake, stakesOfAll } from '../../../domain/money/stakes.ts';
 import { sumOf } from '../../../format/numbers.ts';
-import type { HourOrigin, Money, MoneyChange, OwnMoney, VmAmount } from '../../../domain/money/money.ts';
+import type { HourOrigin, Money, OwnMoney, VmAmount } from '../../../domain/money/money.ts';
 import { newestOf } from '../../../domain/versions.ts';
 import { rangeWords } from '../../../domain/text/ranges.ts';
 import { same } from '../../../domain/same.ts';
@@ -143,7 +144,7 @@ const checkFigure = (field: string, value: number | undefined, figure: Omit<Figu
     : bad(field, label, rangeWords({ least, most, whole }));
 };
 
-const checkAmount = (world: ReadWorld, { vm, perHour }: MoneyChange<VmId>): Check => {
+const checkAmount = (world: ReadWorld, { vm, perHour }: ActionArgs['configureMoney']): Check => {
   if (vm === undefined)
     return perHour === undefined ? null : bad('vm', 'The owner of the amount', 'a virtual machine');
   if (!Object.hasOwn(world.vms, vm)) return refuse('unknown-vm', 'vm', { id: vm });
@@ -154,7 +155,7 @@ const checkAmount = (world: ReadWorld, { vm, perHour }: MoneyChange<VmId>): Chec
  * Only what differs from the defaults is kept, so that the others follow the value of the dollar. A figure that is the
  * default of only one price list is kept, too, so that it stays when the list changes.
  */
-const changed = (world: World, change: MoneyChange<VmId>): OwnMoney => {
+const changed = (world: World, change: ActionArgs['configureMoney']): OwnMoney => {
   const present = world.money ?? {};
   // An hour of one kind replaces that of the other.
   const isHour = change.costOfHour || change.costOfWorkingHour;

@@ -1,4 +1,5 @@
 /** The targets of a datacenter, and the action that changes them. They change nothing in the simulation. */
+import type { ActionArgs } from '../../../domain/actions.ts';
 import { workingCost } from '../../../domain/money/cost.ts';
 import { same } from '../../../domain/same.ts';
 import {
@@ -6,7 +7,6 @@ import {
   TARGET_LABELS,
   TARGETS_COMMAND,
   type PresentTargets,
-  type TargetsChange,
 } from '../../../domain/stored-targets.ts';
 import {
   MOST_TARGET_MINUTES,
@@ -36,7 +36,7 @@ export const targetsIn = (world: ReadWorld): PresentTargets => {
   };
 };
 
-const changed = (present: Targets | undefined, change: TargetsChange): Targets | undefined =>
+const changed = (present: Targets | undefined, change: ActionArgs['setTargets']): Targets | undefined =>
   TARGET_NAMES.every((name) => change[name] === undefined)
     ? present
     : forEachTarget((name) => (change[name] === undefined ? (present?.[name] ?? null) : change[name]));

@@ -1,22 +1,18 @@
 /** The actions that add, change and remove a service. After the first one, services no longer follow from roles. */
+import type { ActionArgs } from '../../../domain/actions.ts';
+import type { ServiceAction } from '../../../domain/actions/business.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { circleThrough, dependenciesOf } from '../../../domain/services/order.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
-import {
-  listsOf,
-  SERVICE_LIMITS,
-  USUAL_SERVICE,
-  type ServiceArgs,
-} from '../../../domain/services/settings.ts';
+import { listsOf, SERVICE_LIMITS, USUAL_SERVICE } from '../../../domain/services/settings.ts';
 import { same } from '../../../domain/same.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import type { ServiceCommands } from '../../../protocol/services.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { firstOf, inRange, refuse, type Check, type CommandRules } from '../../checks/order.ts';
 import { clusteredAt, lifeIn, editableServices, servicesIn } from './defined.ts';
 
-type Change = Omit<ServiceArgs['changeService'], 'service'>;
+type Change = Omit<ActionArgs['changeService'], 'service'>;
 
 const UNKNOWN = {
   vms: 'unknown-vm',
@@ -110,7 +106,7 @@ const keep = (ctx: Ctx, command: string, subject: string, services: Service[]) =
 
 const unknown = (id: string) => refuse('unknown-service', 'service', { id });
 
-export const serviceOrders: Pick<CommandRules, keyof ServiceCommands> = {
+export const serviceOrders: Pick<CommandRules, ServiceAction> = {
   addService: (ctx, change) => {
     const others = editableServices(ctx.world);
     // Incidents that have ended do not gain a service.

@@ -1,7 +1,8 @@
 /** Restores a virtual machine over its own files (R-1126), or to another LUN of its host or cluster (R-1124). */
+import type { ActionArgs } from '../../../domain/actions.ts';
 import { lossText } from '../../../domain/replication/loss.ts';
 import { formatDuration } from '../../../format/format.ts';
-import type { BackupWork, RestoreChoice } from '../../../domain/backup/backup.ts';
+import type { BackupWork } from '../../../domain/backup/backup.ts';
 import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { isActive, isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
@@ -43,13 +44,13 @@ import {
 } from './work.ts';
 
 /** The files are placed as in a move to another LUN on the same host. */
-const asMove = (choice: RestoreChoice) => ({ ...choice, to: null, transfer: 'network' as const });
+const asMove = (choice: ActionArgs['restoreVm']) => ({ ...choice, to: null, transfer: 'network' as const });
 
-export const planRestore = (world: ReadWorld, choice: RestoreChoice): MovePlan =>
+export const planRestore = (world: ReadWorld, choice: ActionArgs['restoreVm']): MovePlan =>
   planMove(world, asMove(choice));
 
 /** Whether the backup replaces the files where they are: they are not lost, and no other LUN was chosen. */
-export const isInPlace = (world: ReadWorld, { vm, lun, newLunMB }: RestoreChoice): boolean =>
+export const isInPlace = (world: ReadWorld, { vm, lun, newLunMB }: ActionArgs['restoreVm']): boolean =>
   newLunMB === null &&
   (lun === null || world.vms[vm].luns.includes(lun)) &&
   !hasLostFiles(world, world.vms[vm]);
@@ -64,7 +65,7 @@ const canBeReplaced = (world: ReadWorld, machine: Machine): Check => {
   return refuse(because, 'vm', { vm, state: vmStatus(phase) });
 };
 
-export const checkRestore = (world: ReadWorld, choice: RestoreChoice): Check => {
+export const checkRestore = (world: ReadWorld, choice: ActionArgs['restoreVm']): Check => {
   const unknown = checkNames(world, asMove(choice));
   if (unknown) return unknown;
   const vm = world.vms[choice.vm];

@@ -5,10 +5,10 @@ import {
   HEARTBEAT_SETTINGS,
   heartbeatSettingsOf,
   NETWORK_ROLES,
+  type HeartbeatSettings,
 } from '../../../domain/clusters/cluster-networks.ts';
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import type { CauseId, ClusterId, NetworkId } from '../../../domain/ids.ts';
-import type { HeartbeatSettings } from '../../../domain/hosts/infrastructure.ts';
 import type { NetworkRole } from '../../../domain/records/hardware.ts';
 import { can, VERSIONS, versionWith } from '../../../domain/versions.ts';
 import type { Reply } from '../../../protocol/commands.ts';

@@ -6,7 +6,7 @@ import { appLabel, GUESTS } from '../../../domain/machines/guests.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { FABRIC_NAMES } from '../../../domain/storage/fabric-names.ts';
-import { LUN_SIZES } from '../../../domain/storage/storage-actions.ts';
+import { LUN_SIZES } from '../../../domain/storage/volume-limits.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import { checkNewLun, knownLun, userOfLun } from '../../checks/lun-checks.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';

@@ -1,7 +1,7 @@
 /** The action that adds a host. */
+import type { HostOptions } from '../../../domain/actions/infrastructure.ts';
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
-import type { HostOptions } from '../../../domain/hosts/infrastructure.ts';
 import type { CauseId, HostGroupId, HostId, NetworkId } from '../../../domain/ids.ts';
 import { editionIn } from '../../../domain/limits.ts';
 import { nameKey } from '../../../domain/names.ts';

@@ -1,5 +1,5 @@
 /** The action that removes a host. */
-import { jobLabel } from '../../../domain/actions.ts';
+import { jobLabel } from '../../../domain/actions/job-labels.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { CauseId, HostId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';

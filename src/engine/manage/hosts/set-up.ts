@@ -1,5 +1,6 @@
 /** The actions that set up a bare host (R-1950 to R-1953). All of them take effect at once. */
-import { lacks, type HostPart, type SetupJob } from '../../../domain/hosts/bare.ts';
+import type { SetupJob } from '../../../domain/actions/setup.ts';
+import { lacks, type HostPart } from '../../../domain/hosts/bare.ts';
 import type { CauseId, HostId, NetworkId } from '../../../domain/ids.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { Nic } from '../../../domain/records/hardware.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isNoteAction } from '../../../domain/connect/actions.ts';
+import { isNoteAction } from '../../../domain/actions/notes.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { JournalEntry } from '../../../protocol/commands.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';

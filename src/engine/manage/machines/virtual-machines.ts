@@ -1,6 +1,6 @@
 /** Orders to one virtual machine: quick migration, start and stop, pause, saved states. */
+import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
-import type { JobKind } from '../../../domain/records/management.ts';
 import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { CommandName, Reply } from '../../../protocol/commands.ts';
 import { adviseApart } from '../../cluster/quorum/advice.ts';

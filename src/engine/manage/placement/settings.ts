@@ -1,4 +1,5 @@
 /** The actions that change how hosts are rated, and the queries of load and placement. */
+import type { PlacementJob } from '../../../domain/actions/placement.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import {
   CLUSTER_RESERVE_AMOUNTS,
@@ -7,7 +8,6 @@ import {
   RESERVE_AMOUNTS,
   WEIGHT_AMOUNTS,
   type Amounts,
-  type PlacementArgs,
 } from '../../../domain/load/placement.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { formatQuantity } from '../../../format/format.ts';
@@ -46,7 +46,7 @@ const knownCluster = (world: ReadWorld, id: ClusterId): Check =>
   Object.hasOwn(world.clusters, id) ? null : refuse('unknown-cluster', 'cluster', { id });
 
 /** These settings belong to VMM, so they can be changed while the host or cluster is down. */
-const saved = (ctx: Ctx, kind: keyof PlacementArgs, on: JobOn, what: string) => {
+const saved = (ctx: Ctx, kind: PlacementJob, on: JobOn, what: string) => {
   const { cause, job } = accept(ctx, kind, on);
   const ids = { ...(on.host && { host: on.host }), ...(on.cluster && { cluster: on.cluster }) };
   completeStep(ctx, job, ctx.tell('placementConfigured', ids, { data: { what }, cause }));

@@ -1,12 +1,7 @@
 /** The actions on PRO tips, and their automatic implementation. */
+import type { ActionArgs } from '../../../domain/actions.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
-import {
-  AUTOMATION_WORDS,
-  isOpen,
-  type Finding,
-  type ProTip,
-  type TipChoice,
-} from '../../../domain/load/pro.ts';
+import { AUTOMATION_WORDS, isOpen, type Finding, type ProTip } from '../../../domain/load/pro.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
@@ -21,7 +16,11 @@ import { tipsOf } from './tips.ts';
 const findingOf = ({ state: _state, job: _job, error: _error, ...finding }: ProTip): Finding => finding;
 
 /** The first open tip that matches and suits the action, or else why the first that matches does not. */
-const choose = (world: ReadWorld, choice: TipChoice, needsRemedy: boolean): ProTip | Refusal => {
+const choose = (
+  world: ReadWorld,
+  choice: ActionArgs['implementTip'],
+  needsRemedy: boolean,
+): ProTip | Refusal => {
   const matching = tipsOf(world).filter(
     (tip) =>
       isOpen(tip) &&

@@ -1,5 +1,5 @@
 /** Which LUN gets the files of a new virtual machine. */
-import type { Destination } from '../../../domain/machines/deployment.ts';
+import type { Destination } from '../../../domain/actions/provisioning.ts';
 import type { HostId, LunId } from '../../../domain/ids.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { WARN_BELOW_MB } from '../../../domain/storage/low-space.ts';

@@ -1,7 +1,7 @@
 /** The actions that create virtual machines or change the library. */
+import type { ProvisioningJob } from '../../../domain/actions/provisioning.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { nameKey } from '../../../domain/names.ts';
-import type { ProvisioningJob } from '../../../domain/machines/provisioning.ts';
 import type { LibraryItem, Storing } from '../../../domain/records/library.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import type { Reply } from '../../../protocol/commands.ts';

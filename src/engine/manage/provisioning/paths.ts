@@ -2,7 +2,8 @@
  * The drive letter or mount point of the LUN of a new virtual machine (R-645). The LUN gets it only when the virtual machine
  * is complete, so that the group of the root disk never depends on a job that may still fail.
  */
-import type { Destination, NewLunChoice } from '../../../domain/machines/deployment.ts';
+import type { Destination } from '../../../domain/actions/provisioning.ts';
+import type { NewLunChoice } from '../../../domain/machines/deployment.ts';
 import type { PathChoice } from '../../../domain/storage/drive-letters.ts';
 import type { LunId, VmId } from '../../../domain/ids.ts';
 import type { LunOwner } from '../../cluster/storage/presentation.ts';

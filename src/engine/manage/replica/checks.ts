@@ -1,6 +1,7 @@
 /** What the actions on a replication have in common: their checks, and a job that ends at once. */
+import { jobLabel } from '../../../domain/actions/job-labels.ts';
+import type { ReplicaJob } from '../../../domain/actions/replicas.ts';
 import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
-import type { ReplicaJob } from '../../../domain/replica/actions.ts';
 import {
   ownEnd,
   type ReplicaEnd,
@@ -15,7 +16,6 @@ import { freeSpaceMB, PAUSE_BELOW_MB } from '../../hardware/lun-space.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { completeStep } from '../../vmm/job.ts';
-import { jobLabel } from '../../../domain/actions.ts';
 import {
   holderOf,
   isReplicated,

@@ -1,9 +1,9 @@
 /** The actions that begin and change the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
+import type { GivenReplicaSettings } from '../../../domain/actions/replicas.ts';
 import { outgrownDisks, twinOf } from '../../../domain/replica/disks.ts';
 import type { CauseId, ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { diskName, diskNamed } from '../../../domain/machines/disk-places.ts';
 import { expansionMB, passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
-import type { GivenReplicaSettings } from '../../../domain/replica/actions.ts';
 import { pointsOf, withClosedLog } from '../../../domain/replica/log.ts';
 import {
   FREQUENCIES,

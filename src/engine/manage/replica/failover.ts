@@ -1,4 +1,5 @@
 /** The failover to a replica, and what ends it: its reversal (R-1812 to R-1814, R-1816). */
+import { jobLabel } from '../../../domain/actions/job-labels.ts';
 import { textsOfNote } from '../../../domain/connect/note.ts';
 import { runningMs } from '../../../domain/connect/uptime.ts';
 import { keptMB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
@@ -16,7 +17,6 @@ import { isLocked, isRemovedAt } from '../../../domain/replica/replica.ts';
 import { writesMBs } from '../../../domain/replication/backlog.ts';
 import { lossText } from '../../../domain/replication/loss.ts';
 import { SECOND } from '../../../domain/units.ts';
-import { jobLabel } from '../../../domain/actions.ts';
 import { mayLeave } from '../../checks/lun-checks.ts';
 import { firstOf, refuse, type Check } from '../../checks/order.ts';
 import { jobOn } from '../../checks/vm-at-rest.ts';

@@ -1,6 +1,7 @@
 /** Stands before the rule of every other action, and refuses what a replica, its test or its lock does not allow (R-1802, R-1811, R-1812). */
 import { namingFields, type ActionName } from '../../../domain/actions.ts';
-import { isNoteAction } from '../../../domain/connect/actions.ts';
+import { isNoteAction } from '../../../domain/actions/notes.ts';
+import { REPLICA_ACTIONS } from '../../../domain/actions/replicas.ts';
 import { isDetached, isLocked } from '../../../domain/replica/replica.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { refuse, type Check, type CommandRule, type CommandRules } from '../../checks/order.ts';
@@ -11,7 +12,6 @@ import { readAll } from '../../kernel/small-tables.ts';
 import { factsOf, replicaChecks } from './checks.ts';
 import { isSameServer } from './enable.ts';
 import { isReplicated, type Machine } from './ends.ts';
-import { REPLICA_ACTIONS } from '../../../domain/replica/actions.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 const among = (...names: ActionName[]): ReadonlySet<ActionName> => new Set(names);

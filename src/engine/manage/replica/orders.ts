@@ -1,7 +1,9 @@
 /** The actions of Hyper-V Replica. */
+import type { PlainAction } from '../../../domain/actions.ts';
+import type { ReplicaJob } from '../../../domain/actions/replicas.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
-import { failoverJob, type PlainReplicaAction, type ReplicaJob } from '../../../domain/replica/actions.ts';
+import { failoverJob } from '../../../domain/replica/actions.ts';
 import { isRemovedAt, isUntold } from '../../../domain/replica/replica.ts';
 import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isAtRest } from '../../checks/vm-at-rest.ts';
@@ -42,7 +44,7 @@ import { importInitialReplica, startInitialReplication } from './first-copy.ts';
 type Checks = (world: ReadWorld, vm: Replicated) => Check;
 
 const plain =
-  <N extends PlainReplicaAction>(
+  <N extends ReplicaJob & PlainAction<'vm'>>(
     name: N,
     checks: Checks,
     act: (ctx: Ctx, id: VmId, cause: CauseId) => CauseId | void,

@@ -1,8 +1,7 @@
 /** The actions on a replication (R-1105, R-1106). Each takes the array at either end. */
 import { formatDuration } from '../../../format/format.ts';
 import type { ArrayId } from '../../../domain/ids.ts';
-import { LINK_MBITS } from '../../../domain/replication/actions.ts';
-import { INTERVAL_MINUTES } from '../../../domain/replication/replication.ts';
+import { INTERVAL_MINUTES, LINK_MBITS } from '../../../domain/replication/replication.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { inRange, refuse, type Check, type CommandRule } from '../../checks/order.ts';

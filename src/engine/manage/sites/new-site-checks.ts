@@ -1,7 +1,7 @@
 /** What has to hold before a cluster is extended to a second site (R-1150). */
 import type { ArrayId, ClusterId } from '../../../domain/ids.ts';
 import { nameKey } from '../../../domain/names.ts';
-import { LINK_MBITS } from '../../../domain/replication/actions.ts';
+import { LINK_MBITS } from '../../../domain/replication/replication.ts';
 import { LINK_KM, namesIn, worksInSites } from '../../../domain/sites/new-site.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import type { Args } from '../../../protocol/commands.ts';

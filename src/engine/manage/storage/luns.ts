@@ -1,8 +1,8 @@
 /** The actions that create, extend, present and delete a LUN. All of them take effect at once. */
+import type { Presentation } from '../../../domain/actions/storage.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import type { CauseId, JobId, LunId, ArrayId } from '../../../domain/ids.ts';
 import type { Reply } from '../../../protocol/commands.ts';
-import type { Presentation } from '../../../protocol/storage-commands.ts';
 import {
   ownerName,
   ownerOfLun,

@@ -1,5 +1,6 @@
 /** The action that brings a blank LUN online, initializes, partitions and formats it (R-1955). */
-import { hasReached, type SetupArgs } from '../../../domain/hosts/bare.ts';
+import type { ActionArgs } from '../../../domain/actions.ts';
+import { hasReached } from '../../../domain/hosts/bare.ts';
 import { knownLun } from '../../checks/lun-checks.ts';
 import { accept, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { reaches } from '../../hardware/lun-access.ts';
@@ -14,7 +15,7 @@ const RESULTS = {
   formatted: 'a file system',
 };
 
-const check = (world: ReadWorld, { lun: id, stage, letter }: SetupArgs['prepareDisk']): Check => {
+const check = (world: ReadWorld, { lun: id, stage, letter }: ActionArgs['prepareDisk']): Check => {
   const lun = world.luns[id];
   if (hasReached(lun, stage))
     return refuse('already-set-up', lun.blank ? 'stage' : 'lun', {

@@ -1,5 +1,5 @@
 /** The actions that only ESX has, and those that it carries out in its own way. */
-import type { VmwareJob } from '../../../domain/vmware/actions.ts';
+import type { VmwareJob } from '../../../domain/actions/vmware.ts';
 import type { Reply } from '../../../protocol/commands.ts';
 import { accept, knownHost, refuse, type CommandRule } from '../../checks/order.ts';
 import { completeStep } from '../../vmm/job.ts';

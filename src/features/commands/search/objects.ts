@@ -2,7 +2,7 @@
  * Finds objects by name. The typed text becomes one regular expression that runs over the mirrored records, so there is no
  * index to build when the dialog opens, or to keep up to date.
  */
-import { jobLabel } from '../../../domain/actions.ts';
+import { jobLabel } from '../../../domain/actions/job-labels.ts';
 import { appLabel } from '../../../domain/machines/guests.ts';
 import type { AnyId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';

@@ -1,9 +1,9 @@
 /** The entries of Hyper-V Replica for selected virtual machines. Only those that fit a state among them are listed. */
 import type { Order } from '../../../client/order.tsx';
+import { plainActions } from '../../../domain/actions.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { offerText } from '../../../domain/offers.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { PLAIN_REPLICA_ACTIONS } from '../../../domain/replica/actions.ts';
 import { lacksDisks, outgrownDisks } from '../../../domain/replica/disks.ts';
 import {
   isRemovedAt,
@@ -173,7 +173,7 @@ const entryOf = (row: Row, vms: VmId[], of: number, { order, onDialog, readOnly 
   };
   if ('opens' in row) {
     // A dialog with values shows the refusal of the engine itself.
-    const plain = PLAIN_REPLICA_ACTIONS.find((name) => name === row.opens);
+    const plain = plainActions('vm').find((name) => name === row.opens);
     const run = () => onDialog({ vms, replica: row.opens });
     return { ...entry, id: row.opens, label: `${label}…`, asks: plain && offerText(plain, vms), run };
   }

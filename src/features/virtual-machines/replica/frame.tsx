@@ -2,6 +2,7 @@
 import { useState, type ComponentProps } from 'react';
 import { useOrderAtOnce } from '../../../client/at-once.ts';
 import { ViewScript, type ScriptOrder } from '../../../client/view-script.tsx';
+import type { ReplicaJob } from '../../../domain/actions/replicas.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { useNameOf } from '../../../store/hooks.tsx';
@@ -9,7 +10,6 @@ import { useReadOnly } from '../../../store/rows.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { ConfirmButton } from '../../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../../ui/layout/dialog.tsx';
-import type { ReplicaJob } from '../../../domain/replica/actions.ts';
 
 export type Machines = { vms: readonly VmId[]; onClose: () => void };
 

@@ -1,11 +1,9 @@
 /** Finds the objects of a datacenter and of its history, so that each neutral name says what kind of object it has. */
-import { ACTION_NAMES, actionOf } from '../../../domain/actions.ts';
+import { ACTION_NAMES, actionOf, type ActionArgs } from '../../../domain/actions.ts';
 import { HOST_LIMITS, nameAfter } from '../../../domain/hosts/new-host.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
-import type { SiteArgs } from '../../../domain/sites/actions.ts';
 import { namesInSite } from '../../../domain/sites/new-site.ts';
-import type { NewVirtualCenter } from '../../../domain/vmware/actions.ts';
-import { namesInInventory } from '../../../domain/vmware/inventory.ts';
+import { namesInInventory, type NewVirtualCenter } from '../../../domain/vmware/inventory.ts';
 import type { SavedAction } from '../../../protocol/saved.ts';
 import { NeutralNames } from './names.ts';
 
@@ -15,7 +13,9 @@ const namesOf = (things: readonly { name: string }[] = []): string[] => things.m
 
 /** The names that actions give to new or renamed objects of a kind. */
 const createdBy = (actions: readonly Given[], kind: string): string[] => {
-  const creating = new Set<string>(ACTION_NAMES.filter((name) => actionOf(name).creates?.name === kind));
+  const creating = new Set<string>(
+    ACTION_NAMES.filter((name) => actionOf(name).fields?.name?.creates === kind),
+  );
   return actions.flatMap(({ action, fields }) => {
     const name: unknown = Reflect.get(fields, 'name');
     return creating.has(action) && typeof name === 'string' ? name : [];
@@ -37,7 +37,7 @@ const defineVirtualCenters = (names: NeutralNames, { hosts }: Scenario, actions:
 /** So are the hosts, arrays, domain controller and link of an added site. */
 const defineSites = (names: NeutralNames, { sites, arrays }: Scenario, actions: readonly Given[]): void => {
   const added = actions.flatMap(({ action, fields }) =>
-    action === 'addSite' ? (fields as SiteArgs['addSite']) : [],
+    action === 'addSite' ? (fields as ActionArgs['addSite']) : [],
   );
   names.define('Site', [...namesOf(sites), ...added.flatMap(({ firstSite, name }) => [firstSite, name])]);
   for (const { name: site } of added) {

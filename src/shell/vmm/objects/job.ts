@@ -1,5 +1,5 @@
 /** Jobs and their steps. */
-import { jobLabel } from '../../../domain/actions.ts';
+import { jobLabel } from '../../../domain/actions/job-labels.ts';
 import { guidOf } from '../../../domain/text/guid.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';

@@ -1,5 +1,5 @@
 /** The menus and cards of an object, made by the console's own code, with doors that only note what an entry starts. */
-import { PLAIN_REPLICA_ACTIONS } from '../../../domain/replica/actions.ts';
+import { plainActions } from '../../../domain/actions.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { cardActions } from '../../../explain/picture/card-actions.ts';
 import { cardOf } from '../../../explain/picture/card.ts';
@@ -42,7 +42,7 @@ const doorsOf = (note: (started: Started) => void) => {
         replica?: string;
       };
       if (kind === 'delete') note({ name: 'deleteLun', on: lun.id });
-      const step = PLAIN_REPLICA_ACTIONS.find((name) => name === replica);
+      const step = plainActions('vm').find((name) => name === replica);
       if (step) note({ name: step, on: vms![0] });
       if (to) note({ name: 'quickMigrate', args: { vm: vms![0], to } });
     },

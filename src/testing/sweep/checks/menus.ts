@@ -1,5 +1,5 @@
 /** An entry of a menu or a card is enabled exactly if the engine accepts its action. The action is really given, on a copy. */
-import { actionOf, type ActionName } from '../../../domain/actions.ts';
+import { actionOf, isPlain, type ActionName } from '../../../domain/actions.ts';
 import { FORM_ACTIONS, offerText } from '../../../domain/offers.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import { fork, type Engine } from '../../../engine/engine.ts';
@@ -36,8 +36,8 @@ const trying = (engine: Engine) => {
  */
 const givenBy = (started: Started): Given | null => {
   if ('args' in started) return started;
-  const { on, names, values } = actionOf(started.name);
-  const isWhole = !names && !values && started.on?.startsWith(`${on}:`);
+  const { on } = actionOf(started.name);
+  const isWhole = isPlain(started.name) && started.on?.startsWith(`${on}:`);
   return isWhole ? { name: started.name, args: { [on!]: started.on } } : null;
 };
 

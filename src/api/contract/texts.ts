@@ -1,0 +1,80 @@
+/** The kinds of text in request bodies. Names are checked by the same rules as in datacenter files. */
+import type { Limits, TextRule } from '../../domain/actions/field.ts';
+import { cleanMac, MAC_PATTERN, MAC_RULE } from '../../domain/machines/mac-addresses.ts';
+import { CURRENCY_PATTERN, CURRENCY_WORDS } from '../../domain/money/figures.ts';
+import {
+  cleanLine,
+  cleanName,
+  isNameButInvisible,
+  isReadable,
+  isVisible,
+  LINE_PATTERN,
+  LINE_RULE,
+  READABLE_RULE,
+  isWhole,
+  NAME_PATTERN,
+  NAME_RULE,
+} from '../../domain/names.ts';
+import { SHARE_PATTERN, SHARE_RULE } from '../../domain/clusters/witness-share.ts';
+import { ADDRESS_PATTERN } from '../../domain/replica/address.ts';
+import { z } from './schema.ts';
+
+const LONGEST_NAME = 63;
+
+const VISIBLE_WORDS = 'a name without invisible characters';
+
+const LINE_WORDS = `a name: ${LINE_RULE}`;
+/** Free text on one line. */
+const line = z
+  .string({ error: LINE_WORDS })
+  .overwrite(cleanLine)
+  .regex(LINE_PATTERN, { error: LINE_WORDS })
+  .refine((text) => !LINE_PATTERN.test(text) || isReadable(text), { error: READABLE_RULE });
+
+const shareWords = ({ input }: { input?: unknown }): string =>
+  isNameButInvisible(input) ? VISIBLE_WORDS : SHARE_RULE;
+export const witnessShare = z
+  .string({ error: shareWords })
+  .overwrite(cleanName)
+  .regex(SHARE_PATTERN, { error: shareWords })
+  .refine(isVisible, { error: shareWords });
+
+/**
+ * The name of something that the request creates. Names of existing things are accepted exactly as they are, because earlier
+ * versions stored names with spaces at the end.
+ */
+const newName = (most: number) => {
+  const error = `a name of 1 to ${most} characters`;
+  return z
+    .string({ error })
+    .overwrite(cleanName)
+    .min(1, { error })
+    .max(most, { error })
+    .refine(isVisible, { error: VISIBLE_WORDS })
+    .refine((name) => name === '' || !isVisible(name) || isReadable(name), { error: READABLE_RULE });
+};
+
+const NAME_WORDS = { error: `a name: ${NAME_RULE}` };
+
+const plain = ({ least, most }: Limits) => (least ? z.string().min(least) : z.string()).max(most!);
+
+export const TEXTS: Record<TextRule, (limits: Limits) => z.ZodString> = {
+  plain,
+  prose: (limits) => plain(limits).refine(isWhole, { error: 'text without invalid characters' }),
+  line: () => line,
+  label: ({ most }) => newName(most!),
+  name: () =>
+    z.string(NAME_WORDS).overwrite(cleanName).regex(NAME_PATTERN, NAME_WORDS).refine(isVisible, NAME_WORDS),
+  newName: ({ most = LONGEST_NAME }) => newName(most).regex(NAME_PATTERN, NAME_WORDS),
+  newItemName: () =>
+    newName(LONGEST_NAME).refine((name) => name === '' || NAME_PATTERN.test(name), NAME_WORDS),
+  fileName: () =>
+    newName(LONGEST_NAME).regex(/^[^*?:<>/|\\"]+$/, { error: 'a name without any of * ? : < > / | \\ "' }),
+  share: () => witnessShare,
+  // The engine refuses a channel that does not exist, and a note that is too long.
+  place: () => z.string().max(10),
+  note: () => z.string(),
+  mac: () => z.string({ error: MAC_RULE }).overwrite(cleanMac).regex(MAC_PATTERN, { error: MAC_RULE }),
+  address: () => z.string().regex(ADDRESS_PATTERN),
+  currency: () => z.string().regex(CURRENCY_PATTERN, { error: CURRENCY_WORDS }),
+};

@@ -1,0 +1,93 @@
+/**
+ * Checks the arguments of a saved action against its table of fields, because a missing or wrong one would stop the
+ * simulation. Limits are left to the engine: it refuses what is out of range, and earlier versions had other limits.
+ */
+import { argumentsOf, isAction } from '../actions.ts';
+import {
+  FAULT_CATALOGUE,
+  faultFields,
+  isAmount,
+  isChoice,
+  isTarget,
+  type FaultField,
+  type FaultKind,
+} from '../faults.ts';
+import { choice, flag, group, id, list, number, type Field, type Fields, type ObjectKind } from './field.ts';
+
+/** The place of the first wrong value, such as `.vms[2]`, or null if there is none. */
+type Place = string | null;
+
+const ANY = [-Infinity, Infinity] as const;
+const SPAN = { ms: number(ANY), leastMs: number(ANY), mostMs: number(ANY) };
+const PARTS = { saveMs: number(ANY), ownerMs: number(ANY), restoreMs: number(ANY) };
+const FORECAST_FIELDS = { ...SPAN, parts: group(PARTS, { optional: true }) };
+
+/** A fault that was saved before it got a field with a default lacks that field. */
+const asField = (field: FaultField): Field => {
+  if (isAmount(field)) return number(ANY, { optional: true });
+  if (isChoice(field)) return choice(field.options, { optional: true });
+  if (!isTarget(field)) return flag({ optional: true });
+  const one = id(field.is as ObjectKind);
+  return field.many ? list(one, ANY) : one;
+};
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const firstOf = <T>(parts: Iterable<T>, placeOf: (part: T) => Place): Place => {
+  for (const part of parts) {
+    const place = placeOf(part);
+    if (place !== null) return place;
+  }
+  return null;
+};
+
+const below = (step: string, place: Place): Place => (place === null ? null : step + place);
+
+const unless = (fits: boolean): Place => (fits ? null : '');
+
+const inFields = (fields: Fields, value: unknown): Place =>
+  isObject(value)
+    ? firstOf(Object.entries(fields), ([key, field]) => below(`.${key}`, inField(field, value[key])))
+    : '';
+
+const inFault = (value: unknown): Place => {
+  if (!isObject(value)) return '';
+  if (typeof value.kind !== 'string' || !Object.hasOwn(FAULT_CATALOGUE, value.kind)) return '.kind';
+  const fields = faultFields(value.kind as FaultKind).map(([key, field]) => [key, asField(field)] as const);
+  return inFields(Object.fromEntries(fields), value);
+};
+
+const inValue = (field: Field, value: unknown): Place => {
+  switch (field.is) {
+    case 'id':
+      return unless(typeof value === 'string' && /^(\w+):\d{1,9}$/.exec(value)?.[1] === field.of);
+    case 'flag':
+      return unless(typeof value === 'boolean');
+    case 'text':
+      return unless(typeof value === 'string');
+    case 'choice':
+      return unless(field.among.some((one) => one === value));
+    case 'list':
+      return Array.isArray(value)
+        ? firstOf(value.entries(), ([place, one]) => below(`[${place}]`, inField(field.of, one)))
+        : '';
+    case 'group':
+      return inFields(field.fields, value);
+    case 'forecast':
+      return inFields(FORECAST_FIELDS, value);
+    case 'fault':
+      return inFault(value);
+    default:
+      return unless(Number.isFinite(value));
+  }
+};
+
+const inField = (field: Field, value: unknown): Place => {
+  if (value === undefined) return unless(field.optional === true);
+  return value === null ? unless(Boolean(field.nullable ?? field.orNull)) : inValue(field, value);
+};
+
+/** Returns the first wrong place in a saved action, such as `.args.vm`, or null if the engine can take it. */
+export const misfitInAction = ({ name, args }: { name: unknown; args: unknown }): Place =>
+  typeof name === 'string' && isAction(name) ? below('.args', inFields(argumentsOf(name), args)) : '.name';

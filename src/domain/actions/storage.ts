@@ -1,0 +1,217 @@
+/** The actions on volumes, LUNs and the drives of a pool, the move of a virtual machine with its files, replication between arrays, and backup. */
+import { RESILIENCIES } from '../pools/layouts.ts';
+import { INTERVAL_MINUTES, LINK_MBITS } from '../replication/replication.ts';
+import { KIND_LABELS } from '../replication/text.ts';
+import { LETTERS } from '../storage/drive-letters.ts';
+import { LUN_SIZES } from '../storage/volume-limits.ts';
+import { allOptional, choice, flag, FORECAST, id, labeled, text, whole, type Actions } from './field.ts';
+import type { Values } from './values.ts';
+
+const SIZES = [LUN_SIZES.least, LUN_SIZES.most] as const;
+
+const VOLUME_WORDS = {
+  plain: 'Plain disk',
+  csv: 'Cluster Shared Volume (2008 R2 or later)',
+  'cluster-file-system': 'Cluster file system of a third party',
+};
+
+const PRESENTATION = {
+  cluster: id('cluster', { description: 'Cluster that gets the LUN', orNull: 'no cluster' }),
+  host: id('host', { description: 'Single host that gets the LUN', orNull: 'no single host' }),
+  kind: labeled(VOLUME_WORDS, {
+    usual: 'plain',
+    title: 'Volume',
+    description: 'All nodes of a cluster mount a shared volume at once',
+  }),
+};
+
+export type Presentation = Values<typeof PRESENTATION>;
+
+/** The dialogs that create a LUN have one choice for both fields. */
+export const PATH_CHOICE = {
+  driveLetter: flag({
+    optional: true,
+    inForm: false,
+    description: 'The new LUN gets the next free drive letter',
+  }),
+  mountedUnder: id('lun', {
+    optional: true,
+    inForm: false,
+    description:
+      'The new LUN is mounted in a folder of this disk, and joins its group with its first virtual machine',
+  }),
+};
+
+const newLunMB = whole(SIZES, {
+  unit: 'MB',
+  title: 'Size of a new LUN',
+  description: 'Creates a LUN for the files',
+  orNull: 'only if one is needed',
+});
+
+export const VOLUME_ACTIONS = {
+  changeDriveLetter: {
+    on: 'lun',
+    path: 'drive-letter',
+    summary: 'Change drive letter: possible only while all virtual machines that use the volume are off',
+    ifMatch: 'the drive letter',
+    present: 'driveLetter',
+    fields: {
+      letter: choice(LETTERS, {
+        nullable: true,
+        usual: null,
+        title: 'Drive letter',
+        description:
+          'A letter that is free on every node; null: none (the volume is reached by its GUID path)',
+      }),
+    },
+  },
+  rebalanceLuns: {
+    on: 'array',
+    path: 'rebalance',
+    summary: 'Rebalance LUNs: each LUN returns to its preferred controller',
+  },
+} as const satisfies Actions;
+
+export const LUN_ACTIONS = {
+  createLun: {
+    on: null,
+    path: 'storage/luns',
+    summary: 'Create LUN: it takes its size from the free space of an array, and can be presented at once',
+    tag: 'Storage',
+    fields: {
+      name: text('newName', {
+        creates: 'lun',
+        description: 'A name that no other LUN has',
+        orNull: 'the next free one',
+      }),
+      sizeMB: whole(SIZES, { unit: 'MB', usual: LUN_SIZES.usual }),
+      array: id('array', { description: 'Array that stores the LUN', orNull: 'best array' }),
+      ...PRESENTATION,
+      ...PATH_CHOICE,
+      resiliency: choice(RESILIENCIES, {
+        optional: true,
+        inForm: false,
+        description:
+          'For a volume of a storage pool; default: a two-way mirror with 2 servers, otherwise a three-way mirror',
+      }),
+    },
+  },
+  extendLun: {
+    on: 'lun',
+    path: 'extend',
+    summary: 'Extend LUN: the LUN and its volume grow while they are in use',
+    fields: { sizeMB: whole(SIZES, { unit: 'MB', description: 'New size of the LUN' }) },
+  },
+  presentLun: {
+    on: 'lun',
+    path: 'presentation',
+    summary: 'Present LUN: an unused LUN is given to a cluster or to a single host, or taken from them',
+    fields: PRESENTATION,
+  },
+  deleteLun: {
+    on: 'lun',
+    path: 'delete',
+    summary: 'Delete LUN: the space of an unused LUN returns to its array',
+  },
+  startVolumeMaintenance: {
+    on: 'lun',
+    path: 'start-maintenance',
+    summary:
+      'Turn on maintenance for shared volume: its virtual machines stop by their offline action, so that Chkdsk can run. Afterward, they must be started by hand',
+  },
+  stopVolumeMaintenance: {
+    on: 'lun',
+    path: 'stop-maintenance',
+    summary:
+      'Turn off maintenance for shared volume: the volume can be used again. Its virtual machines must be started by hand',
+  },
+  moveVm: {
+    on: 'vm',
+    path: 'move',
+    summary:
+      'Move virtual machine: to another LUN, a single host or another cluster. It is saved until its files or its LUNs have arrived; from Windows Server 2012 R2, it keeps running while its files are copied',
+    fields: {
+      to: id('host', { description: 'Target host', orNull: 'its present host' }),
+      transfer: labeled(
+        { network: 'Copy its files over the network', san: 'Move its LUNs over the SAN' },
+        { description: 'How its storage moves', orNull: 'over the SAN if possible' },
+      ),
+      lun: id('lun', { description: 'LUN that receives the files', orNull: 'best LUN, or a new one' }),
+      newLunMB,
+      forecast: FORECAST,
+    },
+  },
+} as const satisfies Actions;
+
+export const POOL_ACTIONS = {
+  addDrive: {
+    on: 'host',
+    path: 'add-drive',
+    summary: 'Add drive: the server gets one more capacity drive, which joins its storage pool',
+  },
+  startStorageMaintenance: {
+    on: 'host',
+    path: 'start-storage-maintenance',
+    summary: 'Start storage maintenance mode: the pool stops using the drives of the server',
+  },
+  stopStorageMaintenance: {
+    on: 'host',
+    path: 'stop-storage-maintenance',
+    summary:
+      'Stop storage maintenance mode: the drives of the server catch up with the writes that they missed',
+  },
+} as const satisfies Actions;
+
+export const LINK_SPEEDS = [LINK_MBITS.least, LINK_MBITS.most] as const;
+
+export const REPLICATION_SETTINGS = {
+  kind: labeled(KIND_LABELS, {
+    title: 'Kind',
+    description: 'Synchronous loses no work, but every write waits for the other site',
+  }),
+  intervalMinutes: whole([INTERVAL_MINUTES.least, INTERVAL_MINUTES.most], {
+    unit: 'minutes',
+    title: 'Minutes between snapshots',
+    description: 'Applies only to scheduled snapshots',
+  }),
+  linkMbits: whole(LINK_SPEEDS, {
+    unit: 'Mbit/s',
+    title: 'Link speed in Mbit/s',
+    description: 'The link between the two sites carries data with four fifths of this',
+  }),
+};
+
+export const DATA_PROTECTION_ACTIONS = {
+  configureReplication: {
+    on: 'array',
+    path: 'replication-settings',
+    summary: 'Change replication: sets how the copy in the other site is kept, and the speed of the link',
+    ifMatch: 'the replication settings',
+    present: 'replicationSettings',
+    fields: allOptional(REPLICATION_SETTINGS),
+  },
+  resyncReplication: {
+    on: 'array',
+    path: 'resynchronize',
+    summary: 'Resynchronize replication: after a failover, the array that was the source becomes the copy',
+  },
+  backUpVm: {
+    on: 'vm',
+    path: 'back-up',
+    summary: 'Back up virtual machine: its host takes a snapshot and copies its files to the backup server',
+  },
+  restoreVm: {
+    on: 'vm',
+    path: 'restore-backup',
+    summary:
+      'Restore from backup: the backup replaces the files of a stopped virtual machine, which then starts',
+    fields: {
+      lun: id('lun', {
+        description: 'LUN that receives the files',
+        orNull: 'its own, or the best one if that is lost',
+      }),
+      newLunMB,
+    },
+  },
+} as const satisfies Actions;

@@ -43,6 +43,7 @@ const HOSTS: RefusedOrder[] = [
     add('ADDED', { edition: 'Standard', ramMB: 65_536 }),
     'amount-out-of-range ramMB',
   ),
+  refused('less memory than Windows keeps', add('ADDED', { ramMB: 2_047 }), 'amount-out-of-range ramMB'),
   refused('32 processors for 2008', add('ADDED', { logicalCpus: 32 }), 'amount-out-of-range logicalCpus'),
   refused(
     'a host with R2 for a cluster with 2008',

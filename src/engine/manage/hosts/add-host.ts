@@ -2,6 +2,7 @@
 import type { HostOptions } from '../../../domain/actions/infrastructure.ts';
 import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
+import { parentMB } from '../../../domain/hosts/memory.ts';
 import type { CauseId, HostGroupId, HostId, NetworkId } from '../../../domain/ids.ts';
 import { editionIn } from '../../../domain/limits.ts';
 import { nameKey } from '../../../domain/names.ts';
@@ -86,9 +87,17 @@ export const designOf = (
   } satisfies HostDesign;
 };
 
-const isSupported = ({ ramMB, logicalCpus, nics, os, edition }: ReturnType<typeof designOf>): Check =>
+/** The least memory is what Windows keeps for itself. */
+const isSupported = ({
+  ramMB,
+  logicalCpus,
+  nics,
+  os,
+  edition,
+  ...parent
+}: ReturnType<typeof designOf>): Check =>
   inRange('ramMB', `The memory in MB with the ${editionIn(edition, os)} edition`, ramMB, [
-    HOST_LIMITS.ramMB[0],
+    parentMB(parent),
     mostHostMB(edition, os),
   ]) ??
   inRange('logicalCpus', `The number of logical processors with ${OS_NAMES[os]}`, logicalCpus, [

@@ -1,0 +1,90 @@
+/** Whatever was done in a datacenter, its file, its link and its entry in My datacenters open with the same state. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { sendGoodRequest } from '../../../mocks/testing/good-requests.ts';
+import { ACTION_NAMES } from '../../domain/actions.ts';
+import { FAULT_KINDS, type FaultKind } from '../../domain/faults.ts';
+import type { Scenario } from '../../domain/scenario.ts';
+import { SECOND } from '../../domain/units.ts';
+import { scenarioIn, type CaseFile } from '../../testing/case-file.ts';
+import type { Incoming } from './datacenter-files.ts';
+import { valueOf } from './my-datacenters.ts';
+import { createProfile, found, openTab, sample, type Tab } from './testing/browser.ts';
+
+afterEach(() => vi.unstubAllGlobals());
+
+const newTab = async () => openTab(await createProfile().start());
+
+const stateOf = async (tab: Tab) => ({
+  hash: valueOf(await tab.until(tab.link.ask('state', {}))).hash,
+  actions: (await tab.saved()).past.actions,
+  notice: tab.notice(),
+});
+
+const open = async (tab: Tab, from: Incoming, keep = false) =>
+  tab.until(tab.files.open(await found(tab.files, from), keep));
+
+/** Returns the present state of the datacenter, and its state after each way of saving and opening it. */
+const statesAfterSaving = async (tab: Tab) => {
+  const present = await stateOf(tab);
+  const { file } = (await tab.files.fileParcel().real()) as { file: Blob };
+  const hash = new URL((await tab.files.link()) as string).hash;
+
+  await open(tab, { type: 'read', bytes: sample('three-nodes.json') }, true);
+  const [entry] = await tab.files.mine.list();
+  await tab.until(tab.files.mine.openKept(entry.id));
+  const kept = await stateOf(tab);
+
+  await open(tab, { type: 'read', bytes: file });
+  const saved = await stateOf(tab);
+
+  await open(tab, { type: 'link', hash });
+  return { present, opened: [kept, saved, await stateOf(tab)] };
+};
+
+describe.each(ACTION_NAMES)('given that the action %s was carried out', (name) => {
+  it('when the datacenter is saved and opened in each way, then it has the same state', async () => {
+    const { lab } = await sendGoodRequest(name);
+    const history = valueOf(await lab.link.ask('saved', { withState: true }));
+    expect(history.past.actions.map((action) => action.name)).toContain(name);
+    const tab = await newTab();
+    await tab.until(tab.files.open({ ok: true, ...history }, false));
+
+    const { present, opened } = await statesAfterSaving(tab);
+
+    expect(present.hash).toEqual(valueOf(await lab.link.ask('state', {})).hash);
+    expect(opened).toEqual([present, present, present]);
+  });
+});
+
+const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
+const CASES = readdirSync(SCENARIOS)
+  .map((name) => readFileSync(new URL(`${name}/case.json`, SCENARIOS), 'utf8'))
+  .toSorted((a, b) => a.length - b.length);
+
+/** Returns the shortest scenario that injects a fault, and the last time at which it does. */
+const scenarioWith = (fault: FaultKind): { scenario: Scenario; at: number } => {
+  const isIt = (order: { do?: unknown; fault?: unknown }) =>
+    order.do === 'injectFault' && order.fault === fault;
+  const files = CASES.filter((text) => text.includes(`"${fault}"`)).map(
+    (text) => JSON.parse(text) as CaseFile,
+  );
+  const scenario = scenarioIn(files.find(({ orders }) => orders?.some(isIt))!);
+  return { scenario, at: scenario.orders.findLast(isIt)!.at };
+};
+
+describe.each(FAULT_KINDS)('given that the fault %s was injected', (kind) => {
+  it('when the datacenter is saved and opened in each way, then it has the same state', async () => {
+    const { scenario, at } = scenarioWith(kind);
+    const tab = await newTab();
+    await tab.until(tab.files.open({ ok: true, scenario, past: null }, false));
+    await tab.advance(at + SECOND);
+
+    const { present, opened } = await statesAfterSaving(tab);
+
+    expect(present.actions.map(({ args }) => args)).toContainEqual({
+      fault: expect.objectContaining({ kind }),
+    });
+    expect(opened).toEqual([present, present, present]);
+  });
+});

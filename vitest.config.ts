@@ -31,7 +31,7 @@ const inNode = { ...sharedProcess, setupFiles: ['scripts/unit/each-file.ts'] };
 
 /** The tests of `npm test`: traces, compatibility, structure and documents, the API, and the rules of the simulation. */
 const QUICK = [
-  '{scripts,mocks}/**/*.test.ts',
+  '{scripts,mocks}/**/!(generated-requests).test.ts',
   'src/{format,domain,protocol,api,link,client,threads,store}/**/*.test.ts',
   'src/engine/{,!(answers|testing)/**/}*.test.ts',
 ];

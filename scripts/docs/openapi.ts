@@ -57,7 +57,13 @@ const described = (name: string, operation: Operation): ZodOpenApiOperationObjec
       query: z.object({ ...(query as z.ZodObject).shape, ...view }),
       header: headersOf(name, operation),
     },
-    ...(body && { requestBody: { content: { 'application/json': { schema: body } } } }),
+    // No body is read as an empty one.
+    ...(body && {
+      requestBody: {
+        ...(!body.safeParse({}).success && { required: true }),
+        content: { 'application/json': { schema: body } },
+      },
+    }),
     responses: {
       [`${answer.status}` as '200']: {
         description: answer.status === 202 ? 'Accepted; a job carries out the action' : 'Done',

@@ -26,6 +26,10 @@ export const whySchema = z
     vm: vmId,
     outage: outageSchema
       .extend({
+        memory: z.enum(['lost', 'shutDown', 'unknown']).optional().meta({
+          description:
+            'What became of the memory of the guest; omitted if it was kept. unknown: an earlier version stored the outage',
+        }),
         origin: z
           .array(factSchema)
           .optional()

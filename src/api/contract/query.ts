@@ -27,7 +27,7 @@ export const listQuery = <F extends string>(fields: readonly [F, ...F[]]) =>
         z
           .string()
           .max(200)
-          .refine((text) => fields.some((field) => text.startsWith(`${field}:`)), {
+          .regex(new RegExp(`^(${fields.join('|')}):`), {
             error: `field:value, with one of the fields ${fields.join(', ')}`,
           }),
       )

@@ -1,5 +1,5 @@
 /** Whether actions would be accepted: the offers as query parameters, and the answer. */
-import { isAction, isPlain } from '../../domain/actions.ts';
+import { isAction, isPlain, ACTION_NAMES } from '../../domain/actions.ts';
 import {
   FORM_ACTIONS,
   idsIn,
@@ -18,6 +18,10 @@ const MOST_PAIRS = 100_000;
 const IDS = /^[a-zA-Z]+:\d{1,9}(-\d{1,9})?$/;
 const OFFER =
   'an action and its objects, such as "startVm vm:1-5,vm:9" or "quickMigrate vm:1 host:2", or injectFault and a fault in JSON';
+
+const RANGES = String.raw`[a-zA-Z]+:\d{1,9}(-\d{1,9})?(,[a-zA-Z]+:\d{1,9}(-\d{1,9})?)*`;
+/** For the OpenAPI document. It leaves out what no pattern can say: the order and the size of ranges, and the fields of a fault. */
+const PATTERN = `^(injectFault |(${ACTION_NAMES.filter(isPlain).join('|')}) ${RANGES}$|(${FORM_ACTIONS.join('|')}) ${RANGES}( ${RANGES})?$)`;
 
 const isForm = (action: string): boolean => FORM_ACTIONS.some((name) => name === action);
 
@@ -79,9 +83,12 @@ export const verdicts = operation({
   query: z.strictObject({
     offer: z
       .array(
-        z.string().refine((text) => offerIn(text) !== null, {
-          error: `${OFFER}; at most ${MOST_PAIRS.toLocaleString('en')} pairs of object and target`,
-        }),
+        z
+          .string()
+          .refine((text) => offerIn(text) !== null, {
+            error: `${OFFER}; at most ${MOST_PAIRS.toLocaleString('en')} pairs of object and target`,
+          })
+          .meta({ pattern: PATTERN }),
         { error: OFFER },
       )
       .min(1, { error: OFFER })

@@ -2,7 +2,6 @@
 import { jobLabel } from '../../domain/actions/job-labels.ts';
 import type { JobId } from '../../domain/ids.ts';
 import type { Job } from '../../domain/records/management.ts';
-import type { Reply } from '../../protocol/commands.ts';
 import { diskNotAdded } from '../hyperv/added-disks.ts';
 import { diskWorkFails } from '../hyperv/disk-work.ts';
 import { canTurnBack, turnBack } from '../hyperv/live-migration.ts';
@@ -56,7 +55,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
     () => goesOn(world, id),
     () => isStoppable(world, id),
   );
-  if (refusal) return refusal as Reply<'cancelJob'>;
+  if (refusal) return refusal;
   const { vm, host, kind } = world.jobs[id];
   const data = { command: 'Cancel job', subject: `${numberOf(id)} (${jobLabel(kind)})` };
   const cause = ctx.tell('ordered', { job: id, vm: vm ?? undefined, host: host ?? undefined }, { data });

@@ -1,6 +1,5 @@
 /** What can be asked: every order is checked against the rules and accepted or refused at once (rule R-05). */
 import type { FaultId } from '../../domain/ids.ts';
-import type { Reply } from '../../protocol/commands.ts';
 import { checkFault, happen, heal } from '../faults/orders.ts';
 import { configureGroup, configureResource } from '../manage/clusters/configure.ts';
 import { addNode } from '../manage/clusters/add-node.ts';
@@ -52,20 +51,19 @@ import { replicaOrders } from '../manage/replica/orders.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
   const refusal = checkFault(ctx.world, fault);
-  if (refusal) return refusal as Reply<'injectFault'>;
+  if (refusal) return refusal;
   return { ok: true, value: { fault: happen(ctx, fault), at: ctx.world.now } };
 };
 
 const healFault: CommandRule<'healFault'> = (ctx, { fault: id }) => {
-  if (!Object.hasOwn(ctx.world.faults, id))
-    return refuse('unknown-fault', 'fault', { id }) as Reply<'healFault'>;
+  if (!Object.hasOwn(ctx.world.faults, id)) return refuse('unknown-fault', 'fault', { id });
   heal(ctx, id);
   return { ok: true, value: { at: ctx.world.now } };
 };
 
 const healEverything: CommandRule<'healEverything'> = (ctx) => {
   const faults = Object.keys(ctx.world.faults) as FaultId[];
-  if (faults.length === 0) return refuse('nothing-to-heal', 'fault', {}) as Reply<'healEverything'>;
+  if (faults.length === 0) return refuse('nothing-to-heal', 'fault', {});
   // The cure of one may have ended another.
   for (const id of faults) if (Object.hasOwn(ctx.world.faults, id)) heal(ctx, id);
   return { ok: true, value: { at: ctx.world.now, healed: faults.length } };

@@ -3,7 +3,6 @@ import { MOST_CUSTOMERS, usualCurves } from '../../../domain/customers/customers
 import { rangeWords } from '../../../domain/text/ranges.ts';
 import { same } from '../../../domain/same.ts';
 import { formatCount } from '../../../format/format.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { noteUntilNow } from '../../kernel/activity-log.ts';
 import type { World } from '../../kernel/world.ts';
 import { GROWTH_KEY, growthAt } from '../../load/growth.ts';
@@ -26,7 +25,7 @@ export const changeCustomers: CommandRule<'changeCustomers'> = (ctx, { count, pl
     checkCount('count', 'The number of customers', count, 0) ??
     checkCount('plannedFor', 'The planned number of customers', next.plannedFor, 1) ??
     (same(next, world.customers) ? refuse('nothing-to-change', 'count', { what: 'The datacenter' }) : null);
-  if (refusal) return refusal as Reply<'changeCustomers'>;
+  if (refusal) return refusal;
   noteUntilNow(world, GROWTH_KEY, growthAt(world, world.now)?.scale ?? 1);
   world.customers = next;
   const command = `Change the number of customers to ${formatCount(count)}`;

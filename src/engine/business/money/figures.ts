@@ -21,7 +21,6 @@ import type { HourOrigin, Money, OwnMoney, VmAmount } from '../../../domain/mone
 import { newestOf } from '../../../domain/versions.ts';
 import { rangeWords } from '../../../domain/text/ranges.ts';
 import { same } from '../../../domain/same.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { presentServices } from '../services/defined.ts';
@@ -199,7 +198,7 @@ export const configureMoney: CommandRule<'configureMoney'> = (ctx, change) => {
         ? refuse('nothing-to-change', 'employees', { what: 'The datacenter' })
         : null,
   );
-  if (refusal) return refusal as Reply<'configureMoney'>;
+  if (refusal) return refusal;
   world.money = changed(world, change);
   ctx.tell('ordered', {}, { data: { command: FIGURES_COMMAND, subject: 'Datacenter' } });
   return { ok: true, value: { at: world.now } };

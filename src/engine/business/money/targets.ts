@@ -15,7 +15,6 @@ import {
   type Targets,
 } from '../../../domain/targets/targets.ts';
 import { grouped } from '../../../domain/text/ranges.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { refuse, type CommandRule } from '../../checks/order.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
@@ -49,11 +48,11 @@ export const setTargets: CommandRule<'setTargets'> = (ctx, change) => {
     return refuse('bad-figure', field, {
       what: TARGET_LABELS[field],
       needed: `from 0 to ${grouped(MOST_TARGET_MINUTES)} minutes`,
-    }) as Reply<'setTargets'>;
+    });
   const hasOtherTargets = !same(targets, world.targets);
   const hasOtherOwner = change.alreadyOwned === !isOwned(world);
   if (!hasOtherTargets && !hasOtherOwner)
-    return refuse('nothing-to-change', 'hostMinutes', { what: 'The datacenter' }) as Reply<'setTargets'>;
+    return refuse('nothing-to-change', 'hostMinutes', { what: 'The datacenter' });
   // Before any change, because asking whether an action is accepted ends at the first use of the context.
   ctx.tell('ordered', {}, { data: { command: TARGETS_COMMAND, subject: 'Datacenter' } });
   if (hasOtherOwner) world.alreadyOwned = change.alreadyOwned;

@@ -6,7 +6,6 @@ import { circleThrough, dependenciesOf } from '../../../domain/services/order.ts
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import { listsOf, SERVICE_LIMITS, USUAL_SERVICE } from '../../../domain/services/settings.ts';
 import { same } from '../../../domain/same.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { firstOf, inRange, refuse, type Check, type CommandRules } from '../../checks/order.ts';
@@ -116,19 +115,19 @@ export const serviceOrders: Pick<CommandRules, ServiceAction> = {
       others.length >= SERVICE_LIMITS.services
         ? refuse('too-many-services', 'name', { most: SERVICE_LIMITS.services })
         : checkService(ctx.world, change, service, others);
-    if (refusal) return refusal as Reply<'addService'>;
+    if (refusal) return refusal;
     return keep(ctx, 'Add service', service.name, [...freeing(servicesIn(ctx.world), service.name), service]);
   },
   changeService: (ctx, { service: name, ...change }) => {
     const present = editableServices(ctx.world);
     const before = present.find((it) => it.name === name);
-    if (!before) return unknown(name) as Reply<'changeService'>;
+    if (!before) return unknown(name);
     const service = following(changed(ctx.world, before, change), name, change.name ?? name);
     const others = present.filter((it) => it !== before).map((it) => following(it, name, service.name));
     const refusal = same(service, changed(ctx.world, before, {}))
       ? refuse('nothing-to-change', 'name', { what: name })
       : checkService(ctx.world, change, service, others);
-    if (refusal) return refusal as Reply<'changeService'>;
+    if (refusal) return refusal;
     const all = freeing(servicesIn(ctx.world), service.name).map((it) =>
       it.name === name ? service : following(it, name, service.name),
     );
@@ -136,13 +135,13 @@ export const serviceOrders: Pick<CommandRules, ServiceAction> = {
   },
   removeService: (ctx, { service: name }) => {
     const present = editableServices(ctx.world);
-    if (!present.some((it) => it.name === name)) return unknown(name) as Reply<'removeService'>;
+    if (!present.some((it) => it.name === name)) return unknown(name);
     const dependent = present.find((it) => dependenciesOf(it).includes(name));
     if (dependent)
       return refuse('service-is-needed', 'service', {
         service: name,
         by: dependent.name,
-      }) as Reply<'removeService'>;
+      });
     // It stays in the incidents that it had.
     const { now: until } = ctx.world;
     const all = servicesIn(ctx.world).map((it) => (it.name === name ? { ...it, until } : it));

@@ -5,7 +5,6 @@ import { canCluster } from '../../../domain/limits.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { deafTo, JOINS_MS } from '../../cluster/membership/add-node.ts';
 import { otherOs } from '../../cluster/membership/start-failure.ts';
 import { lacksDisk, witnessLun } from '../../cluster/quorum/witness-reach.ts';
@@ -118,6 +117,6 @@ export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
     isAuthenticated(world, host) ??
     isHeard(world, cluster, host) ??
     seesDisk(world, cluster, host);
-  if (refusal) return refusal as Reply<'addNode'>;
+  if (refusal) return refusal;
   return { ok: true, value: { job: beginToAdd(ctx, cluster, host) } };
 };

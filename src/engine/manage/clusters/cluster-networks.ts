@@ -11,7 +11,6 @@ import { OS_NAMES } from '../../../domain/cluster-os.ts';
 import type { CauseId, ClusterId, NetworkId } from '../../../domain/ids.ts';
 import type { NetworkRole } from '../../../domain/records/hardware.ts';
 import { can, VERSIONS, versionWith } from '../../../domain/versions.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { clientNetwork } from '../../cluster/resources/address.ts';
 import { clustersOn } from '../../cluster/membership/connectivity.ts';
 import { writeDatabase } from '../../cluster/quorum/database.ts';
@@ -70,14 +69,14 @@ export const configureHeartbeat: CommandRule<'configureHeartbeat'> = (ctx, { clu
     ) ??
     checkClusterResiliency(world, cluster, changes) ??
     isSettled(world, cluster, 'cluster');
-  if (refusal) return refusal as Reply<'configureHeartbeat'>;
+  if (refusal) return refusal;
   const settings = heartbeatSettingsOf(world.clusters[cluster]);
   const changed = HEARTBEAT_FIELDS.filter((field) => (changes[field] ?? settings[field]) !== settings[field]);
   const waiting = resiliencyChanges(world, cluster, changes);
   if (changed.length + waiting.length === 0)
     return refuse('same-heartbeat', 'cluster', {
       cluster: world.clusters[cluster].name,
-    }) as Reply<'configureHeartbeat'>;
+    });
   for (const field of changed) settings[field] = changes[field]!;
   const { cause, job } = accept(ctx, 'configureHeartbeat', { cluster });
   const said = changed.map(
@@ -147,7 +146,7 @@ export const changeNetworkRole: CommandRule<'changeNetworkRole'> = (ctx, { netwo
   const refusal =
     suitsNetwork(world, network, role) ??
     firstOf(...clustersOn(world, { network }).map((id) => () => suitsCluster(world, id, network, role)));
-  if (refusal) return refusal as Reply<'changeNetworkRole'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'changeNetworkRole', { subject: world.networks[network].name });
   const told = ctx.tell('networkRoleChanged', { network }, { data: { role: NETWORK_ROLES[role] }, cause });
   setRole(ctx, network, role, told);

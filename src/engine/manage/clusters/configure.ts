@@ -7,7 +7,7 @@ import { policiesOf, policiesSet, policyProblems } from '../../../domain/cluster
 import type { Group } from '../../../domain/records/groups.ts';
 import { ROLE_FIELDS, roleIn, roleOf } from '../../../domain/roles/settings.ts';
 import { ROLE_SAYS } from '../../../domain/roles/words.ts';
-import type { Args, Reply } from '../../../protocol/commands.ts';
+import type { Args } from '../../../protocol/commands.ts';
 import { writeDatabase } from '../../cluster/quorum/database.ts';
 import { awaitWindow } from '../../cluster/groups/failback-window.ts';
 import { keepToBudget, keepToThreshold } from '../../cluster/groups/failover-budget.ts';
@@ -110,7 +110,7 @@ export const configureGroup: CommandRule<'configureGroup'> = (ctx, { group: id, 
         ? refuse('nothing-to-change', 'group', { what: world.groups[id].name })
         : null,
   );
-  if (refusal) return refusal as Reply<'configureGroup'>;
+  if (refusal) return refusal;
   const settings = changed(world, id, given);
   const { cause, job } = accept(ctx, 'configureGroup', {}, world.groups[id].name);
   const what = sentence(world, settings);
@@ -214,7 +214,7 @@ export const configureResource: CommandRule<'configureResource'> = (ctx, { resou
         ? refuse('nothing-to-change', 'resource', { what: world.resources[id].name })
         : null,
   );
-  if (refusal) return refusal as Reply<'configureResource'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'configureResource', {}, world.resources[id].name);
   const told = ctx.tell('resourceConfigured', { resource: id, group: world.resources[id].group }, { cause });
   const before = [asItIs(world, 'resources', id, ['policies', 'possibleOwners'])];

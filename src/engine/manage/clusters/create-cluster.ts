@@ -6,7 +6,6 @@ import { countAmong } from '../../../domain/clusters/votes.ts';
 import type { ClusterCreation, ClusterPlan } from '../../../domain/records/failover-cluster.ts';
 import { type Refusal } from '../../../domain/refusals.ts';
 import { SECOND } from '../../../domain/units.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { buildCluster, usualSettings } from '../../build/clusters.ts';
 import { adviseQuorum, adviseShare } from '../../cluster/quorum/advice.ts';
 import { registerName } from '../../cluster/resources/name-registration.ts';
@@ -52,13 +51,13 @@ export const createCluster: CommandRule<'createCluster'> = (ctx, args) => {
   const { world } = ctx;
   const unusable =
     isNewComputer(world, args.name) ?? hasRoomFor(world, 'clusters') ?? areBare(world, args.nodes);
-  if (unusable) return unusable as Reply<'createCluster'>;
+  if (unusable) return unusable;
   const plan = planOf(world, args);
   const refusal =
     canForm(world, plan.nodes) ??
     hasWitness(world, plan) ??
     (args.ignoreFailedTests ? null : passesValidation(world, plan));
-  if (refusal) return refusal as Reply<'createCluster'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'createCluster', {
     subject: plan.name,
     steps: STEPS.map(({ name }) => name),

@@ -2,7 +2,6 @@
 import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import { can } from '../../../domain/versions.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
 import { livingMembers } from '../../cluster/membership/component.ts';
 import { deafTo, isTrunkCut } from '../../cluster/membership/add-node.ts';
@@ -56,7 +55,7 @@ export const evictNode: CommandRule<'evictNode'> = (ctx, { host }) => {
     () => mayGo(world, host),
     () => noTrunkIsCut(world, world.hosts[host].cluster!, 'host'),
   );
-  if (refusal) return refusal as Reply<'evictNode'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'evictNode', { host });
   const { node, cluster } = placeOf(world, host);
   if (can(cluster.os, 'clearsEvictedNode') && isOutOfReach(world, cluster.id, host))
@@ -76,7 +75,7 @@ export const clearNode: CommandRule<'clearNode'> = (ctx, { host }) => {
       return power.kind === 'on' ? null : refuse('host-not-on', 'host', { host: name, state: power.kind });
     },
   );
-  if (refusal) return refusal as Reply<'clearNode'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'clearNode', { host });
   delete ctx.edit('hosts', host).formerCluster;
   ctx.tell('nodeCleared', { host }, { cause });

@@ -2,7 +2,6 @@
 import type { CauseId, GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
 import { groupState } from '../../../domain/records/groups.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { checkTarget, disksInSite, groupChecks } from '../../checks/cluster-checks.ts';
 import { adviseApart } from '../../cluster/quorum/advice.ts';
 import { onlineByRequest } from '../../cluster/resources/failure.ts';
@@ -51,7 +50,7 @@ export const moveGroup: CommandRule<'moveGroup'> = (ctx, { group: id, to }) => {
         ? refuse('no-eligible-node', 'to', { group: world.groups[id].name, reasons: whyNoTarget(world, id) })
         : null,
   );
-  if (refusal) return refusal as Reply<'moveGroup'>;
+  if (refusal) return refusal;
   const target = to === null ? chosenTarget(world, id)! : world.hosts[to].node!;
   const { cause, job } = accept(ctx, 'moveGroup', { group: id, target: world.nodes[target].host });
   if (to !== null) adviseApart(ctx, id, target, cause);
@@ -107,7 +106,7 @@ export const offlineGroup: CommandRule<'offlineGroup'> = (ctx, { group: id }) =>
       : null,
   );
   const inUse = refusal ?? volumeUnused(world, id);
-  if (inUse) return inUse as Reply<'offlineGroup'>;
+  if (inUse) return inUse;
   const { cause, job } = accept(ctx, 'offlineGroup', { group: id });
   for (const vm of vmsOf(world, id)) dropRestarts(ctx, vm);
   stayOffline(ctx, id, cause);
@@ -137,7 +136,7 @@ export const onlineGroup: CommandRule<'onlineGroup'> = (ctx, { group: id }) => {
         : null,
     () => ownerCanStart(world, id),
   );
-  if (refusal) return refusal as Reply<'onlineGroup'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'onlineGroup', { group: id });
   wantAll(ctx, id, true, cause);
   onlineByRequest(ctx, id, cause);

@@ -1,6 +1,5 @@
 /** Orders to clusters of guests: as somebody gives them who is logged on inside. */
 import type { GuestClusterId, VmId } from '../../../domain/ids.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { moveApplication } from '../../guests/application.ts';
 import { isHeard, memberOf, nextNode, reachesDisk } from '../../guests/member.ts';
 import { settle } from '../../guests/membership.ts';
@@ -51,7 +50,7 @@ export const failOverApplication: CommandRule<'failOverApplication'> = (ctx, { g
     () => canMove(world, id),
     () => canTake(world, id, to),
   );
-  if (refusal) return refusal as Reply<'failOverApplication'>;
+  if (refusal) return refusal;
   const cluster = ctx.edit('guestClusters', id);
   const { application } = cluster;
   const target =

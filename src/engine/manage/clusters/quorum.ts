@@ -2,7 +2,6 @@
 import type { ClusterId, HostId, LunId, NodeId } from '../../../domain/ids.ts';
 import { MODEL_NAMES, witnessKind } from '../../../domain/clusters/quorum.ts';
 import { sharePath } from '../../../domain/clusters/witness-share.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { storageGroup } from '../../cluster/storage/available-storage.ts';
 import { changeQuorum as change, quorumOf, type QuorumChoice } from '../../cluster/quorum/change-quorum.ts';
 import { livingMembers } from '../../cluster/membership/component.ts';
@@ -114,7 +113,7 @@ export const changeQuorum: CommandRule<'changeQuorum'> = (ctx, { cluster: id, ..
     () => (votes().what.length > 0 ? keepsVotes(world, id, choice, votes()) : isNew(world, id, choice)),
     () => (choice.lun === null ? null : checkLun(world, id, choice.lun)),
   );
-  if (refusal) return refusal as Reply<'changeQuorum'>;
+  if (refusal) return refusal;
   const { coreGroup, name } = world.clusters[id];
   const { cause, job } = accept(ctx, 'changeQuorum', { group: coreGroup }, name);
   change(ctx, id, choice, votes(), cause);
@@ -163,7 +162,7 @@ export const checkForce = (world: ReadWorld, host: HostId): Check =>
 export const forceQuorum: CommandRule<'forceQuorum'> = (ctx, { host }) => {
   const { world } = ctx;
   const refusal = checkForce(world, host);
-  if (refusal) return refusal as Reply<'forceQuorum'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'forceQuorum', { host });
   forceStart(ctx, world.hosts[host].node!, cause);
   return { ok: true, value: { job } };
@@ -182,7 +181,7 @@ export const bringWitnessOnline: CommandRule<'bringWitnessOnline'> = (ctx, { clu
         : refuse('witness-is-online', 'cluster', { cluster });
     },
   );
-  if (refusal) return refusal as Reply<'bringWitnessOnline'>;
+  if (refusal) return refusal;
   const { coreGroup, name } = world.clusters[id];
   const { cause, job } = accept(ctx, 'bringWitnessOnline', { group: coreGroup }, name);
   tryWitnessAgain(ctx, id, cause);

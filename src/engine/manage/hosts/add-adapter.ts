@@ -3,7 +3,6 @@ import { HOST_LIMITS, nameAfter } from '../../../domain/hosts/new-host.ts';
 import type { HostId, NetworkId } from '../../../domain/ids.ts';
 import type { Nic } from '../../../domain/records/hardware.ts';
 import { can } from '../../../domain/versions.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { addNetworkLinks } from '../../hardware/links.ts';
 import { hasLink, isPlugged, teamOf } from '../../hardware/network.ts';
@@ -70,10 +69,11 @@ const showToCluster = (ctx: Ctx, host: HostId, network: NetworkId): void => {
 export const addHostAdapter: CommandRule<'addHostAdapter'> = (ctx, { host, network: chosen }) => {
   const { world } = ctx;
   const unknown = knownHost(world, host, 'host');
-  if (unknown) return unknown as Reply<'addHostAdapter'>;
+  if (unknown) return unknown;
   const network = chosen ?? networkForGuests(world, host);
-  const refusal = network ? canTake(world, host, network) : refuse('no-network-for-guests', 'network', {});
-  if (refusal || !network) return refusal as Reply<'addHostAdapter'>;
+  if (!network) return refuse('no-network-for-guests', 'network', {});
+  const refusal = canTake(world, host, network);
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'addHostAdapter', { host });
   const port = portOn(world, host, network);
   ctx.edit('hosts', host).nics.push(port);

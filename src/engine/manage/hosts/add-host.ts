@@ -8,7 +8,7 @@ import { editionIn } from '../../../domain/limits.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { HOST_LIMITS, mostHostCpus, mostHostMB, osLike } from '../../../domain/hosts/new-host.ts';
 import { formatMB } from '../../../format/format.ts';
-import type { Args, Reply } from '../../../protocol/commands.ts';
+import type { Args } from '../../../protocol/commands.ts';
 import { buildHost, type HostDesign } from '../../build/hardware.ts';
 import { isSiteDark } from '../../hardware/site-power.ts';
 import { versionOn } from '../../hardware/version.ts';
@@ -149,10 +149,10 @@ export const addHost: CommandRule<'addHost'> = (ctx, args) => {
           fault: FAULT_CATALOGUE[isSiteDark(world) ? 'sitePowerLoss' : 'siteLoss'].label,
         })
       : null);
-  if (unusable) return unusable as Reply<'addHost'>;
+  if (unusable) return unusable;
   const design = designOf(world, args, world.hosts[like]);
   const unsupported = isSupported(design);
-  if (unsupported) return unsupported as Reply<'addHost'>;
+  if (unsupported) return unsupported;
   const host = installHost(ctx, design, world.hosts[like], args.hostGroup);
   const { cause, job } = accept(ctx, 'addHost', { host });
   completeStep(ctx, job, tellAdded(ctx, host, cause));

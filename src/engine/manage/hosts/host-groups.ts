@@ -3,7 +3,6 @@ import { ROOT_GROUP } from '../../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, Ids } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { nameKey } from '../../../domain/names.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { newHostGroup } from '../../records/hardware.ts';
 import { completeStep } from '../../vmm/job.ts';
@@ -41,7 +40,7 @@ const createHostGroup: CommandRule<'createHostGroup'> = (ctx, { name, parent }) 
   const { world } = ctx;
   const refusal =
     knownHostGroup(world, parent, 'parent') ?? isNewName(world, name) ?? hasRoomFor(world, 'hostGroups');
-  if (refusal) return refusal as Reply<'createHostGroup'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'createHostGroup', { subject: name });
   ctx.add('hostGroups', newHostGroup({ id: `hostGroup:${ctx.newNumber('hostGroup')}`, name, parent }));
   completeStep(
@@ -55,7 +54,7 @@ const createHostGroup: CommandRule<'createHostGroup'> = (ctx, { name, parent }) 
 const renameHostGroup: CommandRule<'renameHostGroup'> = (ctx, { hostGroup, name }) => {
   const { world } = ctx;
   const refusal = knownHostGroup(world, hostGroup, 'hostGroup') ?? isNewName(world, name, hostGroup);
-  if (refusal) return refusal as Reply<'renameHostGroup'>;
+  if (refusal) return refusal;
   const before = nameOf(world, hostGroup);
   const { cause, job } = accept(ctx, 'renameHostGroup', { subject: `${before} to ${name}` });
   ctx.edit('hostGroups', hostGroup).name = name;
@@ -83,7 +82,7 @@ const hasNoHosts = (world: ReadWorld, id: HostGroupId): Check => {
 const deleteHostGroup: CommandRule<'deleteHostGroup'> = (ctx, { hostGroup }) => {
   const { world } = ctx;
   const refusal = knownHostGroup(world, hostGroup, 'hostGroup') ?? hasNoHosts(world, hostGroup);
-  if (refusal) return refusal as Reply<'deleteHostGroup'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'deleteHostGroup', { subject: nameOf(world, hostGroup) });
   const told = treeOf(world, hostGroup).map((id) => {
     const name = nameOf(world, id);
@@ -110,7 +109,7 @@ const move = (
   const { cause, job } = accept(ctx, kind, on, `${name} to ${hostGroup}`);
   for (const host of hosts) ctx.edit('hosts', host).hostGroup = to;
   completeStep(ctx, job, ctx.tell('hostGroupEntered', on, { data: { name, to: hostGroup }, cause }));
-  return { ok: true, value: { job } };
+  return { ok: true, value: { job } } as const;
 };
 
 const standsAlone = (world: ReadWorld, id: HostId): Check => {
@@ -122,17 +121,17 @@ const standsAlone = (world: ReadWorld, id: HostId): Check => {
 
 const moveHost: CommandRule<'moveHost'> = (ctx, { host, to }) => {
   const refusal = knownHost(ctx.world, host, 'host') ?? standsAlone(ctx.world, host);
-  if (refusal) return refusal as Reply<'moveHost'>;
+  if (refusal) return refusal;
   const { name } = ctx.world.hosts[host];
-  return move(ctx, 'moveHost', { name, on: { host }, hosts: [host] }, to) as Reply<'moveHost'>;
+  return move(ctx, 'moveHost', { name, on: { host }, hosts: [host] }, to);
 };
 
 const moveCluster: CommandRule<'moveCluster'> = (ctx, { cluster, to }) => {
   const refusal = knownCluster(ctx.world, cluster);
-  if (refusal) return refusal as Reply<'moveCluster'>;
+  if (refusal) return refusal;
   const { name, nodes } = ctx.world.clusters[cluster];
   const hosts = nodes.map((node) => ctx.world.nodes[node].host);
-  return move(ctx, 'moveCluster', { name, on: { cluster }, hosts }, to) as Reply<'moveCluster'>;
+  return move(ctx, 'moveCluster', { name, on: { cluster }, hosts }, to);
 };
 
 export const hostGroupOrders = { createHostGroup, renameHostGroup, deleteHostGroup, moveHost, moveCluster };

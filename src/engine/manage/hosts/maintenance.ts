@@ -4,7 +4,6 @@
  */
 import type { HostId } from '../../../domain/ids.ts';
 import { can } from '../../../domain/versions.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { shownState } from '../../cluster/membership/component.ts';
 import { pauseNode } from '../../cluster/membership/pause.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
@@ -48,7 +47,7 @@ export const startMaintenanceMode: CommandRule<'startMaintenanceMode'> = (
     () => serviceAnswers(world, host),
     () => (machines === 'migrate' ? migratesLive(world, host) : null),
   );
-  if (refusal) return refusal as Reply<'startMaintenanceMode'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'startMaintenanceMode', { host });
   ctx.edit('jobs', job).forecast = forecast;
   ctx.edit('hosts', host).maintenance = { since: ctx.world.now, starting: true };
@@ -68,7 +67,7 @@ export const evacuateNode: CommandRule<'evacuateNode'> = (ctx, { host, forecast 
     () => isDecided(world, host),
     () => goesOn(world, host),
   );
-  if (refusal) return refusal as Reply<'evacuateNode'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'evacuateNode', { host });
   ctx.edit('jobs', job).forecast = forecast;
   const node = world.hosts[host].node!;
@@ -97,7 +96,7 @@ export const stopMaintenanceMode: CommandRule<'stopMaintenanceMode'> = (ctx, { h
         ? refuse('not-in-maintenance-mode', 'host', { host: world.hosts[host].name })
         : null,
   );
-  if (refusal) return refusal as Reply<'stopMaintenanceMode'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'stopMaintenanceMode', { host });
   ctx.edit('hosts', host).maintenance = null;
   const told = ctx.tell('maintenanceModeStopped', { host }, { cause });

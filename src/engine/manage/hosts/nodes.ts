@@ -64,7 +64,7 @@ export const nodeOrder = <N extends 'pauseNode' | 'resumeNode'>(
         ? versionHas(world.clusters[world.hosts[host].cluster!], 'drain', 'failback', 'failing roles back')
         : null,
   );
-  if (refusal) return refusal as Reply<N>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, kind, { host });
   (kind === 'pauseNode' ? pauseNode : resumeNode)(ctx, world.hosts[host].node!, cause);
   if (kind === 'resumeNode') endDrain(ctx, host, failback, cause);
@@ -87,7 +87,7 @@ export const stopClusterService: CommandRule<'stopClusterService'> = (ctx, { hos
     },
     () => (keepQuorum ? keepsQuorumWithout(world, nodeOf(world, host).id) : null),
   );
-  if (refusal) return refusal as Reply<'stopClusterService'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'stopClusterService', { host });
   beginLeave(ctx, nodeOf(ctx.world, host).id, cause);
   return { ok: true, value: { job } };
@@ -115,7 +115,7 @@ export const startClusterService: CommandRule<'startClusterService'> = (ctx, { h
     () => goesOn(world, host),
     () => serviceIsStopped(world, host),
   );
-  if (refusal) return refusal as Reply<'startClusterService'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'startClusterService', { host });
   const { id } = nodeOf(world, host);
   startService(ctx, id, endQuarantine(ctx, id, 'an administrator cleared it', cause));
@@ -133,14 +133,13 @@ const endHost = (ctx: Ctx, host: HostId, kind: 'shutDownHost' | 'restartHost') =
   if (refusal) return refusal;
   const { cause, job } = accept(ctx, kind, { host });
   beginShutdown(ctx, host, kind === 'restartHost', cause);
-  return { ok: true, value: { job } };
+  return { ok: true, value: { job } } as const;
 };
 
 export const shutDownHost: CommandRule<'shutDownHost'> = (ctx, { host }) =>
-  endHost(ctx, host, 'shutDownHost') as Reply<'shutDownHost'>;
+  endHost(ctx, host, 'shutDownHost');
 
-export const restartHost: CommandRule<'restartHost'> = (ctx, { host }) =>
-  endHost(ctx, host, 'restartHost') as Reply<'restartHost'>;
+export const restartHost: CommandRule<'restartHost'> = (ctx, { host }) => endHost(ctx, host, 'restartHost');
 
 /** Whether something keeps the power away from it. */
 const hasPower = (world: ReadWorld, host: HostId): Check => {
@@ -166,7 +165,7 @@ export const startHost: CommandRule<'startHost'> = (ctx, { host }) => {
     },
     () => hasPower(world, host),
   );
-  if (refusal) return refusal as Reply<'startHost'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'startHost', { host });
   turnOnHost(ctx, host, cause);
   return { ok: true, value: { job } };

@@ -8,7 +8,6 @@ import {
   type HostDraw,
   type PowerPlan,
 } from '../../../domain/hosts/power.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { loadOfHost, momentNow } from '../../load/present.ts';
 import { isOn } from './nodes.ts';
@@ -45,7 +44,7 @@ export const changePowerPlan: CommandRule<'changePowerPlan'> = (ctx, { host: id,
     () => isOn(world, id),
     () => isOther(world, id, plan),
   );
-  if (refusal) return refusal as Reply<'changePowerPlan'>;
+  if (refusal) return refusal;
   const name = POWER_PLAN_NAMES[plan];
   const cause = ctx.tell(
     'ordered',

@@ -3,7 +3,6 @@ import { jobLabel } from '../../../domain/actions/job-labels.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { CauseId, HostId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { heal } from '../../faults/orders.ts';
 import { letGoOf } from '../../hardware/lun.ts';
 import { activityKey, capacityKey } from '../../kernel/activity-log.ts';
@@ -89,7 +88,7 @@ const dropMeasurements = ({ links, series }: World, id: HostId): void => {
 
 export const removeHost: CommandRule<'removeHost'> = (ctx, { host }) => {
   const refusal = knownHost(ctx.world, host, 'host') ?? isDispensable(ctx.world, host);
-  if (refusal) return refusal as Reply<'removeHost'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'removeHost', { host });
   forgetInNetworks(ctx, host, cause);
   forgetInStorage(ctx, host);

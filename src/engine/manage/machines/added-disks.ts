@@ -12,7 +12,6 @@ import {
 } from '../../../domain/machines/disk-places.ts';
 import type { LunId, VmId } from '../../../domain/ids.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { addDisk as add, removeDisk as remove } from '../../hyperv/disk-orders.ts';
 import { keeperOf, versionOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
@@ -93,7 +92,7 @@ export const addDisk: CommandRule<'addDisk'> = (ctx, { vm: id, disk, type, sizeM
     () => fitsFile(world, id, sizeMB, 1),
     () => hasRoom(world, lun!, type === 'fixed' ? sizeMB : 0),
   );
-  if (refusal) return refusal as Reply<'addDisk'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'addDisk', { vm: id }, `${disk} to ${vm!.name}`);
   add(ctx, id, { name: disk, place, lun: lun!, type, sizeMB }, cause);
   return { ok: true, value: { job } };
@@ -115,7 +114,7 @@ export const removeDisk: CommandRule<'removeDisk'> = (ctx, { vm: id, disk: name 
     () => noCheckpoints(world, id),
     () => filesReached(world, id),
   );
-  if (refusal) return refusal as Reply<'removeDisk'>;
+  if (refusal) return refusal;
   const vm = world.vms[id];
   const disk = diskName(vm, diskNamed(vm, name)!);
   const { cause, job } = accept(ctx, 'removeDisk', { vm: id }, `${disk} of ${vm.name}`);

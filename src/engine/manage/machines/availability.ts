@@ -1,7 +1,6 @@
 /** The actions that make a virtual machine highly available, and take that back. */
 import type { VmId } from '../../../domain/ids.ts';
 import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { shownState } from '../../cluster/membership/component.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { reaches } from '../../hardware/lun-access.ts';
@@ -108,7 +107,7 @@ const checkRemoveHighAvailability = (world: ReadWorld, vm: VmId): Check =>
 
 export const makeHighlyAvailable: CommandRule<'makeHighlyAvailable'> = (ctx, { vm }) => {
   const refusal = checkMakeHighlyAvailable(ctx.world, vm);
-  if (refusal) return refusal as Reply<'makeHighlyAvailable'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'makeHighlyAvailable', { vm });
   const told = joinCluster(ctx, vm, cause);
   for (const one of companionsOf(ctx.world, vm))
@@ -119,7 +118,7 @@ export const makeHighlyAvailable: CommandRule<'makeHighlyAvailable'> = (ctx, { v
 
 export const removeHighAvailability: CommandRule<'removeHighAvailability'> = (ctx, { vm }) => {
   const refusal = checkRemoveHighAvailability(ctx.world, vm);
-  if (refusal) return refusal as Reply<'removeHighAvailability'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'removeHighAvailability', { vm });
   completeStep(ctx, job, becomeStandalone(ctx, vm, cause));
   return { ok: true, value: { job } };

@@ -8,7 +8,6 @@ import { SECOND } from '../../../domain/units.ts';
 import { adapterObstacle, type VmAdapter } from '../../../domain/machines/vm-devices.ts';
 import { START_ACTIONS, type VmProperties } from '../../../domain/machines/vm-settings.ts';
 import { vmHost } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { writeDatabase } from '../../cluster/quorum/database.ts';
 import { asItIs } from '../../cluster/quorum/unheard.ts';
 import { adaptersFrom, nextDynamicMac } from '../../hyperv/adapters.ts';
@@ -150,7 +149,7 @@ export const configureVm: CommandRule<'configureVm'> = (ctx, { vm: id, ...given 
   const { world } = ctx;
   const changes = () => changesIn(world.vms[id], given);
   const refusal = canConfigure(world, id, () => checkChanges(world, id, changes()));
-  if (refusal) return refusal as Reply<'configureVm'>;
+  if (refusal) return refusal;
   const accepted = accept(ctx, 'configureVm', { vm: id });
   applyChanges(ctx, id, changes(), accepted);
   return { ok: true, value: { job: accepted.job } };
@@ -161,7 +160,7 @@ export const ejectDvd: CommandRule<'ejectDvd'> = (ctx, { vm: id }) => {
   const refusal = vmChecks(world, id, () =>
     world.vms[id].dvd ? null : refuse('dvd-empty', 'vm', { vm: world.vms[id].name }),
   );
-  if (refusal) return refusal as Reply<'ejectDvd'>;
+  if (refusal) return refusal;
   const accepted = accept(ctx, 'ejectDvd', { vm: id });
   applyChanges(ctx, id, { dvd: null }, accepted);
   return { ok: true, value: { job: accepted.job } };
@@ -176,7 +175,7 @@ export const reconnectVm: CommandRule<'reconnectVm'> = (ctx, { vm: id }) => {
     () => isRunning(world, id),
     () => (adapterObstacle(world.vms[id]) ? null : refuse('adapters-work', 'vm', { vm: world.vms[id].name })),
   );
-  if (refusal) return refusal as Reply<'reconnectVm'>;
+  if (refusal) return refusal;
   const accepted = accept(ctx, 'reconnectVm', { vm: id });
   const adapters = ctx.edit('vms', id).adapters!;
   const used = adapters.find(({ connected }) => connected) ?? adapters[0];
@@ -202,7 +201,7 @@ const canUpgrade = (world: ReadWorld, id: VmId): Check => {
 export const updateVmVersion: CommandRule<'updateVmVersion'> = (ctx, { vm: id }) => {
   const { world } = ctx;
   const refusal = canConfigure(world, id, () => canUpgrade(world, id));
-  if (refusal) return refusal as Reply<'updateVmVersion'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'updateVmVersion', { vm: id });
   const vm = ctx.edit('vms', id);
   const data = { from: vm.configurationVersion!, to: defaultVmVersion(versionOf(world, id))! };

@@ -2,7 +2,6 @@
 import type { VmId } from '../../../domain/ids.ts';
 import type { ServerRole } from '../../../domain/records/hardware.ts';
 import { FILE_WORK, isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { lunsGoingWith, lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { removeVm } from '../../hyperv/removal.ts';
 import { keeperOf, lunOutOfReach } from '../../hyperv/vm-files.ts';
@@ -58,7 +57,7 @@ export const checkDeleteVm = (world: ReadWorld, vm: VmId): Check =>
 
 export const deleteVm: CommandRule<'deleteVm'> = (ctx, { vm, keepLuns }) => {
   const refusal = checkDeleteVm(ctx.world, vm);
-  if (refusal) return refusal as Reply<'deleteVm'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'deleteVm', { vm });
   const told = ctx.tell('vmDeleted', { vm }, { data: { disks: ctx.world.vms[vm].disks.length }, cause });
   completeStep(ctx, job, told);

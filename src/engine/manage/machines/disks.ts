@@ -11,7 +11,6 @@ import type { VmDisk } from '../../../domain/records/virtual-machines.ts';
 import { VERSIONS } from '../../../domain/versions.ts';
 import { convertedMB, DISK_TYPES, expansionMB } from '../../../domain/machines/virtual-disks.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { freeSpaceMB } from '../../hardware/lun-space.ts';
 import { versionOn } from '../../hardware/version.ts';
 import { convertDisk as convert, expandDisk as expand } from '../../hyperv/disk-orders.ts';
@@ -113,7 +112,7 @@ export const convertDisk: CommandRule<'convertDisk'> = (ctx, { vm, disk: name, t
       ? refuse('disk-same-type', 'type', { ...facts, type })
       : hasRoom(world, disk.lun, convertedMB(disk, type)),
   );
-  if (refusal) return refusal as Reply<'convertDisk'>;
+  if (refusal) return refusal;
   const disk = diskName(world.vms[vm], diskNamed(world.vms[vm], name)!);
   const subject = `${disk} of ${world.vms[vm].name} to ${DISK_TYPES[type].toLowerCase()}`;
   const { cause, job } = accept(ctx, 'convertDisk', { vm }, subject);
@@ -130,7 +129,7 @@ export const expandDisk: CommandRule<'expandDisk'> = (ctx, { vm, disk: name, siz
       () => hasRoom(world, disk.lun, expansionMB(disk, sizeMB)),
     ),
   );
-  if (refusal) return refusal as Reply<'expandDisk'>;
+  if (refusal) return refusal;
   const disk = diskName(world.vms[vm], diskNamed(world.vms[vm], name)!);
   const subject = `${disk} of ${world.vms[vm].name} to ${sizeMB} MB`;
   const { cause, job } = accept(ctx, 'expandDisk', { vm }, subject);

@@ -9,7 +9,7 @@ import { mostVmMB } from '../../../domain/limits.ts';
 import { can } from '../../../domain/versions.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
 import { formatMB } from '../../../format/format.ts';
-import type { Args, Reply } from '../../../protocol/commands.ts';
+import type { Args } from '../../../protocol/commands.ts';
 import { versionOn } from '../../hardware/version.ts';
 import { extendMemoryFile, roomForMemoryMB } from '../../hyperv/memory-file.ts';
 import { freeMemoryMB, memoryOf } from '../../hardware/free-memory.ts';
@@ -226,7 +226,7 @@ export const configureMemory: CommandRule<'configureMemory'> = (ctx, { vm: id, .
         ? null
         : refuse('nothing-to-change', 'vm', { what: world.vms[id].name }),
   );
-  if (refusal) return refusal as Reply<'configureMemory'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'configureMemory', { vm: id });
   follow(ctx, job, 'memoryConfigured', changeMemory(ctx, id, given, cause));
   return { ok: true, value: { job } };

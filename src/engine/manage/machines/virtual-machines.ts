@@ -2,7 +2,7 @@
 import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import type { CauseId, ResourceId, VmId } from '../../../domain/ids.ts';
 import { isActive, vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { CommandName, Reply } from '../../../protocol/commands.ts';
+import type { CommandName } from '../../../protocol/commands.ts';
 import { adviseApart } from '../../cluster/quorum/advice.ts';
 import { retryNow } from '../../cluster/resources/failure.ts';
 import { powerUp } from '../../hyperv/boot.ts';
@@ -57,10 +57,10 @@ const startVm: CommandRule<'startVm'> = (ctx, { vm }) => {
     () => (world.vms[vm].esx ? null : ownerCanStart(world, vm)),
     () => isNoticed(world, vm),
   );
-  if (refusal) return refusal as Reply<'startVm'>;
+  if (refusal) return refusal;
   const { resource, group, lastHost, name, esx } = world.vms[vm];
   const host = esx ? placeToStart(world, world.vms[vm]) : lastHost;
-  if (typeof host !== 'string') return host as Reply<'startVm'>;
+  if (typeof host !== 'string') return host;
   const { cause, job } = accept(ctx, 'startVm', { vm });
   if (resource === null || group === null) {
     powerUp(ctx, vm, host, cause);
@@ -95,7 +95,7 @@ const keepOff: Act = (ctx, vm, cause) => {
 /** It must not run; the cluster takes it for Offline by order. */
 const restoreCheckpoint: CommandRule<'restoreCheckpoint'> = (ctx, { vm, checkpoint }) => {
   const refusal = checkRestore(ctx.world, vm, checkpoint);
-  if (refusal) return refusal as Reply<'restoreCheckpoint'>;
+  if (refusal) return refusal;
   const { number } = checkpointNamed(ctx.world.vms[vm], checkpoint)!;
   const act = (_: Ctx, id: VmId, cause: CauseId) => {
     if (isActive(ctx.world.vms[id].phase)) turnOff(ctx, id, cause);
@@ -112,7 +112,7 @@ const restoreCheckpoint: CommandRule<'restoreCheckpoint'> = (ctx, { vm, checkpoi
 export const vmOrders = {
   liveMigrate: (ctx, { vm, to, forecast = null }) => {
     const refusal = checkLive(ctx.world, vm, to);
-    if (refusal) return refusal as Reply<'liveMigrate'>;
+    if (refusal) return refusal;
     const { cause, job } = accept(ctx, 'liveMigrate', { vm, target: to });
     ctx.edit('jobs', job).forecast = forecast;
     adviseApart(ctx, ctx.world.vms[vm].group!, ctx.world.hosts[to].node!, cause);
@@ -121,7 +121,7 @@ export const vmOrders = {
   },
   quickMigrate: (ctx, { vm, to, forecast = null }) => {
     const refusal = checkMigration(ctx.world, vm, to);
-    if (refusal) return refusal as Reply<'quickMigrate'>;
+    if (refusal) return refusal;
     const { cause, job } = accept(ctx, 'quickMigrate', { vm, target: to });
     ctx.edit('jobs', job).forecast = forecast;
     adviseApart(ctx, ctx.world.vms[vm].group!, ctx.world.hosts[to].node!, cause);
@@ -130,61 +130,60 @@ export const vmOrders = {
   },
   startVm,
   shutDownVm: (ctx, { vm }) =>
-    (vmChecks(
+    vmChecks(
       ctx.world,
       vm,
       () => isRunning(ctx.world, vm),
       () => canShutDown(ctx.world, vm),
-    ) as Reply<'shutDownVm'> | null) ?? goOffline(ctx, 'shutDownVm', vm, startShutdown),
+    ) ?? goOffline(ctx, 'shutDownVm', vm, startShutdown),
   turnOffVm: (ctx, { vm }) =>
     (waitsToStart(ctx.world, vm)
-      ? ((vmChecks(ctx.world, vm) as Reply<'turnOffVm'> | null) ?? carryOut(ctx, 'turnOffVm', vm, keepOff))
+      ? (vmChecks(ctx.world, vm) ?? carryOut(ctx, 'turnOffVm', vm, keepOff))
       : null) ??
-    (vmChecks(ctx.world, vm, () => isRunning(ctx.world, vm, true)) as Reply<'turnOffVm'> | null) ??
+    vmChecks(ctx.world, vm, () => isRunning(ctx.world, vm, true)) ??
     goOffline(ctx, 'turnOffVm', vm, turnOff),
   saveVm: (ctx, { vm }) =>
-    (vmChecks(
+    vmChecks(
       ctx.world,
       vm,
       () => isRunning(ctx.world, vm, true),
       () => hasStorage(ctx.world, vm),
-    ) as Reply<'saveVm'> | null) ?? goOffline(ctx, 'saveVm', vm, startSave),
+    ) ?? goOffline(ctx, 'saveVm', vm, startSave),
   pauseVm: (ctx, { vm }) =>
-    (vmChecks(ctx.world, vm, () => isRunning(ctx.world, vm)) as Reply<'pauseVm'> | null) ??
-    carryOut(ctx, 'pauseVm', vm, pause),
+    vmChecks(ctx.world, vm, () => isRunning(ctx.world, vm)) ?? carryOut(ctx, 'pauseVm', vm, pause),
   resumeVm: (ctx, { vm }) => {
     const { phase, name } = ctx.world.vms[vm] ?? { phase: null, name: '' };
     const notPaused = () =>
       phase?.kind === 'paused' ? null : refuse('vm-not-paused', 'vm', { vm: name, state: vmStatus(phase!) });
     return (
-      (vmChecks(
+      vmChecks(
         ctx.world,
         vm,
         notPaused,
         () => hasStorage(ctx.world, vm),
         () => hasSpace(ctx.world, vm),
-      ) as Reply<'resumeVm'> | null) ?? carryOut(ctx, 'resumeVm', vm, resume)
+      ) ?? carryOut(ctx, 'resumeVm', vm, resume)
     );
   },
   discardSavedState: (ctx, { vm }) =>
-    (vmChecks(ctx.world, vm, () => isSaved(ctx.world, vm)) as Reply<'discardSavedState'> | null) ??
+    vmChecks(ctx.world, vm, () => isSaved(ctx.world, vm)) ??
     carryOut(ctx, 'discardSavedState', vm, discardState),
   createCheckpoint: (ctx, { vm, checkpoint: name, description }) =>
-    (checkCreate(ctx.world, vm, name) as Reply<'createCheckpoint'> | null) ??
+    checkCreate(ctx.world, vm, name) ??
     carryOut(ctx, 'createCheckpoint', vm, (_, id, cause) =>
       takeCheckpoint(ctx, id, { name, description }, cause),
     ),
   restoreCheckpoint,
   deleteCheckpoint: (ctx, { vm, checkpoint }) =>
-    (checkDelete(ctx.world, vm, checkpoint) as Reply<'deleteCheckpoint'> | null) ??
+    checkDelete(ctx.world, vm, checkpoint) ??
     carryOut(ctx, 'deleteCheckpoint', vm, (_, id, cause) =>
       deleteCheckpoint(ctx, id, checkpointNamed(ctx.world.vms[id], checkpoint)!.number, cause),
     ),
   resetVm: (ctx, { vm }) =>
-    (vmChecks(
+    vmChecks(
       ctx.world,
       vm,
       () => isRunning(ctx.world, vm, true),
       () => hasStorage(ctx.world, vm),
-    ) as Reply<'resetVm'> | null) ?? carryOut(ctx, 'resetVm', vm, reset),
+    ) ?? carryOut(ctx, 'resetVm', vm, reset),
 } satisfies { [N in CommandName]?: CommandRule<N> };

@@ -11,7 +11,6 @@ import {
 } from '../../../domain/load/placement.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { formatQuantity } from '../../../format/format.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { PlacementQueries } from '../../../protocol/placement.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
@@ -61,7 +60,7 @@ const configurePlacement: CommandRule<'configurePlacement'> = (ctx, given) => {
     inRange(WEIGHT_AMOUNTS, next) ??
     (weights.some((weight) => weight > 0) ? null : refuse('no-placement-weight', 'cpuWeight', {})) ??
     differs(present, next, 'goal', 'Placement');
-  if (refusal) return refusal as Reply<'configurePlacement'>;
+  if (refusal) return refusal;
   (ctx.world as World).placement = next;
   const [cpu, memory, disk, network] = weights;
   const what = `${GOAL_NAMES[next.goal]}, with weights of ${cpu} for CPU, ${memory} for memory, ${disk} for disk I/O and ${network} for network`;
@@ -80,7 +79,7 @@ const configureHostReserves: CommandRule<'configureHostReserves'> = (ctx, { host
       ),
     () => differs(reservesOf(world, host), next(), 'host', world.hosts[host].name),
   );
-  if (refusal) return refusal as Reply<'configureHostReserves'>;
+  if (refusal) return refusal;
   const reserves = next();
   ctx.edit('hosts', host).reserves = reserves;
   const { cpuPercent, memoryMB, diskSpaceMB, maximumIops, networkPercent } = reserves;
@@ -99,7 +98,7 @@ const configureClusterReserve: CommandRule<'configureClusterReserve'> = (ctx, { 
         { nodes },
       ),
   );
-  if (refusal) return refusal as Reply<'configureClusterReserve'>;
+  if (refusal) return refusal;
   ctx.edit('clusters', id).reserveNodes = nodes;
   const state = slotsOf(world, id).isOverCommitted ? 'Over-committed' : 'OK';
   const what = `${world.clusters[id].name} has a reserve of ${formatQuantity(nodes, 'node')}, and is ${state}`;

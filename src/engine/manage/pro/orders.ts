@@ -3,7 +3,6 @@ import type { ActionArgs } from '../../../domain/actions.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { AUTOMATION_WORDS, isOpen, type Finding, type ProTip } from '../../../domain/load/pro.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { numberOf } from '../../kernel/world.ts';
 import { accept, refuse, type CommandRule } from '../../checks/order.ts';
@@ -40,13 +39,13 @@ const choose = (
 
 const implementTip: CommandRule<'implementTip'> = (ctx, choice) => {
   const tip = choose(ctx.world, choice, true);
-  if ('because' in tip) return tip as Reply<'implementTip'>;
+  if ('because' in tip) return tip;
   return { ok: true, value: { job: beginImplementing(ctx, findingOf(tip)) } };
 };
 
 const dismissTip: CommandRule<'dismissTip'> = (ctx, choice) => {
   const tip = choose(ctx.world, choice, false);
-  if ('because' in tip) return tip as Reply<'dismissTip'>;
+  if ('because' in tip) return tip;
   const { job, cause } = acceptFor(ctx, 'dismissTip', findingOf(tip));
   completeStep(ctx, job, cause);
   return { ok: true, value: { job } };
@@ -61,11 +60,9 @@ const checkLater = (ctx: Ctx, cluster: ClusterId): void => {
 
 const configurePro: CommandRule<'configurePro'> = (ctx, { cluster: id, automatic }) => {
   const { clusters } = ctx.world;
-  if (!Object.hasOwn(clusters, id))
-    return refuse('unknown-cluster', 'cluster', { id }) as Reply<'configurePro'>;
+  if (!Object.hasOwn(clusters, id)) return refuse('unknown-cluster', 'cluster', { id });
   const { name, proAutomation, proIsWatching } = clusters[id];
-  if (proAutomation === automatic)
-    return refuse('nothing-to-change', 'automatic', { what: name }) as Reply<'configurePro'>;
+  if (proAutomation === automatic) return refuse('nothing-to-change', 'automatic', { what: name });
   const subject = `${name} (automatic: ${AUTOMATION_WORDS[automatic].toLowerCase()})`;
   const { job, cause } = accept(ctx, 'configurePro', { cluster: id }, subject);
   ctx.edit('clusters', id).proAutomation = automatic;

@@ -4,7 +4,6 @@ import type { VmId } from '../../../domain/ids.ts';
 import { nameKey } from '../../../domain/names.ts';
 import type { LibraryItem, Storing } from '../../../domain/records/library.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { erase } from '../../kernel/erase.ts';
@@ -89,15 +88,15 @@ export const provisioningOrders: { [N in ProvisioningJob]: CommandRule<N> } = {
   createTemplate: (ctx, { vm, name }) =>
     canCopy(ctx.world, vm) ?? isNewItem(ctx.world, name, 'name') ?? copyToLibrary(ctx, vm, 'template', name),
   createHardwareProfile: (ctx, { name, ...hardware }) =>
-    ((isNewItem(ctx.world, name, 'name') ??
-      checkHardware(ctx.world, hardware)) as Reply<'createHardwareProfile'> | null) ??
+    isNewItem(ctx.world, name, 'name') ??
+    checkHardware(ctx.world, hardware) ??
     addProfile(ctx, 'createHardwareProfile', { name, kind: 'hardwareProfile', hardware }),
   createGuestProfile: (ctx, { name, ...system }) =>
-    (isNewItem(ctx.world, name, 'name') as Reply<'createGuestProfile'> | null) ??
+    isNewItem(ctx.world, name, 'name') ??
     addProfile(ctx, 'createGuestProfile', { name, kind: 'guestProfile', system }),
   removeLibraryItem: (ctx, { libraryItem }) => {
     const refusal = knownItem(ctx.world, libraryItem, 'libraryItem') ?? isUnused(ctx.world, libraryItem);
-    if (refusal) return refusal as Reply<'removeLibraryItem'>;
+    if (refusal) return refusal;
     const { name } = ctx.world.library[libraryItem];
     const { cause, job } = accept(ctx, 'removeLibraryItem', { subject: name });
     const told = ctx.tell('libraryItemRemoved', { libraryItem }, { data: { name }, cause });

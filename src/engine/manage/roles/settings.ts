@@ -15,7 +15,6 @@ import {
 } from '../../../domain/roles/settings.ts';
 import { CLUSTER_ROLE_TITLES, clusterRoleTexts, ROLE_TITLES } from '../../../domain/roles/words.ts';
 import { can, type Capability } from '../../../domain/versions.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { writeDatabase } from '../../cluster/quorum/database.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { copy } from '../../kernel/copy.ts';
@@ -78,8 +77,7 @@ const RANGES = {
 
 export const configureRoles: CommandRule<'configureRoles'> = (ctx, { cluster: id, ...given }) => {
   const { world } = ctx;
-  if (!Object.hasOwn(world.clusters, id))
-    return refuse('unknown-cluster', 'cluster', { id }) as Reply<'configureRoles'>;
+  if (!Object.hasOwn(world.clusters, id)) return refuse('unknown-cluster', 'cluster', { id });
   const { name, roleSettings: before } = world.clusters[id];
   const present = clusterRolesOf(world.clusters[id]);
   const fields = givenIn(CLUSTER_ROLE_NEEDS, given);
@@ -102,7 +100,7 @@ export const configureRoles: CommandRule<'configureRoles'> = (ctx, { cluster: id
     () => clusterIsUp(world, id, 'cluster'),
     () => (changed.length === 0 ? refuse('nothing-to-change', 'cluster', { what: name }) : null),
   );
-  if (refusal) return refusal as Reply<'configureRoles'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'configureRoles', { cluster: id });
   ctx.edit('clusters', id).roleSettings = { ...before, ...changes };
   const what = changed

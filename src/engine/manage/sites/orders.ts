@@ -1,6 +1,5 @@
 /** The actions on sites. */
 import type { CauseId, JobId } from '../../../domain/ids.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { accept, refuse, type CommandRule } from '../../checks/order.ts';
 import { addSite } from './add-site.ts';
@@ -15,17 +14,17 @@ const failOverSite: CommandRule<'failOverSite'> = (ctx, { site, to: asked, force
   const { world } = ctx;
   const unknown =
     knownSite(world, site, 'site') ?? (asked && knownSite(world, asked, 'to')) ?? isAtRest(world);
-  if (unknown) return unknown as Reply<'failOverSite'>;
+  if (unknown) return unknown;
   const { name } = world.sites[site];
   const first = sourcesOf(world, site, asked).at(0);
   if (first === undefined) {
     const facts = { site: name, to: asked === null ? 'another site' : world.sites[asked].name };
-    return refuse('site-not-replicated', 'site', facts) as Reply<'failOverSite'>;
+    return refuse('site-not-replicated', 'site', facts);
   }
   const to = copySiteOf(world, first);
   const arrays = sourcesOf(world, site, to);
   const refusal = checkWay(world, { site, to, arrays }, forced);
-  if (refusal) return refusal as Reply<'failOverSite'>;
+  if (refusal) return refusal;
   const job = beginFailover(ctx, { site, to, arrays, forced, updateDns }, (on) =>
     accept(ctx, 'failOverSite', on),
   );
@@ -39,7 +38,7 @@ const updateSiteAddresses: CommandRule<'updateSiteAddresses'> = (ctx, { site }) 
     (misaddressedIn(world, site).length > 0
       ? null
       : refuse('site-addresses-fit', 'site', { site: world.sites[site].name }));
-  if (refusal) return refusal as Reply<'updateSiteAddresses'>;
+  if (refusal) return refusal;
   const on = { subject: world.sites[site].name, steps: [STEPS.addresses.name] };
   const { cause, job } = accept(ctx, 'updateSiteAddresses', on);
   ctx.after(CACHED_NAME_MS, 'sites.namesExpire', { site, job }, { class: 8, cause });

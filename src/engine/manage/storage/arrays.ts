@@ -1,6 +1,5 @@
 /** Orders about storage arrays. */
 import type { ArrayId } from '../../../domain/ids.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { displaced, rebalance } from '../../hardware/controllers.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
@@ -28,7 +27,7 @@ export const rebalanceLuns: CommandRule<'rebalanceLuns'> = (ctx, { array: id }) 
     () => bothWork(ctx.world, id),
     () => isUnbalanced(ctx.world, id),
   );
-  if (refusal) return refusal as Reply<'rebalanceLuns'>;
+  if (refusal) return refusal;
   const data = { command: 'Rebalance LUNs', subject: ctx.world.arrays[id].name };
   rebalance(ctx, id, ctx.tell('ordered', { array: id }, { data }));
   return { ok: true, value: { at: ctx.world.now } };

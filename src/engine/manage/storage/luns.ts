@@ -2,7 +2,6 @@
 import type { Presentation } from '../../../domain/actions/storage.ts';
 import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
 import type { CauseId, JobId, LunId, ArrayId } from '../../../domain/ids.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import {
   ownerName,
   ownerOfLun,
@@ -99,7 +98,7 @@ const checkExtension = (world: ReadWorld, id: LunId, sizeMB: number): Check => {
 
 const extendLun: CommandRule<'extendLun'> = (ctx, { lun, sizeMB }) => {
   const refusal = checkExtension(ctx.world, lun, sizeMB);
-  if (refusal) return refusal as Reply<'extendLun'>;
+  if (refusal) return refusal;
   const { cause, job } = accept(ctx, 'extendLun', { lun });
   // Disks stopped growing where the LUN was full, so what they wrote is counted against the old size.
   settleGrowth(ctx, lun);

@@ -2,7 +2,6 @@
 import { LETTERS, MOST_LETTERS } from '../../../domain/storage/drive-letters.ts';
 import type { LunId } from '../../../domain/ids.ts';
 import { FILE_WORK, vmStatus } from '../../../domain/machines/vm-status.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { chainOf } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { firstOf, refuse, type Check, type CommandRule } from '../../checks/order.ts';
@@ -70,7 +69,7 @@ export const changeDriveLetter: CommandRule<'changeDriveLetter'> = (ctx, { lun: 
     () => isMounted(world, id),
     () => isUnused(world, id),
   );
-  if (refusal) return refusal as Reply<'changeDriveLetter'>;
+  if (refusal) return refusal;
   const path = letter === null ? 'its GUID path' : `${letter}:`;
   const cause = ctx.tell(
     'ordered',

@@ -2,7 +2,6 @@
 import type { ClusterId } from '../../../domain/ids.ts';
 import { DAY } from '../../../domain/units.ts';
 import type { NodeUpdate, UpdateChoice } from '../../../domain/hosts/updates.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { fewestRolesFirst, isClusterAware } from './cluster-aware.ts';
 import { firstToStay } from './moves.ts';
@@ -72,7 +71,7 @@ export const updateCluster: CommandRule<'updateCluster'> = (ctx, args) => {
     () => isWhole(world, cluster),
     () => canBegin(world, cluster, planOf(world, cluster, updates).nodes),
   );
-  if (refusal) return refusal as Reply<'updateCluster'>;
+  if (refusal) return refusal;
   const { level, ahead, nodes, newlyApproved: count } = planOf(world, cluster, updates);
   const cau = isClusterAware(world, cluster)
     ? { cau: { since: 0, retries: 0, isRetried: false, failed: [] } }

@@ -1,6 +1,5 @@
 /** The actions that only ESX has, and those that it carries out in its own way. */
 import type { VmwareJob } from '../../../domain/actions/vmware.ts';
-import type { Reply } from '../../../protocol/commands.ts';
 import { accept, knownHost, refuse, type CommandRule } from '../../checks/order.ts';
 import { completeStep } from '../../vmm/job.ts';
 import { convertVm } from './conversion.ts';
@@ -32,4 +31,4 @@ export const vmwareOrders: { [N in VmwareJob]: CommandRule<N> } = {
 export const orVmotion =
   (liveMigrate: CommandRule<'liveMigrate'>): CommandRule<'liveMigrate'> =>
   (ctx, args) =>
-    ctx.world.vms[args.vm]?.esx ? (vmotion(ctx, args) as Reply<'liveMigrate'>) : liveMigrate(ctx, args);
+    ctx.world.vms[args.vm]?.esx ? vmotion(ctx, args) : liveMigrate(ctx, args);

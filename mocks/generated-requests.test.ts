@@ -37,7 +37,14 @@ const openSample = async (name: string): Promise<ApiLab> => {
   return lab;
 };
 
-const isLast = ({ operationId }: Route): number => Number(operationId === 'startAgain');
+/** Starting again comes last, because it would undo the history that the other operations are asked about. */
+const START_AGAIN = ROUTES.find(({ operationId }) => operationId === 'startAgain')!;
+
+const shuffled = (dice: Dice): Route[] =>
+  ROUTES.filter((route) => route !== START_AGAIN)
+    .map((route) => ({ route, place: dice.roll() }))
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ route }) => route);
 
 /** Sends one request, and returns what is wrong with its answer. */
 const faultsOf = async (lab: ApiLab, route: Route, dice: Dice): Promise<string[]> => {
@@ -59,16 +66,12 @@ it.each(SAMPLES)(
     const faults: string[] = [];
     for (let round = 0; round < sampleSize(1, 20); round += 1) {
       const lab = await openSample(sample);
-      const shuffled = ROUTES.map((route) => ({ route, place: dice.roll() })).toSorted(
-        (a, b) => a.place - b.place,
-      );
-      // Starting again would undo the history that the other operations are asked about.
-      for (const { route } of shuffled.toSorted((a, b) => isLast(a.route) - isLast(b.route))) {
-        if (isLast(route))
-          expect(await readFile(await lab.json('GET /datacenter/saved'))).toMatchObject({ ok: true });
+      for (const route of shuffled(dice)) {
         faults.push(...(await faultsOf(lab, route, dice)));
         if (dice.roll() < 0.1) await lab.advance(20_000);
       }
+      expect.soft(await readFile(await lab.json('GET /datacenter/saved'))).toMatchObject({ ok: true });
+      faults.push(...(await faultsOf(lab, START_AGAIN, dice)));
     }
     expect(faults.join('\n')).toBe('');
   },

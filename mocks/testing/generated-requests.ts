@@ -51,21 +51,11 @@ const mismatchOf = (schema: Schema, value: unknown): string | null =>
   ajv.validate(schema, value) ? null : `${ajv.errorsText()} ${JSON.stringify(ajv.errors?.[0].params)}`;
 
 /** Texts for fields with a pattern, and names that the sample datacenters have. */
-const TEXTS = [
-  ...['Data', 'VM-SQL01', 'Web server', 'DNS', 'vmguest.iso', 'Ünïcode', '<b>', '', ' ', 'main', '€'],
-  ...[
-    String.raw`\\FS1\Witness`,
-    'SCSI 0:1',
-    '00-15-5D-00-00-01',
-    '10.0.0.9',
-    'vm:1',
-    'vm:1,vm:2',
-    'host:1',
-    'cluster:1',
-  ],
-  ...['vm:1>host:2', 'vms|running', 'memory|host:1', 'id:vm:1', 'name:VM', 'vm:vm:1', 'state:Up'],
-  ...['startVm vm:1-3', 'quickMigrate vm:1 host:1-2', 'injectFault {"kind":"nodePowerLoss","host":"host:1"}'],
-];
+const TEXTS = String.raw`Data|VM-SQL01|Web server|DNS|vmguest.iso|Ünïcode|<b>|| |main|€|\\FS1\Witness|SCSI 0:1
+00-15-5D-00-00-01|10.0.0.9|vm:1|vm:1,vm:2|host:1|cluster:1|vm:1>host:2|id:vm:1|name:VM|vm:vm:1|state:Up
+startVm vm:1-3|quickMigrate vm:1 host:1-2|injectFault {"kind":"nodePowerLoss","host":"host:1"}`
+  .split(/[|\n]/)
+  .concat('vms|running', 'memory|host:1');
 
 const ID = /^\^(\w+):\(0/;
 

@@ -165,7 +165,7 @@ const wordsOf = (values: readonly unknown[]): string =>
 const typeOf = (field: Field): string => {
   if (field.is === 'id') return `${field.of} id`;
   if (field.is === 'list') return `list of ${typeOf(field.of)}`;
-  return field.is === 'choice' ? wordsOf(field.among.toSorted()) : field.is;
+  return field.is === 'choice' ? wordsOf(field.among.map(String).toSorted()) : field.is;
 };
 
 const linesOf = (path: string, fields: Fields): [string, string][] =>

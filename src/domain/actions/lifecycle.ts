@@ -41,7 +41,7 @@ export const MEMORY_SETTINGS = {
   }),
 };
 
-export const ADAPTER = group({
+const ADAPTER = group({
   macType: choice(['static', 'dynamic'], { usual: 'static' }),
   mac: text('mac', {
     nullable: true,

@@ -43,7 +43,7 @@ const faultKey = (order: FaultOrder): string => {
   const values = faultFields(order.fault)
     .filter(([, field]) => identifies(field))
     .map(([name, field]) => valueOrUsual(order, name, field))
-    .map((value) => (Array.isArray(value) ? value.toSorted() : value));
+    .map((value) => (Array.isArray(value) ? value.map(String).toSorted() : value));
   return JSON.stringify([order.fault, ...values]);
 };
 

@@ -7,17 +7,17 @@ import { LARGEST_DISK_MB, OWN_DISK_TYPES } from '../../domain/machines/virtual-d
 import { name, oneOf, text, whole } from './fields.ts';
 import { ramMB } from './memory.ts';
 
-export const guest = oneOf(Object.keys(GUESTS) as [GuestKey, ...GuestKey[]]);
-export const app = oneOf(Object.keys(APPS) as [AppKey, ...AppKey[]]);
-export const diskSize = whole(1, LARGEST_DISK_MB, 'MB');
+const guest = oneOf(Object.keys(GUESTS) as [GuestKey, ...GuestKey[]]);
+const app = oneOf(Object.keys(APPS) as [AppKey, ...AppKey[]]);
+const diskSize = whole(1, LARGEST_DISK_MB, 'MB');
 
 const about = { name, description: text(200).default('') };
-export const hardware = {
+const hardware = {
   ramMB,
   vcpus: whole(1, LARGEST.vmCpus).default(1),
   highlyAvailable: z.boolean().default(true),
 };
-export const system = { guest, app: app.default('none') };
+const system = { guest, app: app.default('none') };
 const disk = {
   diskType: oneOf(OWN_DISK_TYPES).default('dynamic'),
   diskMB: diskSize.default(USUAL_DISK_MB).meta({ description: 'Size that the guest sees, MiB' }),

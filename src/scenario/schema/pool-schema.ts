@@ -5,7 +5,7 @@ import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { list, measure, name, oneOf, whole } from './fields.ts';
 import { LIMITS } from '../limits.ts';
 
-export const resiliency = oneOf(RESILIENCIES).optional().meta({
+const resiliency = oneOf(RESILIENCIES).optional().meta({
   description:
     'For a volume of a pool; default: twoWayMirror with 2 servers, otherwise threeWayMirror. Parity needs 4 servers; the nested kinds need exactly 2, and 2019',
 });

@@ -26,7 +26,8 @@ const open = async (tab: Tab, from: Incoming, keep = false) =>
 
 /** Returns the present state of the datacenter, and its state after each way of saving and opening it. */
 const statesAfterSaving = async (tab: Tab) => {
-  const present = await stateOf(tab);
+  // The notice about a refused order of the file is not saved, and opening must bring no other.
+  const present = { ...(await stateOf(tab)), notice: null };
   const { file } = (await tab.files.fileParcel().real()) as { file: Blob };
   const hash = new URL((await tab.files.link()) as string).hash;
 
@@ -62,15 +63,22 @@ const CASES = readdirSync(SCENARIOS)
   .map((name) => readFileSync(new URL(`${name}/case.json`, SCENARIOS), 'utf8'))
   .toSorted((a, b) => a.length - b.length);
 
-/** Returns the shortest scenario that injects a fault, and the last time at which it does. */
+/** Returns the shortest scenario that injects a fault, and the first time at which that is not refused. */
 const scenarioWith = (fault: FaultKind): { scenario: Scenario; at: number } => {
-  const isIt = (order: { do?: unknown; fault?: unknown }) =>
-    order.do === 'injectFault' && order.fault === fault;
-  const files = CASES.filter((text) => text.includes(`"${fault}"`)).map(
-    (text) => JSON.parse(text) as CaseFile,
-  );
-  const scenario = scenarioIn(files.find(({ orders }) => orders?.some(isIt))!);
-  return { scenario, at: scenario.orders.findLast(isIt)!.at };
+  for (const text of CASES.filter((it) => it.includes(`"${fault}"`))) {
+    const file = JSON.parse(text) as CaseFile & { expect: { refused?: string; order?: number }[] };
+    const place = file.orders?.findIndex(
+      (order, i) =>
+        order.do === 'injectFault' &&
+        order.fault === fault &&
+        !file.expect.some((it) => it.refused && (it.order ?? i) === i),
+    );
+    if (place >= 0) {
+      const scenario = scenarioIn(file);
+      return { scenario, at: scenario.orders[place].at };
+    }
+  }
+  throw new Error(`no scenario injects ${fault}`);
 };
 
 describe.each(FAULT_KINDS)('given that the fault %s was injected', (kind) => {

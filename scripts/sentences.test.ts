@@ -22,10 +22,6 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     'saved results have no other mark of a night',
     String.raw`/^On call, night (\d{1,10})$/`,
   ],
-  'domain/diagnosis/wording.ts': [
-    'typography: one page has room for the first sentence of a reason',
-    String.raw`/(?<=\.) /`,
-  ],
   'domain/real-names.ts': [
     'older files have no other mark of an assessment',
     String.raw`/^[\d,]+\sconverted\sservers? on [\d,]+ hosts/`,

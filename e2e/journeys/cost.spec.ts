@@ -21,7 +21,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
     await expect(figure).toContainText('last outage');
     await expect(figure.locator('small')).toHaveAttribute('title', /^From [\d:]+ to [\d:]+$/);
     const amount = await figure.locator('b').innerText();
-    await expect(await openReport(lab)).toContainText(`Cost of the outages${amount} `);
+    await expect(await openReport(lab)).toContainText(`Cost so far${amount} `);
     await page.keyboard.press('Escape');
     const stage = await Stage.open(page);
     await expect(stage.screen).toContainText(`${amount} cost`);

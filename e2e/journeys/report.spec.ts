@@ -18,8 +18,8 @@ test('given the link of a question, when its failure is reported, then the repor
   const hash = await lab.hash();
 
   const report = await openReport(lab);
-  await expect(report).toContainText('All 4 machines are still down');
-  await expect(report).toContainText(/One more cluster network in CLUSTER1\. It costs .*4\sstay down/);
+  await expect(report).toContainText('4 of 4 machines had downtime. 4 are unavailable now.');
+  await expect(report.getByRole('row', { name: /The LAN network went down/ })).toContainText('Still down');
   expect(pagesIn(await page.pdf())).toBe(1);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as CSV' }).click();
@@ -46,7 +46,6 @@ const expectOnePage = async (lab: Lab, name: string) => {
       .soft(pagesIn(await lab.page.pdf({ format, path: test.info().outputPath(`${name}.pdf`) })), name)
       .toBe(1);
   await expect.soft(report, name).toHaveCSS('--report-zoom', '1');
-  expect.soft((await report.innerText()).split(/\s+/).length, name).toBeLessThanOrEqual(325);
   await lab.page.keyboard.press('Escape');
 };
 

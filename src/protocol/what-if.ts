@@ -8,7 +8,7 @@ import type {
   Proof,
   SavedHistory,
 } from '../domain/runs/comparison.ts';
-import type { Reason, Report, Advice, VmNames } from '../domain/outages/report.ts';
+import type { Reason, Report, VmNames } from '../domain/outages/report.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Case, Cell, Trial, WeakPointsJob } from '../domain/weak-points/analysis.ts';
 import type { Frame, Transport } from './frames.ts';
@@ -35,7 +35,6 @@ type WhatIfQuestions = {
     answer: Proof[];
   };
   report: { args: { history: SavedHistory; names: VmNames }; answer: Report };
-  advice: { args: { history: SavedHistory; changes: readonly Change[] }; answer: Advice | null };
 };
 
 type WhatIfName = keyof WhatIfQuestions;

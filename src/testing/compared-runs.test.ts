@@ -19,13 +19,12 @@ import {
 import { compare, type Compared } from '../runs/what-if/compare.ts';
 import type { History } from '../runs/what-if/history.ts';
 import { prove } from '../runs/what-if/prove.ts';
-import { report } from '../runs/what-if/report.ts';
+import { report } from '../runs/what-if/report/report.ts';
 import { headless } from '../runs/what-if/testing/headless.ts';
 import { finished, historyOf, randomHistory } from '../runs/what-if/testing/histories.ts';
 import { applySideFrame } from '../store/comparison-player.ts';
 import { createDatacenterStore } from '../store/datacenter-store.ts';
 import { sampleSize } from './sample-size.ts';
-import { advice } from '../runs/what-if/report-advice.ts';
 
 const KINDS = ['witness', 'noWitness', 'oneMoreNode', 'moreMemory'] as const;
 const CHANGES: Change[] = [...KINDS.map((kind) => ({ kind, name: 'CLUSTER1' })), { kind: 'serverCore' }];
@@ -60,16 +59,14 @@ const ofCompare = (history: History, change: Change): string[] => {
 
 const sentencesOf = (history: History): string[] => {
   const found = finished(report(history));
-  const helped = finished(advice(history, CHANGES));
-  const proofs = found.longest
-    .toSorted((a, b) => a.vm.localeCompare(b.vm) || a.outage.from - b.outage.from)
+  const proofs = found.machines
+    .toSorted((a, b) => a.vm.localeCompare(b.vm))
     .slice(-1)
-    .flatMap(({ vm, outage: { from, to } }) =>
+    .flatMap(({ vm, firstDownAt: from, lastBackAt: to }) =>
       finished(prove(history, { id: vm, vm, causedAt: from, from, to }, CHANGES)),
     );
   return [
     ...CHANGES.flatMap((change) => ofCompare(history, change)),
-    JSON.stringify(helped),
     ...proofs.map((proof) =>
       'reason' in proof ? proof.reason : `${verdictOf(proof).text}: ${savingText(proof)}`,
     ),
@@ -84,12 +81,7 @@ it('given random failures that have settled, when both runs are played longer, t
     expect.soft(sentencesOf(until(HOUR + 7 * SECOND)), seed).toEqual(sentences);
     return sentences;
   }).join('\n');
-  for (const kind of [
-    /still down at the end/,
-    /"stayDown"/,
-    /machine (stays|does not stay) down/,
-    /less downtime/,
-  ])
+  for (const kind of [/still down at the end/, /machine (stays|does not stay) down/, /less downtime/])
     expect(said).toMatch(kind);
 });
 

@@ -3,30 +3,27 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import type { Transporter } from '../client/call.ts';
 import { ClientProvider, createQueryClient } from '../client/client.tsx';
+import { presentOf } from '../features/overview/present.ts';
+import { useReport, type ReportTools } from '../features/report/incident/use-report.ts';
 import { HeadlineBand } from '../widgets/headline-band.tsx';
 import { IncidentLine } from '../features/outages/incident-line.tsx';
 import { Figures } from '../features/overview/figures.tsx';
-import { useReport, type ReportTools } from '../features/report/use-report.ts';
 import { useCaption } from '../features/stage/use-caption.ts';
 import { LIVE } from '../protocol/frames.ts';
 import { startWhatIf } from '../runs/what-if/start.ts';
 import { DatacenterProvider } from '../store/hooks.tsx';
 import type { Play } from './gestures.ts';
 
-/** What would have helped is not tested here, and takes longest. */
-const tools: ReportTools = {
-  start: (...args) => {
-    const whatIf = startWhatIf(...args);
-    const ask: typeof whatIf.ask = async (name, ...rest) =>
-      name === 'advice' ? (null as never) : whatIf.ask(name, ...rest);
-    return { ...whatIf, ask };
-  },
+const REPORT_TOOLS: ReportTools = {
+  start: startWhatIf,
+  presentOf,
   linkTo: async () => '',
   neutralLinkTo: () => Promise.reject(new Error('not part of this test')),
 };
 
 function DefaultReport() {
-  return useReport(true, tools).draft?.text.figures.map(({ label, value }) => `${label}: ${value}; `);
+  const state = useReport(true, REPORT_TOOLS);
+  return 'value' in state && state.value?.text.figures.map(({ label, value }) => `${label}: ${value}; `);
 }
 
 const Stage = () => useCaption(false).figures.map(({ label, value }) => `${label}: ${value}; `);

@@ -67,7 +67,7 @@ it.each([
       expect([value[0], talk.position.getState().figures[figure].value]).toEqual([sign, value]);
       expect(story.beats[beat].screen).toContain(value);
       expect(figures).toContain(`Downtime cost${value} `);
-      expect(report).toContain(`Cost of the outages: ${value};`);
+      expect(report).toContain(`Cost so far: ${value};`);
     }
   },
   60_000,

@@ -7,7 +7,7 @@ import { warningsIn } from '../engine/answers/diagnosis/warnings/warnings.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { isServing } from '../domain/machines/vm-status.ts';
-import { causeIn } from '../engine/answers/outage-list.ts';
+import { listedCauseIn } from '../engine/answers/outage-list.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { randomRun } from '../engine/testing/random-run.ts';
 import { giveOrder } from '../engine/wiring/by-name.ts';
@@ -164,7 +164,7 @@ it.each(seeds('causes', sampleSize(10, 60)))(
       waitFor(engine, 5 * MINUTE);
       return says;
     });
-    const cause = causeIn(engine.world)({ ...engine.world.vms['vm:7'].outage!, vm: 'vm:7' });
+    const cause = listedCauseIn(engine.world)({ ...engine.world.vms['vm:7'].outage!, vm: 'vm:7' });
     expect(cause.match(/NODE\d/g)!.toSorted()).toEqual(['NODE1', 'NODE2', 'NODE3']);
     for (const says of words) expect(cause).toContain(says);
   },

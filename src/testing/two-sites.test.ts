@@ -8,7 +8,7 @@ import { DAY, HOUR, MINUTE } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';
 import { accepted } from '../engine/testing/run.ts';
 import { openDatacenter, type Opened } from '../explain/testing/datacenter.ts';
-import { report } from '../runs/what-if/report.ts';
+import { report } from '../runs/what-if/report/report.ts';
 import { finished, historyOf } from '../runs/what-if/testing/histories.ts';
 import { scenarioIn } from './case-file.ts';
 
@@ -133,8 +133,7 @@ describe('given the loss of site A at 10:30 and a decision of 15 min', () => {
       until: '1h',
     });
     const history = historyOf({ ...file, orders: [] }, file.orders, HOUR);
-    const [{ importance, ms }] = finished(report(history)).harms;
-    expect([importance, ms]).toEqual(['workLost', 30 * MINUTE]);
+    expect(finished(report(history)).worstLoss?.workLostMs).toBe(30 * MINUTE);
   });
 
   it('then the virtual machines start in tiers, each after the one before is available', () => {

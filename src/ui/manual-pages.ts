@@ -63,6 +63,7 @@ export const MANUAL_PAGES = {
   'learning.html': ['Learn'],
   'learning.html#a-drill': ['Drill'],
   'learning.html#on-call': ['On call'],
+  'learning.html#questions': ['Questions'],
   'managing/changing-machines.html': [
     'Change properties',
     'Delete virtual machine',
@@ -113,7 +114,6 @@ export const MANUAL_PAGES = {
   'map.html': ['Overview'],
   'neutral-names.html': ['Save'],
   'reports.html': ['Report'],
-  'reports.html#questions': ['Questions'],
   'storage-spaces-direct.html': [
     'Add drive',
     'Start storage maintenance mode',

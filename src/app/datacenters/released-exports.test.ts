@@ -1,6 +1,6 @@
 /** After an update, a datacenter that a released version stored can be saved, linked and reported on. */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { report } from '../../runs/what-if/report.ts';
+import { report } from '../../runs/what-if/report/report.ts';
 import { finished } from '../../runs/what-if/testing/histories.ts';
 import { createJournal } from '../../worker/idb-journal.ts';
 import { createLab } from '../../worker/testing/lab.ts';

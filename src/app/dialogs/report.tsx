@@ -1,6 +1,7 @@
 /** The Report, with its worker, its links, and the sections of other features, each of which loads when it is chosen. */
 import { use } from 'react';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import { presentOf } from '../../features/overview/present.ts';
 import { ReportDialog, type DrawSection } from '../../features/report/report-dialog.tsx';
 import type { ReportSection } from '../../features/report/sections.ts';
 import { startWhatIf } from '../../runs/what-if/start.ts';
@@ -32,6 +33,6 @@ export function Report({ files, goTo, onCompare, ...props }: ReportProps) {
     if (id === 'cost') return <Decision onReady={onReady} />;
     return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
   };
-  const tools = { start: startWhatIf, linkTo: link, neutralLinkTo: withoutNames };
+  const tools = { start: startWhatIf, presentOf, linkTo: link, neutralLinkTo: withoutNames };
   return <ReportDialog {...props} tools={tools} draw={draw} />;
 }

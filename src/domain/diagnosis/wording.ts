@@ -133,5 +133,3 @@ export const inParts = (...all: (string | false | null | undefined)[]): Omit<Exp
   const parts = all.flatMap((part) => part || []);
   return { reason: sentences(...parts), parts };
 };
-
-export const firstSentence = (text: string): string => text.split(/(?<=\.) /)[0];

@@ -21,7 +21,7 @@ const NOUNS = [
 ] as const;
 
 /** `isNamed`: the sentence has named the subject of the action. */
-export const actionNoun = ({ data }: Fact, isNamed = false): string | undefined => {
+const actionNoun = ({ data }: Fact, isNamed = false): string | undefined => {
   const noun = NOUNS.find(([kind]) => jobLabel(kind) === data!.command)?.[1];
   return noun && (isNamed ? `its ${noun}` : `the ${noun} of ${data!.subject}`);
 };

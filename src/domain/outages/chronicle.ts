@@ -1,4 +1,5 @@
 /** The whole history as one picture of limited size, for the incident report and the tab Outages. */
+import { formatQuantity } from '../../format/format.ts';
 import { clamp, sumOf } from '../../format/numbers.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
 import { DOWN_KINDS, type TimeAxis, joinedSpans, type DownSpan } from './recent.ts';
@@ -18,8 +19,21 @@ export type ChronicleLane = {
   isOpen: boolean;
 };
 
-/** `text` is a sentence without a period. `isCause`: the headline of a report is about it. `note`: whole sentences on what it did. */
-export type Moment = { at: SimMs; isFault: boolean; text: string; isCause?: boolean; note?: string };
+/** `text` is the name of the event and its subject. */
+export type Moment = { at: SimMs; isFault: boolean; text: string };
+
+/** The outages that have one root event and one cause, and that are all planned or not, and all over or not. */
+export type OutageRow = {
+  cause: string;
+  planned: boolean;
+  /** Each machine once. */
+  names: string[];
+  outages: number;
+  from: SimMs;
+  /** null: still down. */
+  to: SimMs | null;
+  longestMs: SimMs;
+};
 
 /** `stretches`: the times that are drawn. `marks` have numbers, and all other events are `ticks`. `away`: the hosts that were taken out of service. */
 export type Chronicle = {
@@ -93,3 +107,7 @@ export const wholeOutages = (spans: readonly DownSpan[]): DownSpan[] =>
     spans.flatMap((it) => (it.kind === 'degraded' ? [] : { ...it, kind: 'failure' })),
     LONGEST_PAUSE_MS,
   );
+
+/** The name of a single machine, or else their number. */
+export const machinesOfRow = ({ names }: Pick<OutageRow, 'names'>): string =>
+  names.length === 1 ? names[0] : formatQuantity(names.length, 'machine');

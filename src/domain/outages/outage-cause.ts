@@ -93,10 +93,6 @@ const causeOrAction = (facts: readonly Fact[], nameOf: NameOf): Cause => {
   return { ...cause, text, sentence: capitalized(text) };
 };
 
-/** One clause for the faults and actions with which these chains began, in their order. */
-export const causesClause = (chains: readonly (readonly Fact[])[], nameOf: NameOf): string =>
-  clauses(clausesOf(chains.map((facts) => causeOrAction(facts, nameOf)).sort((a, b) => a.id - b.id)));
-
 /** Its `clause` can be the label of an action, for parentheses. `inSentence` never is. */
 export const plannedCause = (chain: readonly Fact[], nameOf: NameOf): CauseText & { inSentence: string } => {
   const fact = decisionIn(chain);

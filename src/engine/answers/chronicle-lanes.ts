@@ -1,39 +1,37 @@
-/** The lanes of a chronicle: what was broken, the services, and the virtual machines by where they went down. */
+/** The lanes of a chronicle: what was broken, the services, and the virtual machines by the cause of their outages. */
 import type { Fact } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
-import type { HostId, VmId } from '../../domain/ids.ts';
 import {
   BAR_KINDS,
   LONGEST_PAUSE_MS,
+  wholeOutages,
+  machinesOfRow,
   type Bar,
   type ChronicleLane,
   type Chronicle,
-  wholeOutages,
 } from '../../domain/outages/chronicle.ts';
 import { downSpanOf, type RecentDowntime } from '../../domain/outages/recent.ts';
-import { type SimMs, MINUTE } from '../../domain/units.ts';
+import type { SimMs } from '../../domain/units.ts';
 import { formatCount, formatDuration } from '../../format/format.ts';
-import { sumOf, clamp } from '../../format/numbers.ts';
-import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
-import { chainOf, factOf, allFacts } from '../kernel/history.ts';
+import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { absencesIn, type Absence } from './absences.ts';
 import { faultOf } from '../../domain/outages/outage-cause.ts';
 import { witnessBackAt } from './comebacks.ts';
+import { rowOf, type OutageGroup } from './outage-groups.ts';
 
 /** Only then can planned downtime that has just begun be a mere pause. */
-export const hasLiveMove = ({ migrations }: World): boolean =>
+const hasLiveMove = ({ migrations }: World): boolean =>
   Object.values(migrations).some(({ live, endedAt }) => live && endedAt === null);
 
 /** `pending`: what a part that needs no repair has yet to do. */
-type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; pending?: string | false };
+type Span = { from: SimMs; to: SimMs | null; kind: Bar['kind']; pending?: string };
 /** `outages` differ from `spans` if one outage is drawn in several parts. */
 type Row = { name: string; members: number; spans: Span[]; outages?: Span[] };
-export type Homes = ReadonlyMap<VmId, HostId>;
 
-const MOST = { broken: 4, services: 7, machines: 4, away: 3, all: 15 };
-const OTHERS = { Broken: 'other parts', Services: 'other services', Machines: 'other machines' };
+const MOST = { Broken: 3, Services: 5, away: 3, all: 15 };
+const OTHERS = { Broken: 'other parts', Services: 'other services' };
 
 const lasts = ({ to, kind }: Span): boolean => to === null && (kind === 'failure' || kind === 'broken');
 
@@ -66,7 +64,7 @@ const partOf = ({ ids, data }: Fact, world: World): string => {
 };
 
 /** A host is out until it has booted, and a site until one of its hosts has, which is minutes after its power is back. */
-export const bootOf = ({ hosts }: World, { id, ids }: Fact, facts: readonly Fact[]): Fact | undefined =>
+const bootOf = ({ hosts }: World, { id, ids }: Fact, facts: readonly Fact[]): Fact | undefined =>
   facts.find(
     (it) =>
       it.id > id &&
@@ -74,120 +72,63 @@ export const bootOf = ({ hosts }: World, { id, ids }: Fact, facts: readonly Fact
       (ids.host ? it.ids.host === ids.host : hosts[it.ids.host!]?.site === ids.site),
   );
 
+type End = Pick<Span, 'to' | 'pending'>;
+
+/** Returns when the host or the site of a fault ran again, or undefined for other faults. */
+const bootEnd = (world: World, fault: Fact, facts: readonly Fact[]): End | undefined => {
+  const { ids, data } = fault;
+  if (!['blueScreen', 'nodePowerLoss', 'siteLoss'].includes(String(data!.kind))) return undefined;
+  const boot = bootOf(world, fault, facts);
+  if (boot) return { to: boot.at };
+  const hosts = Object.values(world.hosts).filter(({ id, site }) =>
+    ids.host ? id === ids.host : site === ids.site,
+  );
+  const isOut = hosts.length > 0 && hosts.every(({ power }) => power.kind !== 'on');
+  return isOut ? { to: world.now, pending: 'Not booted yet' } : undefined;
+};
+
+const repairEnd = (world: World, repair: Fact, facts: readonly Fact[]): End => {
+  const onlineAt = witnessBackAt(world, repair, facts);
+  return onlineAt === Infinity ? { to: world.now, pending: 'Still offline' } : { to: onlineAt ?? repair.at };
+};
+
 /** A fault that needs no repair has only a mark, unless it stops a host. */
+const hasBar = ({ kind, data }: Fact): boolean =>
+  kind === 'faultInjected' &&
+  (data!.kind === 'blueScreen' || FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null);
+
 const brokenRows = (world: World, facts: readonly Fact[]): Row[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const all = facts.filter(
-    ({ kind, data }) =>
-      kind === 'faultHealed' ||
-      (kind === 'faultInjected' &&
-        (data!.kind === 'blueScreen' || FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null)),
-  );
-  return Array.from(
-    Map.groupBy(all, (fact) => partOf(fact, world)),
-    ([name, own]) => ({
-      name,
-      members: 1,
-      spans: own.flatMap((fault, i): Span[] => {
-        if (fault.kind !== 'faultInjected') return [];
-        const repair = own.find(
-          ({ kind, data }, j) => j > i && kind === 'faultHealed' && data!.fault === fault.data!.fault,
-        );
-        const stopsHost = fault.data!.kind === 'blueScreen' || fault.data!.kind === 'nodePowerLoss';
-        const isOut = stopsHost && world.hosts[fault.ids.host!]?.power.kind !== 'on';
-        const site =
-          fault.data!.kind === 'siteLoss' &&
-          Object.values(world.hosts).filter((it) => it.site === fault.ids.site);
-        const isBooting =
-          site &&
-          repair === own.at(-1) &&
-          site.length > 0 &&
-          site.every(({ power }) => power.kind === 'booting');
-        const backAt =
-          stopsHost || site
-            ? (bootOf(world, fault, facts)?.at ?? (isOut ? world.now : undefined))
-            : undefined;
-        const onlineAt = repair && witnessBackAt(world, repair, facts);
-        const to = active.has(fault.id)
-          ? null
-          : isBooting || onlineAt === Infinity
-            ? world.now
-            : (backAt ?? onlineAt ?? repair?.at);
-        const pending =
-          isBooting || (isOut && to === world.now)
-            ? 'Not booted yet'
-            : onlineAt === Infinity && 'Still offline';
-        return to === undefined ? [] : [{ from: fault.at, to, kind: 'broken', pending }];
-      }),
-    }),
-  );
+  const repairs = facts.filter(({ kind }) => kind === 'faultHealed');
+  const endOf = (fault: Fact): End | undefined => {
+    if (active.has(fault.id)) return { to: null };
+    const { kind, subject } = fault.data!;
+    const repair = repairs.find(
+      ({ id, data }) => id > fault.id && data!.kind === kind && data!.subject === subject,
+    );
+    return bootEnd(world, fault, facts) ?? (repair && repairEnd(world, repair, facts));
+  };
+  const spansOf = (fault: Fact): Span[] => {
+    const end = endOf(fault);
+    return end ? [{ from: fault.at, kind: 'broken', ...end }] : [];
+  };
+  const byPart = Map.groupBy(facts.filter(hasBar), (fault) => partOf(fault, world));
+  return Array.from(byPart, ([name, faults]) => ({ name, members: 1, spans: faults.flatMap(spansOf) }));
 };
 
-const isPause = ({ planned, from, to }: AnyOutage): boolean =>
-  planned && to !== null && to - from <= LONGEST_PAUSE_MS;
-
-/** Where the machine ran when it went down; where it is, or else began, if no event says so. */
-const hostOf = (
-  { history, migrations, vms }: World,
-  { vm, because, from, to }: AnyOutage,
-  homes: Homes,
-): HostId | undefined => {
-  // A move that became a failure keeps only the cause of that failure.
-  const hasTurned = (factOf(history, because)?.at ?? 0) > from;
-  const events = hasTurned ? allFacts(history).filter(({ at }) => at === from) : chainOf(history, because);
-  const ids = events.findLast((it) => it.ids.vm === vm && it.ids.host)?.ids;
-  return (
-    (ids?.migration && migrations[ids.migration]?.from) ??
-    ids?.host ??
-    (to === null ? vms[vm].lastHost : homes.get(vm))
-  );
+const machineRow = (world: World, group: OutageGroup): Row => {
+  const row = rowOf(world, group);
+  return { name: machinesOfRow(row), members: row.names.length, spans: group.outages.map(downSpanOf) };
 };
 
-/** A machine that failed by itself has its own lane if there is room. The others go by host if there are few, else by cluster, else by site. The pauses of live migrations have their own lane, as has planned downtime beside failures. */
-const machineRows = (world: World, outages: readonly AnyOutage[], homes: Homes): Row[] => {
-  const nameOf = nameIn(world);
-  const hasFailures = outages.some(({ planned }) => !planned);
-  const hosts = outages.map((it) => hostOf(world, it, homes));
-  // These faults hit a whole cluster, so the host says nothing about a machine, even if a later fault hit that too.
-  const together = new Set(
-    outages.flatMap(({ because, from }) =>
-      ['arrayDown', 'sitePowerLoss', 'networkDown'].includes(
-        String(chainOf(world.history, because).at(0)?.data?.kind),
-      )
-        ? from
-        : [],
-    ),
-  );
-  const levels = (['id', 'id', 'cluster', 'site'] as const).map((level, rank) =>
-    Map.groupBy(outages, (it, i) => {
-      const host = hosts[i];
-      if (isPause(it)) return 'moved live';
-      if (it.planned && hasFailures) return 'with planned stops';
-      const root = chainOf(world.history, it.because).at(0);
-      if (
-        rank === 0 &&
-        !it.planned &&
-        (root?.ids.vm === it.vm || (root?.ids.lun && world.luns[root.ids.lun]?.vms.length === 1))
-      )
-        return it.vm;
-      const isOfAll = level === 'id' && [...together].some((at) => Math.abs(at - it.from) < MINUTE);
-      const esx = (level !== 'id' || isOfAll) && host && world.hosts[host]?.esx?.cluster;
-      if (esx) return `in ${esx}`;
-      const place = host && (world.hosts[host]?.[isOfAll ? 'cluster' : level] ?? host);
-      return place ? `${place === host ? 'on' : 'in'} ${nameOf(place)}` : 'added later';
-    }),
-  );
-  const countOf = (own: readonly AnyOutage[]) => new Set(own.map(({ vm }) => vm)).size;
-  const named = Map.groupBy(levels.find(({ size }) => size <= MOST.machines) ?? levels[2], ([where, own]) =>
-    countOf(own) === 1 && !isPause(own[0])
-      ? `${nameOf(own[0].vm)}${own[0].planned && outages.some(({ vm, planned }) => vm === own[0].vm && !planned) ? ', planned' : ''}`
-      : `${formatCount(countOf(own))} ${where}`,
-  );
-  return Array.from(named, ([name, groups]) => ({
-    name,
-    members: countOf(groups[0][1]),
-    spans: groups.flatMap(([, own]) => own.map(downSpanOf)),
-  }));
+/** The pause of a live migration is left out, unless it joins other downtime. */
+const serviceRow = (world: World, { of, spans: all }: RecentDowntime): Row => {
+  const lengthOf = ({ from, to, kind }: Span) =>
+    (to ?? (kind === 'failure' || (kind === 'planned' && !hasLiveMove(world)) ? Infinity : world.now)) - from;
+  const touches = ({ from, to }: Span) =>
+    all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to));
+  const spans = all.filter((span) => lengthOf(span) > LONGEST_PAUSE_MS || touches(span));
+  return { name: of, members: 1, spans, outages: wholeOutages(spans) };
 };
 
 /** A bar for each time in which the same number of members is in one state. That of a failure covers the others, and so counts all that are down. */
@@ -215,94 +156,83 @@ const barsOf = ({ spans, members }: Row, now: SimMs): Bar[] => {
   return BAR_KINDS.flatMap((kind) => bars.filter((it) => it.kind === kind));
 };
 
+const longestOf = (spans: readonly Span[], now: SimMs): SimMs =>
+  spans.reduce((most, { from, to }) => Math.max(most, (to ?? now) - from), 0);
+
+/** What is still wrong, or else the longest time for which it was. */
 const resultOf = (
   group: ChronicleLane['group'],
   { spans, members, outages = spans }: Row,
   now: SimMs,
 ): string => {
-  if (group === 'Broken')
-    return spans.some(lasts) ? 'Not repaired' : spans.find(({ pending }) => pending)?.pending || '';
-
-  const down = outages.filter(({ to }) => to === null).length;
-  if (down > 0) return down < members ? `${formatCount(down)} still down` : 'Still down';
-
-  const degraded = spans.filter(({ to }) => to === null).length;
-  if (members > 1 && degraded > 0 && outages.length === 0) return `${formatCount(degraded)} degraded`;
-  const worstMs = outages.reduce((most, { from, to }) => Math.max(most, to! - from), 0);
-  if (degraded > 0 && outages.length === 0) return 'Degraded';
-
-  if (members > 1 && spans.some(({ from, to }) => to === null && now - from > 2 * worstMs))
-    return `${formatCount(degraded)} still degraded`;
-  return outages.length === 0 ? `${members > 1 ? 'Were' : 'Was'} degraded` : formatDuration(worstMs);
+  const open = (of: readonly Span[]) => of.filter(({ to }) => to === null).length;
+  const still = (count: number, state: string) =>
+    count < members ? `${formatCount(count)} still ${state}` : `Still ${state}`;
+  const pending = spans.find((span) => span.pending)?.pending;
+  if (group === 'Broken' && open(spans) > 0) return 'Not repaired';
+  if (pending) return pending;
+  if (open(outages) > 0) return still(open(outages), 'down');
+  if (outages.length > 0) return formatDuration(longestOf(outages, now));
+  return open(spans) > 0 ? still(open(spans), 'degraded') : `${members > 1 ? 'Were' : 'Was'} degraded`;
 };
 
-/** The worst rows keep their names, and the others share the last lane. */
+const laneOf = (group: ChronicleLane['group'], row: Row, now: SimMs): ChronicleLane => ({
+  group,
+  name: row.name,
+  bars: barsOf(row, now),
+  result: resultOf(group, row, now),
+  isOpen: row.spans.some(lasts),
+});
+
+/** The worst rows come first and keep their names, and the others share the last lane. */
 const lanesIn = (
-  group: ChronicleLane['group'],
+  group: keyof typeof OTHERS,
   rows: readonly Row[],
   most: number,
   now: SimMs,
 ): ChronicleLane[] => {
   const ranked = rows
     .filter(({ spans }) => spans.length > 0)
-    .map((row) => ({
-      ...row,
-      // The column beside the services shows this, so the longest must not end up in the shared lane.
-      worstMs: (row.outages ?? []).reduce((most, { from, to }) => Math.max(most, (to ?? now) - from), 0),
-      open: row.spans.filter(({ kind, to }) => to === null && kind !== 'degraded').length,
-      ms: sumOf(
-        row.spans,
-        ({ from, to, kind }) => ((to ?? now) - from) * (kind !== 'degraded' ? 1 : to === null ? 0.001 : 0),
-      ),
-    }))
-    .sort((a, b) => b.open - a.open || b.worstMs - a.worstMs || b.ms - a.ms);
+    .map((row) => {
+      const { spans, outages = spans } = row;
+      return {
+        ...row,
+        outages,
+        isOpen: outages.some(({ to }) => to === null),
+        worstMs: longestOf(outages, now),
+      };
+    })
+    .sort((a, b) => Number(b.isOpen) - Number(a.isOpen) || b.worstMs - a.worstMs);
   const rest = ranked.length > most ? ranked.splice(most - 1) : [];
-  const members = sumOf(rest, (row) => row.members);
   const others = {
-    name: `${formatCount(members)} ${OTHERS[group]}`,
-    members,
+    name: `${formatCount(rest.length)} ${OTHERS[group]}`,
+    members: rest.length,
     spans: rest.flatMap(({ spans }) => spans),
-    outages: rest.flatMap(({ spans, outages = spans }) => outages),
+    outages: rest.flatMap(({ outages }) => outages),
   };
-  return [...ranked, ...(members > 0 ? [others] : [])].map((row) => ({
-    group,
-    name: row.name,
-    bars: barsOf(row, now),
-    result: resultOf(group, row, now),
-    isOpen: row.spans.some(lasts),
-  }));
+  return [...ranked, ...(rest.length > 0 ? [others] : [])].map((row) => laneOf(group, row, now));
 };
 
 type Sources = {
   facts: readonly Fact[];
-  outages: readonly AnyOutage[];
+  groups: readonly OutageGroup[];
   services: readonly RecentDowntime[];
-  homes: Homes;
-  /** How many events are told beside the lanes, on a page of limited size. */
-  events: number;
 };
 
 export const lanesOf = (
   world: World,
-  { facts, outages, services, homes, events }: Sources,
-): ChronicleLane[] => {
-  const broken = lanesIn('Broken', brokenRows(world, facts), MOST.broken, world.now);
-  // Beside anything else, the second of a live migration only distracts.
-  const drawn =
-    broken.length === 0 && outages.every(isPause) ? outages : outages.filter((it) => !isPause(it));
-  const machines = lanesIn('Machines', machineRows(world, drawn, homes), MOST.machines, world.now);
-  const rows = services.map(({ of, spans: all }) => {
-    const spans = all.filter(
-      ({ from, to, kind }) =>
-        (to ?? (kind === 'failure' || (kind === 'planned' && !hasLiveMove(world)) ? Infinity : world.now)) -
-          from >
-          LONGEST_PAUSE_MS || all.some((it) => it.kind !== 'degraded' && (it.to === from || it.from === to)),
-    );
-    return { name: of, members: 1, spans, outages: wholeOutages(spans) };
-  });
-  const room = clamp(MOST.all - 1 - events - broken.length - machines.length, MOST.machines, MOST.services);
-  return [...broken, ...lanesIn('Services', rows, room, world.now), ...machines];
-};
+  { facts, groups, services }: Sources,
+  most: Record<keyof typeof OTHERS, number> = MOST,
+): ChronicleLane[] => [
+  ...lanesIn('Broken', brokenRows(world, facts), most.Broken, world.now),
+  ...lanesIn(
+    'Services',
+    services.map((service) => serviceRow(world, service)),
+    most.Services,
+    world.now,
+  ),
+  ...groups.map((group) => laneOf('Machines', machineRow(world, group), world.now)),
+];
 
 const AWAY = {
   evicted: 'Evicted',

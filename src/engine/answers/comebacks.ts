@@ -6,20 +6,13 @@ import type { ClusterId } from '../../domain/ids.ts';
 import type { Fact } from '../../domain/facts.ts';
 import { warningsIn } from './diagnosis/warnings/warnings.ts';
 
-export const isWitnessBack = ({ kind }: Fact): boolean =>
-  kind === 'witnessClaimed' || kind === 'witnessReady';
+const isWitnessBack = ({ kind }: Fact): boolean => kind === 'witnessClaimed' || kind === 'witnessReady';
 
 export const isComeback = (it: Fact): boolean =>
   it.kind === 'nodeJoined' || isWitnessBack(it) || WITNESS_LOSSES.has(it.kind);
 
-export const clusterOfFact = ({ nodes }: World, { ids }: Fact): ClusterId | undefined =>
+const clusterOfFact = ({ nodes }: World, { ids }: Fact): ClusterId | undefined =>
   ids.cluster ?? nodes[ids.node!]?.cluster;
-
-export const rejoinOf = ({ hosts }: World, fault: Fact, facts: readonly Fact[]): Fact | undefined =>
-  facts.find(
-    ({ id, kind, ids }) =>
-      id > fault.id && kind === 'nodeJoined' && ids.node === hosts[fault.ids.host!]?.node,
-  );
 
 /** For the repair of a witness that had lost its vote. Infinity if it has not got it back. */
 export const witnessBackAt = (world: World, repair: Fact, facts: readonly Fact[]): SimMs | undefined => {

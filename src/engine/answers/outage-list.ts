@@ -47,7 +47,7 @@ export const explanationIn = (world: World) => {
 };
 
 /** The cause in words, with the action that began the downtime if that was planned at first. */
-export const causeIn = (world: World) => {
+const causeIn = (world: World) => {
   const [nameOf, explain, originOf] = [nameIn(world), explanationIn(world), originsIn(world)];
   return (outage: AnyOutage): string => {
     const explained = explain(outage);
@@ -81,8 +81,14 @@ const downtimeOf = (world: World, vm: VmId | undefined, listed: readonly Outage[
 
 const DELETED = ' (ended when the virtual machine was deleted)';
 
-export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>): Sliced<Answer<'outages'>> {
+/** The cause as the list of outages has it. */
+export const listedCauseIn = (world: World) => {
   const causeOf = causeIn(world);
+  return (outage: AnyOutage): string => causeOf(outage) + (outage.deleted ? DELETED : '');
+};
+
+export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>): Sliced<Answer<'outages'>> {
+  const causeOf = listedCauseIn(world);
   const nameOf = nameIn(world);
   const all = outagesOf(world, vm);
   const asked = all.filter(({ to }) => to === null || to >= since);
@@ -95,7 +101,7 @@ export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>):
     ms: (one.to ?? world.now) - one.from,
     planned: one.planned,
     memory: one.memory ?? 'kept',
-    cause: causeOf(one) + (one.deleted ? DELETED : ''),
+    cause: causeOf(one),
   }));
   return { outages: listed, downtime: downtimeOf(world, vm, all) };
 }

@@ -6,7 +6,7 @@ import type { AnyOutage } from '../business/incidents.ts';
 import { allFacts, chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 
-export const hasTurned = ({ history }: World, { planned, because, from }: AnyOutage): boolean =>
+const hasTurned = ({ history }: World, { planned, because, from }: AnyOutage): boolean =>
   !planned && (factOf(history, because)?.at ?? 0) > from;
 
 const isOfMachine = ({ kind, ids }: Fact): boolean =>

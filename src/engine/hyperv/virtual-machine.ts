@@ -282,7 +282,7 @@ export const guestLinksChange: Rule = (ctx, { host }) => {
   for (const { id } of Object.values(ctx.world.hosts)) replug(ctx, id, ctx.cause);
 };
 
-export const isUnplugged = ({ phase, connected }: Vm): boolean =>
+const isUnplugged = ({ phase, connected }: Vm): boolean =>
   !connected && phase.kind === 'running' && phase.guest.kind === 'ready';
 
 /**

@@ -1,6 +1,7 @@
 /** What the Overview and the stage share when they offer the recovery plan. */
 import type { ActionArgs } from '../../domain/actions.ts';
-import type { ReplicaWay, SiteWay, ToldPlan } from '../../domain/outages/recovery-plan.ts';
+import { aboutText } from '../../domain/diagnosis/wording.ts';
+import type { ReplicaWay, SiteWay, ToldPlan, Stage } from '../../domain/outages/recovery-plan.ts';
 
 export const TRYING = 'Trying repairs on a copy of the datacenter…';
 
@@ -29,3 +30,10 @@ export const replicaFailoverOrders = (
     ...(turnOff.includes(vm) ? [{ name: 'turnOffVm', args: { vm } } as const] : []),
     { name: 'failOverVm', args: { vm, point, start: true } } as const,
   ]);
+
+/** Says when a step of a plan is due; empty if it can be taken now. */
+export const whenText = ({ isReady, steps }: Stage, { at, stages }: ToldPlan): string => {
+  const waitMs = steps[0].at - at;
+  if (isReady || (waitMs <= 0 && steps === stages[0].steps)) return '';
+  return waitMs > 0 ? `after about ${aboutText(waitMs)}` : 'right afterward';
+};

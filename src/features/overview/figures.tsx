@@ -8,7 +8,7 @@ import { useIncident } from '../../widgets/headline-band.tsx';
 import { weakestOf } from '../../explain/headline/headline.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
 import { useClockText } from '../../store/clock.ts';
-import type { ClusterHealth } from '../../store/cluster-health.ts';
+import { clusterHealthIn, type ClusterHealth } from '../../store/cluster-health.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { availableIn, missingIn, neverStartedIn } from '../../store/never-started.ts';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
@@ -24,19 +24,25 @@ import { SECOND } from '../../domain/units.ts';
 /** So many fit into the one line below a figure, in a window of 1280 px. */
 const CAPTION_LETTERS = 28;
 
-const hasEsx = stableValue(({ tables }) => [...tables.hosts.values()].some(({ esx }) => Boolean(esx)));
+/** The label of the figure about the weakest cluster; empty without a cluster. */
+export const toleranceLabel = stableValue((state) => {
+  const clusters = clusterHealthIn(state);
+  const weakest = weakestOf(clusters);
+  if (!weakest) return '';
+  const hasOthers = clusters.length > 1 || [...state.tables.hosts.values()].some(({ esx }) => esx);
+  return `${hasOthers ? weakest.name : 'Cluster'} ${!weakest.up ? 'is' : weakest.forced ? 'quorum is' : 'can lose'}`;
+});
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const clusters = useClusterHealth();
-  const weakest = weakestOf(clusters);
-  const hasOthers = useDerived(hasEsx) || clusters.length > 1;
+  const weakest = weakestOf(useClusterHealth());
+  const label = useDerived(toleranceLabel);
   return (
     <dl className="overview-figures">
       <Available />
       <Waiting goTo={goTo} />
       <Cost goTo={goTo} />
       {weakest ? (
-        <Tolerance cluster={weakest} name={hasOthers ? weakest.name : 'Cluster'} />
+        <Tolerance cluster={weakest} label={label} />
       ) : (
         <Figure name="Clusters" value="0">
           Nothing can fail over
@@ -241,10 +247,10 @@ function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
   );
 }
 
-function Tolerance({ cluster, name }: { cluster: ClusterHealth; name: string }) {
+function Tolerance({ cluster, label }: { cluster: ClusterHealth; label: string }) {
   return (
     <div>
-      <dt>{`${name} ${!cluster.up ? 'is' : cluster.forced ? 'quorum is' : 'can lose'}`}</dt>
+      <dt>{label}</dt>
       <dd>
         <Part name="The figure" look="line">
           <ToleranceValue key={cluster.id} cluster={cluster} />

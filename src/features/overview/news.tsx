@@ -43,7 +43,7 @@ const isOfOutage = ({ claim, on, remedy }: Trouble, outage: Outage | null, state
       : ids.host === on,
   );
 
-const situation = stableValue((state: DatacenterState) => {
+export const situation = stableValue((state: DatacenterState) => {
   const isSimple = !isStuck(state.diagnosis) && state.planned.length === 0;
   const { isComingBack, hasJob, holdsPlan } = underWayIn(state);
   const isDown = downIn(state).length > 0;
@@ -78,13 +78,20 @@ const situation = stableValue((state: DatacenterState) => {
   };
 });
 
+type Situation = ReturnType<typeof situation>;
+
+/** Returns the problem whose remedy takes the place of the plan, because a plan of one step would only repeat it. */
+export const onlyRemedyIn = ({ offersRemedy }: Situation, problems: readonly Trouble[]): Trouble | null => {
+  const remedies = problems.filter(({ remedy }) => remedy !== null);
+  return offersRemedy && remedies.length === 1 ? remedies[0] : null;
+};
+
 export const useNews = () => {
   const problems = useProblems();
   const troubled = useServiceTroubles()?.troubled ?? [];
   const now = useDerived(situation);
   const remedies = problems.filter(({ remedy }) => remedy !== null);
-  // A plan of one step would only repeat the remedy.
-  const only = now.offersRemedy && remedies.length === 1 ? remedies[0] : null;
+  const only = onlyRemedyIn(now, problems);
   const outage = useDerived(currentOutage);
   const isUnrelated = useDatacenter(
     (state) => now.isDown && only !== null && !isOfOutage(only, outage, state),

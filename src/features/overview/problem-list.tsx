@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { actionsOf } from '../../explain/problems/remedy.ts';
 import type { Remedy, Trouble } from '../../explain/problems/trouble.ts';
-import type { Severity } from '../../domain/diagnosis/warning-text.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
@@ -10,20 +9,15 @@ import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
-import { StatusShape, type Status } from '../../ui/controls/status-badge.tsx';
+import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { SEVERITY_SHAPES } from '../../widgets/severity-shapes.ts';
 import { focusSentence } from './overview-band.tsx';
 import { placeOfProblem, remedyLabel } from './remedies.ts';
 import { askForForm } from '../../store/asked-form.ts';
 
 /** More would push everything else out of sight. */
 const MOST = 4;
-
-const SHAPES: Record<Severity, { status: Status; title: string }> = {
-  serious: { status: 'error', title: 'Critical' },
-  warning: { status: 'warning', title: 'Warning' },
-  note: { status: 'info', title: 'Information' },
-};
 
 type Resuming = { onResume: (host: HostId) => void };
 type ListProps = Pick<ViewProps, 'goTo'> & Resuming & { hasRemedies: boolean };
@@ -55,7 +49,7 @@ function ProblemLine({ trouble, goTo, hasRemedies, onResume }: ListProps & { tro
   const { name, text, severity, since, reason } = trouble;
   return (
     <li className="overview-problem">
-      <StatusShape {...SHAPES[severity]} />
+      <StatusShape {...SEVERITY_SHAPES[severity]} />
       <span className="overview-text" title={since === null ? undefined : `Since ${clock(since)}`}>
         <LinkButton onClick={() => goTo(...placeOfProblem(trouble, veiled))}>{name}</LinkButton> {text}
         {reason && <span className="overview-reason">{reason}</span>}

@@ -3,4 +3,6 @@ import { troubles } from '../../explain/problems/troubles.ts';
 import { useDerived } from '../../store/rows.ts';
 
 /** What the Overview lists as wrong. The picture shows the virtual machines that are on their way back. */
-export const useProblems = (): Trouble[] => useDerived(troubles).filter(({ isRecovering }) => !isRecovering);
+export const isListed = ({ isRecovering }: Trouble): boolean => !isRecovering;
+
+export const useProblems = (): Trouble[] => useDerived(troubles).filter(isListed);

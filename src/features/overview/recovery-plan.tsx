@@ -5,11 +5,11 @@ import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
-import { aboutText, leftText } from '../../domain/diagnosis/wording.ts';
+import { leftText } from '../../domain/diagnosis/wording.ts';
 import { withFlagsInArgs } from '../../domain/outages/plan-flags.ts';
 import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { losesAnything, type CopyLoss } from '../../domain/replication/loss.ts';
-import { carryOutOffer, replicaFailoverOrders, TRYING } from '../../explain/problems/plan-offer.ts';
+import { carryOutOffer, replicaFailoverOrders, TRYING, whenText } from '../../explain/problems/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -157,14 +157,15 @@ function FailOvers({
 
 type StageLineProps = { stage: Stage; plan: ToldPlan; isOutdated: boolean };
 
-function StageLine({ stage: { text, risk, isReady, steps }, plan, isOutdated }: StageLineProps) {
+function StageLine({ stage, plan, isOutdated }: StageLineProps) {
+  const { text, risk, isReady, steps } = stage;
   const order = useOrder();
   const readOnly = useReadOnly();
   const take = async () => {
     focusSentence();
     await orderInTurn(order, steps.map(withFlagsInArgs));
   };
-  const waitMs = steps[0].at - plan.at;
+  const when = whenText(stage, plan);
   return (
     <li className="overview-row">
       <span className="overview-text">
@@ -175,11 +176,7 @@ function StageLine({ stage: { text, risk, isReady, steps }, plan, isOutdated }: 
           </span>
         )}
       </span>
-      {!isReady && (waitMs > 0 || steps !== plan.stages[0].steps) && (
-        <span className="ui-quiet">
-          {waitMs > 0 ? `after about ${aboutText(waitMs)}` : 'right afterward'}
-        </span>
-      )}
+      {when && <span className="ui-quiet">{when}</span>}
       {isReady && plan.stages.length > 1 && (
         <Button
           disabled={readOnly !== undefined || isOutdated}

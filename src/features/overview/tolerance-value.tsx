@@ -1,18 +1,18 @@
 /** How many nodes a cluster can lose, which the engine finds by playing their loss; or that it is down or forced. */
+import { useMemo } from 'react';
 import { useAnswer } from '../../client/use-current.ts';
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import { namesOf } from '../../domain/diagnosis/wording.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { downIn } from '../../explain/outages/down.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ClusterHealth } from '../../store/cluster-health.ts';
 import { clusterWord } from '../../store/cluster-word.ts';
-import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
 import { isGuessing } from '../../store/withheld-forecast.ts';
 import { Explained } from '../../ui/text/explained.tsx';
 import { PendingFigure } from './calculating.tsx';
+import { spareOf, standingOf } from './spare-nodes.ts';
 
 /** So many fit into the caption, after "quorum needs". */
 const NAMES_LETTERS = 15;
@@ -61,58 +61,29 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, paused, stop
   );
 }
 
-const isIn = ({ id }: ClusterHealth, { lastHost }: Vm, { tables }: DatacenterState): boolean =>
-  tables.hosts.get(lastHost)?.cluster === id;
-
-const hasSilentMember = ({ id }: ClusterHealth, { clusters, components, nodes }: Tables): boolean => {
-  const component = clusters.get(id)?.component;
-  const members = (component && components.get(component)?.members) ?? [];
-  return members.some((node) => nodes.get(node)?.phase.kind !== 'active');
-};
-
 function SpareNodes({ cluster }: Props) {
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const { data, isOutdated } = useAnswer('tolerance', {
     params: { cluster: cluster.id },
     enabled: !isVeiled,
   });
-  // The cluster counts a dead node until it has missed its heartbeats.
-  const hasSilent = useDatacenter(({ tables }) => hasSilentMember(cluster, tables));
-  const hasUpdate = useDatacenter(({ tables }) => Boolean(tables.clusters.get(cluster.id)?.updateRun));
-  const isDown = useDatacenter((all) => downIn(all).some((vm) => isIn(cluster, vm, all)));
-  const hasServing = useDatacenter(
-    (all) => !isDown || [...all.tables.vms.values()].some((vm) => isIn(cluster, vm, all) && isServing(vm)),
-  );
-  // A drill hides what a play would show, and a large cluster is not played. Their votes can still be counted.
-  const played = isVeiled ? null : data?.nodes;
+  const standing = useDerived(useMemo(() => stableValue((state) => standingOf(cluster, state)), [cluster]));
+  const played = isVeiled ? null : data;
   if (played === undefined) return <PendingFigure />;
-  // A play includes the restarts that the update has yet to make, so its result does not fit the votes of the moment.
-  const isUpdating = played !== null && hasUpdate;
-  const isAllDown = isDown && played !== null && !hasServing;
-  // Which nodes the machines that are down need depends on where they start. A 0 for quorum holds in any case.
-  const isOpen = isDown && played === 0 && data?.limit?.keepsQuorum && !data.needed;
-  const doubt =
-    (isUpdating && 'during updates') ||
-    (played && cluster.isSplit && 'during a split') ||
-    ((isOpen || (played !== 0 && (data?.isMoot || isAllDown))) &&
-      (isDown ? 'during an outage' : 'at the moment'));
-  const isUncounted = played === null && hasSilent;
-  if (isUncounted || (!isVeiled && doubt))
+  const spare = spareOf(cluster, played, standing);
+  if ('doubt' in spare)
     return (
       <>
-        <b>–</b> <small>not known {isUncounted ? 'at the moment' : doubt}</small>
+        <b>–</b> <small>not known {spare.doubt}</small>
       </>
     );
-  const count = played !== null && data?.awaits ? 0 : (played ?? cluster.survives);
-  const hasLost = hasSilent || cluster.members < cluster.nodes;
-  const unit = played === null && cluster.model !== 'DO' ? 'vote' : 'node';
   return (
     <>
-      <b aria-busy={isOutdated} className={count === 0 ? 'overview-warning' : undefined}>
-        {count}
+      <b aria-busy={isOutdated} className={spare.count === 0 ? 'overview-warning' : undefined}>
+        {spare.count}
       </b>{' '}
-      {`${hasLost ? 'more ' : ''}${unit}${count === 1 ? '' : 's'}`}{' '}
-      <small>{played === null ? 'counting votes only' : <Note cluster={cluster} {...data!} />}</small>
+      {spare.unit}{' '}
+      <small>{spare.isPlayed ? <Note cluster={cluster} {...data!} /> : 'counting votes only'}</small>
     </>
   );
 }

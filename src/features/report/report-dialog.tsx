@@ -8,10 +8,10 @@ import { CopyOut } from '../../ui/export/copy-out.tsx';
 import { useLetOut } from '../../ui/export/use-let-out.ts';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
 import { Part } from '../../ui/loading/part.tsx';
-import { IncidentSection, useIncidentSection } from './incident-section.tsx';
-import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './report-parcels.ts';
+import { IncidentSection, useIncidentSection } from './incident/section.tsx';
+import { csvParcel, markdownParcel, neutralReplayLink, printParcel } from './incident/parcels.ts';
 import { SECTIONS, type OtherSection, type ReportSection } from './sections.ts';
-import type { ReportTools } from './use-report.ts';
+import type { ReportTools } from './incident/use-report.ts';
 import './report.css';
 
 /** Draws a section, which calls `onReady` to say whether it can be printed. */
@@ -35,9 +35,9 @@ export function ReportDialog({ section = 'incident', tools, draw, onClose }: Rep
   const others = chosen.filter((one) => one.id !== 'incident');
   const hasIncident = others.length < chosen.length;
   const incident = useIncidentSection(hasIncident, tools);
-  const { page, whole, link } = incident;
+  const { page, link } = incident;
   const [ready, setReady] = useState<Ready>({});
-  const isReady = chosen.length > 0 && chosen.every(({ id }) => (id === 'incident' ? whole : ready[id]));
+  const isReady = chosen.length > 0 && chosen.every(({ id }) => (id === 'incident' ? page : ready[id]));
   const letOut = useLetOut();
   const titles = others.map(({ title }) => title);
   return (
@@ -65,16 +65,12 @@ export function ReportDialog({ section = 'incident', tools, draw, onClose }: Rep
               <Button disabled={!page} onClick={() => page && letOut(csvParcel(page))}>
                 Save as CSV
               </Button>
-              <Button disabled={!whole} onClick={() => whole && letOut(markdownParcel(whole, tools))}>
+              <Button disabled={!page} onClick={() => page && letOut(markdownParcel(page, tools))}>
                 Save as Markdown
               </Button>
             </>
           )}
-          <Button
-            look="primary"
-            disabled={!isReady}
-            onClick={() => letOut(printParcel(whole, titles, tools))}
-          >
+          <Button look="primary" disabled={!isReady} onClick={() => letOut(printParcel(page, titles, tools))}>
             Print report
           </Button>
         </>

@@ -2,7 +2,6 @@
 import { isTrouble, type Blocked, type Blocker, type Diagnosis } from '../../domain/diagnosis.ts';
 import { explainMachines } from '../../domain/diagnosis/machine-text.ts';
 import type { Words } from '../../domain/diagnosis/wording.ts';
-import type { FaultKind } from '../../domain/faults.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Reason } from '../../domain/outages/report.ts';
 import { troubledClusters } from '../../engine/answers/diagnosis/clusters.ts';
@@ -12,7 +11,7 @@ import type { World } from '../../engine/kernel/world.ts';
 
 /** In a power cut, it makes no difference whether a virtual machine is highly available. */
 export const SITE_POWER = 'sitePower';
-export const OFFLINE = 'offlineVolume';
+const OFFLINE = 'offlineVolume';
 const PAUSED = ' paused';
 
 /** What one sample says about one virtual machine. Findings of the same `kind` differ only in their details. */
@@ -54,29 +53,11 @@ export const findingsIn = (world: World, vms: ReadonlySet<VmId>): Map<VmId, Find
   return findings;
 };
 
-/** These findings only repeat the faults beside them. */
-const SELF_EVIDENT: Partial<Record<string, readonly FaultKind[]>> = {
-  [SITE_POWER]: ['sitePowerLoss'],
-  power: ['nodePowerLoss', 'siteLoss'],
-  time: [],
-  site: ['siteLoss'],
-  noOwner: ['siteLoss'],
-  array: ['arrayDown'],
-  lun: ['lunLost'],
-  noPath: ['hostStorageLoss', 'storagePathLoss'],
-  noLink: ['nicFailure'],
-  networkDown: ['networkDown'],
-  guestHung: ['guestHang'],
-  applicationStopped: ['appCrash'],
-};
-
-export const faultsBehind = ({ kind }: Finding) => SELF_EVIDENT[kind.replace(PAUSED, '')];
-
 export const isDoing = (finding: Finding | undefined, doing: 'starting' | 'moving'): boolean =>
   finding?.blocked.blocker.kind === 'underWay' && finding.blocked.blocker.doing === doing;
 
 /** The console tells what the nodes see, but what keeps a machine down is that they wait. */
-export const isUndetected = (it: Blocker): boolean =>
+const isUndetected = (it: Blocker): boolean =>
   it.kind === 'deciding' && it.step === 'heartbeats' && it.host !== null;
 
 export const textOf = ({ kind, blocked, diagnosis }: Finding, vms: VmId[], words: Words): string => {

@@ -12,7 +12,7 @@ import { Reasons } from './reasons.ts';
 import { part, Replay, type Plan, type Run, type VmOutage, type Work } from './replay.ts';
 
 /** The runs continue after the outage, because a change can also make it longer or later. */
-export const AFTERWARDS_MS = 10 * MINUTE;
+const AFTERWARDS_MS = 10 * MINUTE;
 
 const NOT_REPEATED = 'This version does not come to the same outage when it runs the history again.';
 

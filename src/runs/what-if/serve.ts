@@ -6,8 +6,7 @@ import { compare } from './compare.ts';
 import type { History } from './history.ts';
 import { prove, reasonsOf } from './prove.ts';
 import { part, type Replay, type Work } from './replay.ts';
-import { report } from './report.ts';
-import { advice } from './report-advice.ts';
+import { report } from './report/report.ts';
 
 const SLICE_MS = 40;
 
@@ -36,7 +35,6 @@ export const serve = (post: (message: WhatIfMessage) => void, signal?: AbortSign
     if (name === 'prove') return yield* prove(historyOf(args.history), args.examined, args.changes);
     if (name === 'reasons') return yield* reasonsOf(historyOf(args.history), args.examined);
     if (name === 'report') return yield* report(historyOf(args.history), args.names);
-    if (name === 'advice') return yield* advice(historyOf(args.history), args.changes);
     if (name === 'show') {
       if (!replays) throw new Error('Nothing has been compared yet.');
       const left = yield* part(replays.left.frameAt(args.at, args.transport), 0, 2);

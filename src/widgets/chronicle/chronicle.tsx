@@ -88,7 +88,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
   const end = stretches.at(-1)!.to;
   const roomOf = (text: string) => (100 * LETTER * (text.length + 1)) / width;
   const times: { place: number; text: string }[] = [];
-  for (const at of [end, ...[...marks.filter((it) => it.isCause), ...marks].map((it) => it.at), 0]) {
+  for (const at of [end, ...marks.map((it) => it.at), 0]) {
     const [place, text] = [placeOf(at), clock(at).replace(/:00$/, '')];
     if (times.every((it) => it.text !== text && Math.abs(it.place - place) > roomOf(times[0].text)))
       times.push({ place, text });
@@ -145,12 +145,7 @@ export function ChroniclePicture({
     const box = currentTarget.getBoundingClientRect();
     onGo?.(instantAt((100 * (clientX - box.left)) / box.width));
   };
-  const results = lanes
-    .map(
-      ({ name, result, group }) =>
-        `${name}: ${result || (group === 'Broken' ? 'Repaired' : 'Back in service')}`,
-    )
-    .join('. ');
+  const results = lanes.map(({ name, result }) => `${name}: ${result || 'Back in service'}`).join('. ');
   return (
     <div
       className="chronicle"
@@ -185,10 +180,7 @@ export function ChroniclePicture({
             {group !== lanes[i - 1]?.group && (
               <div className="chronicle-lane">
                 <b>{group}</b>
-                <span className="ui-muted">
-                  {i === lanes.findIndex((it) => it.group === 'Services' || it.group === 'Machines') &&
-                    'Worst outage'}
-                </span>
+                <span className="ui-muted">{i === 0 && 'Longest'}</span>
               </div>
             )}
             <div className="chronicle-lane" data-open={isOpen}>
@@ -224,11 +216,11 @@ export function ChroniclePicture({
   );
 }
 
-/** With `onGo`, each time is a button. The cause of the worst failure is bold unless `isPlain`. */
-export function ChronicleMarks({ chronicle, clock, onGo, isPlain }: Props & { isPlain?: boolean }) {
+/** With `onGo`, each time is a button. */
+export function ChronicleMarks({ chronicle, clock, onGo }: Props) {
   return (
     <ol className="chronicle-marks">
-      {chronicle.marks.map(({ at, isFault, text, isCause, note }, i) => (
+      {chronicle.marks.map(({ at, isFault, text }, i) => (
         <li key={i}>
           <i data-fault={isFault}>{i + 1}</i>
           {onGo ? (
@@ -239,14 +231,7 @@ export function ChronicleMarks({ chronicle, clock, onGo, isPlain }: Props & { is
             <time className="ui-muted">{clock(at)}</time>
           )}
           <span>
-            {isCause && !isPlain ? (
-              <b>
-                <Unbroken>{`${text}.`}</Unbroken>
-              </b>
-            ) : (
-              <Unbroken>{`${text}.`}</Unbroken>
-            )}
-            {note && <Unbroken>{` ${note}`}</Unbroken>}
+            <Unbroken>{text}</Unbroken>
           </span>
         </li>
       ))}

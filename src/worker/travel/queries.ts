@@ -90,8 +90,8 @@ const repairedState = async (asker: Asker, view: View): Promise<Answer<'repaired
 
 const chronicle = async (asker: Asker, view: View): Promise<Answer<'chronicle'>> => {
   const { presentChronicle } = await import('../../engine/answers/chronicle.ts');
-  const { engine, scenario } = await standingAt(asker, view);
-  return inSlices(asker.clock, presentChronicle(engine.world, scenario));
+  const { engine } = await standingAt(asker, view);
+  return inSlices(asker.clock, presentChronicle(engine.world));
 };
 
 /** A parked branch does not change, and reading its state for each outline would take too long. */

@@ -225,8 +225,3 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   const stopped = roles.filter((vm) => idle.after.vms[vm]?.outage && !idle.up.includes(vm)).length;
   return found.nodes && stopped > 1 ? { ...found, stopped } : found;
 }
-
-/** The datacenter once it has settled after the loss of these hosts. */
-export function* afterLossOf(world: World, cluster: ClusterId, hosts: readonly HostId[]): Sliced<World> {
-  return (yield* playUsually(world, losing(cluster, hosts, MOST_WORK)))!.world;
-}

@@ -47,7 +47,7 @@ export const mayNeed = (fault: Fault, other: Fault): boolean =>
   OF_FILES.has(fault.kind) && (OF_ACCESS.has(other.kind) || isOfSite(other));
 
 /** Nobody repairs a service on a host that has no power, a host in a site that has none, or a guest without its disks. */
-export const urgencyAmong = (all: readonly Fault[], fault: Fault): number => {
+const urgencyAmong = (all: readonly Fault[], fault: Fault): number => {
   if (isOfSite(fault)) return 3;
   if (fault.kind === 'arrayDown') return 2;
   if (fault.kind === 'appCrash' || fault.kind === 'guestHang') return -1;

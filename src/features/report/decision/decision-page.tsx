@@ -134,7 +134,7 @@ function Risks({ workingHour, ...chosen }: Chosen & { workingHour: number }) {
     ...toConfirm(chosen),
   ];
   return (
-    <section className="decision-risks report-unprotected">
+    <section className="decision-risks">
       <h4>Risks we accept</h4>
       {risks.map(({ title, harm, otherwise }) => (
         <p key={title}>

@@ -4,6 +4,7 @@ import { Cost } from '../../../app/views/cost.tsx';
 import { Decision } from '../../../app/views/decision.tsx';
 import { RisksInReport, WeakPoints } from '../../../app/views/weak-points.tsx';
 import type { PlayYears } from '../../../domain/years/outlook.ts';
+import { presentOf } from '../../../features/overview/present.ts';
 import { ReportDialog } from '../../../features/report/report-dialog.tsx';
 import { BranchesDialog } from '../../../features/time/branches-dialog.tsx';
 import { ContinueDialog } from '../../../features/time/continue-dialog.tsx';
@@ -17,6 +18,7 @@ import { AROUND, nothing, type Pane } from './pane.ts';
 /** A real link is compressed in another thread, for which nothing here can wait. */
 const REPORT_TOOLS = {
   start: startWhatIf,
+  presentOf,
   linkTo: async () => 'http://lab.test/',
   neutralLinkTo: () => Promise.reject(new Error('not part of these tests')),
 };

@@ -1,23 +1,25 @@
-/** Compares the head, the timeline and the rows of a report with the events of a run of its own. */
+/** Compares the headline, the figures, the timeline and the rows of a report with the events of a run of its own. */
 import type { Fact, FactName } from '../../../domain/facts.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { OutageRow } from '../../../domain/outages/chronicle.ts';
 import type { Report } from '../../../domain/outages/report.ts';
-import { SECOND, type SimMs, MINUTE } from '../../../domain/units.ts';
+import type { ListedOutage } from '../../../domain/records/outages.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
 import { createEngine, type Engine } from '../../../engine/engine.ts';
-import { factsSince, chainOf } from '../../../engine/kernel/history.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
 import { shownSum } from '../../../engine/kernel/shown-sum.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
+import { NOTHING_PRESENT } from '../../../features/report/incident/testing/present.ts';
+import { reportText, type ReportText } from '../../../features/report/incident/text.ts';
 import { clamp, sumOf } from '../../../format/numbers.ts';
-import { report } from '../../../runs/what-if/report.ts';
+import { report } from '../../../runs/what-if/report/report.ts';
 import { finished } from '../../../runs/what-if/testing/histories.ts';
 import { outagesInFacts } from '../../../runs/what-if/testing/trace-downtime.ts';
 import { answer } from '../../../engine/answers/queries.ts';
-import { reportText, type ReportText } from '../../../features/report/report-text.ts';
-import { formatDuration, formatElapsed } from '../../../format/format.ts';
-import { joined } from '../../../features/report/harm-text.ts';
+import { formatDuration } from '../../../format/format.ts';
 
 const watched = ({ scenario, journal }: History, to: SimMs) => {
   const engine = createEngine(scenario);
@@ -30,10 +32,19 @@ const watched = ({ scenario, journal }: History, to: SimMs) => {
     facts.push(...factsSince(world.history, first));
     isLast = world.now === to;
   }
+  const listed = answer(engine, 'outages', {}).outages;
+  const isPause = ({ vm, planned, to: end, ms }: ListedOutage) =>
+    planned &&
+    ms <= 2 * SECOND &&
+    (end !== null || Boolean(world.migrations[world.vms[vm].migration!]?.live));
+  const pauses = new Set(listed.filter(isPause).map(({ id }) => id));
   const rows = outagesInFacts(scenario, facts)
-    .map(({ id, outages }) => ({ id, gaps: outages.filter((gap) => gap.to !== gap.from) }))
+    .map(({ id, outages }) => ({
+      id,
+      gaps: outages.filter((gap) => gap.to !== gap.from && !pauses.has(`${id}@${gap.from}`)),
+    }))
     .filter(({ gaps }) => gaps.length > 0);
-  return { world, facts, rows };
+  return { world, facts, rows, counted: listed.filter(({ id }) => !pauses.has(id)) };
 };
 
 type Case = ReturnType<typeof watched> & {
@@ -41,6 +52,7 @@ type Case = ReturnType<typeof watched> & {
   text: ReportText;
   history: History;
   nameOf: (id: VmId) => string;
+  renamed: VmId | undefined;
 };
 
 const differs = (kind: string, told: unknown, expected: unknown): string[] => {
@@ -68,34 +80,60 @@ const ofMachines = ({ told, rows, nameOf }: Case): string[] => [
   }),
 ];
 
-/** A machine that has never been available has no outage. */
-const ofPresent = ({ told, history, nameOf }: Case): string[] =>
-  Object.values(history.engine.world.vms).flatMap((vm) =>
-    differs(
-      'machine in the report',
-      [vm.name, told.machines.some(({ name, lastBackAt }) => name === nameOf(vm.id) && lastBackAt === null)],
-      [vm.name, !isServing(vm) && (vm.outage !== null || vm.pastOutages.length > 0)],
-    ),
-  );
+/** A machine that has never been available has no outage, and neither has one in the pause of a live migration. */
+const ofPresent = ({ told, history: { engine } }: Case): string[] =>
+  Object.values(engine.world.vms)
+    .filter(({ migration }) => !engine.world.migrations[migration!]?.live)
+    .flatMap((vm) =>
+      differs(
+        'machine in the report',
+        [vm.name, told.machines.some((it) => it.vm === vm.id && it.lastBackAt === null)],
+        [vm.name, !isServing(vm) && (vm.outage !== null || vm.pastOutages.length > 0)],
+      ),
+    );
 
-/** The first figure is the longest gap in the events. Gaps that touch can be one outage, and a short pause need not be told. */
-const ofWorstOutage = ({ told, text, rows }: Case): string[] => {
-  let [least, most] = [0, 0];
-  for (const { gaps } of rows) {
-    let start = 0;
-    for (const [i, { from, to }] of gaps.entries()) {
-      if (from !== gaps[i - 1]?.to) start = from;
-      least = Math.max(least, (to ?? told.to) - from);
-      most = Math.max(most, (to ?? told.to) - start);
-    }
-  }
-  if (least <= 2 * SECOND) return [];
-  const { ms = 0, isOpen = false } = told.longestOutage ?? {};
-  const [{ value, caption }] = text.figures;
-  const worst = (isOpen ? formatElapsed : formatDuration)(clamp(ms, least, most));
-  // Beside a larger failure, planned downtime is in the caption.
-  return told.longestOutage?.planned && caption.endsWith(worst) ? [] : differs('worst outage', value, worst);
+/** Each counted outage of the list *Outages* is in exactly one row, which has its cause. The page has them all, too. */
+const ofRows = ({ told: { rows, uncut }, counted, nameOf, renamed }: Case): string[] => {
+  const isIn = (row: OutageRow, { vm, from, to, ms, planned, cause }: ListedOutage) =>
+    row.names.includes(nameOf(vm)) &&
+    [row.planned, row.to === null].join() === [planned, to === null].join() &&
+    row.from <= from &&
+    (to ?? 0) <= (row.to ?? 0) &&
+    ms <= row.longestMs &&
+    (row.cause === cause || cause === '' || (renamed !== undefined && row.cause.includes('TODAY')));
+  return [
+    ...differs(
+      'outage in no row',
+      counted.filter((one) => !uncut.rows.some((row) => isIn(row, one))),
+      [],
+    ),
+    ...[uncut.rows, rows].flatMap((all) =>
+      differs(
+        'outages in the rows',
+        sumOf(all, ({ outages }) => outages),
+        counted.length,
+      ),
+    ),
+    ...(rows.length > 5 ? ['size of the table: it does not fit the page'] : []),
+  ];
 };
+
+const ofHeadline = ({ told, text, rows, world }: Case): string[] => {
+  const down = rows.filter(({ gaps }) => gaps.at(-1)!.to === null).length;
+  const [, had = 0, unavailable = 0] =
+    /^(\d+) of \d+ machines? had downtime\.(?: (\d+) \w+ unavailable now)?/.exec(text.headline) ?? [];
+  const areAllBack = rows.every(({ id }) => Object.hasOwn(world.vms, id) && isServing(world.vms[id]));
+  return [
+    ...differs('headline', [Number(had), Number(unavailable)], [rows.length, down]),
+    ...(text.headline.endsWith('All are available now.') && !areAllBack
+      ? ['headline: not all are available']
+      : []),
+    ...(told.vms < rows.length ? ['headline: more machines had downtime than there are'] : []),
+  ];
+};
+
+const ofWorstOutage = ({ told, counted }: Case): string[] =>
+  differs('worst outage', told.longest?.ms ?? 0, Math.max(0, ...counted.map(({ ms }) => ms)));
 
 /** These discard work without saying how much, so the worst loss can be larger than any that an event has. */
 const DISCARDS = new Set<FactName>(['checkpointRestored', 'twoTruthsEnded', 'replicaFailoverChanged']);
@@ -125,237 +163,33 @@ const ofWorstLoss = ({ told, text, facts }: Case): string[] => {
   const sums = costly.map(({ ids: { vm } }) =>
     sumOf(costly, (it) => ((it.ids.vm ?? vm) === vm ? lostMs(it) + ranMs(it) : 0)),
   );
-  const loss = told.harms.find(({ importance }) => importance === 'workLost');
+  const loss = told.worstLoss;
   const worst = clamp(
-    loss?.ms ?? 0,
+    loss?.workLostMs ?? 0,
     Math.max(0, ...costly.map(lostMs)),
     facts.some(({ kind }) => DISCARDS.has(kind)) ? Infinity : Math.max(0, ...sums),
   );
-  if (worst === 0 || loss?.missingDisks) return differs('worst loss of work', loss?.ms ?? 0, worst);
+  if (worst === 0 || loss?.missingDisks) return differs('worst loss of work', loss?.workLostMs ?? 0, worst);
   const figure = formatDuration(Math.ceil(worst / SECOND) * SECOND);
-  return differs(
-    'worst loss of work',
-    [text.figures[1].value, text.headline.includes(figure)],
-    [figure, true],
-  );
+  return differs('worst loss of work', text.figures[1].value, figure);
 };
 
-/** What is still down comes first, and the failure with the most downtime is in the head. Both have their numbers. */
-const ofOrder = ({ told: { harms, chronicle, to }, world, facts }: Case): string[] => {
-  const byId = new Map(facts.map((it) => [it.id, it]));
-  const rootOf = (id: number): number => (byId.get(id)?.cause ? rootOf(byId.get(id)!.cause) : id);
-  const open = Object.values(world.vms).flatMap(({ outage }) => (outage?.planned === false ? outage : []));
-  const failures = Map.groupBy(
-    [...open, ...world.outages.past.filter(({ planned }) => !planned)],
-    ({ because }) => rootOf(because),
-  );
-  const largest = Math.max(
-    0,
-    ...Array.from(failures.values(), (own) => sumOf(own, (it) => (it.to ?? to) - it.from)),
-  );
-  return [
-    ...differs(
-      'still down',
-      harms.at(0)?.importance === 'stillDown' ? harms[0].names.length : 0,
-      open.length,
-    ),
-    ...differs(
-      'largest failure',
-      harms.find(({ importance }) => importance === 'outage')?.size ?? 0,
-      largest,
-    ),
-    ...differs(
-      'cause in the timeline',
-      chronicle.marks.some(({ isCause }) => isCause),
-      Boolean(harms.at(0)?.event),
-    ),
-  ];
-};
-
-/** Each gap but a planned pause is drawn, none begins in a time that is skipped, and a fault that is in effect is shown and told. */
-const ofTimeline = ({
-  told: {
-    chronicle: { lanes, away, marks, stretches },
-    unprotected,
-  },
-  rows,
-  world,
-}: Case): string[] => {
+/** Each gap is drawn, none begins in a time that is skipped, and a fault that is in effect is shown. */
+const ofTimeline = ({ told: { chronicle }, rows, world }: Case): string[] => {
+  const { lanes, marks, stretches } = chronicle;
   const bars = lanes.flatMap((lane) => (lane.group === 'Machines' ? lane.bars : []));
   const isDrawn = (at: SimMs) =>
     [bars, stretches].every((all) => all.some(({ from, to }) => from <= at && at <= to));
-  const planned = new Set(
-    [
-      ...world.outages.past,
-      ...Object.values(world.vms).map(({ id, outage }) => ({ ...outage, vm: id })),
-    ].flatMap((it) => (it.planned ? `${it.vm} ${it.from}` : [])),
-  );
-  const isBroken = Object.keys(world.faults).length > 0;
+  const missing = rows
+    .flatMap(({ gaps }) => gaps)
+    .filter(({ from, to }) => !isDrawn(from) || !isDrawn(to ?? world.now));
+  const hasOpenFault = lanes.some(({ group, isOpen }) => group === 'Broken' && isOpen);
   return [
-    ...differs(
-      'outage that is not drawn',
-      rows
-        .flatMap(({ id, gaps }) =>
-          gaps.filter(
-            ({ from, to }) => !planned.has(`${id} ${from}`) || (to ?? world.now) - from > 2 * SECOND,
-          ),
-        )
-        .filter(({ from, to }) => !isDrawn(from) || !isDrawn(to ?? world.now)),
-      [],
-    ),
-    ...differs(
-      'open fault',
-      lanes.some(({ group, isOpen }) => group === 'Broken' && isOpen),
-      isBroken,
-    ),
-    ...(isBroken && unprotected.length === 0 ? ['warning in the report: a fault is in effect'] : []),
-    ...(lanes.length + away.length > 15 || marks.length > 10
-      ? ['size of the timeline: it does not fit the page']
-      : []),
+    ...differs('outage that is not drawn', missing, []),
+    ...differs('open fault', hasOpenFault, Object.keys(world.faults).length > 0),
+    ...(lanes.length > 13 || marks.length > 10 ? ['size of the timeline: it does not fit the page'] : []),
   ];
 };
-
-/** No repair is a cause, and a wait lies within an outage. */
-const ofCourse = ({ told: { delay, to }, facts, rows, world }: Case): string[] => {
-  const downAt = (at: SimMs) =>
-    rows.filter(({ gaps }) => gaps.some((it) => it.from <= at && at < (it.to ?? to + 1))).length;
-  const repairs = new Set(facts.flatMap(({ id, kind }) => (kind === 'vmConnected' ? id : [])));
-  return [
-    ...(delay && downAt(delay.from) === 0 ? ['wait in the report: no machine was down'] : []),
-    ...differs(
-      'repair as a cause',
-      world.outages.past.filter(({ because }) => repairs.has(because)),
-      [],
-    ),
-  ];
-};
-
-/** A tangle has an outage of each of its machines, and says of none that is available that it is down. */
-const ofTangles = ({ told: { tangles, to }, rows, nameOf }: Case): string[] =>
-  tangles.flatMap(({ names, down, at }) => {
-    const downAfter = (instant: SimMs) =>
-      rows.flatMap(({ id, gaps }) => ((gaps.at(-1)!.to ?? Infinity) >= instant ? nameOf(id) : []));
-    const [hit, open] = [downAfter(at), downAfter(to + 1)];
-    return differs(
-      'machines of a tangle',
-      [names, down],
-      [names.filter((it) => hit.includes(it)), down.filter((it) => open.includes(it))],
-    );
-  });
-
-/** The first harm of the head has every machine that is still down after a failure, whatever its cause. */
-const ofHeadline = ({ told, world, nameOf }: Case): string[] => {
-  const names = joined(told).at(0)?.names ?? [];
-  return differs(
-    'machine that the headline omits',
-    Object.values(world.vms).flatMap(({ id, outage }) =>
-      outage?.planned === false && !names.includes(nameOf(id)) ? nameOf(id) : [],
-    ),
-    [],
-  );
-};
-
-/** Only the pause of a live migration is not counted as down, and an open fault leaves something to do. */
-const ofRemainder = ({ told: { down, unreachable, outlook, to }, rows, world }: Case): string[] => {
-  const open = rows.flatMap(({ gaps }) => gaps.filter((it) => it.to === null));
-  const least = open.filter(({ from }) => to - from > 2 * SECOND).length;
-  return [
-    ...differs(
-      'machines that run without a link',
-      unreachable,
-      Object.values(world.vms).filter(
-        ({ outage, phase, connected }) =>
-          outage &&
-          phase.kind === 'running' &&
-          (phase.guest.kind === 'ready' || (phase.guest.kind === 'applicationFailed' && !connected)),
-      ).length,
-    ),
-    ...differs('machines that are down', down, clamp(down, least, open.length)),
-    ...(Object.keys(world.faults).length > 0 && !outlook ? ['task in the report: a fault is in effect'] : []),
-  ];
-};
-
-/** At least as many machines as the head says had an outage that short. */
-const ofEarlyReturns = ({ told, world, nameOf }: Case): string[] =>
-  joined(told).flatMap(({ early, names }) => {
-    if (!early) return [];
-    const { size } = new Set(
-      world.outages.past.flatMap(({ vm, from, to }) =>
-        names.includes(nameOf(vm)) && to - from <= early.ms ? vm : [],
-      ),
-    );
-    return differs(
-      'machines that were back early',
-      early.count,
-      Math.min(early.count, size, names.length - 1),
-    );
-  });
-
-/** A repaired witness counts as offline only until an event says otherwise. */
-const ofWitness = ({ told: { pastFaults }, facts }: Case): string[] =>
-  pastFaults.flatMap(({ isOffline, event, at, ms }) => {
-    const cluster = facts.find(({ id }) => id === event)?.ids.cluster;
-    const isBack = facts.some(
-      (it) =>
-        it.at > at + (ms ?? 0) &&
-        it.ids.cluster === cluster &&
-        ['witnessClaimed', 'witnessReady'].includes(it.kind),
-    );
-    return isOffline && isBack ? ['witness in the report: it has come online'] : [];
-  });
-
-/** A cluster is still stopped in the last instant of a stop that the head tells. */
-const ofStops = ({ told: { stops, to: end }, history }: Case): string[] =>
-  stops.flatMap(({ cluster, from, to }) => {
-    const last = to === null ? end : to - 1;
-    const scenario = { ...history.scenario, orders: [], randomFaults: [] };
-    return last > from && watched({ ...history, scenario }, last).world.clusters[cluster]?.component
-      ? ['stop in the report: the cluster was running']
-      : [];
-  });
-
-/** Machines that came back automatically do so too if nothing is repaired or started during their outage. */
-const ofAutomatic = ({ told, history, nameOf }: Case): string[] => {
-  const harm = told.harms.at(0);
-  if (!harm?.isAutomatic || history.journal.every(({ at }) => at <= harm.at)) return [];
-  const scenario = { ...history.scenario, orders: [], randomFaults: [] };
-  const journal = history.journal.filter(({ at }) => at <= harm.at);
-  const { world } = watched({ ...history, scenario, journal }, told.to + 15 * MINUTE);
-  return differs(
-    'machine that needs help',
-    Object.values(world.vms).flatMap(({ id, outage }) =>
-      outage &&
-      chainOf(world.history, outage.because).at(0)?.id === harm.event &&
-      harm.names.includes(nameOf(id))
-        ? id
-        : [],
-    ),
-    [],
-  );
-};
-
-/** A manual start that the lead tells was ordered, and a guest that an administrator has reset did not come back automatically. */
-const ofHelp = ({ told: { harms }, history: { journal }, facts }: Case): string[] =>
-  harms.flatMap(({ repair, isAutomatic, event, at, ms, names }) => {
-    const root = facts.find(({ id }) => id === event);
-    const isReset =
-      root?.data?.kind === 'guestHang' &&
-      names.length === 1 &&
-      facts.some(
-        (it) =>
-          it.kind === 'faultHealed' &&
-          it.cause === 0 &&
-          it.data!.kind === 'guestHang' &&
-          it.ids.vm === root.ids.vm &&
-          at < it.at &&
-          it.at < at + ms,
-      );
-    const isOrdered = journal.some((it) => it.name === 'startVm' && it.at >= (repair?.at ?? 0));
-    return [
-      ...(isAutomatic && isReset ? ['automatic return: the guest was reset'] : []),
-      ...(repair?.isStarted && !isOrdered ? ['manual start: none was ordered'] : []),
-    ];
-  });
 
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
 const ofMigrations = ({ facts }: Case): string[] =>
@@ -378,14 +212,20 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
   const file = { ...scenario, orders: [], randomFaults: [] };
   const saved = { scenario: file, actions: journal, shown: shownSum(world), at: world.now };
   const told = finished(report(saved, Object.fromEntries(machines.map(({ id }) => [id, nameOf(id)]))));
-  const text = reportText(told, answer(history.engine, 'cost', { from: 0, to: world.now }));
-  const one = { ...watched({ ...history, scenario: file }, world.now), told, text, history, nameOf };
+  const text = reportText(told, NOTHING_PRESENT, answer(history.engine, 'cost', { from: 0, to: world.now }));
+  const one = {
+    ...watched({ ...history, scenario: file }, world.now),
+    told,
+    text,
+    history,
+    nameOf,
+    renamed: renamed?.id,
+  };
   const texts = JSON.stringify([
-    told.moments,
+    told.uncut.moments,
+    told.uncut.rows,
     told.machines,
     told.chronicle.marks,
-
-    told.unprotected,
     text,
   ]);
   // A LUN or a domain controller that was named after its machine keeps that name.
@@ -396,22 +236,14 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
     new RegExp(`.{0,60}(?<![\\w-]|LUN |volume )${renamed.name}(?![\\w-]).{0,20}`).exec(texts);
   return [
     ...[
-      ofPresent,
       ofMachines,
+      ofPresent,
+      ofRows,
+      ofHeadline,
       ofWorstOutage,
       ofWorstLoss,
-      ofOrder,
-      ofTangles,
-      ofHeadline,
-      ofCourse,
-      ofRemainder,
       ofTimeline,
-      ofEarlyReturns,
-      ofWitness,
       ofMigrations,
-      ofStops,
-      ofAutomatic,
-      ofHelp,
     ].flatMap((check) => check(one)),
     ...(former ? [`former name: ${former[0]}`] : []),
   ];

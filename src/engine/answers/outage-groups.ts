@@ -1,0 +1,62 @@
+/** Groups the outages of a history by their cause. A count stands beside a cause only if both come from the same records. */
+import { LONGEST_PAUSE_MS, type OutageRow } from '../../domain/outages/chronicle.ts';
+import { mapInSlices, type Sliced } from '../../domain/slices.ts';
+import { formatQuantity } from '../../format/format.ts';
+import { sumOf } from '../../format/numbers.ts';
+import type { AnyOutage } from '../business/incidents.ts';
+import { nameIn } from '../checks/names.ts';
+import type { World } from '../kernel/world.ts';
+import { rootOf } from './incident-list.ts';
+import { listedCauseIn } from './outage-list.ts';
+
+export type OutageGroup = { cause: string; outages: AnyOutage[] };
+
+const MOST_GROUPS = 4;
+
+export const lengthOf = ({ now }: World, { from, to }: AnyOutage): number => (to ?? now) - from;
+
+/** Planned pauses of up to 2 s count nowhere. Downtime that has just begun is such a pause only in a live migration. */
+export const isCounted = (world: World, outage: AnyOutage): boolean =>
+  !outage.planned ||
+  lengthOf(world, outage) > LONGEST_PAUSE_MS ||
+  (outage.to === null && !world.migrations[world.vms[outage.vm].migration!]?.live);
+
+/** Returns the groups in the order in which they began. */
+export function* groupsOf(world: World, outages: readonly AnyOutage[]): Sliced<OutageGroup[]> {
+  const causeOf = listedCauseIn(world);
+  const inOrder = outages.toSorted((a, b) => a.from - b.from);
+  const explained = yield* mapInSlices(inOrder, (outage) => {
+    const cause = causeOf(outage) || 'The cause is no longer stored';
+    return {
+      outage,
+      cause,
+      key: [rootOf(world.history, outage), outage.planned, outage.to === null, cause].join(),
+    };
+  });
+  return Array.from(Map.groupBy(explained, ({ key }) => key).values(), (own) => ({
+    cause: own[0].cause,
+    outages: own.map(({ outage }) => outage),
+  }));
+}
+
+/** Keeps the groups that are still open, then those with the most downtime. One more group has all others. */
+export const fewGroups = (world: World, groups: readonly OutageGroup[]): OutageGroup[] => {
+  const isOpen = ({ outages }: OutageGroup) => Number(outages[0].to === null);
+  const downtimeOf = ({ outages }: OutageGroup) => sumOf(outages, (outage) => lengthOf(world, outage));
+  const ranked = groups.toSorted((a, b) => isOpen(b) - isOpen(a) || downtimeOf(b) - downtimeOf(a));
+  // A row that counts one group would take the room of that group.
+  const rest = new Set(groups.length > MOST_GROUPS + 1 ? ranked.slice(MOST_GROUPS) : []);
+  const outages = [...rest].flatMap((group) => group.outages);
+  const others = { cause: formatQuantity(outages.length, 'other outage'), outages };
+  return [...groups.filter((group) => !rest.has(group)), ...(rest.size > 0 ? [others] : [])];
+};
+
+export const rowOf = (world: World, { cause, outages }: OutageGroup): OutageRow => ({
+  cause,
+  planned: outages.every(({ planned }) => planned),
+  names: Array.from(new Set(outages.map(({ vm }) => vm)), nameIn(world)),
+  outages: outages.length,
+  from: outages.reduce((first, { from }) => Math.min(first, from), Infinity),
+  to: outages.some(({ to }) => to === null) ? null : outages.reduce((last, { to }) => Math.max(last, to!), 0),
+  longestMs: outages.reduce((most, outage) => Math.max(most, lengthOf(world, outage)), 0),
+});

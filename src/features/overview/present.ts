@@ -1,0 +1,86 @@
+/** What the Overview says at one instant, as plain text for the report. */
+import { call, type Transporter } from '../../client/call.ts';
+import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
+import { leftText } from '../../domain/diagnosis/wording.ts';
+import type { Line, Present } from '../../domain/outages/report.ts';
+import { isUnavailable } from '../../domain/services/stretches.ts';
+import { weakestOf } from '../../explain/headline/headline.ts';
+import { whenText } from '../../explain/problems/plan-offer.ts';
+import type { Trouble } from '../../explain/problems/trouble.ts';
+import { troubles } from '../../explain/problems/troubles.ts';
+import { clusterHealthIn } from '../../store/cluster-health.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { namesOf } from '../../store/hooks.tsx';
+import { availableIn } from '../../store/never-started.ts';
+import { toleranceLabel } from './figures.tsx';
+import { onlyRemedyIn, situation } from './news.tsx';
+import { isListed } from './problems.ts';
+import { remedyLabel } from './remedies.ts';
+import { spareOf, standingOf } from './spare-nodes.ts';
+
+type Source = { store: DatacenterStore; transporter: Transporter; view: { branch: string; asOf: number } };
+
+const spareIn = async ({ store, transporter, view }: Source): Promise<Present['spare']> => {
+  const cluster = weakestOf(clusterHealthIn(store.getState()));
+  if (!cluster) return null;
+  const label = toleranceLabel(store);
+  if (!cluster.up || cluster.forced) return { label, value: cluster.up ? 'Forced' : 'Down' };
+  const standing = standingOf(cluster, store.getState());
+  const played = await call(transporter, 'tolerance', { params: { cluster: cluster.id }, view });
+  const spare = spareOf(cluster, played, standing);
+  if ('doubt' in spare) return null;
+  const isLeast = spare.isPlayed && spare.count > 0 && played.limit === null;
+  return { label, value: `${isLeast ? 'at least ' : ''}${spare.count} ${spare.unit}` };
+};
+
+const stepsIn = async (
+  { store, transporter, view }: Source,
+  problems: readonly Trouble[],
+): Promise<Pick<Present, 'steps' | 'outlook'>> => {
+  const { planned, tables, at } = store.getState();
+  if (planned.length > 0) {
+    const steps = stagesOf(planned, { nameOf: namesOf(store) }).map(({ text, steps: [first] }) => ({
+      text: `${text} (in ${leftText(first.at - at)})`,
+      reason: '',
+    }));
+    return { steps, outlook: 'The plan is being carried out.' };
+  }
+  const now = situation(store);
+  // Without a plan, the Overview has a button beside each problem that it can end.
+  if (!now.hasSteps || onlyRemedyIn(now, problems)) {
+    const steps = problems.flatMap(({ name, remedy }): Line[] =>
+      remedy ? [{ text: `${remedyLabel(remedy, tables)}: ${name}`, reason: '' }] : [],
+    );
+    return { steps, outlook: '' };
+  }
+  const plan = await call(transporter, 'recoveryPlan', { view });
+  const steps = plan.stages.map((stage) => {
+    const when = whenText(stage, plan);
+    return { text: when ? `${stage.text} (${when})` : stage.text, reason: stage.risk ?? '' };
+  });
+  return { steps, outlook: plan.outlook };
+};
+
+/** Reads the store before it waits for any answer, because a running datacenter moves on. */
+export const presentOf = async (store: DatacenterStore, transporter: Transporter): Promise<Present> => {
+  const state = store.getState();
+  const source = { store, transporter, view: { branch: state.branch, asOf: state.at } };
+  const problems = troubles(store).filter(isListed);
+  const { frozen } = availableIn(state);
+  const [{ troubled }, spare, toDo] = await Promise.all([
+    call(transporter, 'serviceTroubles', { view: source.view }),
+    spareIn(source),
+    stepsIn(source, problems),
+  ]);
+  return {
+    servicesDown: troubled.filter(isUnavailable).map(({ name }) => name),
+    frozen,
+    problems: problems.map(({ name, text, reason = '', severity }) => ({
+      text: `${name} ${text}`,
+      reason,
+      severity,
+    })),
+    spare,
+    ...toDo,
+  };
+};

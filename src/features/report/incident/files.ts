@@ -1,0 +1,85 @@
+/** A report as Markdown and as CSV. Names come from users, and must not become markup or formulas. */
+import type { MachineDowntime, Report, Line } from '../../../domain/outages/report.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { timeText } from '../../../domain/text/clock-text.ts';
+import type { Rename } from '../../../format/renamer.ts';
+import { dateText } from '../../../store/clock.ts';
+import { causeText, cellsOf, clockOf, LINK_LABEL, NO_LINK, ROW_COLUMNS } from './text.ts';
+import type { Page } from './use-report.ts';
+
+const stampOf = (startsAt: string, at: number): string =>
+  `${dateText(startsAt, at)} ${timeText(startsAt, at)}`;
+
+const escaped = (text: string): string =>
+  text.replaceAll(/\s+/g, ' ').replaceAll(/[\\`*_[\]<>|&~#$@]|:(?=\/\/)|(?<=www)\./gi, String.raw`\$&`);
+
+const causesText = ({ causes }: MachineDowntime): string =>
+  causes.map((cause) => cause.replace(/\.$/, '')).join('. ');
+
+const paragraphs = (blocks: (string | false | null)[]): string => blocks.filter(Boolean).join('\n\n');
+
+const lineText = ({ text, reason }: Line): string => (reason ? `${text}. ${reason}` : text);
+
+/** The parts of the page, uncut. In place of the picture, it has the events and the lanes from which that is drawn. */
+export const markdownOf = ({ report, present, text, link }: Omit<Page, 'replay'>, rename: Rename): string => {
+  const safe = (words: string) => escaped(rename(words));
+  const { rows, moments, lanes } = report.uncut;
+  const list = (items: string[], mark = '-') => items.map((item) => `${mark} ${safe(item)}`).join('\n');
+  const table = (columns: string[], cells: string[][]) =>
+    cells.length > 0 &&
+    [columns, columns.map(() => '---'), ...cells].map((row) => `| ${row.map(safe).join(' | ')} |`).join('\n');
+  const lanesOf = (of: string) =>
+    lanes.flatMap(({ group, name, result }) => (group === of ? [[name, result]] : []));
+  const sections = {
+    'Outages by cause': table(
+      ['Cause', ...ROW_COLUMNS, 'Machines'],
+      rows.map((row) => [causeText(row), ...cellsOf(row, report), row.names.join(', ')]),
+    ),
+    'What happened': paragraphs([
+      table(
+        ['Time', 'Event'],
+        moments.map(({ at, text: event }) => [clockOf(report)(at), event]),
+      ),
+      table(['Broken', 'Longest'], lanesOf('Broken')),
+      table(['Service', 'Longest'], lanesOf('Services')),
+    ]),
+    'What is wrong now': list(present.problems.map(lineText)),
+    'What to do': paragraphs([list(present.steps.map(lineText), '1.'), safe(present.outlook)]),
+  };
+  return `${paragraphs([
+    `# Incident report: ${safe(report.name)}`,
+    `${text.period}, simulated by Failover Lab`,
+    `**${safe(text.headline)}**`,
+    list([
+      ...text.status.map(({ label, value }) => `${label}: ${value}`),
+      ...text.figures.map(({ label, value, caption }) => `${label}: ${value}${caption && ` (${caption})`}`),
+    ]),
+    ...Object.entries(sections).map(([title, body]) => body && `## ${title}\n\n${body}`),
+    typeof link === 'string' ? `[${LINK_LABEL}](<${link}>)` : link && NO_LINK[link.because],
+  ])}\n`;
+};
+
+/** A spreadsheet takes text after an apostrophe literally. In many countries, it also starts a cell at each semicolon. */
+const csvCell = (value: string | number): string =>
+  typeof value === 'number'
+    ? String(value)
+    : `"${value.replaceAll(/(?<=^|[;\t\r\n])(?=[\s"]*[=+\-@])/g, "'").replaceAll('"', '""')}"`;
+
+const CSV_COLUMNS: Record<string, (machine: MachineDowntime, startsAt: string) => string | number> = {
+  'Virtual machine': ({ name }) => name,
+  From: ({ firstDownAt }, startsAt) => stampOf(startsAt, firstDownAt),
+  Until: ({ lastBackAt }, startsAt) => (lastBackAt === null ? '' : stampOf(startsAt, lastBackAt)),
+  Outages: ({ outages }) => outages,
+  'Downtime (s)': ({ downtimeMs }) => downtimeMs / SECOND,
+  'Planned downtime (s)': ({ plannedMs }) => plannedMs / SECOND,
+  'Memory lost': ({ lostMemory }) => (lostMemory ? 'Yes' : 'No'),
+  Causes: causesText,
+  'Longest reason': ({ reason }) => reason,
+  'Saved work lost': ({ workLost }) => workLost,
+};
+
+/** Excel reads a file as UTF-8 only if it begins with a byte order mark. */
+export const csvOf = ({ machines, startsAt }: Pick<Report, 'machines' | 'startsAt'>): string => {
+  const rows = machines.map((machine) => Object.values(CSV_COLUMNS).map((cell) => cell(machine, startsAt)));
+  return `\uFEFF${[Object.keys(CSV_COLUMNS), ...rows].map((row) => `${row.map(csvCell).join(',')}\r\n`).join('')}`;
+};

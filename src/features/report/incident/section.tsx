@@ -1,0 +1,57 @@
+/** The section Incident of the Report: one page about the whole history. */
+import { useState } from 'react';
+import { useDatacenter } from '../../../store/hooks.tsx';
+import { EmptyState } from '../../../ui/controls/empty-state.tsx';
+import { ProgressBar } from '../../../ui/controls/progress-bar.tsx';
+import { Sheet } from './sheet.tsx';
+import { useReport, type ReportTools } from './use-report.ts';
+
+/** Nothing is calculated while the section is not wanted. */
+export const useIncidentSection = (isWanted: boolean, tools: ReportTools) => {
+  const state = useReport(isWanted, tools);
+  const whole = 'value' in state ? state.value : null;
+  // A reader cannot see what a link contains, and the browser's own Print would keep it in a PDF.
+  const isReal = useDatacenter(({ datacenter }) => datacenter?.realNames === true);
+  const [wantsLink, setWantsLink] = useState(false);
+  const page = whole && { ...whole, link: isReal && !wantsLink ? null : whole.link };
+  const link = typeof whole?.link === 'string' ? whole.link : '';
+  return { state, page, link, isReal, wantsLink, setWantsLink };
+};
+
+export function IncidentSection(props: ReturnType<typeof useIncidentSection>) {
+  const { state, page, isReal, wantsLink, setWantsLink } = props;
+  return (
+    <>
+      {isReal && (
+        <label className="report-option">
+          <input
+            type="checkbox"
+            checked={wantsLink}
+            onChange={({ target }) => setWantsLink(target.checked)}
+          />
+          Include the replay link. It contains the whole datacenter, not only this incident.
+        </label>
+      )}
+      <div className="report-page">
+        {page && <Sheet {...page} />}
+        {'error' in state ? (
+          <div role="alert">
+            <EmptyState
+              icon="error"
+              title="The report could not be created"
+              action={{ label: 'Try again', run: state.retry }}
+            >
+              {state.error.message}
+            </EmptyState>
+          </div>
+        ) : (
+          !page && (
+            <EmptyState icon="clock" title="Creating the report…">
+              <ProgressBar fraction={'progress' in state ? state.progress : 0} label="Report progress" />
+            </EmptyState>
+          )
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,152 @@
+/** The report as a page, on the screen and on paper. */
+import type { ReactNode } from 'react';
+import type { Line, Present, Report } from '../../../domain/outages/report.ts';
+import { formatCount } from '../../../format/format.ts';
+import { StatusShape } from '../../../ui/controls/status-badge.tsx';
+import { Unbroken } from '../../../ui/controls/unbroken.tsx';
+import { ChronicleKey, ChronicleMarks, ChroniclePicture } from '../../../widgets/chronicle/chronicle.tsx';
+import { SEVERITY_SHAPES } from '../../../widgets/severity-shapes.ts';
+import { causeText, cellsOf, clockOf, LINK_LABEL, NO_LINK, ROW_COLUMNS } from './text.ts';
+import { useOnePage } from '../use-one-page.ts';
+import type { Page } from './use-report.ts';
+import '../../../ui/print.css';
+import './sheet.css';
+
+/** Of each box. */
+const MOST_LINES = 4;
+
+export function Sheet({ report, present, text, link }: Page) {
+  const drawn = { chronicle: report.chronicle, clock: clockOf(report) };
+  return (
+    <article ref={useOnePage()} className="report-sheet ui-printed" aria-label="Incident report">
+      <header>
+        <span>
+          <b>Incident report</b> {report.name}
+        </span>
+        <span>{text.period}</span>
+      </header>
+      <div>
+        <h3>{text.headline}</h3>
+        <p className="report-status">
+          {text.status.map(({ label, value, tone }) => (
+            <span key={label}>
+              {label}: <b data-tone={tone}>{value}</b>{' '}
+            </span>
+          ))}
+        </p>
+      </div>
+      <dl className="report-figures">
+        {text.figures.map(({ label, value, caption, tone }) => (
+          <div key={label}>
+            <dt>{label}</dt>
+            <dd>
+              <b data-tone={tone}>{value}</b> {caption}
+            </dd>
+          </div>
+        ))}
+      </dl>
+      {report.rows.length > 0 && <Outages report={report} />}
+      {report.chronicle.marks.length + report.chronicle.lanes.length > 0 && (
+        <section>
+          <div className="report-over">
+            <h4>What happened</h4>
+            <ChronicleKey chronicle={report.chronicle} />
+          </div>
+          <ChroniclePicture {...drawn} />
+          <ChronicleMarks {...drawn} />
+        </section>
+      )}
+      <Boxes {...present} />
+      <footer>
+        <span>
+          Simulated by Failover Lab.{' '}
+          {report.machines.length > 0 && 'The CSV file lists every machine that was down. '}
+        </span>
+        {typeof link === 'string' ? <a href={link}>{LINK_LABEL}</a> : link && NO_LINK[link.because]}
+      </footer>
+    </article>
+  );
+}
+
+function Outages({ report }: { report: Report }) {
+  return (
+    <table className="report-outages">
+      <thead>
+        <tr>
+          <th scope="col">
+            <h4>Outages by cause</h4>
+          </th>
+          {ROW_COLUMNS.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {report.rows.map((row, place) => (
+          <tr key={place} data-open={row.to === null}>
+            <th scope="row">
+              <Unbroken>{causeText(row)}</Unbroken>
+            </th>
+            {cellsOf(row, report).map((cell, column) => (
+              <td key={column} data-column={ROW_COLUMNS[column]}>
+                {cell}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function Boxes({ problems, steps, outlook }: Present) {
+  if (problems.length + steps.length + outlook.length === 0) return null;
+  return (
+    <div className="report-boxes">
+      {problems.length > 0 && (
+        <section className="report-wrong" aria-label="What is wrong now">
+          <h4>What is wrong now</h4>
+          <Lines lines={problems} markOf={({ severity }) => <StatusShape {...SEVERITY_SHAPES[severity]} />} />
+        </section>
+      )}
+      {steps.length + outlook.length > 0 && (
+        <section aria-label="What to do">
+          <h4>What to do</h4>
+          <Lines lines={steps} markOf={(_, place) => <span className="ui-muted">{place + 1}.</span>} />
+          {outlook && (
+            <p className="ui-muted">
+              <Unbroken>{outlook}</Unbroken>
+            </p>
+          )}
+        </section>
+      )}
+    </div>
+  );
+}
+
+type LinesProps<L> = { lines: readonly L[]; markOf: (line: L, place: number) => ReactNode };
+
+function Lines<L extends Line>({ lines, markOf }: LinesProps<L>) {
+  return (
+    <ul>
+      {lines.slice(0, MOST_LINES).map((line, place) => (
+        <li key={place}>
+          {markOf(line, place)}
+          <span>
+            <Unbroken>{line.text}</Unbroken>{' '}
+            {line.reason && (
+              <span className="report-reason">
+                <Unbroken>{line.reason}</Unbroken>
+              </span>
+            )}
+          </span>
+        </li>
+      ))}
+      {lines.length > MOST_LINES && (
+        <li className="ui-muted">and {formatCount(lines.length - MOST_LINES)} more</li>
+      )}
+    </ul>
+  );
+}

@@ -1,0 +1,39 @@
+/** The report of a history, and the events that its tests share. */
+import { expect } from 'vitest';
+import type { Fault } from '../../../../domain/faults.ts';
+import { MINUTE } from '../../../../domain/units.ts';
+import { answer } from '../../../../engine/answers/queries.ts';
+import { createEngine } from '../../../../engine/engine.ts';
+import { shownSum } from '../../../../engine/kernel/shown-sum.ts';
+import type { JournalEntry } from '../../../../protocol/commands.ts';
+import { report } from '../../../../runs/what-if/report/report.ts';
+import { finished } from '../../../../runs/what-if/testing/histories.ts';
+import { productDatacenter } from '../../../../testing/product-datacenters.ts';
+import { reportText } from '../text.ts';
+import { NOTHING_PRESENT } from './present.ts';
+
+const playedTo = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+  const scenario = { ...productDatacenter(sample), ...changes };
+  const engine = createEngine(scenario);
+  for (const { at, name, args } of actions) {
+    engine.runUntil(at);
+    expect(engine.order(name, args)).toMatchObject({ ok: true });
+  }
+  engine.runUntil(to);
+  return { scenario, engine };
+};
+
+export const pageOf = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+  const { scenario, engine } = playedTo(sample, actions, to, changes);
+  const told = finished(report({ scenario, actions, shown: shownSum(engine.world), at: to }));
+  const text = reportText(told, NOTHING_PRESENT, answer(engine, 'cost', { from: 0, to }));
+  return { report: told, present: NOTHING_PRESENT, text, link: null };
+};
+
+export const fault = (at: number, it: Fault): JournalEntry => ({
+  at,
+  name: 'injectFault',
+  args: { fault: it },
+});
+export const POWER_LOSS = fault(MINUTE, { kind: 'nodePowerLoss', host: 'host:2' });
+export const REPAIR: JournalEntry = { at: 20 * MINUTE, name: 'healEverything', args: {} };

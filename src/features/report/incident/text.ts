@@ -1,0 +1,115 @@
+/**
+ * The values of a report in words, for the page and the Markdown file alike. The headline is the only sentence that is
+ * composed here. A wrong text is mended at its source, and an awkward one gets no special case.
+ */
+import { amountText, countedText } from '../../../domain/money/amount-text.ts';
+import type { PeriodCost } from '../../../domain/money/period-cost.ts';
+import { machinesOfRow, type OutageRow } from '../../../domain/outages/chronicle.ts';
+import type { NoLink, Present, Report } from '../../../domain/outages/report.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../../format/format.ts';
+import { momentText } from '../../../store/clock.ts';
+
+type Value = { label: string; value: string; tone?: 'error' | 'warning' | undefined };
+type Figure = Value & { caption: string };
+export type ReportText = { period: string; headline: string; status: Value[]; figures: Figure[] };
+
+export const LINK_LABEL = 'Replay this incident in Failover Lab';
+export const NO_LINK: Record<NoLink['because'], string> = {
+  'too-large': 'This history is too large for a link. To share it, choose File, Save.',
+  'not-repeatable': 'A link might not replay this history as it happened. To share it, choose File, Save.',
+};
+
+const DATE = new Intl.DateTimeFormat('en-US', { dateStyle: 'long', timeZone: 'UTC' });
+
+export const clockOf =
+  ({ startsAt }: Report) =>
+  (at: SimMs): string =>
+    momentText(startsAt, at, 0);
+
+const lengthText = (ms: SimMs, isOpen: boolean): string => (isOpen ? formatElapsed : formatDuration)(ms);
+
+const outcomeOf = ({ machines, areWorking }: Report, { frozen }: Present): string => {
+  const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
+  const lost = machines.filter(({ workLost }) => workLost !== '').length;
+  if (down > 0) return ` ${formatQuantity(down, 'is', 'are')} unavailable now.`;
+  if (lost > 0) return ` ${formatCount(lost)} lost saved work.`;
+  return areWorking && frozen === 0 ? ' All are available now.' : '';
+};
+
+const headlineOf = (report: Report, present: Present): string =>
+  report.machines.length === 0
+    ? 'No machine had downtime.'
+    : `${formatCount(report.machines.length)} of ${formatQuantity(report.vms, 'machine')} had downtime.${outcomeOf(report, present)}`;
+
+const statusOf = ({ servicesDown, frozen, problems, spare }: Present): Value[] => {
+  const services = servicesDown.length > 2 ? formatCount(servicesDown.length) : listed(servicesDown);
+  const values: (Value | false | null)[] = [
+    servicesDown.length > 0 && { label: 'Services down now', value: services, tone: 'error' },
+    frozen > 0 && { label: 'Machines frozen now', value: formatCount(frozen), tone: 'error' },
+    problems.length > 0 && { label: 'Open problems', value: formatCount(problems.length), tone: 'warning' },
+    spare,
+  ];
+  return values.flatMap((value) => value || []);
+};
+
+const outageFigure = ({ longest }: Report): Figure => ({
+  label: 'Longest outage',
+  value: longest ? lengthText(longest.ms, longest.isOpen) : 'None',
+  caption: [longest?.name, longest?.planned && 'planned', longest?.isOpen && 'still down']
+    .filter(Boolean)
+    .join(', '),
+  tone: longest && !longest.planned ? 'error' : undefined,
+});
+
+const lossFigure = ({ worstLoss, machines }: Report): Figure => {
+  const label = 'Saved work lost';
+  const unsaved = machines.filter(({ lostMemory }) => lostMemory).length;
+  if (!worstLoss)
+    return {
+      label,
+      value: 'None',
+      caption: unsaved > 0 ? `Unsaved work lost: ${formatQuantity(unsaved, 'machine')}` : '',
+    };
+  const { name, workLostMs, missingDisks } = worstLoss;
+  const value = missingDisks
+    ? formatQuantity(missingDisks.length, 'disk')
+    : formatDuration(Math.ceil(workLostMs / SECOND) * SECOND);
+  return { label, value, caption: name, tone: 'error' };
+};
+
+const costFigure = ({ unpriced }: Report, { total, currency, isComplete, perHour }: PeriodCost): Figure => ({
+  label: 'Cost so far',
+  // "$0" would call the downtime harmless.
+  value: total === 0 && unpriced > 0 ? 'No price' : countedText(total, currency, isComplete),
+  caption: [
+    perHour > 0 && `Now ${amountText(perHour, currency)} an hour`,
+    unpriced > 0 && `No price for ${formatQuantity(unpriced, 'machine')}`,
+  ]
+    .filter(Boolean)
+    .join('. '),
+});
+
+export const reportText = (report: Report, present: Present, cost: PeriodCost): ReportText => {
+  const [from, to] = [0, report.to].map((at) => clockOf(report)(at).slice(0, -':00'.length));
+  return {
+    period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${from} to ${to}`,
+    headline: headlineOf(report, present),
+    status: statusOf(present),
+    figures: [outageFigure(report), lossFigure(report), costFigure(report, cost)],
+  };
+};
+
+export const ROW_COLUMNS = ['Down', 'From', 'Until', 'Longest'];
+
+export const causeText = ({ cause, planned }: OutageRow): string =>
+  `${cause.replace(/\.$/, '')}${planned ? ' (planned)' : ''}.`;
+
+/** The values of a row for `ROW_COLUMNS`. */
+export const cellsOf = (row: OutageRow, report: Report): string[] => [
+  machinesOfRow(row),
+  clockOf(report)(row.from),
+  row.to === null ? 'Still down' : clockOf(report)(row.to),
+  lengthText(row.longestMs, row.to === null),
+];

@@ -1,0 +1,51 @@
+/** Collects what the report of an incident prints, at the instant that the window shows. */
+import { call, type Transporter } from '../../../client/call.ts';
+import { useClient } from '../../../client/client.tsx';
+import { fetchHistory } from '../../../client/history.ts';
+import type { NoLink, Period, Present, Report } from '../../../domain/outages/report.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { Replacement } from '../../../format/renamer.ts';
+import type { DatacenterStore } from '../../../store/datacenter-store.ts';
+import { useStore } from '../../../store/hooks.tsx';
+import { useWhatIf, type StartWhatIf } from '../../../store/use-what-if.ts';
+import { reportText, type ReportText } from './text.ts';
+
+type NeutralLink = { link: string | NoLink; names: Replacement[]; warning: string | undefined };
+
+/** `replay` is the period that `link` plays. `link` is null if the page leaves it out. */
+export type Page = {
+  report: Report;
+  present: Present;
+  text: ReportText;
+  replay: Period;
+  link: string | NoLink | null;
+};
+
+export type ReportTools = {
+  start: StartWhatIf;
+  /** What the Overview says now. */
+  presentOf: (store: DatacenterStore, transporter: Transporter) => Promise<Present>;
+  /** A link that replays a period of the current branch, or the reason why none can. */
+  linkTo: (period: Period) => Promise<string | NoLink>;
+  /** The same link with neutral names. */
+  neutralLinkTo: (period: Period) => Promise<NeutralLink>;
+};
+
+export const useReport = (isWanted: boolean, { start, presentOf, linkTo }: ReportTools) => {
+  const { transporter } = useClient();
+  const store = useStore();
+  return useWhatIf(start, String(isWanted), async (whatIf, onProgress): Promise<Page | null> => {
+    if (!isWanted) return null;
+    const { branch, tables, at: to } = store.getState();
+    const names = Object.fromEntries(Array.from(tables.vms.values(), ({ id, name }) => [id, name]));
+    const [present, cost, history] = await Promise.all([
+      presentOf(store, transporter),
+      call(transporter, 'cost', { query: { from: 0, to }, view: { branch, asOf: to } }),
+      fetchHistory(transporter, branch, to),
+    ]);
+    const report = await whatIf.ask('report', { history, names }, onProgress);
+    whatIf.close();
+    const replay = { from: Math.max(0, (report.chronicle.marks.at(0)?.at ?? 0) - SECOND), to };
+    return { report, present, text: reportText(report, present, cost), replay, link: await linkTo(replay) };
+  });
+};

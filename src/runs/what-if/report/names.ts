@@ -1,0 +1,51 @@
+/** Gives the virtual machines of a replay the names that they have today, so that a report has one name for each. */
+import type { Fact } from '../../../domain/facts.ts';
+import type { VmId } from '../../../domain/ids.ts';
+import type { VmNames } from '../../../domain/outages/report.ts';
+import { allFacts } from '../../../engine/kernel/history.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+
+const escaped = (name: string): string => name.replaceAll(/[^\p{L}\d\s-]/gu, String.raw`\$&`);
+
+export class Names {
+  readonly #world: World;
+  readonly #today: VmNames;
+  /** The last virtual machine that had each name. */
+  readonly #bearers: Map<string, VmId>;
+
+  constructor(world: World, today: VmNames) {
+    this.#world = world;
+    this.#today = today;
+    this.#bearers = new Map(Object.values(world.vms).map(({ id, name }) => [name, id]));
+  }
+
+  /** Call it with the events of each instant. A rename is an event of its virtual machine. */
+  follow(facts: readonly Fact[]): void {
+    const { vms } = this.#world;
+    for (const { ids } of facts)
+      if (ids.vm && Object.hasOwn(vms, ids.vm)) this.#bearers.set(vms[ids.vm].name, ids.vm);
+  }
+
+  /**
+   * Changes the world, whose run must be over, and the names that its events and `more` have stored as text.
+   * Returns a function that does the same to another text.
+   */
+  apply(more: readonly Fact[]): (text: string) => string {
+    const { vms, groups, removed, history } = this.#world;
+    for (const vm of Object.values(vms)) {
+      const name = this.#today[vm.id] ?? vm.name;
+      if (vm.group !== null && groups[vm.group].name === vm.name) groups[vm.group].name = name;
+      vm.name = name;
+    }
+    const nameOf = (id: VmId) => (Object.hasOwn(vms, id) ? vms[id] : removed[id]).name;
+    const former = [...this.#bearers].flatMap(([name, id]) => (name === nameOf(id) ? [] : escaped(name)));
+    if (former.length === 0) return (text) => text;
+    const pattern = new RegExp(String.raw`(?<![\w-])(?:${former.join('|')})(?![\w-])`, 'g');
+    const renamed = (text: string) => text.replace(pattern, (name) => nameOf(this.#bearers.get(name)!));
+    for (const fact of new Set([...allFacts(history), ...more]))
+      fact.data &&= Object.fromEntries(
+        Object.entries(fact.data).map(([key, it]) => [key, typeof it === 'string' ? renamed(it) : it]),
+      );
+    return renamed;
+  }
+}

@@ -1,0 +1,99 @@
+/** On random histories, the two boxes of the report say what the Overview shows beside the picture. */
+import { QueryClientProvider } from '@tanstack/react-query';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
+import { afterEach, expect, it } from 'vitest';
+import { ClientProvider, createQueryClient } from '../client/client.tsx';
+import { OrderProvider } from '../client/order.tsx';
+import { diceOf } from '../engine/testing/dice.ts';
+import { News } from '../features/overview/news.tsx';
+import { presentOf } from '../features/overview/present.ts';
+import { LIVE } from '../protocol/frames.ts';
+import { DatacenterProvider } from '../store/hooks.tsx';
+import { transporterOf } from './drawn-incident.tsx';
+import { datacenterOf, DATACENTERS, MOVES, Play } from './gestures.ts';
+import { sampleSize } from './sample-size.ts';
+
+afterEach(cleanup);
+
+type Look = Awaited<ReturnType<Play['look']>>;
+
+const nothing = () => {};
+
+const drawNews = (look: Look) =>
+  render(
+    <DatacenterProvider store={look.store}>
+      <QueryClientProvider client={createQueryClient()}>
+        <ClientProvider client={{ transporter: transporterOf(look), view: LIVE, run: 1 }}>
+          <OrderProvider onProblem={nothing}>
+            <News
+              goTo={nothing}
+              onTab={nothing}
+              onFaults={nothing}
+              onResume={nothing}
+              onCommand={nothing}
+              onConnect={nothing}
+              onImport={nothing}
+              onCompare={nothing}
+            />
+          </OrderProvider>
+        </ClientProvider>
+      </QueryClientProvider>
+    </DatacenterProvider>,
+  );
+
+const textsOf = (selector: string) =>
+  Array.from(document.querySelectorAll(selector), ({ textContent }) => textContent);
+
+/** A row of the plan as the report writes it, with its time in brackets. */
+const stepOf = ({ children: [step, when] }: Element) =>
+  when?.matches('.ui-quiet')
+    ? `${step.firstChild?.textContent} (${when.textContent})`
+    : step.firstChild?.textContent;
+
+/** The Overview lists no more of a longer plan. */
+const MOST_STEPS = 6;
+
+const stepsShown = () =>
+  screen.queryByRole('region', { name: 'Recovery plan' })
+    ? Array.from(document.querySelectorAll('.overview-plan li'), stepOf)
+    : Array.from(document.querySelectorAll('.overview-news button[aria-label*=": "]'), (button) =>
+        button.getAttribute('aria-label'),
+      );
+
+/** Returns the number of lines that were compared. */
+const checkBoxes = async (look: Look, where: string): Promise<number> => {
+  const { problems, steps, outlook } = await presentOf(look.store, transporterOf(look));
+  drawNews(look);
+  await waitFor(
+    () => {
+      const showAll = screen.queryByText(/^Show all \d+ problems$/);
+      if (showAll) fireEvent.click(showAll);
+      expect(
+        textsOf('ul:not([aria-label=Services]) > .overview-problem > .overview-text'),
+        `in ${where}`,
+      ).toEqual(problems.map(({ text, reason }) => text + reason));
+      expect(stepsShown().slice(0, MOST_STEPS), `in ${where}`).toEqual(
+        steps.slice(0, MOST_STEPS).map(({ text }) => text),
+      );
+      expect(document.body.textContent, `in ${where}`).toContain(outlook);
+    },
+    { timeout: 30_000 },
+  );
+  cleanup();
+  return problems.length + steps.length;
+};
+
+it('given random histories, then the report lists the problems and the steps of the Overview', async () => {
+  let lines = 0;
+  for (let number = 0; number < sampleSize(6, 200); number += 1) {
+    const seed = `report-boxes-${number}`;
+    const dice = diceOf(`${seed}/moves`);
+    const play = new Play(seed, datacenterOf(DATACENTERS[number % DATACENTERS.length], seed));
+    await play.reload();
+    for (let step = 1; step <= 12; step += 1) {
+      await play[dice.pick([...MOVES, 'wait'] as const)]();
+      if (step % 4 === 0) lines += await checkBoxes(await play.look(), `${seed}, after step ${step}`);
+    }
+  }
+  expect(lines).toBeGreaterThan(10);
+});

@@ -33,7 +33,7 @@ const drop = async (page: Page, name: string, text: string, many = 1) => {
 /** Answers the question that a file or a link leads to. */
 const confirmOpening = async ({ page }: Lab) => {
   const dialog = page.getByRole('dialog', { name: /^Open Dell/ });
-  await expect(dialog).toContainText('4 hosts, 16 virtual machines');
+  await expect(dialog).toContainText('began with 4 hosts and 16 virtual machines');
   await expect(dialog.locator(':focus')).toBeVisible();
   await dialog.getByRole('button', { name: /^Open Dell/ }).click();
   await dialog.waitFor({ state: 'hidden' });

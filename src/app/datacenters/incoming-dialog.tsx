@@ -25,13 +25,16 @@ type Props = {
   onClose: () => void;
 };
 
+/** Hosts and machines that actions added or removed are known only once these have been played. */
 const describe = ({ scenario, past, replayFrom }: Found): string => {
-  const size = `${formatQuantity(scenario.hosts.length, 'host')}, ${formatQuantity(scenario.vms.length, 'virtual machine')}`;
-  if (past === null) return `${size}. The simulation starts from the beginning.`;
+  const hosts = formatQuantity(scenario.hosts.length, 'host');
+  const vms = formatQuantity(scenario.vms.length, 'virtual machine');
+  if (past === null) return `${hosts}, ${vms}. The simulation starts from the beginning.`;
   const when = momentText(scenario.startsAt, past.at, 0);
+  const began = `The datacenter began with ${hosts} and ${vms}.`;
   if (replayFrom !== undefined)
-    return `${size}. The incident is replayed from ${momentText(scenario.startsAt, replayFrom, 0)} to ${when} in simulated time.`;
-  return `${size}. Saved at ${when} in simulated time, after ${formatQuantity(past.actions.length, 'action')}. The simulation is paused when you open the datacenter.`;
+    return `The incident is replayed from ${momentText(scenario.startsAt, replayFrom, 0)} to ${when} in simulated time. ${began}`;
+  return `Saved at ${when} in simulated time, after ${formatQuantity(past.actions.length, 'action')}. ${began} The simulation is paused when you open it.`;
 };
 
 /** What is no datacenter, drill or result may be an inventory. */

@@ -51,6 +51,19 @@ describe('a saved datacenter as a file', () => {
     expect(await readFile(fileWith('datacenter.name', name))).toMatchObject({ ok: true });
   });
 
+  it.each([
+    [{ name: 'pauseVm', args: { vm: 42 } }, 'actions[0].args.vm', 'This field cannot be 42.'],
+    [{ name: 'pauseVm', args: {} }, 'actions[0].args.vm', 'This field is missing.'],
+    [{ name: 'pauze', args: {} }, 'actions[0].name', 'This field cannot be "pauze".'],
+  ])(
+    'given the action %j, when it is read, then the refusal has the field and its value',
+    async (action, field, reason) => {
+      expect(await readFile(fileWith('actions', [{ at: 0, ...action }]))).toMatchObject({
+        problems: [{ field, reason: expect.stringContaining(reason) }],
+      });
+    },
+  );
+
   it('given a plain datacenter file, when it is read, then nothing has happened to it', async () => {
     expect(await readFile(toFile(scenario))).toEqual({ ok: true, scenario, past: null });
   });

@@ -3,6 +3,7 @@
  * everything that happened since.
  */
 import type { Scenario } from '../../domain/scenario.ts';
+import { shown } from '../../domain/text/shown.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import { parseNewScenario, parseScenario } from '../../scenario/parse.ts';
@@ -56,15 +57,28 @@ const FROM_NEWER_VERSION: ReadFile = {
   ],
 };
 
+/** `place` is a path in the file, such as `.actions[3].args.vm`. */
+const damageAt = (place: string, file: SavedFile): ScenarioProblem => {
+  const value = (place.match(/[^.[\]]+/g) ?? []).reduce<unknown>(
+    (outer, key) => (outer as Record<string, unknown> | null | undefined)?.[key],
+    file,
+  );
+  return {
+    field: place.replace(/^\./, ''),
+    reason: `${DAMAGED} This field ${value === undefined ? 'is missing' : `cannot be ${shown(value)}`}.`,
+    next: 'Open another copy, or save the datacenter again where it was made.',
+  };
+};
+
 const readFields = (file: SavedFile, looked: Misfit): ReadFile => {
-  const { datacenter, version, build, exact, at, actions, shown, state, branches } = file;
+  const { datacenter, version, build, exact, at, actions, state, branches } = file;
   const past: Saved = {
     version,
     build,
     exact,
     at,
     actions,
-    shown,
+    shown: file.shown,
     state,
     ...(branches !== undefined && { branches }),
   };
@@ -75,11 +89,7 @@ const readFields = (file: SavedFile, looked: Misfit): ReadFile => {
       problems: read.problems.map((one) => ({ ...one, field: `datacenter.${one.field}`.replace(/\.$/, '') })),
     };
   const wrong = misfitIn(looked, past);
-  if (wrong !== null)
-    return {
-      ok: false,
-      problems: [{ field: wrong.replace(/^\./, ''), reason: DAMAGED, next: 'Save the datacenter again.' }],
-    };
+  if (wrong !== null) return { ok: false, problems: [damageAt(wrong, file)] };
   return {
     ok: true,
     scenario: scenarioWithChoices(past.version, read.scenario),

@@ -29,11 +29,11 @@ const sharedProcess = { isolate: false, server: { deps: { external: LOADED_BY_NO
 
 const inNode = { ...sharedProcess, setupFiles: ['scripts/unit/each-file.ts'] };
 
-/** The tests of `npm test`: traces, compatibility, structure and documents, the API, and the rules of the simulation. */
+/** The tests of `npm test`: traces, compatibility, structure, documents, API and rules, without their slowest files. */
 const QUICK = [
-  '{scripts,mocks}/**/!(generated-requests).test.ts',
-  'src/{format,domain,protocol,api,link,client,threads,store}/**/*.test.ts',
-  'src/engine/{,!(answers|testing)/**/}*.test.ts',
+  '{scripts,mocks}/**/!(generated-requests|bad-input|contract).test.ts',
+  'src/{format,domain,protocol,api,link,client,threads}/**/*.test.ts',
+  'src/engine/{,!(answers|testing)/**/}!(replay|witness-ways|replica|ends).test.ts',
 ];
 
 export default defineConfig({
@@ -47,7 +47,7 @@ export default defineConfig({
         test: {
           ...inNode,
           name: 'node',
-          include: ['{src,bench}/**/*.test.ts'],
+          include: ['{src,mocks,scripts,bench}/**/*.test.ts'],
           exclude: [...QUICK, 'src/ui/**'],
         },
       },

@@ -156,7 +156,10 @@ function newest(path) {
 }
 
 export function build(...options) {
-  return run(labNode(), [at('node_modules', 'vite', 'bin', 'vite.js'), 'build', ...options]);
+  // Otherwise Vite first bundles its configuration, which on a slow computer ends with a warning that no option turns off.
+  const readsTypes = labNode() !== process.execPath || process.features.typescript;
+  const loader = readsTypes ? ['--configLoader', 'native'] : [];
+  return run(labNode(), [at('node_modules', 'vite', 'bin', 'vite.js'), 'build', ...loader, ...options]);
 }
 
 /** A Chromium of the machine, or undefined where Playwright has to use the one it brings. */

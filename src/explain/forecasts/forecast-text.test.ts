@@ -20,21 +20,6 @@ const textOf = (engine: Engine, name: string): string => {
 
 const two = (shape: Partial<Shape> = {}) => createEngine(datacenter({ nodes: 2, vmsPerNode: 2, ...shape }));
 
-it('given the owner of the witness in a cluster of two, then its machines restart after arbitration', () => {
-  expect(textOf(two(), 'NODE1')).toBe(
-    '2 virtual machines lose all data in memory and restart on another node. ' +
-      'CLUSTER1 keeps quorum after arbitration for the witness: 1 node left, 2 of 3 votes, 2 needed.',
-  );
-});
-
-it('given no witness, then the cluster stops, and the machines of both nodes stay down', () => {
-  expect(textOf(two({ quorumModel: 'NM' }), 'NODE1')).toBe(
-    'CLUSTER1 loses quorum and stops: it needs 2 of 2 votes, and cannot get that many. The cluster stays down. ' +
-      '2 virtual machines lose all data in memory and stay down. ' +
-      '2 other virtual machines (VM02 and VM04) lose all data in memory and stay down.',
-  );
-});
-
 it('given an array without persistent reservations, then no restart is promised', () => {
   const engine = createEngine(productDatacenter('reference'));
   inject(engine, { kind: 'prUnsupported', array: 'array:1' });

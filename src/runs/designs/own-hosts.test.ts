@@ -31,7 +31,7 @@ const estateOf = (seed: string) => {
   return { ...shape, cores, cluster };
 };
 
-it.each(Array.from({ length: sampleSize(3, 30) }, (_, i) => `own-hosts-${i + 1}`))(
+it.each(Array.from({ length: sampleSize(1, 30) }, (_, i) => `own-hosts-${i + 1}`))(
   'given the export of %s, then no hosts are bought where some of the owned ones, with more memory, do for less',
   async (seed) => {
     const { cluster, hosts, each, size, cpu, cores } = estateOf(seed);

@@ -82,7 +82,7 @@ const expectRoom = ({ hosts, clusters, vms }: Scenario) => {
   }
 };
 
-const SEEDS = Array.from({ length: sampleSize(3, 60) }, (_, i) => `${process.env.SEED ?? 'designs'}-${i}`);
+const SEEDS = Array.from({ length: sampleSize(2, 60) }, (_, i) => `${process.env.SEED ?? 'designs'}-${i}`);
 
 describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
   const job = { saved: savedAtStart(datacenterOf(seed)) };

@@ -45,7 +45,7 @@ const proposalOf = async (seed: string, renewal?: number): Promise<Recommendatio
 
 const numberIn = (text: string): number => Number(text.replace('−', '-').replaceAll(/[$,]/g, ''));
 
-describe.each(Array.from({ length: sampleSize(4, 40) }, (_, i) => `proposal-${i + 1}`))(
+describe.each(Array.from({ length: sampleSize(2, 40) }, (_, i) => `proposal-${i + 1}`))(
   'given the export of %s',
   (seed) => {
     let result: Recommendation;

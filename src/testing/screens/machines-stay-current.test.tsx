@@ -77,7 +77,7 @@ const CASES: Record<string, Visit> = {
 const seen = new Set<string>();
 
 it.each(VIEWS)(
-  `given $address in $sample and the seed ${SEED}, then all its screens stay current`,
+  `given $address in $sample and the seed ${SEED}, then its screens stay current`,
   async (view) => {
     const { judged, skipped } = await compareAllOf(view, seen);
     expect(judged).toBeGreaterThanOrEqual(skipped);

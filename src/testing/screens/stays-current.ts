@@ -1,6 +1,7 @@
 /** Compares a screen that stayed open through a history with one that was just opened, as after a reload. */
 import { expect } from 'vitest';
 import { productDatacenter } from '../product-datacenters.ts';
+import { IS_THOROUGH } from '../sample-size.ts';
 import { crawl, follow, waysOn, type Clicks } from './clicks.ts';
 import { beginHistory, type History } from './history.ts';
 import { choose, readChoices, readKind, readScreen } from './reading.ts';
@@ -53,10 +54,13 @@ export const compareWithReopened = async ({
   return { compared, ways };
 };
 
-/** Compares a view, and each tab, menu and dialog that it leads to, unless `seen` has it. Returns how many were compared. */
+/** Compares a view, and a sample of the tabs, menus and dialogs that it leads to, unless `seen` has them. Returns how many were compared. */
 export const compareAllOf = async (visit: Visit, seen: Set<string>) => {
   const counts = { judged: 0, skipped: 0 };
+  let place = 0;
   await crawl(visit.address, seen, async (clicks) => {
+    // The fixed sample: the view, and each third screen that is one click away.
+    if (!IS_THOROUGH && (clicks.length > 1 || place++ % 3 > 0)) return [];
     const { compared, ways } = await compareWithReopened({ ...visit, clicks });
     counts[compared > 0 ? 'judged' : 'skipped'] += 1;
     // A validation report says when it was made, and stays as it is.

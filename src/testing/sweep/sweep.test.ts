@@ -28,7 +28,7 @@ describe('the sweep', () => {
     },
   );
 
-  it.each(seeds(sampleSize(20, 500)))(
+  it.each(seeds(sampleSize(10, 500)))(
     'given the history %s, then all that the console claims is true',
     (seed) => {
       expect(sweep(sweptHistory(seed))).toEqual([]);

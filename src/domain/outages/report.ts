@@ -15,6 +15,9 @@ export type VmNames = Partial<Record<VmId, string>>;
 /** What kept a virtual machine down for a while. `cluster` is its cluster, if that was stopped. */
 export type Reason = { blocker: Blocker; cluster: ClusterDiagnosis | undefined };
 
+/** `logs`: the log files of a mail server that had not been copied. They hold mail of an unknown age. */
+export type WorkLoss = CopyLoss & { logs: number };
+
 export type MachineDowntime = {
   vm: VmId;
   name: string;
@@ -42,8 +45,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   /** Each of those still exists, and its I/O is not frozen. */
   areWorking: boolean;
   longest: { name: string; ms: SimMs; planned: boolean; isOpen: boolean } | null;
-  /** The most saved work that one machine lost. A whole disk is more than any time. */
-  worstLoss: (CopyLoss & { name: string }) | null;
+  /** The most saved work that one machine lost. A whole disk is more than any time, and that more than log files. */
+  worstLoss: (WorkLoss & { name: string }) | null;
   /** How many machines had downtime that no figures give a price. */
   unpriced: number;
   /** The rows of the page, which are also the lanes of the machines. */

@@ -5,7 +5,7 @@
 import { amountText, countedText } from '../../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import { machinesOfRow, type OutageRow } from '../../../domain/outages/chronicle.ts';
-import type { NoLink, Present, Report } from '../../../domain/outages/report.ts';
+import type { NoLink, Present, Report, WorkLoss } from '../../../domain/outages/report.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../../format/format.ts';
@@ -63,6 +63,13 @@ const outageFigure = ({ longest }: Report): Figure => ({
   tone: longest && !longest.planned ? 'error' : undefined,
 });
 
+const lossValue = ({ missingDisks, workLostMs, logs }: WorkLoss): string => {
+  if (missingDisks) return formatQuantity(missingDisks.length, 'disk');
+  return workLostMs > 0
+    ? formatDuration(Math.ceil(workLostMs / SECOND) * SECOND)
+    : formatQuantity(logs, 'mail log');
+};
+
 const lossFigure = ({ worstLoss, machines }: Report): Figure => {
   const label = 'Saved work lost';
   const unsaved = machines.filter(({ lostMemory }) => lostMemory).length;
@@ -72,11 +79,7 @@ const lossFigure = ({ worstLoss, machines }: Report): Figure => {
       value: 'None',
       caption: unsaved > 0 ? `Unsaved work lost: ${formatQuantity(unsaved, 'machine')}` : '',
     };
-  const { name, workLostMs, missingDisks } = worstLoss;
-  const value = missingDisks
-    ? formatQuantity(missingDisks.length, 'disk')
-    : formatDuration(Math.ceil(workLostMs / SECOND) * SECOND);
-  return { label, value, caption: name, tone: 'error' };
+  return { label, value: lossValue(worstLoss), caption: worstLoss.name, tone: 'error' };
 };
 
 const costFigure = ({ unpriced }: Report, { total, currency, isComplete, perHour }: PeriodCost): Figure => ({

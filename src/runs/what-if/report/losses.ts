@@ -2,15 +2,18 @@
 import type { Fact } from '../../../domain/facts.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { placeOf } from '../../../domain/machines/disk-places.ts';
+import type { WorkLoss } from '../../../domain/outages/report.ts';
 import { twinOf } from '../../../domain/replica/disks.ts';
 import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.ts';
-import { joinedFlaws, type CopyLoss } from '../../../domain/replication/loss.ts';
+import { joinedFlaws, losesAnything, lossText, type CopyLoss } from '../../../domain/replication/loss.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../../engine/kernel/world.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { clamp, sumOf } from '../../../format/numbers.ts';
 
 type Lost = CopyLoss & {
   vms: readonly VmId[];
+  logs?: number;
   places?: string[] | undefined;
   /** When the lost work was done. By default, in one piece just before the event. */
   from?: SimMs | undefined;
@@ -61,6 +64,12 @@ const lostBy = ({ kind, ids, data }: Fact, world: World): Lost | undefined => {
       const { luns, replication } = world.arrays[ids.array!];
       const vms = luns.flatMap((lun) => (replication?.skipped.includes(lun) ? [] : world.luns[lun].vms));
       return { vms, workLostMs, missingDisks: replication?.takenOver?.missingDisks };
+    }
+    case 'logsNotCopied': {
+      const from = Object.values(world.vms).filter(
+        ({ name, guestCluster }) => guestCluster === ids.guestCluster && name === data!.from,
+      );
+      return { vms: from.map(({ id }) => id), workLostMs: 0, logs: Number(data!.logs) };
     }
     case 'twoTruthsEnded': {
       const failover = Object.values(world.sites).find(
@@ -120,7 +129,7 @@ export const noteLoss = (losses: Loss[], fact: Fact, world: World): void => {
 };
 
 /** All that a virtual machine has lost. Two restores can discard the same hours, which count once. */
-export const lossOf = (losses: readonly Loss[], vm: VmId): CopyLoss => {
+export const lossOf = (losses: readonly Loss[], vm: VmId): WorkLoss => {
   const own = losses.filter(({ vms }) => vms.includes(vm));
   const spans = own
     .map(({ fact, workLostMs: ms, from = (fact?.at ?? 0) - ms, to = from + ms }) => ({ from, to, ms }))
@@ -132,9 +141,19 @@ export const lossOf = (losses: readonly Loss[], vm: VmId): CopyLoss => {
   }
   return {
     ...joinedFlaws(own),
+    logs: sumOf(own, ({ logs = 0 }) => logs),
     workLostMs: total + sumOf(own, ({ isGivenUp, formerMs = 0 }) => (isGivenUp ? formerMs : 0)),
   };
 };
+
+/** Empty if nothing was lost. */
+export const workLossText = (loss: WorkLoss): string =>
+  [
+    losesAnything(loss) && lossText(loss),
+    loss.logs > 0 && `the mail in ${formatQuantity(loss.logs, 'log file')}`,
+  ]
+    .filter(Boolean)
+    .join(', and ');
 
 /** The LUNs whose data are destroyed, with the virtual machines that still have their files there. */
 export const destroyedIn = (world: World): Loss[] =>

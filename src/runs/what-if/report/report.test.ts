@@ -45,3 +45,9 @@ it('given a quick migration, then its downtime is planned and memory is kept', (
   const [machine] = finished(report(caseOf('quick-migration').history)).machines;
   expect(machine).toMatchObject({ plannedMs: machine.downtimeMs, lostMemory: false });
 });
+
+it('given a mail server that fails before its last log is copied, then that log is lost work', () => {
+  const { worstLoss, machines } = finished(report(caseOf('ccr-loses-its-last-logs').history));
+  expect(worstLoss).toEqual({ name: 'EX01', workLostMs: 0, logs: 1 });
+  expect(machines).toMatchObject([{ name: 'EX01', workLost: 'the mail in 1 log file' }]);
+});

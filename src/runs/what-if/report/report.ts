@@ -3,7 +3,7 @@ import type { Fact } from '../../../domain/facts.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
 import type { MachineDowntime, Report, VmNames } from '../../../domain/outages/report.ts';
-import { losesAnything, lossText } from '../../../domain/replication/loss.ts';
+import { losesAnything } from '../../../domain/replication/loss.ts';
 import { countedUnder, isUnpriced } from '../../../domain/services/counted-under.ts';
 import { atOnce } from '../../../domain/slices.ts';
 import type { SimMs } from '../../../domain/units.ts';
@@ -30,7 +30,7 @@ import { sumOf } from '../../../format/numbers.ts';
 import { plansOf, type History } from '../history.ts';
 import { Reasons } from '../reasons.ts';
 import { Replay, type Plan, type Run, type Work } from '../replay.ts';
-import { destroyedIn, lossOf, noteLoss, type Loss } from './losses.ts';
+import { destroyedIn, lossOf, noteLoss, workLossText, type Loss } from './losses.ts';
 import { Names } from './names.ts';
 
 type Watched = Run & { facts: Fact[]; losses: Loss[]; reasons: Reasons };
@@ -70,7 +70,6 @@ const machinesOf = (
     Map.groupBy(longestFirst, ({ vm }) => vm),
     ([vm, own]) => {
       const inOrder = own.toSorted((a, b) => a.from - b.from);
-      const loss = lossOf(losses, vm);
       return {
         vm,
         name: nameIn(world)(vm),
@@ -80,7 +79,7 @@ const machinesOf = (
         downtimeMs: sumOf(own, ({ ms }) => ms),
         plannedMs: sumOf(own, ({ planned, ms }) => (planned ? ms : 0)),
         lostMemory: own.some(({ memory }) => memory === 'lost'),
-        workLost: losesAnything(loss) ? lossText(loss) : '',
+        workLost: workLossText(lossOf(losses, vm)),
         causes: [...new Set(own.map(({ cause }) => cause))],
         reason: reasons.textOf(vm),
       };
@@ -100,9 +99,12 @@ const worstLossOf = ({ world, losses }: Watched): Report['worstLoss'] =>
     ...lossOf(losses, vm),
     name: nameIn(world)(vm),
   }))
-    .filter(losesAnything)
+    .filter((loss) => losesAnything(loss) || loss.logs > 0)
     .sort(
-      (a, b) => (b.missingDisks?.length ?? 0) - (a.missingDisks?.length ?? 0) || b.workLostMs - a.workLostMs,
+      (a, b) =>
+        (b.missingDisks?.length ?? 0) - (a.missingDisks?.length ?? 0) ||
+        b.workLostMs - a.workLostMs ||
+        b.logs - a.logs,
     )
     .at(0) ?? null;
 

@@ -174,6 +174,12 @@ const ofWorstLoss = ({ told, text, facts }: Case): string[] => {
   return differs('worst loss of work', text.figures[1].value, figure);
 };
 
+/** Whatever else was lost, the report never says that nothing was after an event says that mail was. */
+const ofLostMail = ({ told, facts }: Case): string[] =>
+  told.worstLoss === null && facts.some(({ kind }) => kind === 'logsNotCopied')
+    ? ['worst loss of work: the report has none, although mail was lost']
+    : [];
+
 /** Each gap is drawn, none begins in a time that is skipped, and a fault that is in effect is shown. */
 const ofTimeline = ({ told: { chronicle }, rows, world }: Case): string[] => {
   const { lanes, marks, stretches } = chronicle;
@@ -242,6 +248,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
       ofHeadline,
       ofWorstOutage,
       ofWorstLoss,
+      ofLostMail,
       ofTimeline,
       ofMigrations,
     ].flatMap((check) => check(one)),

@@ -1,5 +1,6 @@
 /** What an action that takes something down would lead to, as it is predicted before the click. */
 import type { GivenVotes } from './clusters/votes.ts';
+import type { FaultOf } from './faults.ts';
 import type { Restart, Span, Warned } from './forecast.ts';
 import type { ArrayId, ClusterId, GroupId, HostId, LunId, SiteId, VmId } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
@@ -26,7 +27,25 @@ const ON_DRIVES = ['addDrive', 'driveFailure', 'drivePulled', 'cacheDriveFailure
 /** Their forecast also says how the storage pool fares. All but the first are faults. */
 export const POOL_FORECASTS = [...ON_DRIVES, 'poolFill'] as const;
 
+/**
+ * Faults of a site, a link, a network or storage. One that only pauses I/O, such as that of a controller, is not among them:
+ * its forecast would name no virtual machine.
+ */
+export const FAULT_FORECASTS = [
+  'sitePowerLoss',
+  'siteLoss',
+  'siteLinkLoss',
+  'networkDown',
+  'nicFailure',
+  'partition',
+  'arrayDown',
+  'secondDiskFailure',
+  'lunLost',
+] as const;
+type Foretold = (typeof FAULT_FORECASTS)[number];
+
 export type PlannedAction =
+  | { [K in Foretold]: { action: K } & Omit<FaultOf<K>, 'kind'> }[Foretold]
   | { action: (typeof ON_HOST | typeof ON_DRIVES)[number] | 'nodePowerLoss'; host: HostId }
   | { action: 'poolFill'; array: ArrayId }
   | ({

@@ -5,14 +5,28 @@ import {
   POOL_FORECASTS,
   POOL_OUTCOMES,
   QUORUM_OUTCOMES,
+  FAULT_FORECASTS,
   type ActionForecast,
   type PlannedAction,
 } from '../../domain/action-forecast.ts';
 import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
+import { faultFields } from '../../domain/faults.ts';
+import { ADAPTERS } from '../../domain/hosts/adapters.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { restartSchema, spanSchema, precision, warnings } from './forecast.ts';
-import { arrayId, clusterId, groupId, hostId, lunId, simMs, siteId, vmId } from './ids.ts';
+import {
+  arrayId,
+  clusterId,
+  groupId,
+  hostId,
+  lunId,
+  simMs,
+  siteId,
+  vmId,
+  networkId,
+  siteLinkId,
+} from './ids.ts';
 import { witnessShare } from './texts.ts';
 import { z } from './schema.ts';
 
@@ -38,18 +52,22 @@ const votes = {
 };
 
 const parameters = z.strictObject({
-  action: z.enum([...FORECAST_ACTIONS, ...POOL_FORECASTS, 'nodePowerLoss']).meta({
+  action: z.enum([...FORECAST_ACTIONS, ...POOL_FORECASTS, 'nodePowerLoss', ...FAULT_FORECASTS]).meta({
     description: 'The operation that would be called, or the fault that would be injected',
   }),
   host: hostId.optional().meta({ description: 'Required for actions on a host, its node or its drives' }),
-  array: arrayId.optional().meta({ description: 'Required for poolFill' }),
+  array: arrayId.optional().meta({ description: 'Required for poolFill and for faults of an array' }),
+  site: siteId.optional().meta({ description: 'Required for siteLoss' }),
+  siteLink: siteLinkId.optional().meta({ description: 'Required for siteLinkLoss' }),
+  network: networkId.optional().meta({ description: 'Required for networkDown and nicFailure' }),
+  adapter: z.enum(ADAPTERS).optional().meta({ description: 'Required for nicFailure' }),
   group: groupId.optional().meta({ description: 'Required for moveGroup and offlineGroup' }),
   to: hostId.optional().meta({ description: 'Target node of moveGroup. Default: best possible node' }),
   cluster: clusterId.optional().meta({ description: 'Required for changeQuorum' }),
   model: quorumModel.optional().meta({ description: 'Required for changeQuorum' }),
   lun: lunId
     .optional()
-    .meta({ description: 'Witness disk for changeQuorum; required for startVolumeMaintenance' }),
+    .meta({ description: 'Witness disk for changeQuorum; required for startVolumeMaintenance and lunLost' }),
   share: witnessShare.optional().meta({ description: 'File share witness for changeQuorum' }),
   ...votes,
 });
@@ -60,6 +78,8 @@ const fieldsOf = (action: Parameters['action']): { required: Field[]; optional: 
   if (action === 'changeQuorum') return { required: ['cluster', 'model'], optional: ['lun', 'share'] };
   if (action === 'startVolumeMaintenance') return { required: ['lun'], optional: [] };
   if (action === 'poolFill') return { required: ['array'], optional: [] };
+  const fault = FAULT_FORECASTS.find((kind) => kind === action);
+  if (fault) return { required: faultFields(fault).map(([name]) => name as Field), optional: [] };
   if (action === 'moveGroup') return { required: ['group'], optional: ['to'] };
   return { required: [action === 'offlineGroup' ? 'group' : 'host'], optional: [] };
 };

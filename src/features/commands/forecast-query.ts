@@ -1,12 +1,14 @@
 /** The question about the forecast for what a form would send. */
 import type { ForecastQuery } from '../../client/forecasts.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
-import { FORECAST_ACTIONS, POOL_FORECASTS } from '../../domain/action-forecast.ts';
+import { FORECAST_ACTIONS, POOL_FORECASTS, FAULT_FORECASTS } from '../../domain/action-forecast.ts';
 import { VOTE_SETTINGS } from '../../domain/clusters/votes.ts';
 import type { ReadOrder } from './read-form.ts';
 
 export const hasForecast = ({ operation, fault }: OrderForm): boolean =>
-  [...FORECAST_ACTIONS, ...POOL_FORECASTS].some((action) => action === (fault ?? operation));
+  [...FORECAST_ACTIONS, ...POOL_FORECASTS, ...FAULT_FORECASTS].some(
+    (action) => action === (fault ?? operation),
+  );
 
 /** Returns the query for the forecast of a form; null while the form is incomplete or changes nothing. */
 export const forecastQuery = ({ operation, fault }: OrderForm, read: ReadOrder): ForecastQuery | null => {

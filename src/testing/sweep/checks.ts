@@ -16,7 +16,12 @@ import { contradictions, saidAbout } from './checks/sentences.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './checks/claims.ts';
 import { untrueCountdown } from './checks/countdowns.ts';
 import { untrueDialogWarnings } from './checks/forecast-warnings.ts';
-import { untrueActionForecast, untruePowerLoss, untrueWithChance } from './checks/forecasts.ts';
+import {
+  untrueActionForecast,
+  untruePowerLoss,
+  untrueWithChance,
+  untrueFaultForecast,
+} from './checks/forecasts.ts';
 import { untrueAllIsWell, untrueAvailability, untrueTolerance } from './checks/health.ts';
 import {
   untrueDepartures,
@@ -80,6 +85,7 @@ export const CHECKS: Record<string, Check> = {
   stage: { when: 'end', untrue: untrueStage },
   powerLoss: { when: 'end', untrue: untruePowerLoss },
   actionForecast: { when: 'end', untrue: untrueActionForecast },
+  faultForecast: { when: 'end', untrue: untrueFaultForecast },
   'forecast with chance': { when: 'end', untrue: untrueWithChance },
   'warnings of dialogs': { when: 'end', untrue: untrueDialogWarnings },
   migrationForecast: { when: 'end', untrue: untrueMigrationForecast },

@@ -12,6 +12,7 @@ import {
   anyPlannedAction,
   comparedForecast,
   withoutChance,
+  anyPlannedFault,
 } from '../../../testing/sweep/checks/forecasts.ts';
 import { createEngine, fork, type Engine } from '../../engine.ts';
 import { stateHash } from '../../kernel/hash.ts';
@@ -169,7 +170,7 @@ describe('the forecast of an action', () => {
 });
 
 /** A random datacenter without chance after up to four faults, repairs and actions, and an action to predict. */
-const randomCase = (seed: string) => {
+const randomCase = (seed: string, plan = anyPlannedAction) => {
   const dice = diceOf(`${seed}/forecast`);
   const scenario = randomScenario(seed);
   const engine = createEngine({ ...scenario, timing: { ...scenario.timing, jitter: false } });
@@ -184,7 +185,7 @@ const randomCase = (seed: string) => {
     if (order) engine.order(order.name, order.args as never);
     engine.runUntil(engine.world.now + nextWait(engine, dice));
   }
-  return { engine, planned: anyPlannedAction(engine, dice) };
+  return { engine, planned: plan(engine, dice) };
 };
 
 /** A single host restarts while a cluster saves a virtual machine to the same array. */
@@ -194,6 +195,34 @@ const SEEDS = new Set([
   ...Array.from({ length: sampleSize(150, 3_000) }, (_, n) => `forecast ${n}`),
   SHARED_ARRAY,
 ]);
+
+it('given random histories, when a predicted fault of a network or storage is injected, then all fares as predicted', () => {
+  const met = new Set<string>();
+  for (let n = 0; n < sampleSize(80, 3_000); n += 1) {
+    const { engine, planned } = randomCase(`fault ${n}`, anyPlannedFault);
+    if (!planned) continue;
+    const { told, untrue } = comparedForecast(engine, planned);
+    expect([n, untrue]).toEqual([n, []]);
+    if (told.machines.length > 0) met.add(planned.action);
+  }
+  expect([...met]).toEqual(expect.arrayContaining(['networkDown', 'arrayDown', 'partition', 'lunLost']));
+});
+
+it.each(['two-sites', 'four-in-two-sites', 'replica'])(
+  'given %s, when a site or a link is lost, then all fares as predicted',
+  (name) => {
+    const engine = withoutChance(createEngine(productDatacenter(name)));
+    const all: PlannedAction[] = [
+      ...Object.values(engine.world.sites).map(({ id }) => ({ action: 'siteLoss', site: id }) as const),
+      ...Object.values(engine.world.siteLinks).map(
+        ({ id }) => ({ action: 'siteLinkLoss', siteLink: id }) as const,
+      ),
+    ];
+    const compared = all.map((planned) => comparedForecast(engine, planned));
+    expect(compared.flatMap(({ untrue }) => untrue)).toEqual([]);
+    expect(compared[0].told.machines).not.toEqual([]);
+  },
+);
 
 it('given random histories, when a predicted action is taken, then quorum and every machine fare as predicted', () => {
   const met = new Set<string>();

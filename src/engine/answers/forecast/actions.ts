@@ -10,8 +10,6 @@ import {
 import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
 import type { Precision } from '../../../domain/forecast.ts';
 import type { ClusterId, HostId, LunId, SiteId } from '../../../domain/ids.ts';
-import type { Group } from '../../../domain/records/groups.ts';
-import type { Host } from '../../../domain/records/hardware.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { Sliced } from '../../../domain/slices.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
@@ -40,7 +38,7 @@ const TAKES_NODE: ReadonlySet<PlannedAction['action']> = new Set([
 ] as const);
 
 const poolOf = (world: World, planned: PlannedAction): PoolArray | undefined => {
-  if ('array' in planned) return poolsIn(world).find(({ id }) => id === planned.array);
+  if (planned.action === 'poolFill') return poolsIn(world).find(({ id }) => id === planned.array);
   const isOnDrives = 'host' in planned && POOL_FORECASTS.some((action) => action === planned.action);
   return isOnDrives ? poolOfHost(world, planned.host) : undefined;
 };
@@ -50,13 +48,26 @@ const give = (engine: Engine, { action, ...args }: PlannedAction) =>
     ? engine.order('injectFault', { fault: { kind: action, ...args } as Fault })
     : engine.order(action as Extract<typeof action, CommandName>, args as never);
 
-const clusterOf = (world: World, planned: PlannedAction): ClusterId | null => {
-  if ('array' in planned) return null;
-  if ('host' in planned) return (world.hosts[planned.host] as Host | undefined)?.cluster ?? null;
-  if ('group' in planned) return (world.groups[planned.group] as Group | undefined)?.cluster ?? null;
-  if (!('cluster' in planned))
-    return Object.hasOwn(world.luns, planned.lun) ? world.luns[planned.lun].cluster : null;
-  return Object.hasOwn(world.clusters, planned.cluster) ? planned.cluster : null;
+/** The hosts, groups or LUNs that an action is about. A site may hold the witness of any cluster, so it is about all hosts. */
+const objectsOf = (
+  world: World,
+  planned: PlannedAction,
+): readonly ({ cluster: ClusterId | null } | undefined)[] => {
+  if ('host' in planned) return [world.hosts[planned.host]];
+  if ('group' in planned) return [world.groups[planned.group]];
+  if ('cluster' in planned) return Object.hasOwn(world.clusters, planned.cluster) ? [planned] : [];
+  if ('lun' in planned) return [world.luns[planned.lun]];
+  if ('array' in planned) return Object.values(world.luns).filter(({ array }) => array === planned.array);
+  const hosts = Object.values(world.hosts);
+  return 'network' in planned
+    ? hosts.filter(({ nics }) => nics.some(({ network }) => network === planned.network))
+    : hosts;
+};
+
+/** An answer has the quorum of one cluster. Where several are concerned, its virtual machines tell what becomes of them. */
+const onlyOf = (clusters: readonly (ClusterId | null)[]): ClusterId | null => {
+  const [first = null, ...others] = clusters.filter((id) => id !== null);
+  return others.length === 0 ? first : null;
 };
 
 /** A failed witness that is back so soon after a node has gone counts: its group has moved, and brought it online. */
@@ -106,9 +117,12 @@ export function* forecastAction(
   { mayBeRough, ...planned }: PlannedAction & Precision,
 ): Sliced<ActionForecast> {
   const found = poolOf(world, planned);
-  const cluster = found?.pool.cluster ?? clusterOf(world, planned);
+  const clusters = found
+    ? [found.pool.cluster]
+    : [...new Set(objectsOf(world, planned).map((it) => it?.cluster ?? null))];
+  const cluster = onlyOf(clusters);
   const served = planned.action === 'nodePowerLoss' ? poolOfHost(world, planned.host) : undefined;
-  const course = { clusters: [cluster], limits: LIMITS, isOver: () => false };
+  const course = { clusters, limits: LIMITS, isOver: () => false };
   let refusal: Refusal | null = null;
   const withAction: Action<Noted> = {
     ...course,

@@ -6,6 +6,7 @@ import {
   FORECAST_ACTIONS,
   NOTICED_SHIFT_MS,
   POOL_FORECASTS,
+  FAULT_FORECASTS,
   type ActionForecast,
   type MachineOutcome,
   type MachineOutlook,
@@ -14,7 +15,7 @@ import {
   type QuorumOutlook,
 } from '../../../domain/action-forecast.ts';
 import type { Fact } from '../../../domain/facts.ts';
-import { FAULT_CATALOGUE, type Fault } from '../../../domain/faults.ts';
+import { FAULT_CATALOGUE, faultFields, isChoice, type Fault } from '../../../domain/faults.ts';
 import type { Restart } from '../../../domain/forecast.ts';
 import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
@@ -372,6 +373,24 @@ export const anyPoolChange = (engine: Engine, dice: Dice): PlannedAction => {
   return action === 'poolFill'
     ? { action, array: dice.pick(poolsIn(engine.world)).id }
     : { action, host: anyHost(engine, dice) };
+};
+
+/** Returns null if the datacenter has nothing that the fault could hit. */
+export const anyPlannedFault = ({ world }: Engine, dice: Dice): PlannedAction | null => {
+  const action = dice.pick(FAULT_FORECASTS);
+  const fields = faultFields(action).map(([name, field]) => {
+    const all = isChoice(field) ? field.options : Object.keys(world[`${field.is as 'host'}s`]);
+    return [name, all.length > 0 ? dice.pick(all) : null];
+  });
+  return fields.some(([, value]) => value === null)
+    ? null
+    : ({ action, ...Object.fromEntries(fields) } as PlannedAction);
+};
+
+/** What the form of a fault of a site, a link, a network or storage says. */
+export const untrueFaultForecast = (engine: Engine, dice: Dice): string[] => {
+  const planned = anyPlannedFault(engine, dice);
+  return planned ? comparedForecast(withoutChance(engine), planned).untrue : [];
 };
 
 /** What the form of a risky action says. */

@@ -26,9 +26,13 @@ export const dataProtection = {
     const found = await link.ask('replica', { vm }, view);
     return found.ok ? told(found.value) : linkProblem(found, view);
   },
-  replicaForecast: async ({ link, params: { vm }, query: { kind, point, turnOff, with: others }, view }) => {
+  replicaForecast: async ({ link, params: { vm }, query: { connect, with: others, ...choice }, view }) => {
     const vms = [vm, ...(idsIn(others) as VmId[])];
-    const found = await link.ask('replicaForecast', { vms, kind, point, turnOff }, view);
+    const found = await link.ask(
+      'replicaForecast',
+      { vms, ...choice, ...(connect && { connects: true }) },
+      view,
+    );
     return found.ok ? told(found.value) : linkProblem(found, view);
   },
   replicaSetup: async ({ link, params: { vm }, query: { to, with: others }, view }) => {

@@ -63,7 +63,9 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     const plan = page.getByRole('region', { name: 'Recovery plan' });
     await expect(plan).toContainText(/A failover to the replicas? .* of\swork/);
     const failOver = async () => {
-      await plan.getByRole('button', { name: 'Fail over to the replicas' }).click();
+      await plan.getByRole('button', { name: 'Fail over to the replicas…' }).click();
+      await expect(dialog.getByRole('region', { name: 'Forecast' })).toContainText('Work lost');
+      await confirm('Fail over 5 virtual machines');
       await expect(page.getByRole('button', { name: /^A\d, .*Former primar/ })).toHaveCount(3);
       await expect(page.getByRole('button', { name: /^\w+ on B\d/ })).toHaveCount(5);
     };

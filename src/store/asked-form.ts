@@ -7,7 +7,8 @@ export type AskedForm =
   | { command: 'configureHeartbeat'; on: ClusterId }
   | { command: 'configureGroup'; on: VmId }
   | { command: 'failOverSite'; on: SiteId }
-  | { command: 'resyncReplication'; on: ArrayId };
+  | { command: 'resyncReplication'; on: ArrayId }
+  | { command: 'failOverVm'; vms: VmId[]; replica: 'unplanned' | 'former'; connect: VmId[] | undefined };
 
 const asked = createStore<{ form: AskedForm | null }>(() => ({ form: null }));
 

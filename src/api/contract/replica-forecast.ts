@@ -38,6 +38,10 @@ export const replicaForecast = operation({
       description:
         'Before an unplanned failover, turnOffVm ends a primary that is paused for lack of storage',
     }),
+    connect: z
+      .enum(['all'])
+      .optional()
+      .meta({ description: 'The network adapters of the replicas are connected first' }),
     with: others,
   }),
   answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(outlook), warnings }) },

@@ -7,13 +7,14 @@ import type { CompareRequest } from '../../domain/runs/comparison.ts';
 import type { HostId, JobId, VmId } from '../../domain/ids.ts';
 import type { ForecastRequest } from '../../features/commands/steps.ts';
 import type { ReportSection } from '../../features/report/sections.ts';
+import type { ReplicaDialogOf } from '../../features/virtual-machines/replica/entries.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { later } from '../../ui/loading/later.tsx';
 import { ContinueDialog } from '../connected.tsx';
 import type { Incoming } from '../datacenters/datacenter-files.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
-import { FaultDialog, ForecastDialog, MigrateDialog } from './forecast-dialog.tsx';
+import { FaultDialog, ForecastDialog, MigrateDialog, ReplicaDialog } from './forecast-dialog.tsx';
 import { usePlace } from '../routing/routing.ts';
 import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
 import { useDatacenter } from '../../store/hooks.tsx';
@@ -60,6 +61,7 @@ export type Opened =
   /** `on`: the thing that the list was opened on; `command`: whose form is shown at once, on a job to restart it. */
   | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
   | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
+  | ({ kind: 'replicas' } & ReplicaDialogOf)
   | { kind: 'faults' }
   /** These two only say why they are not possible during a drill. */
   | { kind: 'present' }
@@ -90,6 +92,7 @@ const TITLES: Record<Opened['kind'], string> = {
   faults: 'Active faults',
   present: 'Present',
   save: 'Save',
+  replicas: 'Failover',
   migrate: 'Migrate virtual machines',
   compare: 'Compare',
   help: 'Help',
@@ -163,6 +166,8 @@ function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: Di
       return <FaultDialog host={opened.host} open onClose={onClose} />;
     case 'migrate':
       return <MigrateDialog vms={opened.vms} to={opened.to} onClose={onClose} />;
+    case 'replicas':
+      return <ReplicaDialog {...opened} onClose={onClose} />;
     case 'orders': {
       const props = { ...opened, goTo, actions, forecast, onClose };
       return opened.on?.startsWith('job:') && opened.command && opened.command !== 'cancelJob' ? (

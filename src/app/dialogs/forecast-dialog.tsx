@@ -38,7 +38,7 @@ const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live', vmotio
 const FailoverDialog = later(
   async () => (await import('../../features/sites/failover-dialog.tsx')).FailoverDialog,
 );
-const ReplicaDialog = later(
+export const ReplicaDialog = later(
   async () => (await import('../../features/virtual-machines/replica/replica-dialog.tsx')).ReplicaDialog,
 );
 

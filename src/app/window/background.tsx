@@ -10,6 +10,7 @@ import { useWholeFigures } from '../../ui/text/whole-figures.ts';
 import type { Opened } from '../dialogs/dialogs.tsx';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Place } from '../routing/routing.ts';
+import { useViewFocus } from '../routing/use-view-focus.ts';
 import { useTimeAway } from './time-away.ts';
 import { useTrueNotices } from './true-notices.ts';
 import { useJumped } from '../routing/use-jumped.ts';
@@ -37,8 +38,11 @@ export function Background({ place, go, files, onOpen, onSave }: BackgroundProps
   useReplaced(place, go);
   useJumped(place, go);
   useUnknownPlace(place, go);
+  useViewFocus(place);
   usePasted(place, onOpen);
-  useAskedForm(({ command, on }) => onOpen({ kind: 'orders', what: 'everything', command, on }));
+  useAskedForm((form) =>
+    onOpen('on' in form ? { kind: 'orders', what: 'everything', ...form } : { kind: 'replicas', ...form }),
+  );
   useTimeAway();
   useCutText();
   useCutInput();

@@ -1,6 +1,5 @@
 /** The way back from an outage, and to full protection: its steps, what they achieve, and the button for all of them. */
 import type { ReactNode } from 'react';
-import { useOrderAtOnce } from '../../client/at-once.ts';
 import { orderInTurn } from '../../client/in-turn.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
@@ -9,7 +8,7 @@ import { leftText } from '../../domain/diagnosis/wording.ts';
 import { withFlagsInArgs } from '../../domain/outages/plan-flags.ts';
 import type { PlanStep, Stage, ToldPlan } from '../../domain/outages/recovery-plan.ts';
 import { losesAnything, type CopyLoss } from '../../domain/replication/loss.ts';
-import { carryOutOffer, replicaFailoverOrders, TRYING, whenText } from '../../explain/problems/plan-offer.ts';
+import { carryOutOffer, TRYING, whenText } from '../../explain/problems/plan-offer.ts';
 import { useDatacenter, useNameOf, useNow } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -123,7 +122,6 @@ function FailOvers({
   plan: ToldPlan;
   isOutdated: boolean;
 }) {
-  const atOnce = useOrderAtOnce();
   const nameOf = useNameOf();
   const readOnly = useReadOnly();
   const button = (loss: CopyLoss, label: string, start: () => unknown) => (
@@ -148,8 +146,14 @@ function FailOvers({
       {replicas &&
         button(
           replicas,
-          `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to ${otherCopiesName(replicas.back, replicas.former)}`,
-          () => atOnce(replicaFailoverOrders(replicas)),
+          `${replicas.turnOff.length > 0 ? 'Turn off and fail' : 'Fail'} over to ${otherCopiesName(replicas.back, replicas.former)}…`,
+          () =>
+            askForForm({
+              command: 'failOverVm',
+              vms: replicas.back,
+              replica: replicas.former?.length === replicas.back.length ? 'former' : 'unplanned',
+              connect: replicas.connect,
+            }),
         )}
     </>
   );

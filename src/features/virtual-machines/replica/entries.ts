@@ -34,6 +34,8 @@ export type ReplicaDialogOf = {
   vms: VmId[];
   /** In the failover of a whole site, those that have no replica. */
   staying?: VmId[];
+  /** Before an unplanned failover, the replicas of these are connected to their network. */
+  connect?: VmId[] | undefined;
   replica: 'enable' | Failover | ReplicaStep;
 };
 

@@ -14,7 +14,7 @@ import { FormRow } from '../../../ui/controls/form-row.tsx';
 import { Outlook } from '../../../ui/controls/outlook.tsx';
 import { PlainTable } from '../../../ui/controls/plain-table.tsx';
 import { StatusShape } from '../../../ui/controls/status-badge.tsx';
-import type { Failover } from './entries.ts';
+import type { Failover, ReplicaDialogOf } from './entries.ts';
 import { Frame, useSubject, type Machines, type ReplicaOrder } from './frame.tsx';
 import { ForecastWarnings } from '../../../widgets/forecast-warnings.tsx';
 import './replica.css';
@@ -84,9 +84,9 @@ function Points({ vms, hourly, point, onChange }: PointsProps) {
   );
 }
 
-type Props = Machines & { failover: Failover; staying?: VmId[] };
+type Props = Machines & Pick<ReplicaDialogOf, 'staying' | 'connect'> & { failover: Failover };
 
-export function ReplicaFailoverDialog({ failover, vms, staying = [], onClose }: Props) {
+export function ReplicaFailoverDialog({ failover, vms, staying = [], connect, onClose }: Props) {
   const nameOf = useNameOf();
   // Hyper-V has one command for the failover of a replica, whether or not its primary was prepared.
   const kind = failover === 'prepared' || failover === 'former' ? 'unplanned' : failover;
@@ -97,7 +97,13 @@ export function ReplicaFailoverDialog({ failover, vms, staying = [], onClose }: 
   );
   const forecast = useForecast('replicaForecast', {
     params: { vm: vms[0] },
-    query: { kind, point, turnOff: 'paused', with: vms.slice(1).join() || undefined },
+    query: {
+      kind,
+      point,
+      turnOff: 'paused',
+      connect: connect && 'all',
+      with: vms.slice(1).join() || undefined,
+    },
   });
   const able = forecast?.machines.flatMap(({ vm, refusal }) => (refusal ? [] : vm)) ?? vms;
   const turnOff = forecast?.machines.flatMap(({ vm, turnsOff }) => (turnsOff ? vm : [])) ?? [];
@@ -111,7 +117,7 @@ export function ReplicaFailoverDialog({ failover, vms, staying = [], onClose }: 
       label={`${turnOff.length > 0 ? 'Turn off and fail over' : verb} ${useSubject(able.length > 0 ? able : vms)}`}
       orders={
         kind === 'unplanned'
-          ? replicaFailoverOrders({ back: [...able], turnOff }, point)
+          ? replicaFailoverOrders({ back: [...able], turnOff, connect }, point)
           : able.map((vm) => orderOf(vm, kind, point))
       }
       isDangerous={
@@ -131,6 +137,7 @@ export function ReplicaFailoverDialog({ failover, vms, staying = [], onClose }: 
         ) : (
           <p className="ui-muted">{isVeiled ? HIDDEN.forecast : waiting}</p>
         )}
+        {connect && <p>First, the network is connected for {machinesText(connect, { nameOf })}.</p>}
         {staying.length > 0 && (
           <p>
             <StatusShape status="warning" title="Warning" /> Without a replica,{' '}

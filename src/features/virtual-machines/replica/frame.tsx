@@ -18,7 +18,10 @@ export const useSubject = (vms: readonly VmId[]): string => {
   return vms.length === 1 ? nameOf(vms[0]) : formatQuantity(vms.length, 'virtual machine');
 };
 
-export type ReplicaOrder = Extract<ScriptOrder, { name: ReplicaJob | 'turnOffVm' }>;
+export type ReplicaOrder = Extract<
+  ScriptOrder,
+  { name: ReplicaJob | 'turnOffVm' | 'configureVmReplication' }
+>;
 
 type FrameProps = Pick<ComponentProps<typeof Dialog>, 'title' | 'description' | 'children' | 'onClose'> & {
   label: string;

@@ -1,0 +1,12 @@
+import { useEffect, useRef } from 'react';
+import { viewFocus } from '../../ui/layout/view-focus.ts';
+import type { Place } from './routing.ts';
+
+/** Gives the focus to a new view, if it was in the old one. A list that loads later takes it from there. */
+export const useViewFocus = ({ view }: Place): void => {
+  const last = useRef(view);
+  useEffect(() => {
+    if (last.current !== view && document.activeElement === document.body) viewFocus()?.focus();
+    last.current = view;
+  }, [view]);
+};

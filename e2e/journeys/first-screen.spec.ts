@@ -78,6 +78,7 @@ const WAYS: Record<string, (lab: Lab) => Promise<void>> = {
     await expect(sentence(page).getByRole('heading')).toBeFocused();
     await lab.advance(600_000);
     await expect(sentence(page)).toContainText(/waited 4\smin/);
+    await expect(page.locator('.same-failure')).toHaveText(/^On 2008\s1\smin.*On 2025\s5\smin/);
   },
   'begin a lesson on quorum': async ({ page }) => {
     const learn = page.getByRole('dialog', { name: 'Learn' });

@@ -1,14 +1,13 @@
 /** Three things to try after the first failover. */
 import { useOpenOnVersion, useVersionOffers } from '../../client/other-versions.ts';
 import { OS_KEYS, OS_NAMES } from '../../domain/cluster-os.ts';
-import type { Fault } from '../../domain/faults.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { useReadOnly } from '../../store/rows.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useReadOnly, useDerived } from '../../store/rows.ts';
 import { Icon, type IconName } from '../../ui/controls/icons.tsx';
 import { useNotify } from '../../ui/layout/notices.tsx';
 import { focusSentence } from './overview-band.tsx';
+import { repeated, resultOf, SameFailure, type Result } from './same-failure.tsx';
 import { Section } from './section.tsx';
 
 export type NextStepsProps = {
@@ -21,22 +20,22 @@ type Step = { label: string; why: string; icon: IconName; run: () => void; disab
 
 const NEWEST = OS_KEYS.at(-1)!;
 
-/** The failure to repeat, unless its cluster runs the newest version. */
-const failureOfOlder = ({ tables }: DatacenterState): Fault | null => {
-  const [active] = tables.faults.values();
-  const id = active && 'host' in active.fault && tables.hosts.get(active.fault.host)?.cluster;
-  const cluster = id && tables.clusters.get(id);
-  return cluster && cluster.os !== NEWEST ? active.fault : null;
-};
-
 export function NextSteps({ onConnect, onImport, onCompare }: NextStepsProps) {
   const disabled = useReadOnly();
-  const fault = useDatacenter(failureOfOlder);
-
+  const store = useStore();
+  const run = useDatacenter(({ datacenter }) => datacenter?.run);
+  const result = useDerived(resultOf);
+  const first = result?.os === NEWEST ? null : result;
   const openOn = useOpenOnVersion(useNotify());
-  const isRefused = useVersionOffers(fault !== null)?.some(
+  const isRefused = useVersionOffers(first !== null)?.some(
     ({ version, reason }) => version === NEWEST && reason !== undefined,
   );
+  const repeat = async (it: Result) => {
+    if (!(await openOn({ version: NEWEST, fault: it.fault }))) return;
+    repeated.setState({ run: store.getState().datacenter?.run, first: it });
+    // The other datacenter has a new Overview, whose sentence is drawn with the next frame.
+    requestAnimationFrame(focusSentence);
+  };
   const steps: Step[] = [
     {
       label: 'Connect to a machine',
@@ -45,7 +44,7 @@ export function NextSteps({ onConnect, onImport, onCompare }: NextStepsProps) {
       run: onConnect,
       disabled,
     },
-    fault === null || isRefused
+    first === null || isRefused
       ? {
           label: 'Repeat it with a change',
           why: 'Would another design do better?',
@@ -56,11 +55,7 @@ export function NextSteps({ onConnect, onImport, onCompare }: NextStepsProps) {
           label: `Repeat this failure on ${NEWEST}`,
           why: `Is ${OS_NAMES[NEWEST]} faster?`,
           icon: 'clock',
-          // The other datacenter has a new Overview, whose sentence is drawn with the next frame.
-          run: () =>
-            void openOn({ version: NEWEST, fault }).then(
-              (isOpen) => isOpen && requestAnimationFrame(focusSentence),
-            ),
+          run: () => void repeat(first),
           disabled,
         },
     {
@@ -72,22 +67,25 @@ export function NextSteps({ onConnect, onImport, onCompare }: NextStepsProps) {
     },
   ];
   return (
-    <Section title="Try next">
-      {steps.map((step) => (
-        <button
-          key={step.label}
-          type="button"
-          className="overview-step"
-          disabled={step.disabled !== undefined}
-          title={step.disabled}
-          onClick={step.run}
-        >
-          <b>
-            <Icon name={step.icon} /> {step.label}
-          </b>{' '}
-          <small>{step.why}</small>
-        </button>
-      ))}
-    </Section>
+    <>
+      <SameFailure run={run} />
+      <Section title="Try next">
+        {steps.map((step) => (
+          <button
+            key={step.label}
+            type="button"
+            className="overview-step"
+            disabled={step.disabled !== undefined}
+            title={step.disabled}
+            onClick={step.run}
+          >
+            <b>
+              <Icon name={step.icon} /> {step.label}
+            </b>{' '}
+            <small>{step.why}</small>
+          </button>
+        ))}
+      </Section>
+    </>
   );
 }

@@ -1,0 +1,48 @@
+/** The downtime of a failure that was repeated on another version, beside that of the first time. */
+import { useStore as useValueOf } from 'zustand';
+import { createStore } from 'zustand/vanilla';
+import type { ClusterOs } from '../../domain/cluster-os.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { shortName } from '../../domain/other-versions.ts';
+import { same } from '../../domain/same.ts';
+import { formatDuration } from '../../format/format.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { useDerived } from '../../store/rows.ts';
+import { stableValue } from '../../store/stable-rows.ts';
+import { Bar } from '../../ui/controls/bar.tsx';
+import { Section } from './section.tsx';
+import './same-failure.css';
+
+export type Result = { fault: Fault; os: ClusterOs; ms: number };
+
+/** The only fault of a node, the version of its cluster, and the longest downtime that it caused. */
+export const resultOf = stableValue(({ tables, incidents }: DatacenterState): Result | null => {
+  const [active] = tables.faults.values();
+  const id = active && 'host' in active.fault && tables.hosts.get(active.fault.host)?.cluster;
+  const cluster = id && tables.clusters.get(id);
+  const { failure } = incidents;
+  return cluster && failure ? { fault: active.fault, os: cluster.os, ms: failure.wait.ms } : null;
+});
+
+/** It outlasts the view, which is replaced with the datacenter. `run` is that of the repetition. */
+export const repeated = createStore<{ run: number | undefined; first: Result } | null>(() => null);
+
+export function SameFailure({ run }: { run: number | undefined }) {
+  const [kept, second] = [useValueOf(repeated), useDerived(resultOf)];
+  if (!kept || !second || kept.run !== run || !same(kept.first.fault, second.fault)) return null;
+  const both = [kept.first, second];
+  return (
+    <Section title="Longest downtime">
+      <dl className="same-failure">
+        {both.map(({ os, ms }) => (
+          <div key={os}>
+            <dt>On {shortName(os)}</dt>
+            <dd>
+              <Bar tone="error" fraction={ms / Math.max(kept.first.ms, second.ms)} /> {formatDuration(ms)}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </Section>
+  );
+}

@@ -442,3 +442,26 @@ describe('a choice that is gone while its form is open', () => {
     expect(Object.keys(lab.engine.world.jobs)).toHaveLength(jobs);
   });
 });
+
+it('given the list of faults, then common ones lead, without those of parts that the datacenter lacks', () => {
+  opened({ what: 'faults' });
+  expect(options().slice(0, 4)).toEqual([
+    'Kill node (power loss)',
+    'Take network down',
+    'Turn the array off',
+    'Fail network adapter',
+  ]);
+});
+
+it('given one array, when it is to be turned off, then it is chosen already, and the forecast names what goes down', async () => {
+  opened({ what: 'faults' });
+  choose('turn the array off');
+  expect(field('Array').value).toBe('array:1');
+  await within(screen.getByRole('region', { name: 'Forecast' })).findByText(/^8 virtual machines/);
+});
+
+it('given "connect" and a name, then the search offers to connect to that virtual machine', () => {
+  opened();
+  fireEvent.change(search(), { target: { value: 'connect vm02' } });
+  expect(options()[0]).toBe('Connect to VM02');
+});

@@ -3,6 +3,7 @@ import { useId, useState, type ReactNode } from 'react';
 import type { CommandName } from '../../client/order.tsx';
 import { orderForms } from '../../client/order-forms.ts';
 import type { AnyId } from '../../domain/ids.ts';
+import { useConnect } from '../../store/connection.ts';
 import { useOpeningState } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -11,7 +12,7 @@ import { useNotify, type Notice } from '../../ui/layout/notices.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { OrderButtons, OrderFormPart } from './order-form.tsx';
 import { orderWord } from './order-word.ts';
-import { aroundThing } from './related.ts';
+import { aroundThing, onlyOfTheirKind } from './related.ts';
 import { allEntries, faultEntries, type Result } from './search/entries.ts';
 import type { HelpDoors } from './search/help.ts';
 import { START } from './search/result-list.tsx';
@@ -47,12 +48,13 @@ const isAboutFaults = ({ target }: Result): boolean =>
 
 const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: OrdersDialogProps) => {
   const { tables, veiled } = useOpeningState();
+  const onConnect = useConnect();
   const faultsOnly = what === 'faults';
   const [forms] = useState(orderForms);
   // Both are taken when the dialog opens, so that nothing changes while the user is choosing.
   const [entries] = useState(() =>
     faultsOnly
-      ? faultEntries(fittingFaults(tables, on, forms))
+      ? faultEntries(tables, fittingFaults(tables, on, forms))
       : allEntries(tables, fittingFaults(tables, null, forms), actions).filter(
           (entry) => !veiled || !isAboutFaults(entry),
         ),
@@ -87,14 +89,22 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Or
     // After this dialog has returned the focus, which it would otherwise take from a dialog that the action opens.
     setTimeout(() => target.action.run?.());
   };
-  return { step, setStep, search: { entries, faultsOnly, related, help, state, onState, onChoose } };
+  const [onlyOnes] = useState(() => onlyOfTheirKind(tables));
+  const chosen = new Map([...onlyOnes, ...related]);
+  const connect = faultsOnly || veiled ? undefined : onConnect;
+  return {
+    step,
+    setStep,
+    chosen,
+    search: { entries, faultsOnly, related, help, connect, state, onState, onChoose },
+  };
 };
 
 export function OrdersDialog(props: OrdersDialogProps) {
   const { command, forecast, onClose } = props;
   const id = useId();
   const notify = useNotify();
-  const { step, setStep, search } = useSteps(props);
+  const { step, setStep, chosen, search } = useSteps(props);
   const [told, setTold] = useState<Notice | null>(null);
   const [label, setLabel] = useState('');
   if (step?.kind === 'forecast') return forecast(step.request);
@@ -130,7 +140,7 @@ export function OrdersDialog(props: OrdersDialogProps) {
           id={id}
           form={step.form}
           prefilled={step.values}
-          chosen={search.related}
+          chosen={chosen}
           onLabel={setLabel}
           onDone={onDone}
         />

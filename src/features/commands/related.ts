@@ -54,3 +54,12 @@ export const aroundThing = (tables: Tables, id: string): ReadonlyMap<string, str
   const all = Object.entries({ [kind]: id, ...found });
   return new Map(all.filter((entry): entry is [string, AnyId] => typeof entry[1] === 'string'));
 };
+
+/** The parts of which a datacenter has just one, by kind. A form need not ask which. */
+export const onlyOfTheirKind = (tables: Tables): [kind: string, id: string][] =>
+  (
+    ['cluster', 'array', 'network', 'siteLink', 'server', 'guestCluster', 'host', 'lun', 'vm'] as const
+  ).flatMap((kind) => {
+    const table: ReadonlyMap<string, unknown> = tables[`${kind}s`];
+    return table.size === 1 ? [[kind, [...table.keys()][0]]] : [];
+  });

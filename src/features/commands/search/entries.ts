@@ -1,10 +1,11 @@
 /** The actions that the search offers, each with the words that find it. */
 import type { OrderForm } from '../../../client/order-forms.ts';
+import { POOL_FAULTS } from '../../../domain/faults/pool-faults.ts';
 import { faultSubject } from '../../../domain/outages/fact-text.ts';
-import { FAULT_CATALOGUE } from '../../../domain/faults.ts';
+import { FAULT_CATALOGUE, type FaultKind } from '../../../domain/faults.ts';
 import type { AnyId } from '../../../domain/ids.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
-import { nameOfIn } from '../../../store/name-of.ts';
+import { nameOfIn, tableOf } from '../../../store/name-of.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import type { IconName } from '../../../ui/controls/icons.tsx';
 import { groupOf, kindsOf } from '../grouping.ts';
@@ -55,11 +56,36 @@ const formEntry = (form: OrderForm): Entry => {
   };
 };
 
+/** What people most often want to see fail, in the order of the list. */
+const COMMON: readonly FaultKind[] = [
+  'nodePowerLoss',
+  'networkDown',
+  'arrayDown',
+  'siteLoss',
+  'siteLinkLoss',
+  'driveFailure',
+  'nicFailure',
+  'storagePathLoss',
+  'guestBugcheck',
+];
+
+/** Whether the datacenter has something that the fault can hit. */
+const canHit = (tables: Tables, form: OrderForm): boolean =>
+  form.fault !== null && form.fault in POOL_FAULTS
+    ? [...tables.arrays.values()].some(({ pool }) => pool)
+    : kindsOf(form).every((kind) => tables[tableOf(kind)!].size > 0);
+
 /** In a list of faults alone, neither headings nor notes need to say "fault". */
-export const faultEntries = (forms: readonly OrderForm[]): Entry[] =>
-  forms
-    .filter(({ fault }) => fault !== null)
-    .map((form) => ({ ...formEntry(form), group: groupOf(form), note: '' }));
+export const faultEntries = (tables: Tables, forms: readonly OrderForm[]): Entry[] => {
+  const common = COMMON.flatMap((kind) =>
+    forms.filter((form) => form.fault === kind && canHit(tables, form)),
+  );
+  return [...new Set([...common, ...forms.filter(({ fault }) => fault !== null)])].map((form) => ({
+    ...formEntry(form),
+    group: common.includes(form) ? 'Most common' : groupOf(form),
+    note: '',
+  }));
+};
 
 const windowEntries = (actions: readonly Action[], path: readonly Action[] = []): Entry[] =>
   actions.flatMap((action) => {

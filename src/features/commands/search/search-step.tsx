@@ -1,5 +1,5 @@
 /** The first step of the dialog: all actions by group, or the best matches for what is typed. */
-import type { AnyId } from '../../../domain/ids.ts';
+import type { AnyId, VmId } from '../../../domain/ids.ts';
 import { useNameOf, useOpeningState } from '../../../store/hooks.tsx';
 import { useTables } from '../../../store/use-tables.ts';
 import { kindsOf, rankIn } from '../grouping.ts';
@@ -19,6 +19,8 @@ type SearchStepProps = {
   related: ReadonlyMap<string, string>;
   /** Without it, the search finds no words, lessons or event IDs. */
   help?: HelpDoors;
+  /** Without it, the search does not offer Connect. */
+  connect?: ((vm: VmId) => void) | undefined;
   state: SearchState;
   onState: (state: SearchState) => void;
   onChoose: (result: Result) => void;
@@ -43,7 +45,7 @@ const withHelp = (best: readonly Result[], { results, isAsked }: Help): ResultGr
 };
 
 export function SearchStep(props: SearchStepProps) {
-  const { entries: all, faultsOnly, related, help, state, onState, onChoose } = props;
+  const { entries: all, faultsOnly, related, help, connect, state, onState, onChoose } = props;
   // Not subscribed: results that changed with the simulation could change just before Enter is pressed.
   const { tables, facts } = useOpeningState();
   const nameOf = useNameOf();
@@ -54,7 +56,7 @@ export function SearchStep(props: SearchStepProps) {
     splitWords(query).length === 0
       ? grouped(entries)
       : withHelp(
-          search({ tables, entries, showsObjects: !faultsOnly }, query),
+          search({ tables, entries, connect, showsObjects: !faultsOnly }, query),
           help && !faultsOnly && !onlyRelated ? helpFor(query, facts, help) : { results: [], isAsked: false },
         );
   return (

@@ -6,7 +6,7 @@ import { actionText } from '../action-text.ts';
 import { keyOf, type FormValue, type FormValues } from '../start-values.ts';
 import { kindIn } from '../suitable.ts';
 import type { Entry, Result } from './entries.ts';
-import { isFiller, scoreOf, splitWords, typedWord, type TypedWord } from './matching.ts';
+import { isFiller, scoreOf, splitWords, typedWord, type TypedWord, type Terms } from './matching.ts';
 import { ALL_KINDS, findObjects, OBJECT_KINDS, type FoundObject } from './objects.ts';
 
 export const MOST_RESULTS = 50;
@@ -23,6 +23,7 @@ type Scope = {
   entries: readonly Entry[];
   /** Whether objects are results themselves, or only complete an action. */
   showsObjects: boolean;
+  connect?: ((vm: VmId) => void) | undefined;
 };
 type Scored = { score: number; result: Result };
 /** Neighboring words that fit the names of objects. */
@@ -117,6 +118,40 @@ const objectsAlone = (objects: readonly FoundObject[], rest: readonly TypedWord[
     })
     .map((object) => ({ score: object.score * (rest.length === 0 ? 1 : 0.9), result: objectResult(object) }));
 
+const CONNECT: Terms = {
+  names: ['connect', 'open console', 'vmconnect', 'screen', 'ping'].map(splitWords),
+  context: splitWords(OBJECT_KINDS.vm.words),
+  description: [],
+};
+
+/** Connect changes nothing in the datacenter, so it has no form among the entries. */
+const connections = (
+  { connect }: Scope,
+  objects: readonly FoundObject[],
+  rest: readonly TypedWord[],
+): Scored[] => {
+  const fit = rest.length === 0 ? UNASKED : scoreOf(rest, CONNECT);
+  if (!connect || fit === 0) return [];
+  return objects
+    .filter(({ kind }) => kind === 'vm')
+    .slice(0, MOST_OBJECTS_OF_AN_ACTION)
+    .map(({ id, name, score }) => {
+      const action = { id: `connect-${id}`, label: `Connect to ${name}`, run: () => connect(id as VmId) };
+      const summary = 'Shows the screen of the guest, and pings it.';
+      return {
+        score: 0.95 * fit * score,
+        result: {
+          id: action.id,
+          icon: 'screen',
+          title: action.label,
+          summary,
+          note: 'Command',
+          target: { action },
+        },
+      };
+    });
+};
+
 /** The best object of each kind, since an action takes only certain kinds. */
 const firstOfEachKind = ({ objects }: Mention): FoundObject[] =>
   [...Map.groupBy(objects, ({ kind }) => kind).values()].map(([first]) => first);
@@ -146,6 +181,7 @@ const withObjects = (scope: Scope, typed: readonly TypedWord[], mentions: readon
         subjects.map((object) => [object]),
         rest,
       ),
+      ...connections(scope, subjects, rest),
       ...onTwo,
     ];
   });

@@ -45,7 +45,12 @@ test('given only a keyboard, when views, panes, time and a context menu are used
     await page.keyboard.press('Control+Space');
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveCount(0);
     await page.keyboard.press('Alt+2');
-    await lab.grid('Hosts').waitFor();
+    await expect(lab.grid('Hosts')).toBeFocused();
+    // The search gives way to the dialog, which returns the focus in its place.
+    await lab.find('kill hvnode03');
+    await page.getByRole('dialog', { name: 'Kill node HVNODE03' }).waitFor();
+    await page.keyboard.press('Escape');
+    await expect(lab.grid('Hosts')).toBeFocused();
     await page.keyboard.press('Control+f');
     await page.keyboard.type('NODE03');
     await expect(lab.grid('Hosts').getByRole('row')).toHaveCount(2);

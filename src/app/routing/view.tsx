@@ -125,7 +125,7 @@ const countedTabsOf = (view: ViewName): ViewTab[] | null =>
 export function View(props: ViewSwitchProps) {
   const hasTabs = useDatacenter(({ tables }) => props.name !== 'hosts' || tables.sites.size > 0);
   return (
-    <Part name={`The ${VIEWS.find(({ name }) => name === props.name)!.title} view`}>
+    <Part key={props.name} name={`The ${VIEWS.find(({ name }) => name === props.name)!.title} view`}>
       <ViewTabsContext value={hasTabs ? countedTabsOf(props.name) : null}>
         <Chosen {...props} />
       </ViewTabsContext>

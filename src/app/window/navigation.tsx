@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
+import { beyond, useAlerts, type Alerts } from '../../store/alerts.ts';
 import { arrayHealth } from '../../store/array-health.ts';
 import { useAll, useDatacenter, useKept, useStore } from '../../store/hooks.tsx';
 import { hostRowsIn, type HostRow } from '../../store/host-rows.ts';
@@ -46,6 +47,13 @@ const itemOf = (host: HostRow): HostItem => {
 /** What the tree says of hosts: nothing of the machines on them, which come and go. */
 const hostItems = stableRows((state) => hostRowsIn(state).map(itemOf));
 
+const alerted = (item: TreeItem, alerts: Alerts): TreeItem => {
+  const alert = beyond(item.status, alerts[item.id]);
+  const children = item.children?.map((child) => alerted(child, alerts));
+  if (!alert && !children) return item;
+  return { ...item, ...(alert && { status: alert.status, note: alert.text }), ...(children && { children }) };
+};
+
 export const useTree = (): readonly TreeItem[] => {
   const hosts = useDerived(hostItems);
   const clusters = useKept(
@@ -65,6 +73,7 @@ export const useTree = (): readonly TreeItem[] => {
     }),
   );
   const groups = useAll('hostGroups');
+  const alerts = useAlerts();
   return useMemo(() => {
     const hostsOf = Map.groupBy(hosts, ({ cluster, hostGroup }) => cluster ?? hostGroup);
     // A cluster is in the host group of its nodes.
@@ -80,8 +89,8 @@ export const useTree = (): readonly TreeItem[] => {
         ...(hostsOf.get(id) ?? []),
       ],
     });
-    return [folder(null, ROOT_GROUP), ...arrays];
-  }, [hosts, clusters, groups, arrays]);
+    return [folder(null, ROOT_GROUP), ...arrays].map((item) => alerted(item, alerts));
+  }, [hosts, clusters, groups, arrays, alerts]);
 };
 
 /** A choice in the tree narrows the view; from a view that it says nothing about it leads to one that it does. */

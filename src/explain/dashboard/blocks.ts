@@ -8,7 +8,7 @@ export type Block = {
   id: string;
   name: string;
   sizeMB: number;
-  /** `reserved` is no virtual machine or LUN. The last three take no room on their host. */
+  /** `reserved` is no virtual machine or LUN. The last four take no room on their host. */
   look:
     | 'plain'
     | 'reserved'
@@ -17,6 +17,7 @@ export type Block = {
     | 'failed'
     | 'chosen'
     | 'free'
+    | 'former'
     | 'awaited'
     | 'down'
     | 'left';

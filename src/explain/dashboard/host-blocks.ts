@@ -1,14 +1,14 @@
 /** The memory of a host as blocks: what runs on it, what waits for it, and what it lost when it went down. */
 import { isUnknown } from '../../domain/console-status.ts';
 import { keptMB, parentMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { VmId, HostId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { chainOf } from '../../domain/outages/causes.ts';
 import { axisAt, isOnAxis } from '../../domain/outages/recent.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { formatMB } from '../../format/format.ts';
+import { formatMB, formatQuantity } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { numberOf } from '../../store/followed.ts';
 import { availableMemory, memoryOn } from '../../store/host-memory.ts';
@@ -33,6 +33,7 @@ const outagesOf = ({ outage, pastOutages }: Vm): Outage[] =>
   outage ? [outage, ...pastOutages] : pastOutages;
 
 const interrupted = recordsWhere('vms', (vm) => outagesOf(vm).some(({ planned }) => !planned));
+const runningTwice = recordsWhere('vms', ({ replica }) => replica?.trouble === 'twoCopies');
 const withoutMemory = recordsWhere('vms', ({ phase, outage }) => outage !== null && !isActive(phase));
 
 /** The virtual machines that went down with a host that is not running, each with that outage. */
@@ -63,6 +64,7 @@ const MEANINGS: Partial<Record<Block['look'], string>> = {
   restarted: 'restarted here',
   moving: 'starting, stopping or moving',
   failed: 'unavailable',
+  former: 'former primary, still running',
   awaited: 'on its way',
   down: 'down',
   left: 'moved away',
@@ -97,6 +99,10 @@ export const waitingOn = ({ id, power }: Host, state: DatacenterState): Block[] 
       if (condition === 'stopped') return [];
       return vmBlock(vm, condition === 'failed' || power.kind !== 'on' ? 'down' : 'awaited');
     });
+
+/** The former primaries that run on a host beside the copies that took over. The simulation gives them no memory. */
+export const formerOn = (host: HostId, state: DatacenterState): Vm[] =>
+  runningTwice(state).filter(({ replica }) => replica!.host === host);
 
 const arrivalsText = (host: Host, vms: readonly Vm[], state: DatacenterState): string => {
   const origins = vms.flatMap((vm) => {
@@ -161,12 +167,13 @@ export const hostBlocks = (host: Host, state: DatacenterState): HostBlocks => {
   ];
   const freeMB = availableMemory(host, tables, at);
   const waiting = waitingOn(host, state);
+  const former = formerOn(host.id, state);
   return {
     // Machines that stay down would make an empty host look full, so they are only counted.
     blocks: [
       ...used,
       ...fitting(
-        waiting.filter(({ look }) => look === 'awaited'),
+        [...former.map((vm) => vmBlock(vm, 'former')), ...waiting.filter(({ look }) => look === 'awaited')],
         freeMB,
       ),
     ],
@@ -175,6 +182,9 @@ export const hostBlocks = (host: Host, state: DatacenterState): HostBlocks => {
     figure: `${formatMB(freeMB)} free`,
     since: null,
     alarm: [downNote(used), downNote(waiting, 'not started')].filter(Boolean).join(', '),
-    note: arrivalsText(host, vms, state),
+    note:
+      former.length > 0
+        ? formatQuantity(former.length, 'former primary', 'former primaries')
+        : arrivalsText(host, vms, state),
   };
 };

@@ -57,7 +57,7 @@ const rankOf = ({ outcome }: Restart): number => Object.keys(FATES).indexOf(outc
 
 const verdictOf = (restarts: readonly Restart[]): Pick<HostCard, 'verdict' | 'detail' | 'tone'> => {
   const { length } = restarts;
-  if (length === 0) return { verdict: 'No machine', detail: 'runs on it' };
+  if (length === 0) return { verdict: 'No machine', detail: 'has to restart' };
   const [{ outcome, someStayDown }] = restarts;
   const count = restarts.filter((one) => one.outcome === outcome).length;
   const who = count < length ? `${count} of ${length}` : count === 1 ? '1 machine' : `All ${count}`;

@@ -14,7 +14,7 @@ const opened = () => {
   kill(console.engine, 'NODE2');
   console.runUntil(300_000);
   const goTo = vi.fn<ViewProps['goTo']>();
-  const look = (place: Partial<Pick<ViewProps, 'selected' | 'query' | 'within'>> = {}) =>
+  const look = (place: Partial<Pick<ViewProps, 'selected' | 'tab' | 'query' | 'within'>> = {}) =>
     console.render(
       <EventsView
         goTo={goTo}
@@ -23,7 +23,7 @@ const opened = () => {
         onTab={vi.fn<ViewProps['onTab']>()}
         onQuery={vi.fn<ViewProps['onQuery']>()}
         selected={null}
-        tab={null}
+        tab="all"
         query=""
         within={null}
         {...place}
@@ -50,7 +50,6 @@ describe('the list of all events', () => {
   });
 
   it.each([
-    ['Level', 'critical', /^Critical/],
     ['Log', 'System', /1135|1069|1177|6008|41|\d/],
     ['About', 'host', /NODE\d/],
     ['About', 'lun', /LUN\d/],
@@ -61,6 +60,12 @@ describe('the list of all events', () => {
     choose(filter, value);
     await waitFor(() => expect(texts().length).toBeLessThan(engine.world.nextFact - 1));
     await waitFor(() => expect(texts().every((text) => like.test(text))).toBe(true));
+  });
+
+  it('given a level in the address, then only such events are listed', async () => {
+    opened().look({ tab: 'critical' });
+    await screen.findByText(/events? found/);
+    expect(texts().filter((text) => !text.startsWith('Critical'))).toEqual([]);
   });
 
   it('given a name, a text and a machine, then events have all of them', async () => {

@@ -1,11 +1,12 @@
 /** All events of the datacenter that are remembered, newest first, with filters as in Event Viewer. */
-import { useState } from 'react';
+import { useState, useEffect } from 'react';
 import { useAllEvents } from '../../client/history.ts';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { Fact } from '../../domain/facts.ts';
 import type { AnyId } from '../../domain/ids.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
+import { useDerived } from '../../store/rows.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -23,9 +24,10 @@ import { targetOf } from '../../explain/event-target.ts';
 import { NotInDatacenter } from '../../ui/controls/not-in-datacenter.tsx';
 import { eventColumns } from './event-columns.tsx';
 import { EventDetails } from './event-details.tsx';
-import { NO_FILTERS, wantedEvents, type EventFilters } from './event-filters.ts';
+import { NO_FILTERS, wantedEvents, CHOICES, type EventFilters } from './event-filters.ts';
 import { FilterFields } from './filter-fields.tsx';
 import './events.css';
+import { eventHarm, opensOnWarnings } from './opening.ts';
 
 const rowId = ({ id }: Fact): string => String(id);
 
@@ -42,12 +44,26 @@ const arranged = (columns: readonly GridColumn<Fact>[]): readonly GridColumn<Fac
 
 type EventsViewProps = ViewProps & { onKill: (host: null) => void };
 
-export function EventsView({ selected, onSelect, query, onQuery, within, goTo, onKill }: EventsViewProps) {
+/** In the address, where the level has the place of a tab. */
+const ALL_LEVELS = 'all';
+
+/** The level that is listed; undefined until the view has chosen the one with which it opens. */
+const useLevel = ({ tab, onTab, selected, query, within }: ViewProps): string | undefined => {
+  const isOpening = tab === null && selected === null && within === null && query === '';
+  const narrows = useDerived((store) => isOpening && opensOnWarnings(store));
+  useEffect(() => void (narrows && onTab('warning')), [narrows, onTab]);
+  return narrows ? undefined : (CHOICES.level.choices.find(({ value }) => value === tab)?.value ?? '');
+};
+
+export function EventsView({ onKill, ...props }: EventsViewProps) {
+  const { selected, onSelect, onTab, query, onQuery, within, goTo } = props;
+  const level = useLevel(props);
   const store = useStore();
   const tables = useTables();
   const nameOf = useNameOf();
   const clock = useDateTimeText();
-  const [filters, setFilters] = useState<EventFilters & { chosenAt: number }>({ ...NO_FILTERS, chosenAt: 0 });
+  const [chosenFilters, setFilters] = useState({ ...NO_FILTERS, chosenAt: 0 });
+  const filters = { ...chosenFilters, level: level ?? 'warning' };
   const name = useSettled(filters.name);
   const text = useSettled(query);
   const veiled = useDatacenter((state) => state.veiled);
@@ -62,8 +78,10 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
   const columns = arranged(eventColumns({ nameOf, clock, target, goToTime, onOpen: open }));
   const memory = useGridMemory('events', columns, { hidden: ['source'] });
   const selection = useOneSelected(selected, onSelect);
-  const change = (next: Partial<EventFilters>) =>
+  const change = (next: Partial<EventFilters>) => {
+    if (next.level !== undefined) onTab(next.level || ALL_LEVELS);
     setFilters({ ...filters, ...next, chosenAt: store.getState().at });
+  };
   const eventOf = (id: string | null) => rows.find((fact) => fact.id === Number(id));
   const isFiltered = Object.values(wanted).some((value) => value !== undefined);
   const actionsOf = (fact: Fact | undefined): Action[] => {
@@ -85,7 +103,7 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
   const isUnknown = selected !== null && !isFiltered && !isLoading && problem === null;
   const showAll = () => {
     change(NO_FILTERS);
-    goTo('events');
+    goTo('events', null, ALL_LEVELS);
   };
   const empty = isFiltered ? (
     <EmptyState
@@ -139,7 +157,8 @@ export function EventsView({ selected, onSelect, query, onQuery, within, goTo, o
               {...selection}
               actionsOf={([id]) => actionsOf(eventOf(id))}
               onActivate={open}
-              selectFirst={!isLoading}
+              selectFirst={!isLoading && level !== undefined}
+              harmOf={level ? () => eventHarm(store.getState()) : undefined}
               emptyText={isLoading ? 'Loading events…' : empty}
             />
           </div>

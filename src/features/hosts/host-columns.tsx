@@ -8,6 +8,7 @@ import { formatMB } from '../../format/format.ts';
 import { BarCell } from '../../ui/grid/grid-bar-cell.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import { AlertShape } from '../../widgets/alert-shape.tsx';
 import { MEMORY_COLUMN } from './memory-column.tsx';
 
 export const HOST_STATUSES: Record<HostStatus, Status> = {
@@ -60,7 +61,14 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
     narrow: 170,
     value: ({ status }) => status,
     render: ({ id, status, node, evacuating }) =>
-      evacuating && status === 'OK' ? <Evacuating id={id} /> : <StatusBadge {...badgeOf(status, node)} />,
+      evacuating && status === 'OK' ? (
+        <Evacuating id={id} />
+      ) : (
+        <>
+          <StatusBadge {...badgeOf(status, node)} />
+          <AlertShape id={id} shown={badgeOf(status, node).status} />
+        </>
+      ),
   },
   {
     id: 'node',

@@ -74,7 +74,8 @@ export function HostSummary({ row, slots, actions }: HostSummaryProps) {
   const entries = actions?.flatMap((action) => action.items ?? action);
   const repair = entries?.find(({ icon }) => icon === 'heal') ?? entries?.find(({ id }) => id === 'start');
   return (
-    <SummaryFrame abnormal={abnormal}>
+    // The card of a host that is not running says what happened.
+    <SummaryFrame of={host.power.kind === 'on' ? host.id : undefined} abnormal={abnormal}>
       <div className="summary-across">
         {slots.charts(host.id)}
         {host.power.kind !== 'on' ? (

@@ -1,4 +1,7 @@
 import { useCallback } from 'react';
+import { listed } from '../../domain/text/listed.ts';
+import { formerOn } from '../../explain/dashboard/host-blocks.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
 import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
 import type { HostMemory } from '../../store/host-memory.ts';
 import type { HostRow } from '../../store/host-rows.ts';
@@ -69,16 +72,23 @@ const emptyText = ({ status, node }: HostRow): string =>
 export function HostVms({ host, goTo }: Pick<ViewProps, 'goTo'> & { host: HostRow }) {
   const vms = useVmRows(useCallback(({ place }: VmRow) => place === host.id, [host.id]));
   const memory = useHostMemory(host.id);
+  const former = useDatacenter((state) =>
+    listed(
+      formerOn(host.id, state).map(({ name }) => name),
+      4,
+    ),
+  );
   const isDynamic = vms.some(({ dynamicMemory }) => dynamicMemory);
   return (
     <div className="hosts-stack">
       <EvacuationProgress host={host} />
+      {former && <StatusBadge status="warning" text={`Running here as former primary: ${former}`} />}
       <PlainTable
         title={`Virtual machines on ${host.name}`}
         rows={vms}
         columns={columnsFor(goTo, isDynamic ? memoryColumns(memory) : [MEMORY])}
         rowId={({ id }) => id}
-        emptyText={emptyText(host)}
+        emptyText={former ? 'No others.' : emptyText(host)}
       />
     </div>
   );

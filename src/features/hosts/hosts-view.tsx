@@ -5,6 +5,7 @@ import type { CommandName } from '../../client/order.tsx';
 import { withSubgroups } from '../../domain/hosts/host-groups.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { isValidationTab } from '../../domain/validation/tab.ts';
+import { useHarms } from '../../explain/problems/harm.ts';
 import { useAll } from '../../store/hooks.tsx';
 import type { HostRow } from '../../store/host-rows.ts';
 import { useMeasuredHosts, type MeasuredHost } from '../../store/measured-hosts.ts';
@@ -74,6 +75,7 @@ export function HostsView(props: HostsViewProps) {
   const { onKill, onHeal, onInject, onCommand, slots, Moving = Fragment } = props;
   const all = useMeasuredHosts();
 
+  const harmOf = useHarms();
   const memory = useCpuOrder(
     useGridMemory('hosts', hostColumns(useCpuColumn()), { hidden: HIDDEN_AT_FIRST }),
   );
@@ -165,6 +167,7 @@ export function HostsView(props: HostsViewProps) {
               onCountChange={setShown}
               // A cluster or host group that is chosen in the tree shows its own details.
               selectFirst={!within?.startsWith('cluster:') && !group && !isValidation}
+              harmOf={harmOf}
               draggable={groups.length > 0}
               onActivate={({ id }) => goTo('virtual-machines', null, null, id)}
               emptyText={

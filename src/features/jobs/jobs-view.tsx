@@ -1,6 +1,7 @@
 /** All jobs, with their progress and result. */
 import { useMemo, useState } from 'react';
 import type { CommandName } from '../../client/order.tsx';
+import { useHarms } from '../../explain/problems/harm.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useJobRows, type JobRow } from '../../store/job-rows.ts';
@@ -36,6 +37,7 @@ export function JobsView({ selected, onSelect, query, onQuery, goTo, onCommand }
     () => jobColumns(clock, errorText, { subject, started }),
     [clock, errorText, subject, started],
   );
+  const harmOf = useHarms();
   const memory = useGridMemory('jobs', columns);
   const selection = useOneSelected(selected, onSelect);
   const jobOf = (wanted: string | null) => jobs.find(({ id }) => id === wanted);
@@ -71,6 +73,7 @@ export function JobsView({ selected, onSelect, query, onQuery, goTo, onCommand }
           {...selection}
           filterText={query}
           actionsOf={([id]) => actionsOf(jobOf(id))}
+          harmOf={harmOf}
           selectFirst
           noun="job"
           onClearFilter={() => onQuery('')}

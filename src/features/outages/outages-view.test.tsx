@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen, within } from '@testing-library/react';
+import { cleanup, fireEvent, screen, within, waitFor } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { writeStored } from '../../ui/stored.ts';
@@ -93,6 +93,8 @@ describe('the list of all outages', () => {
     const { goTo, onSelect, look, engine } = eventful();
     look();
     await rows();
+    await waitFor(() => expect(onSelect).toHaveBeenCalled());
+    onSelect.mockClear();
     fireEvent.click(screen.getByRole('button', { name: 'VM02' }));
     expect(goTo).toHaveBeenCalledWith('virtual-machines', vmNamed(engine, 'VM02'));
     // The selection would lead back to this view.

@@ -4,8 +4,9 @@ import { useAllOutages } from '../../client/history.ts';
 import { useGoToTime } from '../../client/timeline.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Downtime, ListedOutage } from '../../domain/records/outages.ts';
+import { outageHarm } from '../../explain/problems/harm.ts';
 import { useDateTimeText } from '../../store/date-clock.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useScope } from '../../store/use-scope.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { Action } from '../../ui/menus/action.ts';
@@ -73,6 +74,7 @@ export function OutagesView(props: OutagesViewProps) {
   const shown = useMemo(() => rows.filter(TYPES[type].passes), [rows, type]);
   const clock = useDateTimeText();
   const columns = outageColumns(clock, (vm) => goTo('virtual-machines', vm), useGoToTime());
+  const store = useStore();
   const memory = useGridMemory('outages', columns);
   const selection = useOneSelected(selected, onSelect);
   const isVeiled = useDatacenter(({ veiled }) => veiled);
@@ -187,6 +189,7 @@ export function OutagesView(props: OutagesViewProps) {
                   if (vms.has(row.vm)) goTo('virtual-machines', row.vm, `why-${row.from}`);
                 }}
                 selectFirst={!isLoading}
+                harmOf={() => (row) => outageHarm(row, store.getState())}
                 noun="outage"
                 onClearFilter={() => onQuery('')}
                 emptyText={isLoading ? 'Loading outages…' : empty}

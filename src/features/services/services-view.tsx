@@ -4,8 +4,9 @@ import { useOrder } from '../../client/order.tsx';
 import { useServiceDowntime } from '../../client/recent.ts';
 import { useAnswer } from '../../client/use-current.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
+import { serviceHarm } from '../../explain/problems/harm.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/menus/action.ts';
@@ -51,6 +52,7 @@ export function ServicesView(props: ViewProps) {
   const isDrill = useDatacenter(({ exercise }) => exercise?.kind === 'drill');
   const readOnly = useReadOnly() ?? (isDrill ? 'Services cannot be changed during a drill.' : undefined);
   const customers = useDatacenter((state) => state.customers);
+  const store = useStore();
   const order = useOrder();
   const [edited, setEdited] = useState<ServiceStatus | 'new' | null>(null);
   const service = items.find(({ name }) => name === selected);
@@ -128,6 +130,7 @@ export function ServicesView(props: ViewProps) {
                   actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
                   onActivate={(row) => readOnly === undefined && setEdited(row)}
                   selectFirst={data !== undefined}
+                  harmOf={() => (row) => serviceHarm(row, store.getState())}
                   noun="service"
                   onClearFilter={() => onQuery('')}
                   emptyText={empty}

@@ -3,7 +3,7 @@ import type { StorageArray } from '../../domain/records/hardware.ts';
 import { sharedPrefix } from '../../explain/dashboard/blocks.ts';
 import { capacityBlocks } from '../../explain/dashboard/capacity.ts';
 import { formatMB } from '../../format/format.ts';
-import { arrayHealth } from '../../store/array-health.ts';
+import { arrayStatus, useAlerts } from '../../store/alerts.ts';
 import { useKept } from '../../store/hooks.tsx';
 import { useTables } from '../../store/use-tables.ts';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
@@ -19,12 +19,12 @@ export function Capacity({
   onSelect,
 }: { array: StorageArray } & Pick<ViewProps, 'selected' | 'onSelect'>) {
   const { blocks, sizeMB, spareMB, about } = useKept(capacityBlocks(array, selected, useTables()));
-  const { status, says } = arrayHealth(array);
+  const { status, text } = arrayStatus(array, useAlerts());
   const isColumn = useIsColumn();
   return (
     <div className="storage-capacity">
       <PictureCaption title={array.name} note={about}>
-        {status !== 'ok' && <StatusBadge status={status} text={says} />}
+        {status !== 'ok' && <StatusBadge status={status} text={text} />}
       </PictureCaption>
       <Blocks
         label={`Capacity of ${array.name}`}

@@ -4,6 +4,7 @@ import { formatMB } from '../../format/format.ts';
 import { Bar } from '../../ui/controls/bar.tsx';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import { AlertShape } from '../../widgets/alert-shape.tsx';
 import { MachinesStrip, STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
 
 export const DISK_STATES: Record<LunRow['state'], { status: Status; text: string }> = {
@@ -91,6 +92,7 @@ export const LUN_COLUMNS: readonly GridColumn<LunRow>[] = [
           {...stateBadge(row)}
           {...(row.state === 'Online' && !row.isUnreadable && row.accessWord && { text: row.accessWord })}
         />
+        <AlertShape id={row.id} shown={stateBadge(row).status} />
       </span>
     ),
   },

@@ -108,6 +108,7 @@ export function LunSummary({ row, slots }: { row: LunRow; slots: StorageSlots })
   const access = accessText(row);
   return (
     <SummaryFrame
+      of={row.id}
       abnormal={[access !== 'OK' && { status: status === 'ok' ? 'warning' : status, text: access }]}
     >
       <div className="summary-across storage-across">

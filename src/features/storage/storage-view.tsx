@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { CommandName } from '../../client/order.tsx';
 import { useOlderOutages, useRecentFailures } from '../../client/recent.ts';
 import type { VmSpan } from '../../explain/dashboard/strips.ts';
+import { useHarms } from '../../explain/problems/harm.ts';
 import { clamp } from '../../format/numbers.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useLunRows, type LunRow } from '../../store/lun-rows.ts';
@@ -51,6 +52,7 @@ export function StorageView(props: StorageViewProps) {
   const { selected, onSelect, query, onQuery, within, goTo, onInject, onCommand } = props;
   const readOnly = useReadOnly();
   const all = useLunRows();
+  const harmOf = useHarms();
   const memory = useGridMemory('storage', LUN_COLUMNS);
   const selection = useOneSelected(selected, onSelect);
   const lun = all.find(({ id }) => id === selected);
@@ -108,6 +110,7 @@ export function StorageView(props: StorageViewProps) {
               actionsOf={([id]) => actionsOf(id)}
               // An array that is chosen in the tree shows its own details.
               selectFirst={!within?.startsWith('array:')}
+              harmOf={harmOf}
               noun="LUN"
               onClearFilter={() => onQuery('')}
               onCountChange={setCount}

@@ -5,6 +5,7 @@ import type { CommandName } from '../../client/order.tsx';
 import { useOlderOutages, useRecentFailures } from '../../client/recent.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { VmSpan } from '../../explain/dashboard/strips.ts';
+import { useHarms } from '../../explain/problems/harm.ts';
 import { useIsColumn } from '../../ui/layout/column.ts';
 import { useCpuColumn, useCpuOrder } from '../../widgets/cpu-column.tsx';
 import { useClockText } from '../../store/clock.ts';
@@ -68,6 +69,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
     { hasRoles, hasReplicas, isColumn: useIsColumn() },
     { cpu: useCpuColumn(), downtime: useDowntimeColumn(older) },
   );
+  const harmOf = useHarms();
   const memory = useCpuOrder(useGridMemory('virtual-machines', columns));
   const { actions, actionsOf } = useVmActions(selection, {
     goTo,
@@ -120,6 +122,7 @@ export function VirtualMachinesView(props: VirtualMachinesProps) {
             noun="virtual machine"
             onClearFilter={() => onQuery('')}
             selectFirst
+            harmOf={harmOf}
             draggable
             onActivate={({ id }) => setDialog({ vms: [id], properties: true })}
             emptyText={

@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import type { VmId } from '../../domain/ids.ts';
 import { downMs, downText, vmSpans, type OlderOutages } from '../../explain/dashboard/strips.ts';
 import { useStoreToSubscribe } from '../../store/hooks.tsx';
+import { AlertShape } from '../../widgets/alert-shape.tsx';
 import { DowntimeText, MachinesStrip, STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
 import { AppGlyph } from '../../widgets/picture/app-glyph.tsx';
 import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
@@ -85,7 +86,12 @@ export const vmColumns = (
     width: 164,
     narrow: 138,
     value: (vm) => statusText(vm.status),
-    render: (vm) => <VmStatusCell row={vm} />,
+    render: (vm) => (
+      <>
+        <VmStatusCell row={vm} />
+        <AlertShape id={vm.id} />
+      </>
+    ),
   },
   { id: 'host', title: 'Host', width: 80, narrow: 80, names: true, value: (vm) => vm.hostName || null },
   ...(hasReplicas ? [REPLICATION] : []),

@@ -131,7 +131,7 @@ export function VmSummary({ id, slots, goTo, onWhy }: VmSummaryProps) {
     vm && (
       <div className="vm-summary">
         <Thumbnail vm={id} />
-        <SummaryFrame abnormal={abnormal}>
+        <SummaryFrame of={id} abnormal={abnormal}>
           <WideBar vm={vm} onWhy={onWhy} />
           <div className="summary-across vm-across">
             <NeedsAndServes vm={vm} goTo={goTo} />

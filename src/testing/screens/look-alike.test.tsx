@@ -12,6 +12,9 @@ import { createLab } from '../../worker/testing/lab.ts';
 setUpPage();
 
 const ADDRESSES = [
+  'hosts',
+  'virtual-machines',
+  'storage',
   'hosts?selected=host:1',
   'hosts?selected=host:2',
   'virtual-machines?selected=vm:2',
@@ -34,7 +37,7 @@ const drawnIn = async (drill: Drill, variant: number): Promise<string> => {
   const lines: string[] = [];
   for (const address of ADDRESSES) {
     await window.go(`#/${address}`);
-    lines.push(...readTranscript(document.querySelector('main')!));
+    for (const pane of document.querySelectorAll('.app-tree, main')) lines.push(...readTranscript(pane));
   }
   window.close();
   return lines.join('\n');

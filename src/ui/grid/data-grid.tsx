@@ -21,7 +21,7 @@ import type { MenuPoint } from '../menus/menu.tsx';
 import { useControllable } from '../controls/use-controllable.ts';
 import { handleGridKey } from './use-grid-keys.ts';
 import { useGridColumns } from './use-grid-columns.ts';
-import { useArrivals, useCount, useFirstSelected, useReveal } from './use-grid-effects.ts';
+import { useArrivals, useCount, useFirstSelected, useReveal, useFocusOfView } from './use-grid-effects.ts';
 import { useGridModel } from './use-grid-model.ts';
 import { useGridWindow } from './use-grid-window.ts';
 import { useLineKeys } from './use-line-keys.ts';
@@ -78,6 +78,7 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
     setCursor({ id: entries[index].id, index });
     grid.scrollTo(index);
   });
+  useFocusOfView(frame);
   useCount(entries, groupBy !== null, props.onCountChange);
 
   useImperativeHandle(props.listRef, () => ({ ...props, sort }));

@@ -73,6 +73,8 @@ export type DataGridProps<Row> = {
   singleSelect?: boolean;
   /** The first row is selected when nothing else is, or when a new filter hides the selection. */
   selectFirst?: boolean;
+  /** With this, it is the first of the rows with the most harm. It is called at that moment, and returns the measure. */
+  harmOf?: () => (row: Row) => number;
   /** The height of a row, in lines of the usual height. */
   rowLines?: number;
   /** Rows can be dragged, and carry their ids. */

@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef, type RefObject } from 'react';
 import { entryElementId } from './grid-row.tsx';
 import type { DataGridProps, GridEntry } from './grid-types.ts';
 
@@ -21,17 +21,24 @@ export function useReveal<Row>(
   }, [id, entries]);
 }
 
-/** Selects the first row if nothing is selected or a new filter hides the selection. Live data never changes a selection. */
+const worstIn = <Row>(entries: readonly GridEntry<Row>[], harm: (row: Row) => number = () => 0): number => {
+  const harms = entries.map((entry) => (entry.kind === 'row' ? harm(entry.row) : -1));
+  return harms.indexOf(harms.reduce((a, b) => Math.max(a, b)));
+};
+
+/** Selects the worst or else the first row if nothing is selected or a new filter hides the selection. Live data never changes a selection. */
 export function useFirstSelected<Row>(
-  { selectFirst, filterText }: DataGridProps<Row>,
+  { selectFirst, harmOf, filterText }: DataGridProps<Row>,
   entries: readonly GridEntry<Row>[],
   selection: ReadonlySet<string>,
   select: (index: number) => void,
 ): void {
-  const first = selectFirst ? entries.findIndex(({ kind }) => kind === 'row') : -1;
-  const isMissing = first >= 0 && selection.size === 0;
+  const canSelect = selectFirst === true && entries.some(({ kind }) => kind === 'row');
+  const isMissing = canSelect && selection.size === 0;
   const check = useEffectEvent(() => {
-    if (first >= 0 && !entries.some(({ id }) => selection.has(id))) select(first);
+    if (!canSelect || entries.some(({ id }) => selection.has(id))) return;
+    // The first match of a filter is what its user expects.
+    select(worstIn(entries, filterText ? undefined : harmOf?.()));
   });
   useEffect(() => {
     if (isMissing || filterText) check();
@@ -74,4 +81,11 @@ export function useCount<Row>(
     : entries.length;
   const told = useEffectEvent((rows: number) => tell?.(rows));
   useEffect(() => told(count), [count]);
+}
+
+/** Takes the focus from the view, which has held it while its list was loading (`layout/view-focus.ts`). */
+export function useFocusOfView(grid: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    if (document.activeElement?.matches('main')) grid.current?.focus();
+  }, [grid]);
 }

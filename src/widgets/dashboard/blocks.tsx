@@ -114,8 +114,8 @@ function OneBlock({
       className={`block block-${look}`}
       style={{ width: `calc(${100 * share}% - 1px)` }}
       title={tip}
-      data-slot={id}
-      data-id={app && look !== 'left' ? id : undefined}
+      data-slot={look === 'former' ? undefined : id}
+      data-id={app && look !== 'left' && look !== 'former' ? id : undefined}
       onClick={onChoose && (() => onChoose(id))}
     >
       {Array.from({ length: copies }, (_, copy) => (

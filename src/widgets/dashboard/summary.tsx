@@ -1,19 +1,24 @@
 /** The frame of a Summary, and the caption of a picture in it. */
 import type { ReactNode } from 'react';
+import { useAlert } from '../../store/alerts.ts';
 import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 import './summary.css';
 
 export type Abnormal = { status: Status; text: string };
 
-/** `abnormal`: the properties that are not as they should be, the worst first. They share one line. */
+/** `abnormal`: the properties that are not as they should be, the worst first. They share one line with the alert `of` the object, if that is worse. */
 export function SummaryFrame({
+  of,
   abnormal,
   children,
 }: {
+  of?: string;
   abnormal: readonly (Abnormal | false | null | undefined)[];
   children: ReactNode;
 }) {
-  const shown = abnormal.flatMap((one) => one || []);
+  const own = abnormal.flatMap((one) => one || []);
+  const alert = useAlert(of, own.at(0)?.status);
+  const shown = alert ? [alert, ...own] : own;
   const text = [...new Set(shown.map((one) => one.text))].join(' · ');
   return (
     <div className="summary">

@@ -1,0 +1,107 @@
+/** The whole console after a failure: each view opens on what broke, and marks what the diagnosis warns of. */
+import { fireEvent, screen, within } from '@testing-library/react';
+import { expect, it } from 'vitest';
+import { objectOf } from '../../domain/diagnosis/warnings.ts';
+import type { Fault } from '../../domain/faults.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { MINUTE } from '../../domain/units.ts';
+import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
+import { nameIn } from '../../engine/checks/names.ts';
+import { productDatacenter } from '../product-datacenters.ts';
+import { sampleSize } from '../sample-size.ts';
+import { beginHistory } from './history.ts';
+import { openWindow, setUpPage } from './window.tsx';
+
+setUpPage();
+
+const after = async (sample: string, fault: Fault) => {
+  const history = await beginHistory(productDatacenter(sample), 'what broke');
+  await history.give('injectFault', { fault });
+  await history.wait(5 * MINUTE);
+  return history;
+};
+
+const selectedRow = () => document.querySelector('.ui-view-main [role=row][aria-selected=true]')!;
+const rowOf = (name: string) =>
+  [...document.querySelectorAll('.ui-view-main [role=row]')].find(
+    (row) => row.firstElementChild!.textContent === name,
+  );
+const inTree = (name: string) =>
+  [...document.querySelectorAll('.ui-tree-label')].find((label) => label.textContent === name)?.parentElement;
+const isMarked = (line: Element) =>
+  line.querySelector('.ui-status:not(.ui-status-ok, .ui-status-running)') !== null;
+
+it('given a failover that is over, then each view opens on what was hit worst, and keeps a selection of the user', async () => {
+  const { worker, twin, give, wait } = await after('reference', { kind: 'nodePowerLoss', host: 'host:2' });
+  await give('healEverything', {});
+  await wait(10 * MINUTE);
+  const [longest] = twin.world.outages.past.toSorted((a, b) => b.to - b.from - (a.to - a.from));
+  const { name, luns } = twin.world.vms[longest.vm];
+  const window = await openWindow(worker, '#/library');
+  const opensOn = async (address: string) => (await window.go(address), selectedRow().textContent);
+  expect(await opensOn('#/hosts')).toMatch(/^HVNODE02/);
+  expect(await opensOn('#/virtual-machines')).toContain(name);
+  expect(await opensOn('#/storage')).toContain(twin.world.luns[luns[0]].name);
+  expect(await opensOn('#/outages')).toContain(name);
+  expect(await opensOn('#/services')).toMatch(/^Order/);
+  expect(await opensOn('#/hosts?selected=host:4')).toMatch(/^HVNODE04/);
+
+  expect(await opensOn('#/events')).toMatch(/^Critical.*1135/);
+  const events = within(screen.getByRole('grid', { name: 'Events' }));
+  expect(events.queryByText('Information')).toBeNull();
+  fireEvent.click(screen.getByRole('button', { name: 'Show all events' }));
+  await window.settle();
+  expect(events.getAllByText('Information')).not.toEqual([]);
+  window.close();
+});
+
+it('given an array that cannot replicate, then the tree, the list and the details say so', async () => {
+  const history = await after('two-sites', { kind: 'siteLinkLoss', siteLink: 'siteLink:1' });
+  const window = await openWindow(history.worker, '#/storage');
+  const text = /^SAN-A .*SAN-B/;
+  expect(inTree('SAN-A')!.getAttribute('aria-label')).toBe('SAN-A, SAN-A cannot replicate to SAN-B');
+  expect(within(selectedRow() as HTMLElement).getByRole('img', { name: text })).toBeTruthy();
+  expect(document.querySelector('.summary-abnormal')!.textContent).toMatch(text);
+  window.close();
+});
+
+it('given former primaries that run again, then Hosts draws them on their hosts', async () => {
+  const { worker, twin, give, wait } = await after('replica', { kind: 'siteLoss', site: 'site:1' });
+  for (const { id } of Object.values(twin.world.vms))
+    await give('failOverVm', { vm: id, point: 0, start: true });
+  await wait(10 * MINUTE);
+  await give('healEverything', {});
+  await wait(10 * MINUTE);
+  const window = await openWindow(worker, '#/hosts');
+  expect(document.querySelectorAll('.block-former')).toHaveLength(Object.keys(twin.world.vms).length);
+  expect(selectedRow().querySelector('.block-former')).not.toBeNull();
+  window.close();
+});
+
+const VIEWS = { host: 'hosts', lun: 'storage', vm: 'virtual-machines' };
+const SAMPLES = ['two-node', 'two-sites', 'hyperconverged', 'replica', 'r2-shared-volumes'];
+
+it.each(Array.from({ length: sampleSize(5, 100) }, (_, n) => [n, SAMPLES[n % SAMPLES.length]] as const))(
+  'given random history %d of %s, then the object of each warning is marked, and a machine in trouble is selected',
+  async (n, sample) => {
+    const { worker, twin, steps, giveAny, wait } = await beginHistory(
+      productDatacenter(sample),
+      `marks ${n}`,
+    );
+    while (diagnose(twin.world).warnings.length < 2) await giveAny().then(() => wait());
+    const { warnings, machines } = diagnose(twin.world);
+    const window = await openWindow(worker, '#/virtual-machines');
+    const isStuck = machines.some(
+      ({ blocker }) => blocker.kind === 'obstacle' || blocker.kind === 'clusterStopped',
+    );
+    const chosen = Object.values(twin.world.vms).find(({ name }) => rowOf(name) === selectedRow())!;
+    expect([steps, isStuck && isServing(chosen)]).toEqual([steps, false]);
+    for (const id of new Set(warnings.map(objectOf))) {
+      const [kind, name] = [id.split(':')[0], nameIn(twin.world)(id)];
+      if (kind in VIEWS) await window.go(`#/${VIEWS[kind as keyof typeof VIEWS]}?selected=${id}`);
+      const lines = [kind in VIEWS && rowOf(name), kind !== 'lun' && kind !== 'vm' && inTree(name)];
+      expect([steps, name, lines.filter((line) => line && !isMarked(line))]).toEqual([steps, name, []]);
+    }
+    window.close();
+  },
+);

@@ -103,13 +103,13 @@ const givenTwice = (field: string): Fault => ({
 type ByName = ReadonlyMap<string, readonly (readonly [key: string, value: string])[]>;
 
 /** Returns the parameters as an object without a prototype, because a parameter can have any name. */
-const rawQuery = (parameters: ByName): Record<string, string | string[]> => {
+const rawQuery = (parameters: ByName, without: readonly string[]): Record<string, string | string[]> => {
   const raw = Object.create(null) as Record<string, string | string[]>;
   for (const [key, entries] of parameters) {
     const values = entries.map(([, value]) => value);
     raw[key] = REPEATABLE.has(key) ? values : values[0];
   }
-  for (const key of VIEW_PARAMETERS) delete raw[key];
+  for (const key of without) delete raw[key];
   return raw;
 };
 
@@ -148,10 +148,17 @@ export const readQuery = (
   const parameters = Map.groupBy(search, ([key]) => key);
   const twice = [...parameters].find(([key, { length }]) => !REPEATABLE.has(key) && length > 1);
   if (twice !== undefined) return bad('invalid-query', [givenTwice(shortened(twice[0]))]);
-  const known = [...(fieldsOf(operation.query) ?? []), ...VIEW_PARAMETERS];
-  const read = readPart(operation.query, { name: 'query', value: rawQuery(parameters), known });
+  const frozen = operation.hasDowntime ? search.get('frozen') : null;
+  if (frozen !== null && frozen !== 'true' && frozen !== 'false')
+    return bad('invalid-query', [faultOf('frozen', frozen, 'true or false')]);
+  const ofView = [...VIEW_PARAMETERS, ...(operation.hasDowntime ? ['frozen'] : [])];
+  const known = [...(fieldsOf(operation.query) ?? []), ...ofView];
+  const read = readPart(operation.query, { name: 'query', value: rawQuery(parameters, ofView), known });
   return read.ok
-    ? { ok: true, value: { query: read.value, view: view.value } }
+    ? {
+        ok: true,
+        value: { query: read.value, view: { ...view.value, ...(frozen === 'true' && { frozen: true }) } },
+      }
     : bad('invalid-query', read.faults);
 };
 

@@ -16,8 +16,9 @@ export const timeline = {
     const { at, datacenter } = found.value;
     return { body: { startsAt: datacenter.startsAt, run: datacenter.run, at } };
   },
-  outline: async ({ link, query }) =>
-    reversedPeriod(query.from ?? 0, query.to ?? Infinity) ?? answered(link.ask('outline', query)),
+  outline: async ({ link, query, view: { frozen } }) =>
+    reversedPeriod(query.from ?? 0, query.to ?? Infinity) ??
+    answered(link.ask('outline', query, { ...LIVE_VIEW, frozen })),
   jobAction: async ({ link, params, view }) => {
     const found = await link.ask('jobAction', params, view);
     if (!found.ok) return linkProblem(found, view);

@@ -71,7 +71,9 @@ export const ask = async <N extends OperationName>(
   if (gesture !== undefined) headers.set('Gesture', gesture);
   if (ifMatch !== undefined) headers.set('If-Match', ifMatch);
   if (operation.body) headers.set('Content-Type', 'application/json');
-  const response = await transporter(`${pathOf(operation, params ?? {})}${queryOf(query, view)}`, {
+  // Every view counts frozen time as downtime.
+  const search = queryOf(operation.hasDowntime ? { ...query, frozen: 'true' } : query, view);
+  const response = await transporter(`${pathOf(operation, params ?? {})}${search}`, {
     method: operation.method,
     headers,
     ...(operation.body && { body: JSON.stringify(body ?? {}) }),

@@ -4,6 +4,7 @@ import type { VmId } from '../domain/ids.ts';
 import { incidentText } from '../domain/outages/incident-text.ts';
 import { atOnce } from '../domain/slices.ts';
 import { currentIncident } from '../engine/answers/incident-list.ts';
+import { withFrozenTime } from '../engine/business/frozen-time.ts';
 import { nameIn } from '../engine/checks/names.ts';
 import type { World } from '../engine/kernel/world.ts';
 import { toldDiagnosis } from '../engine/answers/recovery/told.ts';
@@ -13,7 +14,7 @@ import { formatDuration } from '../scenario/schema/duration.ts';
 /** Returns the outlook of the plan, and last the problems with its steps. As text, the steps come first. */
 export const diagnosisOf = (world: World, format: 'text' | 'ndjson'): Line[] => {
   const { problems, warnings, plan, orders } = toldDiagnosis(world);
-  const incident = atOnce(currentIncident(world));
+  const incident = atOnce(currentIncident(withFrozenTime(world)));
   const names = (vms: readonly string[]) => vms.map((vm) => nameIn(world)(vm as VmId));
   const steps = plan.stages.map(
     ({ text, risk, steps: [{ at }] }) => `  ${traceTime(at)}  ${text}${risk === null ? '' : `. ${risk}`}`,

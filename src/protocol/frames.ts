@@ -9,14 +9,18 @@ import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { Incidents } from '../domain/outages/incidents.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import type { NodeAndHost } from '../domain/outages/removed.ts';
+import type { Freeze } from '../domain/records/outages.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
 import type { BranchInfo } from '../domain/runs/timeline.ts';
 import type { Leg } from '../domain/runs/leg.ts';
 import type { ServiceTroubles } from '../domain/services/status.ts';
 import type { SimMs } from '../domain/units.ts';
 
-/** What a query is about. `current` is the branch that runs, `shown` the instant that the asking window shows. */
-export type View = { branch: string; asOf: 'live' | 'shown' | SimMs };
+/**
+ * What a query is about. `current` is the branch that runs, `shown` the instant that the asking window shows. With
+ * `frozen`, the time in which I/O was paused counts as downtime.
+ */
+export type View = { branch: string; asOf: 'live' | 'shown' | SimMs; frozen?: boolean };
 export const LIVE: View = { branch: 'current', asOf: 'live' };
 
 /** Where in the history a window is. */
@@ -99,6 +103,8 @@ export type Frame = Partial<Viewpoint> & {
   diagnosis?: Diagnosis;
   /** If left out: as before, or none in a full frame. */
   incidents?: Incidents;
+  /** If left out: as before, or none in a full frame. */
+  freezes?: readonly Freeze[];
   /** If left out: as before, or none in a full frame. */
   overCommitted?: OverCommitted[];
   /** If left out: as before, or none in a full frame. */

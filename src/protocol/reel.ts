@@ -1,6 +1,7 @@
 /** What the stage needs to show stories. They run on engines of their own, so the open datacenter stays as it is. */
 import type { ActionForecast } from '../domain/action-forecast.ts';
 import type { HostId } from '../domain/ids.ts';
+import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { ServiceTroubles } from '../domain/services/status.ts';
 import type { StoryAmounts } from '../domain/runs/story.ts';
@@ -18,6 +19,8 @@ export type Reel = {
   measure: (figure: string, since?: SimMs) => { value: string; amount: number };
   /** At the instant of the last frame. */
   services: () => ServiceTroubles;
+  /** The cost of the incident whose downtime the frames tell. */
+  incidentCost: () => PeriodCost;
   /** If the host lost power at the instant of the last frame before the first slice. */
   powerLoss: (host: HostId) => Sliced<ActionForecast>;
   /** The instants with events, up to the end of the scenario. */

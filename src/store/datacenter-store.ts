@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Customers } from '../domain/customers/customers.ts';
 import type { OverCommitted } from '../domain/clusters/reserve.ts';
 import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
+import { NO_FREEZES } from '../domain/outages/freezes.ts';
 import { NO_INCIDENTS, type Incidents } from '../domain/outages/incidents.ts';
 import type { Fact } from '../domain/facts.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
@@ -11,6 +12,7 @@ import { NO_COUNTDOWNS, type Countdowns } from '../domain/machines/countdown.ts'
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import { KINDS } from '../domain/records.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
+import type { Freeze } from '../domain/records/outages.ts';
 import type { BranchInfo } from '../domain/runs/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { DatacenterInfo, Frame, Impact, Transport, Viewpoint } from '../protocol/frames.ts';
@@ -36,6 +38,8 @@ export type DatacenterState = Viewpoint & {
   /** What blocks clusters and virtual machines at this instant. */
   diagnosis: Diagnosis;
   incidents: Incidents;
+  /** Views read them through `shownOutagesOf`. */
+  freezes: readonly Freeze[];
   overCommitted: OverCommitted[];
   countdowns: Countdowns;
   /** null: frames do not carry it, so views ask for it. */
@@ -81,6 +85,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     customers: null,
     diagnosis: HEALTHY,
     incidents: NO_INCIDENTS,
+    freezes: NO_FREEZES,
     overCommitted: [],
     countdowns: NO_COUNTDOWNS,
     impact: null,
@@ -187,6 +192,7 @@ const after = (state: DatacenterState, frame: Frame): DatacenterState | null => 
     customers: latest(state.customers, frame.full ? (frame.customers ?? null) : frame.customers),
     diagnosis: latest(state.diagnosis, frame.diagnosis ?? (frame.full ? HEALTHY : undefined)),
     incidents: latest(state.incidents, frame.incidents ?? (frame.full ? NO_INCIDENTS : undefined)),
+    freezes: latest(state.freezes, frame.freezes ?? (frame.full ? NO_FREEZES : undefined)),
     overCommitted: latest(state.overCommitted, frame.overCommitted ?? (frame.full ? [] : undefined)),
     countdowns: frame.countdowns ?? (frame.full ? NO_COUNTDOWNS : state.countdowns),
     impact: latest(state.impact, frame.full ? (frame.impact ?? null) : frame.impact),

@@ -1,12 +1,11 @@
-/** A freeze is no outage, so it changes the state of no service. But a service that answers nobody must not look usable. */
+/** The services whose machines wait for a moment, which counts as no outage. */
 import type { VmId } from '../domain/ids.ts';
 import type { MemberId } from '../domain/services/service.ts';
 import type { ServiceStatus } from '../domain/services/status.ts';
 import { isUnavailable, stoppedWithout } from '../domain/services/stretches.ts';
-import { isFrozenIn } from './blocked.ts';
 import type { DatacenterState } from './datacenter-store.ts';
 
-type Mirror = Pick<DatacenterState, 'diagnosis' | 'tables'>;
+type Mirror = Pick<DatacenterState, 'tables'>;
 
 /** The virtual machine of a member: of a guest cluster its active node. A server outside has none. */
 export const machineOf = (
@@ -25,15 +24,10 @@ export const servicesHeldBy = (
   waits: (vm: VmId) => boolean,
 ): Set<string> => {
   const down = new Set(services.flatMap((it) => it.down));
-  const isFrozen = (id: MemberId) => {
+  const isWaiting = (id: MemberId) => {
     const vm = machineOf(tables, id);
     return vm !== undefined && waits(vm);
   };
-  const names = stoppedWithout(services, (id) => down.has(id) || isFrozen(id));
+  const names = stoppedWithout(services, (id) => down.has(id) || isWaiting(id));
   return new Set(services.flatMap((it) => (names.has(it.name) && !isUnavailable(it) ? it.name : [])));
 };
-
-export const frozenServices = (services: readonly ServiceStatus[], state: Mirror): Set<string> =>
-  state.diagnosis.stalled.length === 0
-    ? new Set()
-    : servicesHeldBy(services, state.tables, (vm) => isFrozenIn(state, vm));

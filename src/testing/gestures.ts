@@ -74,8 +74,7 @@ export class Play {
   }
 
   async connect() {
-    const answer: typeof parts.answer = (engine, name, args) =>
-      parts.answer((this.#engine = engine), name, args);
+    const answer: typeof parts.answer = (engine, ...asked) => parts.answer((this.#engine = engine), ...asked);
     const { host, clock } = await createLab({ disk: this.#disk, parts: { answer } });
     const window = () => connectLink({ openFirst: async () => this.#scenario }, createPage(clock, host).page);
     const link = window();

@@ -45,6 +45,17 @@ const joined = <G extends { from: number; to: number | null }>(
   return all;
 };
 
+/** No event says which machines were frozen. The sweep compares these records with the diagnosis of each instant. */
+const withFrozen = (gaps: Gap[], { outages: { freezes = [] } }: World): Gap[] => {
+  for (const { vm, from, to, sequel } of freezes) {
+    const next = sequel === 'sameCause' && gaps.find((gap) => gap.vm === vm && gap.from === to);
+    const reach = (to ?? Infinity) + (sequel ? 1 : 0);
+    if (next) Object.assign(next, { from, begins: from });
+    else gaps.push({ vm, from, to, begins: from, reach, planned: false, isLive: false, isLeft: false });
+  }
+  return gaps;
+};
+
 export const gapsOf = (file: Scenario, actions: readonly SavedAction[], now: number): Gap[] => {
   const engine = createEngine(file);
   const trace: Fact[] = [];
@@ -62,7 +73,7 @@ export const gapsOf = (file: Scenario, actions: readonly SavedAction[], now: num
   }
   runUntil(now);
   const { world } = engine;
-  return outagesInFacts(file, trace).flatMap(({ id: vm, outages }) =>
+  const down = outagesInFacts(file, trace).flatMap(({ id: vm, outages }) =>
     joined(outages, (at) => beginsAt(world, vm, at))
       .filter(({ from, to }) => from !== to)
       .map(({ from, to, by }) => {
@@ -90,6 +101,7 @@ export const gapsOf = (file: Scenario, actions: readonly SavedAction[], now: num
         };
       }),
   );
+  return withFrozen(down, world);
 };
 
 /** Each gap belongs with the earlier ones that reach it. The oldest group first. */

@@ -5,7 +5,9 @@ import { incidentText } from '../domain/outages/incident-text.ts';
 import { shownIncident, type Incidents } from '../domain/outages/incidents.ts';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { answer } from '../engine/answers/queries.ts';
+import { withFrozenTime } from '../engine/business/frozen-time.ts';
 import { incidentsIn } from '../engine/business/incidents.ts';
+import { frozenIn } from '../engine/checks/stalls.ts';
 import { createEngine, type Engine } from '../engine/engine.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { ORDER_NAMES, ORDERS } from '../engine/testing/random-orders.ts';
@@ -249,9 +251,12 @@ const ACTIONS = ORDER_NAMES.filter((name) => !REPRICING.includes(name));
 const watchFailures = (engine: Engine) => {
   const spans: { from: number; to: number | null }[] = [];
   const look = () => {
-    const failed = Object.values(engine.world.vms).flatMap(({ outage }) =>
-      outage?.planned === false ? outage.from : [],
-    );
+    const failed = [
+      ...Object.values(engine.world.vms).flatMap(({ outage }) =>
+        outage?.planned === false ? outage.from : [],
+      ),
+      ...Array.from(frozenIn(engine.world), () => engine.world.now),
+    ];
     const isDown = failed.length > 0;
     const open = spans.at(-1)?.to === null ? spans.at(-1) : undefined;
     if (isDown && !open) spans.push({ from: engine.world.now, to: null });
@@ -300,7 +305,7 @@ const checkHistory = (seed: string): number => {
     const where = `seed ${seed}, after step ${step} (${name})`;
     const { now } = engine.world;
     const listed = answer(engine, 'incidents', {});
-    const { failure, planned } = incidentsIn(engine.world);
+    const { failure, planned } = incidentsIn(withFrozenTime(engine.world));
     const shown = planned ?? failure;
 
     const outline = ({ from, to }: { from: number; to: number | null }) => ({ from, to });

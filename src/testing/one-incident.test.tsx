@@ -3,7 +3,7 @@ import { cleanup } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { call } from '../client/call.ts';
 import type { VmId } from '../domain/ids.ts';
-import { countedText, amountText } from '../domain/money/amount-text.ts';
+import { countedText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { timeText } from '../domain/text/clock-text.ts';
 import { MINUTE } from '../domain/units.ts';
@@ -60,7 +60,7 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   const waited = isOver
     ? `${machines > 1 ? 'up to ' : ''}${wait}`
     : `been unavailable for ${incident.unavailable.length > 1 ? 'up to ' : ''}${wait}.`;
-  const { total, currency, isComplete, perHour: rate, isGrowing, hasOthers } = incident.cost;
+  const { total, currency, isComplete } = incident.cost;
   const amount = countedText(total, currency, isComplete).replace(/\s/g, ' ');
   const began = timeText(file.startsAt, from);
   const [diagnosed] = diagnosisOf(look.world, 'text')[0]
@@ -70,11 +70,7 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
   expect(figures.replace(/Earlier|Unplanned/, isOver ? 'Longest' : 'Machine'), `in ${where}`).toContain(
     `${isOver ? 'Longest downtime' : 'Machine downtime'}${wait} `,
   );
-  expect(figures.replace('No price', '$0'), `in ${where}`).toContain(
-    rate > 0 && (!isGrowing || hasOthers)
-      ? `Downtime cost${amountText(rate, currency)} an hour, right now`
-      : `Downtime cost${amount} `,
-  );
+  expect(figures.replace('No price', '$0'), `in ${where}`).toContain(`Downtime cost${amount} `);
   // The stage leaves out an incident that has ended once its sentence is about something else.
   const isLeftOut = isOver && !headline.includes('All is well') && !/outage|downtime/.test(stage);
   if (!isLeftOut)

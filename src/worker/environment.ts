@@ -6,7 +6,7 @@ import type { Sliced } from '../domain/slices.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../engine/kernel/world.ts';
-import type { Impact } from '../protocol/frames.ts';
+import type { Impact, View } from '../protocol/frames.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
 
@@ -43,7 +43,12 @@ export type EngineParts = {
   /** The same as JSON. */
   storedText: (world: World) => Sliced<string>;
   /** Like `stateHash` and `storedText`, about the instant of the first slice. The engine may run between the slices. */
-  answer: <N extends WorldQueryName>(engine: Engine, name: N, args: QueryArgs<N>) => Sliced<Answer<N>>;
+  answer: <N extends WorldQueryName>(
+    engine: Engine,
+    name: N,
+    args: QueryArgs<N>,
+    view?: Pick<View, 'frozen'>,
+  ) => Sliced<Answer<N>>;
   /** All timed actions of the datacenter file, including its random faults. */
   ordersOf: (scenario: Scenario) => ScenarioOrder[];
   giveOrder: (engine: Pick<Engine, 'world' | 'order'>, order: ScenarioOrder) => { ok: true } | Refusal;

@@ -3,6 +3,7 @@ import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
 import { same } from '../domain/same.ts';
 import { SECOND } from '../domain/units.ts';
+import { withFrozenTime } from '../engine/business/frozen-time.ts';
 import { pending } from '../engine/kernel/queue.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type {
@@ -60,6 +61,10 @@ type Posted = { at: number; now?: number; transport: Transport };
 const isInProgress = ({ world }: Engine): boolean =>
   pending(world.queue).some(({ at, owner }) => owner !== null || at - world.now <= COUNTDOWN_MS);
 
+/** A drill hides paused I/O until its debrief. */
+const countsFrozen = ({ exercise }: FrameSource): boolean =>
+  exercise?.kind !== 'drill' || exercise.debrief !== null;
+
 const secondOf = (at: number) => Math.floor(at / SECOND);
 
 type Options = {
@@ -88,9 +93,12 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
   let impact: Impact | null = null;
 
   /** At full speed, a frame spans days, whose load the cost would have to sample. */
-  const newImpact = ({ engine, transport }: FrameSource): Pick<Frame, 'impact'> => {
+  const newImpact = (from: FrameSource): Pick<Frame, 'impact'> => {
+    const { engine, transport } = from;
     const isRacing = transport.mode === 'playing' && transport.speed === 'max';
-    const next = isRacing ? null : parts.impactIn(engine.world);
+    const next = isRacing
+      ? null
+      : parts.impactIn(countsFrozen(from) ? withFrozenTime(engine.world) : engine.world);
     return same(next, impact) ? {} : { impact: (impact = next) };
   };
 
@@ -117,7 +125,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     const diagnosis = diagnose(engine.world, changed);
     const news = {
       ...(diagnosis !== sent.diagnosis && { diagnosis }),
-      ...newAnswers(engine.world, changed, facts),
+      ...newAnswers(engine.world, changed, facts, countsFrozen(from)),
       ...(!same(planned, sent.planned) && { planned }),
       ...(!same(exercise, sent.exercise) && { exercise }),
     };
@@ -151,20 +159,23 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     };
   };
 
-  const full = ({ engine, info, transport, tree, epoch, past }: FrameSource): Frame => ({
-    branch: currentOf(tree).id,
-    epoch,
-    past,
-    seq,
-    full: true,
-    at: engine.world.now,
-    transport,
-    ...fullContent(engine.world),
-    ...sent,
-    impact,
-    datacenter: info,
-    branches: tree.branches.map(branchInfo),
-  });
+  const full = (from: FrameSource): Frame => {
+    const { engine, info, transport, tree, epoch, past } = from;
+    return {
+      branch: currentOf(tree).id,
+      epoch,
+      past,
+      seq,
+      full: true,
+      at: engine.world.now,
+      transport,
+      ...fullContent(engine.world, countsFrozen(from)),
+      ...sent,
+      impact,
+      datacenter: info,
+      branches: tree.branches.map(branchInfo),
+    };
+  };
 
   const post = (isUrgent: boolean) => {
     const from = source();

@@ -53,7 +53,7 @@ export const partsLater: EngineParts = {
   ordersOf: (scenario) => there().ordersOf(scenario),
   giveOrder: (engine, order) => there().giveOrder(engine, order),
   refusedText: (at, order, refusal) => there().refusedText(at, order, refusal),
-  answer: (engine, name, args) => there().answerInSlices(engine, name, args),
+  answer: (...asked) => there().answerInSlices(...asked),
   createDiagnoser: () => {
     let diagnoser: Diagnoser | undefined;
     // Before the first action, a datacenter that began healthy has nothing to diagnose.

@@ -29,7 +29,7 @@ export const answerQuery = async (
   { parts, clock }: { parts: EngineParts; clock: Clock },
   standing: Standing | null,
   transport: Transport,
-  { name, args }: Query,
+  { name, args, view }: Query,
 ): Promise<Reply> => {
   if (!standing) return no('no-datacenter', 'No datacenter is open.');
   const { engine, info, entries, crash } = standing;
@@ -37,7 +37,8 @@ export const answerQuery = async (
   const [datacenter, at] = [info, engine.world.now];
   if (name === 'summary') return { ok: true, value: { datacenter, at, transport } };
   try {
-    if (name !== 'state') return { ok: true, value: await inSlices(clock, parts.answer(engine, name, args)) };
+    if (name !== 'state')
+      return { ok: true, value: await inSlices(clock, parts.answer(engine, name, args, view)) };
     const commands = entries.map(({ entry }) => entry);
     const hash = await inSlices(clock, parts.stateHash(engine.world));
     return { ok: true, value: { datacenter, at, hash, transport, commands } };
@@ -59,8 +60,8 @@ export const takingTurns = () => {
     turns.set(key, { running });
     return running;
   };
-  return ({ name, args }: Query, answer: () => Promise<Reply>): Promise<Reply> => {
-    const key = JSON.stringify([name, args]);
+  return ({ name, args, view }: Query, answer: () => Promise<Reply>): Promise<Reply> => {
+    const key = JSON.stringify([name, args, view.frozen]);
     const turn = turns.get(key);
     return turn ? (turn.next ??= turn.running.then(() => start(key, answer))) : start(key, answer);
   };

@@ -30,6 +30,10 @@ export const whySchema = z
           description:
             'What became of the memory of the guest; omitted if it was kept. unknown: an earlier version stored the outage',
         }),
+        frozenUntil: simMs.nullable().optional().meta({
+          description:
+            'With `frozen=true`, if the outage began with paused I/O: when that ended; null while it lasts',
+        }),
         origin: z
           .array(factSchema)
           .optional()
@@ -67,6 +71,9 @@ export const listedOutageSchema = z
     from: simMs,
     to: simMs.nullable().meta({ description: 'null while the virtual machine is unavailable' }),
     ms: simMs.meta({ description: 'Length of the downtime; during an outage, the downtime so far' }),
+    frozenMs: simMs
+      .optional()
+      .meta({ description: 'With `frozen=true`: how much of that the I/O was paused' }),
     planned: z.boolean(),
     memory: z.enum(['kept', 'lost', 'shutDown', 'unknown']).meta({
       description:

@@ -157,6 +157,7 @@ const plan = z.object({
 export const moneyOperations = {
   cost: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/cost',
     tag,
     summary: 'Cost of the downtime in a period; without one, of the current or last incident',

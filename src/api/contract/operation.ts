@@ -10,6 +10,8 @@ export type Operation = {
   params: z.ZodObject;
   /** In addition to `branch` and `asOf`, which every path accepts. */
   query: z.ZodType;
+  /** Its answer counts downtime, so it accepts `frozen`, which adds the time in which I/O was paused. */
+  hasDowntime?: true;
   body: z.ZodType | null;
   /** Maximum size of the body in bytes. */
   maxBytes: number;

@@ -84,6 +84,7 @@ const reads = {
   }),
   outages: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/outages',
     tag: 'Events',
     summary: 'Outages of virtual machines, newest first, and their total downtime',
@@ -99,6 +100,7 @@ const reads = {
   }),
   incidents: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/incidents',
     tag: 'Events',
     summary: 'The last 1,000 incidents, newest first: outages that belong together',
@@ -107,6 +109,7 @@ const reads = {
   ...recentOperations,
   currentIncident: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/incidents/current',
     tag: 'Events',
     summary: 'The incident that the console shows, with its services and cost; null before the first',
@@ -114,6 +117,7 @@ const reads = {
   }),
   why: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/virtual-machines/{vm}/why',
     tag: 'Virtual machines',
     summary: 'Why a virtual machine is or was down: the chain of causes',

@@ -48,6 +48,7 @@ const chronicle = z.object({
 export const recentOperations = {
   chronicle: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/chronicle',
     tag: 'Events',
     summary: 'The whole history as a timeline of at most 15 lanes and 10 events. A drill hides it',
@@ -55,6 +56,7 @@ export const recentOperations = {
   }),
   recentDowntime: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/recent/downtime',
     tag: 'Events',
     summary: 'When each virtual machine or service was not available in the last hour',
@@ -69,6 +71,7 @@ export const recentOperations = {
   }),
   recentFailures: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/recent/failures',
     tag: 'Events',
     summary:

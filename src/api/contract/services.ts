@@ -64,6 +64,7 @@ const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 export const serviceOperations = {
   services: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/services',
     tag,
     summary: 'Services, with their states, users and cost',
@@ -78,6 +79,7 @@ export const serviceOperations = {
   }),
   serviceTroubles: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/services/troubles',
     tag,
     summary: 'Services that are not Available, the worst first',
@@ -88,6 +90,7 @@ export const serviceOperations = {
   }),
   serviceOutages: operation({
     method: 'GET',
+    hasDowntime: true,
     path: '/services/outages',
     tag,
     summary: 'Up to 200 outages of services in a period: the longest, or the newest of one service',

@@ -9,7 +9,7 @@ export type PeriodCost = Cost & {
   to: SimMs;
   /** By how much `to` is after the period. */
   recoveryMs: SimMs;
-  /** What an hour costs at the present instant; 0 while nothing is lost. */
+  /** What an hour costs at the present instant; 0 while nothing is lost. During an incident, without slowness that is older. */
   perHour: number;
   /** The period reaches the present, and money is being lost. */
   isGrowing: boolean;

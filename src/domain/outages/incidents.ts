@@ -5,7 +5,7 @@
  */
 import type { FactId, HostId, VmId } from '../ids.ts';
 import type { PeriodCost } from '../money/period-cost.ts';
-import type { Turns } from '../records/outages.ts';
+import type { Freeze, Turns } from '../records/outages.ts';
 import type { Outage } from '../records/virtual-machines.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 
@@ -77,14 +77,17 @@ export const PLANNED_PAUSE_MS = MINUTE;
 /** A virtual machine that is turned off would otherwise make one incident of all later downtime. */
 const PLANNED_REACH_MS = 15 * MINUTE;
 
+type Grouped = Outage & Turns & Pick<Freeze, 'sequel'>;
+
 /** An outage that begins until this instant belongs to the same incident. */
-const reachOf = ({ from, to, planned, stoppedAt }: Outage & Turns): SimMs =>
-  planned
-    ? Math.min(to ?? Infinity, from + PLANNED_REACH_MS) + PLANNED_PAUSE_MS
-    : (stoppedAt ?? to ?? Infinity);
+const reachOf = ({ from, to, planned, stoppedAt, sequel }: Grouped): SimMs => {
+  if (planned) return Math.min(to ?? Infinity, from + PLANNED_REACH_MS) + PLANNED_PAUSE_MS;
+  // A frozen machine that another fault takes down was not back in between.
+  return (stoppedAt ?? to ?? Infinity) + (sequel ? 1 : 0);
+};
 
 /** Groups outages that are all planned, or all unplanned. Both the groups and their outages are in the order of their start. */
-export const groupOutages = <O extends Outage & Turns>(outages: readonly O[]): O[][] => {
+export const groupOutages = <O extends Grouped>(outages: readonly O[]): O[][] => {
   const groups: O[][] = [];
   let reach = -Infinity;
   for (const outage of outages.toSorted((a, b) => startOf(a) - startOf(b))) {

@@ -1,8 +1,9 @@
 /** The steps of an outage, read from its events. */
 import type { Fact, FactName } from '../facts.ts';
 import type { ClusterId, GroupId } from '../ids.ts';
-import type { Outage, Vm } from '../records/virtual-machines.ts';
+import type { Outage, Vm, ShownOutage } from '../records/virtual-machines.ts';
 import type { SimMs } from '../units.ts';
+import { afterFreeze } from './freezes.ts';
 
 export type OutagePhase = { label: string; ms: number; tone: 'error' | 'busy' };
 
@@ -92,8 +93,7 @@ const awaitsDetection = (vm: Vm, { from, because, planned }: Outage, facts: read
   );
 };
 
-/** `cluster` is that of the virtual machine, and can be left out if the events concern no other. */
-export const stepsOf = (vm: Vm, outage: Outage, facts: readonly Fact[], cluster?: ClusterId): Step[] => {
+const recordedSteps = (vm: Vm, outage: Outage, facts: readonly Fact[], cluster?: ClusterId): Step[] => {
   const { from, because, endedBy, planned } = outage;
   const groupAt = groupsOf(vm, outage, facts);
   const isUnnoticed = awaitsDetection({ ...vm, group: groupAt(because) }, outage, facts);
@@ -118,6 +118,13 @@ export const stepsOf = (vm: Vm, outage: Outage, facts: readonly Fact[], cluster?
   return steps;
 };
 
+/** `cluster` is that of the virtual machine, and can be left out if the events concern no other. */
+export const stepsOf = (vm: Vm, outage: ShownOutage, facts: readonly Fact[], cluster?: ClusterId): Step[] => {
+  const { from, to, frozenUntil } = outage;
+  const later = frozenUntil === to ? [] : recordedSteps(vm, afterFreeze(outage), facts, cluster);
+  return frozenUntil === undefined ? later : [{ label: 'Frozen', at: from }, ...later];
+};
+
 /** `isShared`: the virtual machine is on a Cluster Shared Volume. */
 export const phasesOf = (steps: readonly Step[], end: SimMs, isShared: boolean): OutagePhase[] =>
   steps
@@ -125,6 +132,8 @@ export const phasesOf = (steps: readonly Step[], end: SimMs, isShared: boolean):
       // A shared volume stays where it is.
       label: label === 'Disk' && isShared ? 'Owner' : label,
       ms: (all[i + 1]?.at ?? end) - at,
-      tone: ['Down', DETECTION, 'Unmonitored', 'Paused-Critical'].includes(label) ? 'error' : 'busy',
+      tone: ['Down', 'Frozen', DETECTION, 'Unmonitored', 'Paused-Critical'].includes(label)
+        ? 'error'
+        : 'busy',
     }))
     .filter(({ ms }) => ms > 0);

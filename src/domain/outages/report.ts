@@ -42,8 +42,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   vms: number;
   /** Those that had downtime, the longest first. */
   machines: MachineDowntime[];
-  /** Each of those still exists, and its I/O is not frozen. */
-  areWorking: boolean;
+  /** One of those no longer exists. */
+  hasDeleted: boolean;
   longest: { name: string; ms: SimMs; planned: boolean; isOpen: boolean } | null;
   /** The most saved work that one machine lost. A whole disk is more than any time, and that more than log files. */
   worstLoss: (WorkLoss & { name: string }) | null;
@@ -64,7 +64,6 @@ export type Line = { text: string; reason: string };
 /** What the Overview says at the end of a report. */
 export type Present = {
   servicesDown: string[];
-  frozen: number;
   problems: (Line & { severity: Severity })[];
   /** The figure *Cluster can lose*, unless it is not known. */
   spare: { label: string; value: string } | null;

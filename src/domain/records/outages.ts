@@ -3,7 +3,7 @@ import type { Fact, FactName } from '../facts.ts';
 import type { FactId, GuestClusterId, ServerId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import type { ServerRole } from './hardware.ts';
-import type { Outage } from './virtual-machines.ts';
+import type { Outage, ShownOutage } from './virtual-machines.ts';
 
 /** The turns of an outage that decide to which incident it belongs. They change no run, so the state hash leaves them out. */
 export type Turns = {
@@ -23,7 +23,14 @@ export type PastOutage = Outage &
     deleted?: true;
   };
 
-export type ExplainedOutage = Outage & {
+/** A time in which a virtual machine ran with its I/O paused. The state hash leaves it out, because it changes no run. */
+export type Freeze = Outage &
+  Pick<PastOutage, 'vm' | 'reasons'> & {
+    /** If the machine went down at its end: whether that had the same first cause. */
+    sequel?: 'sameCause' | 'otherCause';
+  };
+
+export type ExplainedOutage = ShownOutage & {
   /**
    * Events beside its chain of causes, in order: other faults that took away a spare connection or a missing vote, and the
    * stop of its cluster with the loss of quorum behind it and the loss of a witness that it still lacked.
@@ -45,6 +52,8 @@ export type ListedOutage = {
   to: SimMs | null;
   /** How long it was, or is until now. */
   ms: SimMs;
+  /** How much of that its I/O was paused, if any. */
+  frozenMs?: SimMs;
   planned: boolean;
   memory: 'kept' | NonNullable<Outage['memory']>;
   /** In words. */
@@ -64,6 +73,8 @@ export type OutageLog = {
   dropped: Partial<Record<VmId, Downtime>>;
   /** Those of guest clusters once they are over, and those of servers from their start. */
   others?: OtherOutage[];
+  /** In the order in which they ended, and then those in progress. A change replaces the list, so that copies can share it. */
+  freezes?: readonly Freeze[];
   /** Of the outages in progress. */
   turns?: Partial<Record<VmId, Turns>>;
   /** Of the virtual machines that were not available at the start. */

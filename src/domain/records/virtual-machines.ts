@@ -160,6 +160,12 @@ export type Outage = {
   memory?: 'lost' | 'shutDown' | 'unknown';
 };
 
+/** An outage as views count it, with frozen time. See `domain/outages/freezes.ts`. */
+export type ShownOutage = Outage & {
+  /** If it began with paused I/O: when that ended, and null while it lasts. */
+  frozenUntil?: SimMs | null;
+};
+
 /** How many ended outages a VM remembers. */
 export const OUTAGES_KEPT = 4;
 

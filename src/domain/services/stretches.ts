@@ -5,7 +5,8 @@ import { inOrder } from './order.ts';
 import type { MemberDown, MemberId, MemberSlow, Need, Service, ServiceState, Stretch } from './service.ts';
 
 export type Span = { from: SimMs; to: SimMs };
-export type Down = Span & { cause: MemberDown };
+/** `frozenUntil`: its machine still ran until then, with its I/O paused. */
+export type Down = Span & { cause: MemberDown; frozenUntil?: SimMs };
 /** `share`: the part of its running machines that is too slow. */
 export type Slow = Span & { share: number; cause: MemberSlow };
 

@@ -11,7 +11,7 @@ import {
 import type { Sliced } from '../../domain/slices.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { openOutages, type AnyOutage } from '../business/incidents.ts';
+import { withFrozenTime, openOutages, type AnyOutage } from '../business/frozen-time.ts';
 import { allFacts, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { lanesOf, awayLanesOf } from './chronicle-lanes.ts';
@@ -124,4 +124,5 @@ function* remembered(world: World): Sliced<Chronicle> {
 }
 
 /** From the events and outages that a running datacenter still has. */
-export const presentChronicle = (world: World): Sliced<Chronicle> => onFrozen(world, remembered);
+export const presentChronicle = (world: World, countsFrozen = true): Sliced<Chronicle> =>
+  onFrozen(world, (at) => remembered(countsFrozen ? withFrozenTime(at) : at));

@@ -5,7 +5,8 @@ import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts'
 import type { Stretch } from '../../domain/services/service.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import { mapInSlices, type Sliced } from '../../domain/slices.ts';
-import { allIncidents, incidentOf, shownOutages, type AnyOutage } from '../business/incidents.ts';
+import type { AnyOutage } from '../business/frozen-time.ts';
+import { allIncidents, incidentOf, shownOutages } from '../business/incidents.ts';
 import { periodCost } from '../business/money/cost.ts';
 import { expectedStretches } from '../business/services/states.ts';
 import { nameIn } from '../checks/names.ts';

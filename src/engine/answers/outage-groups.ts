@@ -3,7 +3,7 @@ import { LONGEST_PAUSE_MS, type OutageRow } from '../../domain/outages/chronicle
 import { mapInSlices, type Sliced } from '../../domain/slices.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import type { AnyOutage } from '../business/incidents.ts';
+import type { AnyOutage } from '../business/frozen-time.ts';
 import { nameIn } from '../checks/names.ts';
 import type { World } from '../kernel/world.ts';
 import { rootOf } from './incident-list.ts';

@@ -1,16 +1,17 @@
 /** The list of outages, and why there was one. */
 import { FACTS } from '../../domain/facts.ts';
 import type { VmId } from '../../domain/ids.ts';
+import { afterFreeze } from '../../domain/outages/freezes.ts';
 import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
-import type { Downtime, ListedOutage, PastOutage } from '../../domain/records/outages.ts';
-import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { Downtime, ListedOutage } from '../../domain/records/outages.ts';
+import type { Outage, ShownOutage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { mapInSlices, type Sliced } from '../../domain/slices.ts';
 import type { Answer, QueryArgs, Why } from '../../protocol/queries.ts';
+import { openOutages, type AnyOutage } from '../business/frozen-time.ts';
 import { chainOf, factOf, factsSince } from '../kernel/history.ts';
 import { addDowntime } from '../kernel/outages.ts';
 import type { World } from '../kernel/world.ts';
-import type { AnyOutage } from '../business/incidents.ts';
 import { nameIn } from '../checks/names.ts';
 import { circumstancesIn } from './outage-circumstances.ts';
 import { originsIn, plannedChain } from './outage-origin.ts';
@@ -21,10 +22,9 @@ const isThere = (world: World, id: VmId): boolean => Object.hasOwn(world.vms, id
 
 /** Those that last, the longest first, then those that are over, the last first. */
 const outagesOf = (world: World, vm: VmId | undefined): AnyOutage[] => {
-  const machines = vm === undefined ? Object.values(world.vms) : isThere(world, vm) ? [world.vms[vm]] : [];
-  const open = machines.flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
-  const past = world.outages.past.filter((one) => vm === undefined || one.vm === vm);
-  return [...open.sort((a, b) => a.from - b.from), ...past.reverse()];
+  const isAsked = (one: AnyOutage) => vm === undefined || one.vm === vm;
+  const open = openOutages(world).filter(isAsked);
+  return [...open.sort((a, b) => a.from - b.from), ...world.outages.past.filter(isAsked).reverse()];
 };
 
 /** Returns a function that finds the events that explain an outage. Its chain is remembered as long as the outage is. */
@@ -34,7 +34,8 @@ export const explanationIn = (world: World) => {
     setbacksIn(world),
     originsIn(world),
   ];
-  return (outage: AnyOutage) => {
+  return (shown: AnyOutage) => {
+    const outage = afterFreeze(shown);
     const { because, reasons, planned, memory } = outage;
     const stored =
       reasons?.flatMap((id) => factOf(world.history, id) ?? []) ?? chainOf(world.history, because);
@@ -99,6 +100,7 @@ export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>):
     from: one.from,
     to: one.to,
     ms: (one.to ?? world.now) - one.from,
+    ...(one.frozenUntil !== undefined && { frozenMs: (one.frozenUntil ?? world.now) - one.from }),
     planned: one.planned,
     memory: one.memory ?? 'kept',
     cause: causeOf(one),
@@ -107,9 +109,12 @@ export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>):
 }
 
 /** The outage that began at an instant; without one the open outage, or else the last one. */
-const chosen = (world: World, id: VmId, from: SimMs | undefined): Outage | PastOutage | null => {
-  const own = isThere(world, id) ? [world.vms[id].outage ?? [], world.vms[id].pastOutages].flat() : [];
-  const all = [...own, ...world.outages.past.filter(({ vm }) => vm === id).reverse()];
+const chosen = (world: World, id: VmId, from: SimMs | undefined): ShownOutage | null => {
+  // The machine also remembers those that took no time, or that the list has dropped.
+  const own = isThere(world, id) ? world.vms[id].pastOutages : [];
+  const all = [...outagesOf(world, id), ...own].sort(
+    (a, b) => (b.to ?? world.now + 1) - (a.to ?? world.now + 1),
+  );
   return all.find((one) => one.from === (from ?? one.from)) ?? null;
 };
 
@@ -140,13 +145,15 @@ export const why = (world: World, { vm: id, from }: QueryArgs<'why'>): Why | nul
     .filter((fact) => !seen.has(fact.id))
     .sort((a, b) => a.id - b.id);
   const truncated = chain.length === 0 || chain[0].cause !== 0;
-  const { from: began, to, planned, because, endedBy, memory } = outage;
+  const { from: began, to, planned, because, endedBy, memory, frozenUntil } = outage;
   const plain = { from: began, to, planned, because, endedBy, ...(memory && { memory }) };
-  const circumstances = circumstancesIn(world)({ ...outage, vm: id }, causes);
-  const origin = originsIn(world)({ ...outage, vm: id });
-  const setbacks = setbacksIn(world)({ ...outage, vm: id }, [...causes, ...origin], circumstances);
+  const recorded = afterFreeze({ ...outage, vm: id });
+  const circumstances = circumstancesIn(world)(recorded, causes);
+  const origin = originsIn(world)(recorded);
+  const setbacks = setbacksIn(world)(recorded, [...causes, ...origin], circumstances);
   const explained = {
     ...plain,
+    ...(frozenUntil !== undefined && { frozenUntil }),
     circumstances,
     ...(setbacks.length > 0 && { setbacks }),
     ...(origin.length > 0 && { origin }),

@@ -2,12 +2,12 @@
 import { FACTS, type Fact } from '../../domain/facts.ts';
 import type { FactId } from '../../domain/ids.ts';
 import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
-import type { AnyOutage } from '../business/incidents.ts';
+import type { AnyOutage } from '../business/frozen-time.ts';
 import { allFacts, chainOf, factOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 
-const hasTurned = ({ history }: World, { planned, because, from }: AnyOutage): boolean =>
-  !planned && (factOf(history, because)?.at ?? 0) > from;
+const hasTurned = ({ history }: World, { planned, because, from, frozenUntil }: AnyOutage): boolean =>
+  !planned && frozenUntil === undefined && (factOf(history, because)?.at ?? 0) > from;
 
 const isOfMachine = ({ kind, ids }: Fact): boolean =>
   ids.vm !== undefined && !['order', 'job'].includes(FACTS[kind].area);

@@ -2,7 +2,9 @@
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { packed } from '../../domain/packed.ts';
 import { atOnce, type Sliced } from '../../domain/slices.ts';
+import type { View } from '../../protocol/frames.ts';
 import type { Answer, MigrationTarget, QueryArgs, WorldQueryName } from '../../protocol/queries.ts';
+import { withFrozenTime } from '../business/frozen-time.ts';
 import { refuse } from '../checks/order.ts';
 import { rivals } from '../cluster/groups/failover-policy.ts';
 import { guestIn } from '../manage/machines/connect.ts';
@@ -177,14 +179,29 @@ const quickAnswers = quick as QuickAnswers;
 
 type Asked = Pick<Engine, 'world'>;
 
-/** Answers a question at the present instant. */
+/** The questions about downtime, and about its effect on services and money. */
+const OF_DOWNTIME: ReadonlySet<string> = new Set<WorldQueryName>([
+  'outages',
+  'why',
+  'incidents',
+  'currentIncident',
+  'recentDowntime',
+  'recentFailures',
+  'cost',
+  ...(Object.keys(serviceAnswers) as WorldQueryName[]),
+]);
+
+const viewFor = (name: WorldQueryName, world: World, countsFrozen: boolean): World =>
+  countsFrozen && OF_DOWNTIME.has(name) ? withFrozenTime(world) : world;
+
+/** Answers a question at the present instant, as the console asks it. */
 export const answer = <N extends WorldQueryName>(
   { world }: Asked,
   name: N,
   args: QueryArgs<N>,
 ): Answer<N> => {
-  const inSlices = slowAnswers[name];
-  return inSlices ? atOnce(inSlices(world, args)) : quickAnswers[name](world, args);
+  const [inSlices, view] = [slowAnswers[name], viewFor(name, world, true)];
+  return inSlices ? atOnce(inSlices(view, args)) : quickAnswers[name](view, args);
 };
 
 /** The same answer, about the instant of the first slice. The engine may run between the slices. */
@@ -192,10 +209,11 @@ export function* answerInSlices<N extends WorldQueryName>(
   { world }: Asked,
   name: N,
   args: QueryArgs<N>,
+  { frozen: countsFrozen = false }: Pick<View, 'frozen'> = { frozen: true },
 ): Sliced<Answer<N>> {
   const inSlices = slowAnswers[name];
-  if (!inSlices) return quickAnswers[name](world, args);
-  const read = (at: World) => inSlices(at, args);
+  if (!inSlices) return quickAnswers[name](viewFor(name, world, countsFrozen), args);
+  const read = (at: World) => inSlices(viewFor(name, at, countsFrozen), args);
   // See there why it needs no frozen world.
   return yield* name === 'verdicts' ? read(world) : onFrozen(world, read);
 }

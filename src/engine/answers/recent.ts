@@ -17,7 +17,7 @@ import type { Stretch } from '../../domain/services/service.ts';
 import { isUnavailable } from '../../domain/services/stretches.ts';
 import { mapInSlices, type Sliced } from '../../domain/slices.ts';
 import type { QueryArgs } from '../../protocol/queries.ts';
-import { openOutages, type AnyOutage } from '../business/incidents.ts';
+import { openOutages, type AnyOutage } from '../business/frozen-time.ts';
 import { isPlanned } from '../business/services/outages.ts';
 import { expectedStretches } from '../business/services/states.ts';
 import { nameIn } from '../checks/names.ts';

@@ -8,24 +8,13 @@ import {
   type Incident,
   type Incidents,
 } from '../../domain/outages/incidents.ts';
-import type { PastOutage, Turns } from '../../domain/records/outages.ts';
-import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import { hostAbsence } from '../checks/absence.ts';
 import { chainOf, factOf } from '../kernel/history.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { numberOf, type World } from '../kernel/world.ts';
-
-export type AnyOutage = Outage &
-  Turns &
-  Pick<PastOutage, 'vm'> &
-  Partial<Pick<PastOutage, 'reasons' | 'deleted'>>;
-
-export const openOutages = (world: World): AnyOutage[] =>
-  allOf(world.vms).flatMap(({ id, outage }) =>
-    outage ? { ...outage, ...world.outages.turns?.[id], vm: id } : [],
-  );
+import { openOutages, type AnyOutage } from './frozen-time.ts';
 
 const machinesOf = (outages: readonly AnyOutage[]): VmId[] =>
   [...new Set(outages.map(({ vm }) => vm))].sort((a, b) => numberOf(a) - numberOf(b));

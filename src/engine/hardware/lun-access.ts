@@ -50,6 +50,10 @@ export const isStalled = (world: ReadWorld, host: HostId, lun: LunAsRead): boole
   return through === null || !reaches(world, through, lun) || isSwitching(world, through, lun);
 };
 
+/** Whether a host holds the I/O to this LUN, or has given it up. Its virtual machines may not have noticed yet. */
+export const isHeld = ({ frozen, access }: LunAsRead): boolean =>
+  frozen !== null || access.some(({ how }) => how === 'waiting' || how === 'lost');
+
 /** Freezes or thaws the I/O of the host that has the LUN mounted. A LUN that was given up does not come back by itself. */
 export const watchAccess = (ctx: Ctx, id: LunId, cause: CauseId): void => {
   const read = ctx.world.luns[id];

@@ -18,6 +18,7 @@ import { MINUTE, type SimMs } from '../../domain/units.ts';
 import type { SeriesKey, VmStateClass } from '../../protocol/queries.ts';
 import { cpuActivityOf } from '../../domain/load/activity.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
+import { isHeld } from '../hardware/lun-access.ts';
 import { pollSpace } from '../hardware/lun-space.ts';
 import { guestSubnetsOn, hasSubnetOf, reachesGuest } from '../hardware/network.ts';
 import { versionOn } from '../hardware/version.ts';
@@ -297,9 +298,17 @@ const tellStranded = (ctx: Ctx, vm: Vm, cause: FactId): FactId => {
   return vm.lastFact;
 };
 
+/** A machine that returns to service while its I/O is held is frozen at once. */
+const watchStorage = (ctx: Ctx, vm: Vm, serves: boolean, because: FactId): void => {
+  const { luns, arrays } = ctx.world;
+  if (serves && vm.luns.some((id) => isHeld(luns[id]) || arrays[luns[id].array].stallUntil !== null))
+    ctx.watchFreezes(because);
+};
+
 /** Opens and closes outages: a VM serves while it runs with its application ready, and is reached. */
 const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: FactId, planned: boolean): void => {
   const serves = isServing(vm);
+  watchStorage(ctx, vm, serves, because);
   if (served && !serves) vm.outage = newOutage({ from: ctx.world.now, planned, because });
   else if (!served && serves && vm.outage) {
     const ended = { ...vm.outage };

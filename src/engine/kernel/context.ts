@@ -40,6 +40,8 @@ export type Ctx = {
   edit<K extends Kind>(kind: K, id: IdOf<K>): EntityOf<K>;
   add<K extends Kind>(kind: K, entity: EntityOf<K>): void;
   remove<K extends Kind>(kind: K, id: IdOf<K>): void;
+  /** Has the end of this instant record which virtual machines are frozen. */
+  watchFreezes(because: FactId): void;
   /** Drops all pending entries that name an object. */
   discard(id: AnyId): void;
   /** The next id of a kind, never used before. */

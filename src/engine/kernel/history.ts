@@ -177,7 +177,9 @@ const cut = (world: World, blocks: number): void => {
   }
   const ids = [...needed];
   // Without what led to them: thousands of outages would keep most of the history.
-  for (const { reasons } of world.outages.past) for (const id of reasons) if (id < from) ids.push(id);
+  const { past, freezes = [] } = world.outages;
+  for (const listed of [past, freezes])
+    for (const { reasons } of listed) for (const id of reasons) if (id < from) ids.push(id);
   // They have the names of nodes that are gone.
   if (hasEvicted(world))
     for (const { id, kind } of allFacts(history)) if (kind === 'nodeEvicted' && id < from) ids.push(id);
@@ -194,7 +196,12 @@ export const NAMES_KEPT = 2_000;
 const forgetNames = ({ removed, history, outages, jobs, migrations }: World): void => {
   const older = new Set(Object.keys(removed).slice(0, -NAMES_KEPT));
   if (older.size === 0) return;
-  const records = [...outages.past, ...Object.values(jobs), ...Object.values(migrations)];
+  const records = [
+    ...outages.past,
+    ...(outages.freezes ?? []),
+    ...Object.values(jobs),
+    ...Object.values(migrations),
+  ];
   for (const naming of [...allFacts(history).map(({ ids }) => ids), ...records])
     for (const value of Object.values<unknown>(naming)) if (typeof value === 'string') older.delete(value);
   for (const id of older) delete removed[id];

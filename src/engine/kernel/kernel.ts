@@ -1,5 +1,5 @@
 import type { Fact, FactName } from '../../domain/facts.ts';
-import type { CauseId, Ids } from '../../domain/ids.ts';
+import type { CauseId, FactId, Ids } from '../../domain/ids.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { IN_POOL, POOL_TEXTS } from '../../domain/pools/wording.ts';
 import { ON_ESX } from '../../domain/vmware/wording.ts';
@@ -20,12 +20,16 @@ import { numberOf, type Class, type Due, type World } from './world.ts';
  */
 type Subscriber = { rule: string; class: Class; when?: (world: World, ids: Ids) => boolean; atOnce?: true };
 
+/** `note` runs at the end of an instant in which one of these events was told, or in which a machine is frozen. */
+export type FreezeWatch = { after: ReadonlySet<FactName>; note: (world: World, lastFact: FactId) => void };
+
 /** Who hears a fact, who answers an ask, and the rules by name. */
 export type Wiring = {
   rules: Readonly<Record<string, Rule>>;
   hears: Readonly<Partial<Record<FactName, readonly Subscriber[]>>>;
   /** Hears every fact, once a world has had a replica. */
   hearsAll?: readonly Subscriber[];
+  freezeWatch?: FreezeWatch;
   asks: Readonly<Record<Ask, { rule: string; class: Class }>>;
 };
 
@@ -94,6 +98,10 @@ export const createKernel = (
   /** Without a host of ESX, no event needs a look at its machine or host. */
   let hasEsx = readAll(world.hosts).some(({ esx }) => esx);
 
+  const { freezeWatch } = wiring;
+  /** The last event of this instant that may have paused or resumed I/O. */
+  let storageFact: FactId | null = null;
+
   const place = placeIn(world);
   const put = (due: Due): void => {
     if (due.at !== world.now) return push(world.queue, due, place);
@@ -156,6 +164,9 @@ export const createKernel = (
       forget(changeSet.table);
       noteRemoved(changeSet, id);
     },
+    watchFreezes: (because) => {
+      storageFact = because;
+    },
     discard: (id) => {
       const namesIt = ({ ids, owner }: Due) => owner?.id === id || Object.values(ids).includes(id);
       if (alone !== null && namesIt(alone)) alone = null;
@@ -184,6 +195,7 @@ export const createKernel = (
         toldFrom = world.nextFact;
         keepFacts(world);
       }
+      if (freezeWatch?.after.has(kind)) storageFact = id;
       const subscribers = hears.get(kind);
       if (subscribers) putAll(subscribers, ids, id);
       if (world.nextId.replica && wiring.hearsAll) putAll(wiring.hearsAll, ids, id);
@@ -256,12 +268,19 @@ export const createKernel = (
     return next;
   };
 
+  const endInstant = (): void => {
+    if (storageFact === null && world.outages.freezes?.at(-1)?.to !== null) return;
+    freezeWatch?.note(world, storageFact ?? world.nextFact - 1);
+    storageFact = null;
+  };
+
   const runUntil = (at: SimMs): void => {
     invariant(at >= world.now, 'simulated time never goes back (I-25)');
     let here = 0;
     for (let due = takeFirst(at); due !== null; due = takeFirst(at)) {
       if (due.at !== world.now) {
         invariant(due.at > world.now, 'no entry lies in the past (I-25)');
+        endInstant();
         world.now = due.at;
         here = 0;
       }
@@ -269,6 +288,7 @@ export const createKernel = (
       invariant(here <= MOST_PER_INSTANT, 'an instant comes to an end');
       process(due);
     }
+    endInstant();
     world.now = at;
   };
 

@@ -83,11 +83,11 @@ const queueWith = (world: World, isWanted: (due: Due) => boolean): Queue => {
 /** A copy of all but the tables, the queue and the totals of dropped outages. Outages that are over never change. */
 export const looseParts = (world: World) => {
   const { history, outages, links: _, series: __, queue: ___, ...rest } = world;
-  const { past, dropped: ____, ...open } = outages;
+  const { past, freezes, dropped: ____, ...open } = outages;
   const small = Object.entries(rest).filter(([name]) => !(KINDS as readonly string[]).includes(name));
   return {
     ...copy(Object.fromEntries(small)),
-    outages: { past: past.slice(), dropped: {}, ...copy(open) },
+    outages: { past: past.slice(), dropped: {}, ...(freezes && { freezes }), ...copy(open) },
     history: withFacts(history),
   };
 };

@@ -51,6 +51,11 @@ const namesCause = ({ kind }: Fact, place: number): boolean =>
   kind === 'vmStaysDisconnected' ||
   DECIDES_TO_MOVE.has(kind);
 
+export const reasonsOf = (history: History, because: FactId): FactId[] =>
+  chainOf(history, because)
+    .filter(namesCause)
+    .map(({ id }) => id);
+
 /** Notes that the outage of a virtual machine takes this turn now, unless it has taken it before. */
 export const noteTurn = (world: Pick<World, 'outages' | 'now'>, vm: VmId, turn: keyof Turns): void => {
   ((world.outages.turns ??= {})[vm] ??= {})[turn] ??= world.now;
@@ -75,9 +80,7 @@ export const listOutage = (
   if (turned) delete turns[vm];
   if (to === outage.from) return;
   const { from, planned, because, endedBy, memory, deleted } = outage;
-  const reasons = chainOf(world.history, because)
-    .filter(namesCause)
-    .map(({ id }) => id);
+  const reasons = reasonsOf(world.history, because);
   // Most have nothing optional, and are made much faster by a literal than by adding to a copy.
   past.push(
     (turned ?? memory ?? deleted)

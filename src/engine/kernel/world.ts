@@ -77,7 +77,7 @@ export type Change = {
 };
 
 /** The next one whenever what is stored of a world gets another shape; a test compares it (`docs/stored-formats.md`). */
-export const WORLD_VERSION = 36;
+export const WORLD_VERSION = 37;
 
 export type World = Tables & {
   version: typeof WORLD_VERSION;

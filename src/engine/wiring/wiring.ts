@@ -76,6 +76,7 @@ import { guestLinksChange } from '../hyperv/virtual-machine.ts';
 import { restoreResumes, restoreTransfers, restored, saveTransfers, saved } from '../hyperv/saved-state.ts';
 import { flowDue, shareLinks } from '../kernel/flows.ts';
 import type { Wiring } from '../kernel/kernel.ts';
+import { freezeWatch } from './freezes.ts';
 import { balances, comesBack } from './resiliency-subscribers.ts';
 import { backups } from '../manage/backup/subscribers.ts';
 import { replication, settles } from '../manage/replication/subscribers.ts';
@@ -272,6 +273,7 @@ const base: Wiring = {
     vmPaused: [guest, job],
     vmResumed: [guest, job],
   }),
+  freezeWatch,
   hearsAll: [{ rule: 'replicas.hear', class: 9, atOnce: true }],
   asks: {
     vmOnline: { rule: 'hyperv.bringOnline', class: 7 },

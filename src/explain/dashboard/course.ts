@@ -1,6 +1,7 @@
 /** The wide bar of a virtual machine: the steps of its present or last migration or outage. */
 import { leftText } from '../../domain/diagnosis/wording.ts';
 import { stepsLeftMs } from '../../domain/machines/countdown.ts';
+import { shownOutagesOf } from '../../domain/outages/freezes.ts';
 import { downSpanOf } from '../../domain/outages/recent.ts';
 import type { Migration, Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -71,7 +72,8 @@ const figureOf = (vm: Vm, outage: Outage | null | undefined, state: DatacenterSt
 /** Returns null if the virtual machine has never been down, and does not migrate. */
 export const vmCourse = (vm: Vm, state: DatacenterState): VmCourse | null => {
   const nameOf = nameOfIn(state.tables);
-  const outage = vm.outage ?? vm.pastOutages.find(({ from, to }) => to !== from);
+  const shown = shownOutagesOf(vm, state.freezes);
+  const outage = shown.outage ?? shown.pastOutages.find(({ from, to }) => to !== from);
   const migration = migrationOf(vm, outage, state.tables);
   if (migration) {
     const { live, from, to, startedAt, endedAt } = migration;
@@ -81,7 +83,7 @@ export const vmCourse = (vm: Vm, state: DatacenterState): VmCourse | null => {
       startedAt,
       phases: migrationPhases(migration, state),
       ...(endedAt === null && { elapsedMs: state.at - startedAt }),
-      figure: figureOf(vm, endedAt === null ? vm.outage : outage, state),
+      figure: figureOf(vm, endedAt === null ? shown.outage : outage, state),
     };
   }
   if (!outage) return null;

@@ -1,5 +1,6 @@
 /** The outages that a strip draws, and the same in words. */
 import type { VmId } from '../../domain/ids.ts';
+import { shownOutagesOf } from '../../domain/outages/freezes.ts';
 import { axisAt, downSpanOf, isOnAxis, joinedSpans, type DownSpan } from '../../domain/outages/recent.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatDuration, formatElapsed } from '../../format/format.ts';
@@ -12,13 +13,15 @@ export type OlderOutages = ReadonlyMap<string, readonly DownSpan[]>;
 
 export type VmSpan = DownSpan & { vm: VmId };
 
-type State = Pick<DatacenterState, 'tables' | 'at'>;
+type State = Pick<DatacenterState, 'tables' | 'at' | 'freezes'>;
 
 /** Returns the outages of a virtual machine on the time axis, oldest first. */
-export const vmSpans = (id: VmId, { tables, at }: State, older: OlderOutages): VmSpan[] => {
+export const vmSpans = (id: VmId, { tables, at, freezes }: State, older: OlderOutages): VmSpan[] => {
   const vm = tables.vms.get(id);
-  if (!vm || (!vm.outage && vm.pastOutages.length === 0)) return [];
-  const own = [...vm.pastOutages.toReversed(), ...(vm.outage ? [vm.outage] : [])].map(downSpanOf);
+  if (!vm) return [];
+  const { outage, pastOutages } = shownOutagesOf(vm, freezes);
+  if (!outage && pastOutages.length === 0) return [];
+  const own = [...pastOutages.toReversed(), ...(outage ? [outage] : [])].map(downSpanOf);
   const before = older.get(id)?.filter(({ from, to }) => to !== null && from < own[0].from) ?? [];
   const axis = axisAt(at);
   return [...before, ...own]

@@ -26,7 +26,7 @@ it('given a lost LUN, when its virtual machine is restored, then the headline te
   expect(underWayIn(lab.state())).toMatchObject({ isComingBack: false, hasJob: true });
   lab.after(4 * MINUTE + 50_000);
   expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
-    /available again after 14 min .*The restore lost 10 h 1 min of work/,
+    /available again after 15 min .*The restore lost 10 h 1 min of work/,
   );
   lab.after(5 * MINUTE);
   expect(lab.headline().detail).toContain('The restore lost 10 h 1 min of work');

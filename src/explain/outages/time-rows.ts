@@ -1,6 +1,7 @@
 /** The rows of "Where the time goes": the virtual machines of the present failover or migrations, or else of the last. */
 import type { VmId } from '../../domain/ids.ts';
 import { stepsLeftMs } from '../../domain/machines/countdown.ts';
+import { shownOutagesOf } from '../../domain/outages/freezes.ts';
 import type { Migration, Outage as VmOutage, Vm } from '../../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { formatDuration } from '../../format/format.ts';
@@ -9,8 +10,10 @@ import { outagePhases } from './outage-phases.ts';
 import type { Outage } from './outage.ts';
 import { elapsedText, leftText, recoveryOf } from './recovery.ts';
 
-const lastUnplanned = ({ outage, pastOutages }: Vm) =>
-  outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
+const lastUnplanned = (vm: Vm, { freezes }: DatacenterState) => {
+  const { outage, pastOutages } = shownOutagesOf(vm, freezes);
+  return outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
+};
 
 export type TimeRow = {
   id: VmId;
@@ -67,8 +70,8 @@ const ofMigration = (migration: Migration, state: DatacenterState): TimeRow[] =>
 };
 
 /** Of too many, those that are unavailable for longest. */
-const slowest = (vms: Vm[], now: number): Vm[] => {
-  const endOf = (vm: Vm) => lastUnplanned(vm)?.to ?? now;
+const slowest = (vms: Vm[], state: DatacenterState): Vm[] => {
+  const endOf = (vm: Vm) => lastUnplanned(vm, state)?.to ?? state.at;
   const chosen = vms.toSorted((a, b) => endOf(b) - endOf(a)).slice(0, MOST);
   return vms.filter((vm) => chosen.includes(vm));
 };
@@ -88,6 +91,6 @@ export const timeRows = (
   const rows =
     moves.length > 0
       ? moves.slice(-MOST).flatMap((one) => ofMigration(one, state))
-      : slowest(hit, state.at).flatMap((vm) => ofOutage(vm, lastUnplanned(vm), state));
+      : slowest(hit, state).flatMap((vm) => ofOutage(vm, lastUnplanned(vm, state), state));
   return { rows, more: (moves.length || hit.length) - rows.length };
 };

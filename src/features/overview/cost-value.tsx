@@ -10,16 +10,12 @@ import { PendingFigure } from './calculating.tsx';
 import { useAnswer } from '../../client/use-current.ts';
 import { isUnpriced } from '../../domain/services/counted-under.ts';
 
-/** The amount of the incident would hide a loss that began before it, or continues after it. */
-const isRateIn = ({ perHour, isGrowing, hasOthers }: PeriodCost): boolean =>
-  perHour > 0 && (!isGrowing || Boolean(hasOthers));
-
 const noteOf = (
-  { currency, perHour, hasOthers, from, to }: PeriodCost,
+  { currency, perHour, isGrowing, hasOthers, from, to }: PeriodCost,
   incident: Incident | null,
   clock: ClockText,
 ): string => {
-  if (perHour > 0) return `now ${amountText(perHour, currency)} an hour`;
+  if (perHour > 0) return `${isGrowing ? 'now' : 'other problems:'} ${amountText(perHour, currency)} an hour`;
   if (!incident) return 'last service problem';
   if (incident.to !== null && hasOthers) return `${clock(from)} to ${clock(to)}`;
   // The figure beside it counts only from the oldest outage that lasts.
@@ -55,27 +51,20 @@ export function CostValue({ onOpen }: { onOpen: () => void }) {
   const hasNoPrice = useIsUnpriced(cost?.isComplete && cost.total + cost.perHour === 0 ? incident : null);
   if (!cost) return <PendingFigure />;
   const hasLoss = cost.total + cost.perHour > 0;
-  const isRate = isRateIn(cost);
   return (
     <>
-      {!cost.isComplete && !isRate && 'at least '}
+      {!cost.isComplete && 'at least '}
       <b
         aria-busy={isOutdated}
-        className={cost.perHour > 0 ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
+        className={cost.isGrowing ? 'overview-error' : hasLoss ? undefined : 'overview-zero'}
       >
-        {hasNoPrice ? 'No price' : amountText(isRate ? cost.perHour : cost.total, cost.currency)}
+        {hasNoPrice ? 'No price' : amountText(cost.total, cost.currency)}
       </b>{' '}
       <small
-        title={
-          hasLoss && !isRate
-            ? `From ${clock(cost.from)} to ${cost.isGrowing ? 'now' : clock(cost.to)}`
-            : undefined
-        }
+        title={hasLoss ? `From ${clock(cost.from)} to ${cost.isGrowing ? 'now' : clock(cost.to)}` : undefined}
       >
         {(hasLoss || (incident && cost.isComplete)) && (
-          <LinkButton onClick={onOpen}>
-            {isRate ? 'an hour, right now' : noteOf(cost, incident, clock)}
-          </LinkButton>
+          <LinkButton onClick={onOpen}>{noteOf(cost, incident, clock)}</LinkButton>
         )}
       </small>
     </>

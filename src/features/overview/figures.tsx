@@ -8,7 +8,7 @@ import { useIncident } from '../../widgets/headline-band.tsx';
 import { weakestOf } from '../../explain/headline/headline.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
 import { useClockText } from '../../store/clock.ts';
-import { clusterHealthIn, type ClusterHealth } from '../../store/cluster-health.ts';
+import { clusterHealthIn } from '../../store/cluster-health.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { availableIn, missingIn, neverStartedIn } from '../../store/never-started.ts';
 import { useClusterHealth, useDerived } from '../../store/rows.ts';
@@ -18,6 +18,7 @@ import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CostValue } from './cost-value.tsx';
+import { weakestEsxOf } from './spare-nodes.ts';
 import { ToleranceValue } from './tolerance-value.tsx';
 import { SECOND } from '../../domain/units.ts';
 
@@ -28,26 +29,22 @@ const CAPTION_LETTERS = 28;
 export const toleranceLabel = stableValue((state) => {
   const clusters = clusterHealthIn(state);
   const weakest = weakestOf(clusters);
+  const esx = weakestEsxOf(state, weakest);
+  if (esx) return `${esx.name} can lose`;
   if (!weakest) return '';
   const hasOthers = clusters.length > 1 || [...state.tables.hosts.values()].some(({ esx }) => esx);
   return `${hasOthers ? weakest.name : 'Cluster'} ${!weakest.up ? 'is' : weakest.forced ? 'quorum is' : 'can lose'}`;
 });
 
+const weakestEsx = stableValue((state) => weakestEsxOf(state, weakestOf(clusterHealthIn(state))));
+
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const weakest = weakestOf(useClusterHealth());
-  const label = useDerived(toleranceLabel);
   return (
     <dl className="overview-figures">
       <Available />
       <Waiting goTo={goTo} />
       <Cost goTo={goTo} />
-      {weakest ? (
-        <Tolerance cluster={weakest} label={label} />
-      ) : (
-        <Figure name="Clusters" value="0">
-          Nothing can fail over
-        </Figure>
-      )}
+      <Tolerance />
     </dl>
   );
 }
@@ -123,11 +120,6 @@ function Available() {
   );
 }
 
-/** Frozen machines have no outage yet. Unless users also wait for a failure, the incident would be an older one. */
-const frozenOnly = stableValue((state) =>
-  state.incidents.failure?.to === null ? 0 : availableIn(state).frozen,
-);
-
 /** Those that are down on purpose may have been so for longer than any machine of the last incident. */
 const hasStopped = stableValue(
   (state) =>
@@ -182,19 +174,9 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
       }),
   );
   const clock = useClockText();
-  const frozen = useDerived(frozenOnly);
   const isPart = useDerived(isOutlasted);
   const usualName = useDerived(isSurpassed) ? 'Latest downtime' : 'Longest downtime';
   const isEarlier = useDerived(hasStopped) || isPart;
-  if (frozen > 0)
-    return (
-      <Figure
-        name="Disk I/O is frozen on"
-        value={formatCount(frozen)}
-        unit={frozen === 1 ? 'machine' : 'machines'}
-        tone="error"
-      />
-    );
   if (incident === null) return <Figure name="Machine downtime" value="0 s" tone="zero" />;
   const { text, wait, to, planned, longest } = incident;
   if (to === null)
@@ -227,14 +209,6 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
 }
 
 function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const isFrozen = useDerived(frozenOnly) > 0;
-  const isAnyDown = useDerived(missingCount) > 0;
-  if (isFrozen && !isAnyDown)
-    return (
-      <Figure name="Downtime cost" value="–" tone="zero">
-        not counted while frozen
-      </Figure>
-    );
   return (
     <div>
       <dt>Downtime cost</dt>
@@ -247,7 +221,22 @@ function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
   );
 }
 
-function Tolerance({ cluster, label }: { cluster: ClusterHealth; label: string }) {
+function Tolerance() {
+  const cluster = weakestOf(useClusterHealth());
+  const label = useDerived(toleranceLabel);
+  const esx = useDerived(weakestEsx);
+  if (esx)
+    return (
+      <Figure name={label} value={String(esx.count)} unit={esx.unit} tone={esx.count === 0 && 'warning'}>
+        {esx.count > 0 && 'counting hosts only'}
+      </Figure>
+    );
+  if (!cluster)
+    return (
+      <Figure name="Clusters" value="0">
+        Nothing can fail over
+      </Figure>
+    );
   return (
     <div>
       <dt>{label}</dt>

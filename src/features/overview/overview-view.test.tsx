@@ -210,8 +210,9 @@ describe('a failover', () => {
     runUntil(600_000);
     accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
     show();
-    expect(screen.getAllByRole('term')[1].textContent).toBe('Disk I/O is frozen on');
-    expect(figures().slice(1, 3)).toEqual(['8 machines', '– not counted while frozen']);
+    runUntil(612_000);
+    expect(screen.getAllByRole('term')[1].textContent).toBe('Machine downtime');
+    expect(figures()[1]).toMatch(/^12 s since /);
   });
 
   it('given the failover under way, then it tells in a sentence how far it is, and ends', async () => {

@@ -11,26 +11,25 @@ import { troubles } from '../../explain/problems/troubles.ts';
 import { clusterHealthIn } from '../../store/cluster-health.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { namesOf } from '../../store/hooks.tsx';
-import { availableIn } from '../../store/never-started.ts';
 import { toleranceLabel } from './figures.tsx';
 import { onlyRemedyIn, situation } from './news.tsx';
 import { isListed } from './problems.ts';
 import { remedyLabel } from './remedies.ts';
-import { spareOf, standingOf } from './spare-nodes.ts';
+import { spareOf, standingOf, weakestEsxOf } from './spare-nodes.ts';
 
 type Source = { store: DatacenterStore; transporter: Transporter; view: { branch: string; asOf: number } };
 
 const spareIn = async ({ store, transporter, view }: Source): Promise<Present['spare']> => {
   const cluster = weakestOf(clusterHealthIn(store.getState()));
+  const [label, esx] = [toleranceLabel(store), weakestEsxOf(store.getState(), cluster)];
+  if (esx) return { label, value: `${esx.count} ${esx.unit}` };
   if (!cluster) return null;
-  const label = toleranceLabel(store);
   if (!cluster.up || cluster.forced) return { label, value: cluster.up ? 'Forced' : 'Down' };
   const standing = standingOf(cluster, store.getState());
   const played = await call(transporter, 'tolerance', { params: { cluster: cluster.id }, view });
   const spare = spareOf(cluster, played, standing);
   if ('doubt' in spare) return null;
-  const isLeast = spare.isPlayed && spare.count > 0 && played.limit === null;
-  return { label, value: `${isLeast ? 'at least ' : ''}${spare.count} ${spare.unit}` };
+  return { label, value: `${spare.isLeast ? 'at least ' : ''}${spare.count} ${spare.unit}` };
 };
 
 const stepsIn = async (
@@ -66,7 +65,6 @@ export const presentOf = async (store: DatacenterStore, transporter: Transporter
   const state = store.getState();
   const source = { store, transporter, view: { branch: state.branch, asOf: state.at } };
   const problems = troubles(store).filter(isListed);
-  const { frozen } = availableIn(state);
   const [{ troubled }, spare, toDo] = await Promise.all([
     call(transporter, 'serviceTroubles', { view: source.view }),
     spareIn(source),
@@ -74,7 +72,6 @@ export const presentOf = async (store: DatacenterStore, transporter: Transporter
   ]);
   return {
     servicesDown: troubled.filter(isUnavailable).map(({ name }) => name),
-    frozen,
     problems: problems.map(({ name, text, reason = '', severity }) => ({
       text: `${name} ${text}`,
       reason,

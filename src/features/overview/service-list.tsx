@@ -1,44 +1,22 @@
 /** What users notice. While every service is available, there is nothing to show. */
 import type { useServiceTroubles } from '../../client/impact.ts';
-import { useAnswer } from '../../client/use-current.ts';
-import { isUnavailable } from '../../domain/services/stretches.ts';
 import { counted, listed } from '../../domain/text/listed.ts';
 import { statusOfService } from '../../widgets/service-state.tsx';
-import { frozenServices } from '../../store/frozen-services.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { StatusShape } from '../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 export type Troubled = NonNullable<ReturnType<typeof useServiceTroubles>>['troubled'];
 
-/** A frozen service is listed as that, whatever its state. */
-const useWithFrozen = (troubled: Troubled) => {
-  const state = useDatacenter((all) => all);
-  const { data } = useAnswer('services', { enabled: state.diagnosis.stalled.length > 0 });
-  const frozen = frozenServices(data?.items ?? [], state);
-  for (const { name } of troubled.filter(isUnavailable)) frozen.delete(name);
-  return [
-    ...troubled.filter(({ name }) => !frozen.has(name)),
-    ...Array.from(frozen, (name) => ({
-      name,
-      state: 'Frozen' as const,
-      planned: false,
-      cause: 'waiting for storage',
-    })),
-  ];
-};
-
 /** One line for the services of each state. */
 export function ServiceList({ troubled, goTo }: Pick<ViewProps, 'goTo'> & { troubled: Troubled }) {
-  const shown = useWithFrozen(troubled);
   return (
     <ul aria-label="Services">
-      {[...Map.groupBy(shown, ({ state }) => state)].map(([state, all]) => (
+      {[...Map.groupBy(troubled, ({ state }) => state)].map(([state, all]) => (
         <li key={state} className="overview-problem">
           <StatusShape
             status={statusOfService(
-              state === 'Frozen' ? 'Degraded' : state,
+              state,
               all.every(({ planned }) => planned),
             )}
             title={state}

@@ -47,7 +47,7 @@ export const spareOf = (
   cluster: ClusterHealth,
   played: Tolerance | null,
   standing: Standing,
-): { doubt: string } | { count: number; unit: string; isPlayed: boolean } => {
+): { doubt: string } | { count: number; unit: string; isPlayed: boolean; isLeast: boolean } => {
   const nodes = played?.nodes ?? null;
   const doubt =
     nodes === null && standing.hasSilent ? 'at the moment' : played && doubtOf(cluster, played, standing);
@@ -59,5 +59,33 @@ export const spareOf = (
     count,
     unit: `${hasLost ? 'more ' : ''}${noun}${count === 1 ? '' : 's'}`,
     isPlayed: nodes !== null,
+    // Trying every set of nodes takes too long in a large cluster.
+    isLeast: nodes !== null && count > 0 && played?.limit === null,
   };
+};
+
+export type EsxSpare = { name: string; count: number; unit: string };
+
+/**
+ * Returns the VMware cluster that is nearer to an outage than every Hyper-V cluster, if there is one. It has no votes, so
+ * it lasts as long as one of its hosts runs.
+ */
+export const weakestEsxOf = (
+  { tables }: DatacenterState,
+  weakest: ClusterHealth | undefined,
+): EsxSpare | null => {
+  if (weakest && (!weakest.up || weakest.forced)) return null;
+  const clustered = [...tables.hosts.values()].filter(({ esx }) => esx?.cluster);
+  const spares = Array.from(
+    Map.groupBy(clustered, ({ esx }) => esx!.cluster!),
+    ([name, hosts]) => {
+      const running = hosts.filter(({ power }) => power.kind === 'on').length;
+      const count = hosts[0].esx!.ha ? Math.max(0, running - 1) : 0;
+      return { name, count, unit: `${running < hosts.length ? 'more ' : ''}host${count === 1 ? '' : 's'}` };
+    },
+  );
+  return (
+    spares.sort((a, b) => a.count - b.count).find(({ count }) => count < (weakest?.survives ?? Infinity)) ??
+    null
+  );
 };

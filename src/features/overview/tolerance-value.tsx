@@ -37,7 +37,7 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, paused, stop
   if (awaits) return `while ${awaits.length > 1 ? 'hosts are' : `${nameOf(awaits[0])} is`} booting`;
   if (nodes !== 0 && cluster.votes === cluster.need && hasWitnessComing) return 'once the witness is online';
   if (stopped) return `while ${stopped} VMs stay stopped`;
-  if (limit === null) return 'or more';
+  if (limit === null) return null;
   if (nodes !== 0 && limit.keepsQuorum) return `losing ${limit.hosts.length} leaves machines down`;
   if (nodes !== 0) return cluster.members < cluster.nodes && <>limited by {quorum}</>;
   if (limit.hosts.length === 0) return <>it is about to lose {quorum}</>;
@@ -79,6 +79,7 @@ function SpareNodes({ cluster }: Props) {
     );
   return (
     <>
+      {spare.isLeast && 'at least '}
       <b aria-busy={isOutdated} className={spare.count === 0 ? 'overview-warning' : undefined}>
         {spare.count}
       </b>{' '}

@@ -13,8 +13,7 @@ import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { badgeOf, hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
 
 const figure = { grow: 0, numeric: true, unsearchable: true } as const;
-const causeOf = ({ trouble, isFrozen, isPaused }: ShownService): string => {
-  if (isFrozen) return 'Waiting for storage';
+const causeOf = ({ trouble, isPaused }: ShownService): string => {
   if (!trouble) return isPaused ? 'Disk I/O is paused' : '';
   return `${capitalized(trouble.cause || 'hidden')}${isPaused ? '; disk I/O is paused' : ''}`;
 };

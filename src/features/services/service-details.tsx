@@ -48,7 +48,7 @@ function Machine({ id, down, goTo }: { id: MemberId; down: string | false } & Pi
   return (
     <>
       {vm ? <LinkButton onClick={() => goTo('virtual-machines', vm)}>{name}</LinkButton> : name}
-      {down ? ` (${down})` : isFrozen && ' (frozen)'}
+      {isFrozen ? ' (frozen)' : down && ` (${down})`}
     </>
   );
 }
@@ -96,13 +96,7 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
   const dependents = all.filter((other) => dependenciesOf(other).includes(name));
   return (
     <>
-      {service.isFrozen && (
-        <p className="services-sentence">
-          <strong>{name} is frozen.</strong> Virtual machines that it needs are waiting for their storage,
-          which does not count as downtime.
-        </p>
-      )}
-      {trouble && !service.isFrozen && (
+      {trouble && (
         <p className="services-sentence">
           <strong>{serviceSentence({ name, state, ...trouble })}</strong> {trouble.notice}
         </p>
@@ -110,18 +104,14 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
       <PropertyColumns>
         <PropertyList
           properties={[
-            ...(service.isFrozen
-              ? []
-              : [
-                  {
-                    name: state,
-                    value: service.hasJustChanged
-                      ? ''
-                      : since === null
-                        ? 'since the start'
-                        : `since ${clock(since)}`,
-                  },
-                ]),
+            {
+              name: state,
+              value: service.hasJustChanged
+                ? ''
+                : since === null
+                  ? 'since the start'
+                  : `since ${clock(since)}`,
+            },
             {
               name: 'Users',
               value: hasOnlyIndirectUsers(service)

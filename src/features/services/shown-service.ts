@@ -4,7 +4,7 @@ import type { ServiceStatus, ServiceTroubles } from '../../domain/services/statu
 import { statusOfService } from '../../widgets/service-state.tsx';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { waitsForDisk } from '../../store/disk-waits.ts';
-import { frozenServices, servicesHeldBy } from '../../store/frozen-services.ts';
+import { servicesHeldBy } from '../../store/frozen-services.ts';
 import type { Status } from '../../ui/controls/status-badge.tsx';
 
 /** `hasJustChanged`: its `since` is still that of the state before. */
@@ -19,33 +19,28 @@ export const asOfFrame = (service: ServiceStatus, { troubled }: ServiceTroubles)
 };
 
 /** `isPaused`: its disk I/O waits, although its machines count as available. */
-export type ShownService = PresentService & { isFrozen: boolean; isPaused: boolean };
+export type ShownService = PresentService & { isPaused: boolean };
 
 /** `hasPauses`: some virtual machine counts as available although its I/O waits. */
 export const shownServices = (
   listed: readonly ServiceStatus[],
-  state: Pick<DatacenterState, 'diagnosis' | 'tables' | 'impact'>,
+  state: Pick<DatacenterState, 'tables' | 'impact'>,
   hasPauses: boolean,
 ): ShownService[] => {
   const { tables, impact } = state;
   const services = impact ? listed.map((it) => asOfFrame(it, impact.services)) : listed;
-  const frozen = frozenServices(services, state);
   const paused = servicesHeldBy(hasPauses ? services : [], tables, (id) => {
     const vm = tables.vms.get(id);
     return vm !== undefined && waitsForDisk(vm, tables);
   });
-  return services.map((it) => ({ ...it, isFrozen: frozen.has(it.name), isPaused: paused.has(it.name) }));
+  return services.map((it) => ({ ...it, isPaused: paused.has(it.name) }));
 };
 
 /** People use it only through the services that need it. */
 export const hasOnlyIndirectUsers = ({ users, countedUnder }: ServiceStatus): boolean =>
   users === 0 && countedUnder.length > 0;
 
-export const badgeOf = ({
-  state,
-  trouble,
-  isFrozen,
-}: ShownService): { status: Status; text: ServiceState | 'Frozen' } =>
-  isFrozen
-    ? { status: 'warning', text: 'Frozen' }
-    : { status: statusOfService(state, trouble?.planned), text: state };
+export const badgeOf = ({ state, trouble }: ShownService): { status: Status; text: ServiceState } => ({
+  status: statusOfService(state, trouble?.planned),
+  text: state,
+});

@@ -39,21 +39,17 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
   figures,
 });
 
-/** Without a story, the cost appears beside the other figures once there is an outage. */
+/** Without a story, the cost of an incident appears beside its downtime. */
 const useCaptionWithCost = (position: Position | null) => {
   const caption = useCaption(position === null);
   const { cost: open } = useIncidentCost(position === null);
-  const cost = position
-    ? position.figures.find(({ of }) => of === 'cost')
-    : open && {
-        amount: open.total,
-        value: countedText(open.total, open.currency, open.isComplete),
-        isBad: open.isGrowing,
-      };
-  if (!cost?.amount || caption.figures.length < 2) return caption;
+  if (caption.figures.length < 2) return caption;
+  const cost = position ? position.reel.incidentCost() : open;
+  if (!cost?.total) return caption;
+  const value = countedText(cost.total, cost.currency, cost.isComplete);
   return {
     ...caption,
-    figures: [...caption.figures, { ...cost, label: 'cost' }],
+    figures: [...caption.figures, { label: 'cost', value, isBad: cost.isGrowing }],
   };
 };
 

@@ -8,6 +8,7 @@ import { useClockText } from '../../store/clock.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { useDerived } from '../../store/rows.ts';
+import { useShownOutages } from '../../store/shown-outages.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { formatDuration } from '../../format/format.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
@@ -16,7 +17,8 @@ import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
 type LastOutageProps = { vm: Vm; onWhy: () => void };
 
 export function LastOutage({ vm, onWhy }: LastOutageProps) {
-  const outage = vm.outage ?? vm.pastOutages.at(0);
+  const shown = useShownOutages(vm);
+  const outage = shown.outage ?? shown.pastOutages.at(0);
   if (outage) return <Course vm={vm} outage={outage} onWhy={onWhy} />;
   return (
     <div className="vm-answer">

@@ -73,7 +73,11 @@ describe('details', () => {
     const { engine, runUntil } = opened({}, { selected: 'vm:1' });
     accepted(engine, 'injectFault', { fault: { kind: 'hostStorageLoss', host: 'host:1' } });
     runUntil(1_000);
-    expect(properties()).toMatchObject({ Status: 'Frozen', Unavailable: 'frozen: its I/O is paused' });
+    expect(properties()).toMatchObject({
+      Status: 'Frozen',
+      Unavailable: 'since 08:00:00: its I/O is paused',
+      Downtime: '1 s in 1 outage',
+    });
   });
 
   it('given a machine that was saved as planned and then finds no node, then its status and its downtime are red', () => {

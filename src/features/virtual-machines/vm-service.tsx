@@ -2,6 +2,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { useClockText, type ClockText } from '../../store/clock.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
+import { useShownOutages } from '../../store/shown-outages.ts';
 import { vmCondition, type VmCondition } from '../../store/vm-condition.ts';
 import { formatDuration, formatPercent, formatQuantity } from '../../format/format.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
@@ -10,13 +11,9 @@ import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { availability } from './availability.ts';
 
-const FROZEN: Property = {
-  name: 'Unavailable',
-  value: <StatusBadge status="warning" text="frozen: its I/O is paused" />,
-};
-
-const TONES: Record<Exclude<VmCondition, 'frozen'>, Status> = {
+const TONES: Record<VmCondition, Status> = {
   available: 'ok',
+  frozen: 'warning',
   failed: 'error',
   recovering: 'error',
   changing: 'ok',
@@ -24,12 +21,16 @@ const TONES: Record<Exclude<VmCondition, 'frozen'>, Status> = {
 };
 
 const stateOf = (vm: Vm, condition: VmCondition, clock: ClockText): Property => {
-  if (condition === 'frozen') return FROZEN;
   const { outage, pastOutages, phase } = vm;
   if (outage)
     return {
       name: 'Unavailable',
-      value: <StatusBadge status={TONES[condition]} text={`since ${clock(outage.from)}`} />,
+      value: (
+        <StatusBadge
+          status={TONES[condition]}
+          text={`since ${clock(outage.from)}${condition === 'frozen' ? ': its I/O is paused' : ''}`}
+        />
+      ),
     };
   const since = pastOutages.at(0)?.to ?? ('guest' in phase ? phase.guest : phase).since;
   return { name: 'Available', value: isServing(vm) ? `since ${clock(since)}` : 'Not yet' };
@@ -40,13 +41,15 @@ export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
   const now = useNow();
   const clock = useClockText();
   const condition = useDatacenter((state) => vmCondition(vm, state));
-  const found = isServing(vm) || vm.outage ? availability(vm, now) : null;
-  const outages = formatQuantity(vm.pastOutages.length + (vm.outage ? 1 : 0), 'outage');
+  const { outage, pastOutages } = useShownOutages(vm);
+  const shown = { ...vm, outage, pastOutages };
+  const found = isServing(vm) || outage ? availability(shown, now) : null;
+  const outages = formatQuantity(pastOutages.length + (outage ? 1 : 0), 'outage');
   return (
     <PropertyList
       title="Service"
       properties={[
-        stateOf(vm, condition, clock),
+        stateOf(shown, condition, clock),
         {
           name: 'Availability',
           value: found

@@ -158,8 +158,10 @@ it('given an array that is down, when a node is lost, then that is a cause only 
   const { fault, hit, causes } = opened('three-nodes');
   fault({ kind: 'arrayDown', array: 'array:1' }, 10 * SECOND);
   hit('nodePowerLoss', 'HVNODE03', 100 * SECOND);
-  for (const vm of ['VM-DC01', 'VM-DC02']) expect(causes(vm)).toEqual(['FLASH01 went down']);
-  expect(causes('VM-SQL01')).toEqual(['FLASH01 went down, and HVNODE03 lost power']);
+  for (const vm of ['VM-DC01', 'VM-DC02'])
+    expect(new Set(causes(vm))).toEqual(new Set(['FLASH01 went down']));
+  // It was frozen first.
+  expect(causes('VM-SQL01')).toEqual(['FLASH01 went down, and HVNODE03 lost power', 'FLASH01 went down']);
 });
 
 it('given machines that have failed without their array, when their node crashes, then that is no cause', () => {

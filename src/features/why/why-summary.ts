@@ -1,4 +1,5 @@
 /** An outage in one or two sentences. */
+import { afterFreeze } from '../../domain/outages/freezes.ts';
 import { elapsedText } from '../../explain/outages/recovery.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import type { Fact } from '../../domain/facts.ts';
@@ -10,22 +11,33 @@ import { formatDuration } from '../../format/format.ts';
 
 type Words = { name: string; nameOf: NameOf; clock: ClockText; now: SimMs };
 
+const frozenText = ({ from, to, frozenUntil }: ExplainedOutage): string => {
+  if (frozenUntil === undefined) return '';
+  return frozenUntil === to
+    ? ', with its I/O frozen'
+    : `, with its I/O frozen for the first ${formatDuration(frozenUntil! - from)}`;
+};
+
 export const whySummary = (
   { outage, causes }: { outage: ExplainedOutage; causes: readonly Fact[] },
   { name, nameOf, clock, now }: Words,
 ): string => {
   const length =
     outage.to === null ? elapsedText(now - outage.from) : formatDuration(outage.to - outage.from);
-  const time =
+  const span =
     outage.to === null
       ? `${name} has been unavailable since ${clock(outage.from)} (${length})`
       : `${name} was unavailable from ${clock(outage.from)} to ${clock(outage.to)} (${length})`;
+  const time = `${span}${frozenText(outage)}`;
   const cause = outageCause(causes, outage, nameOf);
   if (!cause) return `${time}.`;
   if (outage.planned)
     return `${time}. This downtime ${outage.to === null ? 'is' : 'was'} planned (${cause.clause}).`;
   // Planned downtime that turns into a failure takes the cause of that failure.
   const action = outage.origin ? ` (${plannedCause(outage.origin, nameOf).clause})` : '';
-  const lead = causes.at(-1)!.at > outage.from ? `. It began as planned${action}, and became a failure` : ',';
+  const lead =
+    causes.at(-1)!.at > afterFreeze(outage).from
+      ? `. It began as planned${action}, and became a failure`
+      : ',';
   return `${time}${lead} because ${cause.clause}. ${cause.sequel}`.trimEnd();
 };

@@ -1,7 +1,11 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { pingGapsOf } from '../../domain/connect/pings.ts';
+import { NO_FREEZES, shownOutagesOf } from '../../domain/outages/freezes.ts';
 import { disksText, joinedLoss, type CopyLoss } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { withFrozenTime } from '../../engine/business/frozen-time.ts';
+import { frozenIn } from '../../engine/checks/stalls.ts';
+import { sumOf } from '../../format/numbers.ts';
 import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
@@ -13,7 +17,6 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Figure, Side } from '../../domain/runs/story.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
-import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { costIn, rateIn } from '../../engine/business/money/cost.ts';
 import { costIfDown } from '../../engine/business/money/if-down.ts';
@@ -64,7 +67,7 @@ const idsOf = (vms: readonly Vm[]) => vms.map(({ id }) => id);
 const only = ({ of, vms }: Scope) => (of === null ? undefined : new Set(idsOf(vms)));
 
 const costSince = (scope: Scope, from: SimMs): number =>
-  costIn(scope.world, { from, to: scope.world.now }, only(scope)).total;
+  costIn(withFrozenTime(scope.world), { from, to: scope.world.now }, only(scope)).total;
 
 /** From the start of the outages that are in progress, if their machines stay down for the repair time. */
 const costUntilRepair = (scope: Scope): number => {
@@ -84,10 +87,21 @@ const costWithoutCluster = (scope: Scope): number => {
   return costIfDown(scope.world, idsOf(crashed), { from, to: from + scope.money!.repairMs });
 };
 
+/** The tally knows the outages that the machines no longer remember. */
 const longest = (scope: Scope): SimMs =>
-  scope.since === undefined
-    ? sums(scope).longest
-    : outagesOf(scope).reduce((most, { from, to }) => Math.max(most, (to ?? scope.world.now) - from), 0);
+  outagesOf(scope).reduce(
+    (most, { from, to }) => Math.max(most, (to ?? scope.world.now) - from),
+    scope.since === undefined ? sums(scope).longest : 0,
+  );
+
+/** The tally counts what the rules record, so frozen time is added. */
+const downtime = (scope: Scope): SimMs => {
+  const { world, services } = scope;
+  const ids = new Set(services.map(({ id }) => id));
+  const frozen = (world.outages.freezes ?? NO_FREEZES).filter(({ vm }) => ids.has(vm));
+  const recorded = services.map((it) => world.vms[it.id] ?? it);
+  return sums(scope, recorded).downtime + sumOf(frozen, ({ from, to }) => (to ?? world.now) - from);
+};
 
 /** Several beats show the plan of one side, and playing the failures takes most of the time of a story. */
 const lastPlans = new WeakMap<World, { key: string; label?: string; plan: ReturnType<typeof planIn> }>();
@@ -188,7 +202,7 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
     return ms === null ? { amount: 0, value: 'not possible' } : time(ms);
   },
   longest: (scope) => time(longest(scope)),
-  downtime: (scope) => time(sums(scope).downtime),
+  downtime: (scope) => time(downtime(scope)),
   lostMemory: (scope) => count(sums(scope, scope.vms).lostMemory),
   pingsLost: (scope) => count(lostPings(scope).at(-1) ?? 0),
   pingGaps: (scope) => ({ amount: 0, value: listed(lostPings(scope).slice(-3).map(grouped)) || '0' }),
@@ -214,7 +228,7 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
       scope,
       costSince(scope, scope.since === undefined ? 0 : firstOf(outagesOf(scope), scope.world.now)),
     ),
-  costPerHour: (scope) => money(scope, rateIn(scope.world, only(scope))),
+  costPerHour: (scope) => money(scope, rateIn(withFrozenTime(scope.world), only(scope))),
   costUntilRepair: (scope) => money(scope, costUntilRepair(scope)),
   costWithoutCluster: (scope) => money(scope, costWithoutCluster(scope)),
   verdict,
@@ -237,7 +251,11 @@ export const measured = (written: string, take: Take, since?: SimMs): Measured =
   const part = of === null ? null : new Set(partOf(scenario, scenario.vms, [of]).vms);
   const vms = Object.values(world.vms).filter((vm) => part?.has(vm.name) ?? true);
   const application = of === null ? undefined : named(world, 'guestClusters', of);
-  return FIGURES[name]({ ...take, world, of, vms, since, services: application ? [application] : vms });
+  const { freezes = NO_FREEZES } = world.outages;
+  const services = application
+    ? [application]
+    : vms.map((vm) => ({ id: vm.id, ...shownOutagesOf(vm, freezes) }));
+  return FIGURES[name]({ ...take, world, of, vms, since, services });
 };
 
 const IN_BRACES = /\{([^{}]*)\}/g;

@@ -3,6 +3,8 @@
  * The story has its own engine in the page and its own store, so it never changes the open datacenter. It was checked
  * before, so no action is refused.
  */
+import { withFrozenTime } from '../../engine/business/frozen-time.ts';
+import { periodCost } from '../../engine/business/money/cost.ts';
 import { takeIn } from '../conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
@@ -61,7 +63,8 @@ export const reelOf: ReelOf = (scenario, money) => {
   return {
     frameAt,
     measure: (figure, since) => measured(figure, run.take, since),
-    services: () => atOnce(serviceTroubles(run.take.engine.world)),
+    services: () => atOnce(serviceTroubles(withFrozenTime(run.take.engine.world))),
+    incidentCost: () => atOnce(periodCost(withFrozenTime(run.take.engine.world), {})),
     powerLoss: (host) =>
       onFrozen(run.take.engine.world, (world) => forecastAction(world, { action: 'nodePowerLoss', host })),
     marks: [...run.marks],

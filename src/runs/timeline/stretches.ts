@@ -1,6 +1,7 @@
 /** How many virtual machines were unavailable at which time. */
 import type { Lane, Stretch } from '../../domain/runs/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { openOutages } from '../../engine/business/frozen-time.ts';
 import type { World } from '../../engine/kernel/world.ts';
 
 export type Period = { from: SimMs; to: SimMs };
@@ -22,8 +23,9 @@ const stretchesOf = (outages: readonly { from: SimMs; to: SimMs | null }[], now:
 
 export type Outages = Pick<Lane, 'failures' | 'planned' | 'outageMs' | 'stillDown' | 'listedFrom'>;
 
-export const outagesIn = ({ outages: { past, dropped }, vms, now }: World): Outages => {
-  const all = [...past, ...Object.values(vms).flatMap(({ outage }) => outage ?? [])];
+export const outagesIn = (world: World): Outages => {
+  const [{ past, dropped }, { now }] = [world.outages, world];
+  const all = [...past, ...openOutages(world)];
   const [failures, planned] = [false, true].map((isPlanned) =>
     stretchesOf(
       all.filter((one) => one.planned === isPlanned),

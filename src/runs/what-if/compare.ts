@@ -13,7 +13,7 @@ import type {
 import { DEGRADED_ABOVE } from '../../domain/load/contention.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { isServing, vmHost, vmStatus } from '../../domain/machines/vm-status.ts';
-import { frozenIn } from '../../engine/answers/diagnosis/diagnose.ts';
+import { frozenIn } from '../../engine/checks/stalls.ts';
 import { memoryState } from '../../engine/hyperv/memory.ts';
 import { contentionIn } from '../../engine/load/contention.ts';
 import { nameIn } from '../../engine/checks/names.ts';

@@ -1,12 +1,14 @@
 /**
  * Runs a history from its start, and afterwards goes to any instant of it. Refused actions are listed in the result.
  */
+import { NO_FREEZES, withFreezes } from '../../domain/outages/freezes.ts';
 import type { RefusedAction } from '../../domain/runs/comparison.ts';
 import type { OtherOutage, PastOutage } from '../../domain/records/outages.ts';
-import type { Outage } from '../../domain/records/virtual-machines.ts';
+import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { buildWorld } from '../../engine/build.ts';
+import { withFrozenTime, openOutages } from '../../engine/business/frozen-time.ts';
 import '../../engine/pool-rules.ts';
 import '../../engine/replica-rules.ts';
 import { later } from '../../engine/wiring/later.ts';
@@ -43,8 +45,9 @@ export function* part<T>(work: Work<T>, place: number, parts: number): Work<T> {
   }
 }
 
-export type VmOutage = Outage & Pick<PastOutage, 'vm' | 'deleted'>;
+export type VmOutage = ShownOutage & Pick<PastOutage, 'vm' | 'deleted'>;
 export type Run = {
+  /** Like `outages`, it counts frozen time. */
   world: World;
   outages: VmOutage[];
   /** Those of the applications of guest clusters. */
@@ -110,10 +113,9 @@ export class Replay {
       if (checkpoints && instants % this.#checkpointEvery === 0) this.#keepCheckpoint();
       yield progress;
     }
-    const open = Object.values(world.vms).flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
     return {
-      world,
-      outages: [...ended, ...open],
+      world: withFrozenTime(world),
+      outages: withFreezes([...ended, ...openOutages(world)], world.outages.freezes ?? NO_FREEZES),
       applications: applicationOutages(world),
       refused: this.#refused.splice(0),
     };

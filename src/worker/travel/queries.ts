@@ -1,7 +1,9 @@
 /** Answers queries about the past, about other branches, and about the history as a whole. */
 import type { JobId } from '../../domain/ids.ts';
 import { outlineEnd, type Lane, type Outline } from '../../domain/runs/timeline.ts';
+import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { nameIn } from '../../engine/checks/names.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import type { CommandName, Reply } from '../../protocol/commands.ts';
 import type { View } from '../../protocol/frames.ts';
 import type { QueryMessage } from '../../protocol/messages.ts';
@@ -91,13 +93,13 @@ const repairedState = async (asker: Asker, view: View): Promise<Answer<'repaired
 const chronicle = async (asker: Asker, view: View): Promise<Answer<'chronicle'>> => {
   const { presentChronicle } = await import('../../engine/answers/chronicle.ts');
   const { engine } = await standingAt(asker, view);
-  return inSlices(asker.clock, presentChronicle(engine.world));
+  return inSlices(asker.clock, presentChronicle(engine.world, view.frozen === true));
 };
 
 /** A parked branch does not change, and reading its state for each outline would take too long. */
-const parkedOutages = new WeakMap<object, Outages>();
+const [parkedWithFrozen, parkedWithout] = [new WeakMap<object, Outages>(), new WeakMap<object, Outages>()];
 
-const outline = async (asker: Asker, asked: QueryArgs<'outline'>): Promise<Outline> => {
+const outline = async (asker: Asker, asked: QueryArgs<'outline'>, view: View): Promise<Outline> => {
   const lines = linesOf(asker);
   const { world, entries, proctor } = presentOf(asker);
   const period = {
@@ -109,17 +111,19 @@ const outline = async (asker: Asker, asked: QueryArgs<'outline'>): Promise<Outli
         lines.map(({ end }) => end.at),
       ),
   };
-  const current = outagesIn(world);
+  const outagesOf = (of: World): Outages => outagesIn(view.frozen ? withFrozenTime(of) : of);
+  const current = outagesOf(world);
   const marks = marksWithin(
     marksIn(world, proctor?.marked() ?? entries, current.failures),
     period,
     nameIn(world),
   );
+  const parkedOutages = view.frozen ? parkedWithFrozen : parkedWithout;
   const lanes: Lane[] = [];
   for (const line of lines) {
     const { id, parked, exactFrom } = line.branch;
     if (parked && !parkedOutages.has(parked))
-      parkedOutages.set(parked, outagesIn((await seek(asker, line, line.end)).engine.world));
+      parkedOutages.set(parked, outagesOf((await seek(asker, line, line.end)).engine.world));
     const outages = parked ? parkedOutages.get(parked)! : current;
     const drawn = { ...period, to: asked.to ?? line.end.at };
     lanes.push({
@@ -166,7 +170,7 @@ export const answer = async (asker: Asker, message: QueryMessage): Promise<Answe
         isCurrent: branch.parked === null,
       }));
     case 'outline':
-      return outline(asker, message.args);
+      return outline(asker, message.args, view);
     case 'chronicle':
       return chronicle(asker, view);
     case 'jobAction':

@@ -98,6 +98,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   facts: veiledEvents,
   diagnosis: symptomsOf,
   incidents: ({ failure, planned }) => ({ failure: failure && { ...failure, because: [] }, planned }),
+  freezes: () => [],
   planned: () => [],
   overCommitted: 'shown',
   countdowns: withoutFaults,

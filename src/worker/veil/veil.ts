@@ -41,8 +41,13 @@ const veiledMessage: Veil['message'] = (message, to, asked) => {
 };
 
 export const VEIL: Veil = {
-  // Hiding some refusals afterward would not do: that an entry is enabled would tell, too.
-  query: (message) =>
-    message.name === 'verdicts' ? { ...message, args: { ...message.args, mask: veiledRecords } } : message,
+  query: (asked) => {
+    // Frozen time would tell of a storage fault.
+    const message = { ...asked, view: { ...asked.view, frozen: false } };
+    // Hiding some refusals afterward would not do: that an entry is enabled would tell, too.
+    return message.name === 'verdicts'
+      ? { ...message, args: { ...message.args, mask: veiledRecords } }
+      : message;
+  },
   message: veiledMessage,
 };

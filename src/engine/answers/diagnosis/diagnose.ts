@@ -10,10 +10,11 @@ import type { ClusterId, LunId, VmId } from '../../../domain/ids.ts';
 import { same } from '../../../domain/same.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Changed } from '../../../protocol/frames.ts';
+import { stalledOn } from '../../checks/stalls.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf, readAll } from '../../kernel/small-tables.ts';
 import { diagnoseCluster, troubledClusters } from './clusters.ts';
-import { blockedAmong, stalledOn } from './machines.ts';
+import { blockedAmong } from './machines.ts';
 import { followChanges, hasNone, inOrder, suspectsIn, type Suspects } from './suspects.ts';
 import { warningsAmong } from './warnings/warnings.ts';
 import { withReplicas } from './warnings/replicas.ts';
@@ -39,12 +40,6 @@ export const diagnoseAmong = (
 
 export const unavailableIn = (world: ReadWorld): VmId[] =>
   readAll(world.vms).flatMap((vm) => (isServing(vm) ? [] : [vm.id]));
-
-/** The virtual machines whose I/O is paused. They have no outage yet, but no count calls them available. */
-export const frozenIn = (world: ReadWorld): Set<VmId> => {
-  const luns = readAll(world.luns).map(({ id }) => id);
-  return new Set(stalledOn(world, luns).flatMap(({ vms }) => vms));
-};
 
 /** A first pass collects the questions, so that one play answers them all. */
 const withPromises = (world: ReadWorld, among: Among): Diagnosis => {

@@ -1,20 +1,15 @@
-/** What blocks each unavailable virtual machine, and which available ones are waiting for their disks. */
+/** What blocks each unavailable virtual machine. */
 import { busyWithBackup } from '../../../domain/backup/backup.ts';
-import type { Blocked, Blocker, Stalled, StorageObstacle } from '../../../domain/diagnosis.ts';
-import type { HostId, LunId, VmId } from '../../../domain/ids.ts';
+import type { Blocked, Blocker } from '../../../domain/diagnosis.ts';
+import type { VmId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
-import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+import { vmHost } from '../../../domain/machines/vm-status.ts';
 import { withBackups } from '../../manage/backup/lost.ts';
 import { resourcesOf } from '../../cluster/resources/resource.ts';
 import { volumeRetryAt } from '../../cluster/storage/volume-retry.ts';
-import { unsharedNetwork } from '../../cluster/storage/file-sharing.ts';
-import { pausesWithoutStorage } from '../../hyperv/storage-pause.ts';
-import { lunOutOfReach } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { readAll } from '../../kernel/small-tables.ts';
-import { serves, hasPathTo } from '../../hardware/lun-access.ts';
 import { accepts } from '../offers/refusal.ts';
-import { obstacleBehind, obstacleOn, pathObstacle } from '../../checks/obstacles.ts';
+import { obstacleBehind, obstacleOn } from '../../checks/obstacles.ts';
 import { runningBlocker } from './running-machine.ts';
 import { withSiteCopies } from './site-copies.ts';
 import { candidatesOf, stoppedBlocker } from './stopped-machine.ts';
@@ -24,7 +19,6 @@ import { sumOf } from '../../../format/numbers.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 
 type Machine = ReadWorld['vms'][string];
-type Lun = ReadWorld['luns'][string];
 
 /** A LUN has one owner, so all virtual machines on it move with the one that is migrated. */
 const ofMove = (world: ReadWorld, vm: Machine): Blocker | null => {
@@ -125,77 +119,4 @@ export const blockedAmong = (world: ReadWorld, ids: readonly VmId[], when = unpl
   return [...groups.values()].map((blocked) =>
     withSiteCopies(world, withBackups(world, withCrowding(world, blocked))),
   );
-};
-
-/** Whether a host holds the I/O to this LUN, or has given it up. Its virtual machines may not have noticed yet. */
-const isHeld = ({ frozen, access }: Lun): boolean =>
-  frozen !== null || access.some(({ how }) => how === 'waiting' || how === 'lost');
-
-/** The time is in the past if the volume is already dismounted. */
-const heldUntil = (world: ReadWorld, lun: Lun, vm: Machine): SimMs | null => {
-  const access = lun.access.find(({ host }) => host === vm.lastHost);
-  if (access === undefined) return lun.mountedOn === vm.lastHost ? (lun.frozen?.until ?? null) : null;
-  // Hosts wait longer for another coordinator, but if none has a path, the disk fails before then.
-  if (
-    lun.kind === 'csv' &&
-    access.how === 'waiting' &&
-    access.until !== null &&
-    !lun.access.some(({ host }) => hasPathTo(world, host, lun))
-  )
-    return Math.min(access.until, lun.frozen?.until ?? access.since);
-  return access.how === 'waiting' || access.how === 'lost' ? (access.until ?? access.since) : null;
-};
-
-/** A path is not enough for a volume that the host has given up. */
-const holdOn = (world: ReadWorld, lun: Lun, host: HostId): StorageObstacle | null =>
-  pathObstacle(world, host, lun.id) ??
-  (lunOutOfReach(world, [lun.id], host) && { kind: 'lun', lun: lun.id, why: 'offline' });
-
-const canRedirect = (world: ReadWorld, { id, kind, access }: Lun): boolean =>
-  kind === 'csv' && access.some(({ host }) => pathObstacle(world, host, id) === null);
-
-/** Those that wait for the other controller of an array (F-20), and for nothing worse. */
-const inTakeover = (world: ReadWorld, seen: Set<VmId>): Stalled[] =>
-  readAll(world.arrays).flatMap((array): Stalled[] => {
-    if (array.stallUntil === null || !serves(array)) return [];
-    const vms = readAll(world.luns)
-      .flatMap((lun) =>
-        lun.array === array.id && array.controllersOut.includes(lun.controller) ? lun.vms : [],
-      )
-      .filter((vm) => isServing(world.vms[vm]) && !seen.has(vm) && seen.add(vm));
-    if (vms.length === 0) return [];
-    const hosts = [...new Set(vms.map((vm) => world.vms[vm].lastHost))];
-    const obstacle = { kind: 'array', array: array.id, why: 'takeover' } as const;
-    const blocker = { kind: 'obstacle', obstacle, hosts, others: 0 } as const;
-    return [{ vms, blocker, until: array.stallUntil, mayRedirect: true }];
-  });
-
-export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] => {
-  const groups = new Map<string, Stalled>();
-  const seen = new Set<VmId>();
-  for (const id of luns.filter((one) => isHeld(world.luns[one])))
-    for (const vm of world.luns[id].vms.map((one) => world.vms[one])) {
-      const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world, world.luns[id], vm) : null;
-      const obstacle = until === null ? null : holdOn(world, world.luns[id], vm.lastHost);
-      if (until === null || obstacle === null) continue;
-      seen.add(vm.id);
-      const mayRedirect =
-        obstacle.kind !== 'lun' &&
-        canRedirect(world, world.luns[id]) &&
-        unsharedNetwork(world, vm.lastHost, id) === null;
-      const pauses = world.luns[id].kind !== 'plain' && pausesWithoutStorage(world, vm);
-      const key = JSON.stringify([obstacle, mayRedirect, pauses]);
-      const group = groups.get(key) ?? {
-        vms: [],
-        blocker: { kind: 'obstacle', obstacle, hosts: [], others: 0 },
-        until,
-        mayRedirect,
-        ...(pauses && { pauses }),
-      };
-      groups.set(key, group);
-      group.vms.push(vm.id);
-      group.until = Math.min(group.until, until);
-      if (!group.blocker.hosts.includes(vm.lastHost)) group.blocker.hosts.push(vm.lastHost);
-    }
-  return [...groups.values(), ...inTakeover(world, seen)];
 };

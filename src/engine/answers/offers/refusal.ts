@@ -20,6 +20,7 @@ const CHANGES: Omit<Ctx, 'world' | 'cause'> = {
   edit: accept,
   add: accept,
   remove: accept,
+  watchFreezes: accept,
   discard: accept,
   newNumber: accept,
   tell: accept,

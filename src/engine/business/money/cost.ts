@@ -24,6 +24,9 @@ type Only = ReadonlySet<string> | undefined;
 const causedBy = (losses: CausedLoss[], only: Only) =>
   only ? losses.filter(({ by }) => by !== null && only.has(by)) : losses;
 
+type IsOwn = (loss: CausedLoss) => boolean;
+const ANY: IsOwn = () => true;
+
 type Services = readonly Service[];
 
 function* lossesNow(world: World, services: Services): Sliced<CausedLoss[]> {
@@ -74,17 +77,29 @@ const aftermathEnd = (world: World, losses: readonly CausedLoss[], period: Perio
     .sort((a, b) => a.from - b.from)
     .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), period.to);
 
+/** Returns a test for the losses that an incident can have caused: a service that was slow before it stays slow without it. */
+function* ownLossesSince(world: World, services: Services, from: SimMs): Sliced<IsOwn> {
+  const { losses } = yield* lossesOver(world, services, { from: Math.max(0, from - 1), to: from });
+  const slow = new Set(losses.flatMap(({ isSlow, name }) => (isSlow ? name : [])));
+  return ({ isSlow, name }) => !isSlow || !slow.has(name);
+}
+
 /**
  * If a period ends with the return of a virtual machine, it lasts until services are back too. Once the next outage has
  * begun, only the services count that are still reconnecting.
  */
-function* withAftermath(world: World, services: Services, { from, to }: Period): Sliced<Counted> {
+function* withAftermath(
+  world: World,
+  services: Services,
+  { from, to }: Period,
+  isOwn = ANY,
+): Sliced<Counted> {
   const outages = machineOutages(world);
   const isReturn = outages.some((outage) => outage.to !== null && outage.to <= to && outage.to > to - SECOND);
   const latest = isReturn ? Math.min(world.now, to + LONGEST_AFTERMATH_MS) : to;
   const next = outages.reduce((first, it) => (it.from >= to ? Math.min(first, it.from) : first), latest);
   const own = ({ losses }: Found) =>
-    losses.flatMap((loss) => {
+    losses.filter(isOwn).flatMap((loss) => {
       if (loss.recovering && loss.since < to) return loss;
       return loss.from < next ? { ...loss, to: Math.min(loss.to, next) } : [];
     });
@@ -119,17 +134,10 @@ const isForeign = ({ by, since, isSlow, isAftermath, recovering }: CausedLoss, {
   return (isAftermath && !recovering) || !vms.some((vm) => vm === by);
 };
 
-/** The incident that all views tell. Before the first one, other trouble takes its place. */
-const incidentIn = (
-  world: World,
-  services: Services,
-  incident: Incident | null,
-  present: readonly CausedLoss[],
-): Sliced<Counted> => {
-  const { now } = world;
-  if (incident) return withAftermath(world, services, { from: incident.from, to: incident.to ?? now });
-  const oldest = present.reduce((first, { since }) => Math.min(first, since), now);
-  return otherTrouble(world, services, Math.max(0, Math.min(oldest, now - LONGEST_AFTERMATH_MS) - 1));
+/** Before the first incident, other trouble takes its place. */
+const lastTrouble = (world: World, services: Services, present: readonly CausedLoss[]): Sliced<Counted> => {
+  const oldest = present.reduce((first, { since }) => Math.min(first, since), world.now);
+  return otherTrouble(world, services, Math.max(0, Math.min(oldest, world.now - LONGEST_AFTERMATH_MS) - 1));
 };
 
 export function* periodCost(world: World, asked: { from?: SimMs; to?: SimMs }): Sliced<PeriodCost> {
@@ -137,6 +145,8 @@ export function* periodCost(world: World, asked: { from?: SimMs; to?: SimMs }): 
   const [money, services] = [moneyIn(world), servicesIn(world)];
   const present = yield* lossesNow(world, services);
   const incident = asked.from === undefined ? shownIncident(incidentsIn(world)) : null;
+  const isOwn = incident ? yield* ownLossesSince(world, services, incident.from) : ANY;
+  const period = incident ?? (asked.from === undefined ? null : { from: asked.from, to: asked.to });
   yield;
   const {
     from,
@@ -144,11 +154,16 @@ export function* periodCost(world: World, asked: { from?: SimMs; to?: SimMs }): 
     losses,
     isComplete,
     recoveryMs = 0,
-  } = yield* asked.from === undefined
-    ? incidentIn(world, services, incident, present)
-    : withAftermath(world, services, { from: Math.min(asked.from, now), to: Math.min(asked.to ?? now, now) });
+  } = yield* period
+    ? withAftermath(
+        world,
+        services,
+        { from: Math.min(period.from, now), to: Math.min(period.to ?? now, now) },
+        isOwn,
+      )
+    : lastTrouble(world, services, present);
   yield;
-  const perHour = rateAt(present, money, datacenter.startsAt, now);
+  const perHour = rateAt(to === now ? present.filter(isOwn) : present, money, datacenter.startsAt, now);
   const foreign = incident ? losses.filter((loss) => isForeign(loss, incident)) : [];
   return {
     ...costOf(losses, money, datacenter.startsAt),

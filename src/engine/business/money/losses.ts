@@ -1,5 +1,4 @@
 /** What the outages of a datacenter take from its company: the states of services, and the fixed amounts of machines. */
-import type { VmId } from '../../../domain/ids.ts';
 import type { Loss, Stake } from '../../../domain/money/cost.ts';
 import { fixedStake, stakesOf } from '../../../domain/money/stakes.ts';
 import type { Period } from '../../../domain/outages/report.ts';
@@ -7,9 +6,9 @@ import type { MemberId, Service, Stretch } from '../../../domain/services/servic
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
+import { openOutages, type AnyOutage } from '../frozen-time.ts';
 import { servicesIn } from '../services/defined.ts';
 import { amountsIn, moneyIn } from './figures.ts';
-import { readAll } from '../../kernel/small-tables.ts';
 
 /** `since`: when its cause began. `isAftermath`: its cause is not a virtual machine that is down at the time. */
 export type CausedLoss = Loss & {
@@ -21,12 +20,7 @@ export type CausedLoss = Loss & {
 };
 
 /** The listed outages of virtual machines, and those in progress. */
-export const machineOutages = (world: World): { vm: VmId; from: SimMs; to: SimMs | null }[] => [
-  ...world.outages.past,
-  ...readAll(world.vms)
-    .filter(({ outage }) => outage !== null)
-    .map(({ id, outage }) => ({ vm: id, from: outage!.from, to: null })),
-];
+export const machineOutages = (world: World): AnyOutage[] => [...world.outages.past, ...openOutages(world)];
 
 export const ofServices = (
   world: World,

@@ -1,6 +1,6 @@
 /** The outages of everything that a service can be made of, from what the datacenter remembers. */
 import type { ServerRole } from '../../../domain/records/hardware.ts';
-import type { Outage } from '../../../domain/records/virtual-machines.ts';
+import type { ShownOutage } from '../../../domain/records/virtual-machines.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import { recoveryMs, type Down, type Evidence } from '../../../domain/services/stretches.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -11,10 +11,11 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { chainOf } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { OUTAGES_LISTED } from '../../kernel/outages.ts';
+import { openOutages } from '../frozen-time.ts';
 import { lifeIn } from './defined.ts';
-import { readAll } from '../../kernel/small-tables.ts';
+import { readEach } from '../../kernel/small-tables.ts';
 
-type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
+type Known = Omit<ShownOutage, 'endedBy'> & { role?: ServerRole };
 type Noted = Down & { role: ServerRole | undefined };
 
 /** Otherwise its application starts again, on the same node or another. */
@@ -56,7 +57,7 @@ export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Servic
 /** Outages that ended before `since` are left out. */
 export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
   const downs = new Map<MemberId, Noted[]>();
-  const note = (member: MemberId, { from, to, planned, memory, because, role }: Known) => {
+  const note = (member: MemberId, { from, to, planned, memory, because, role, frozenUntil }: Known) => {
     const cause = {
       kind: 'down' as const,
       member,
@@ -67,15 +68,21 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
       ...(role && { role }),
     };
     if (!downs.has(member)) downs.set(member, []);
-    downs.get(member)!.push({ from, to: to ?? Infinity, cause, role });
+    downs.get(member)!.push({
+      from,
+      to: to ?? Infinity,
+      cause,
+      role,
+      ...(frozenUntil !== undefined && { frozenUntil: frozenUntil ?? Infinity }),
+    });
   };
   const { past } = world.outages;
   for (const outage of past.slice(past.findLastIndex(({ to }) => to < since) + 1)) note(outage.vm, outage);
   for (const outage of world.outages.others ?? []) if ((outage.to ?? since) >= since) note(outage.of, outage);
-  for (const vm of readAll(world.vms)) {
-    if (!vm.outage) continue;
-    const isOverdue = vm.outage.planned && (waitsForCluster(world, vm) || isLeftOff(world, vm));
-    note(vm.id, isOverdue ? { ...vm.outage, planned: false } : vm.outage);
+  for (const outage of openOutages(world)) {
+    const [vm] = readEach(world.vms, [outage.vm]);
+    const isOverdue = outage.planned && (waitsForCluster(world, vm) || isLeftOff(world, vm));
+    note(vm.id, isOverdue ? { ...outage, planned: false } : outage);
   }
   for (const cluster of Object.values(world.guestClusters))
     if (cluster.outage)
@@ -95,10 +102,10 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): Evidence => {
       return downs
         .get(machine)!
         .filter(({ role }) => !role || role === service.role || (isServer && !service.role))
-        .map(({ from, to, cause }) => ({
+        .map(({ from, to, ...rest }) => ({
+          ...rest,
           from: Math.max(from, life.from),
           to: Math.min(to, life.to),
-          cause,
         }));
     },
   };

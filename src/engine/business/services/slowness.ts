@@ -108,7 +108,11 @@ function* suspectsAmong(
       vm,
       from: lifeOf(vm)?.from ?? Infinity,
       to: world.removed[vm]?.served?.to ?? Infinity,
-      downs: [...downsOf(vm, service), ...passiveTime(world, vm)],
+      // Samples are remembered, so they must be the same whether or not frozen time is counted.
+      downs: [
+        ...downsOf(vm, service).map(({ from, to, frozenUntil = from }) => ({ from: frozenUntil, to })),
+        ...passiveTime(world, vm),
+      ],
     });
     if (mayBeSlow) suspects.push({ service, own: own.map(memberOf), databases: databases.map(memberOf) });
   }

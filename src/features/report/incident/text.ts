@@ -30,24 +30,23 @@ export const clockOf =
 
 const lengthText = (ms: SimMs, isOpen: boolean): string => (isOpen ? formatElapsed : formatDuration)(ms);
 
-const outcomeOf = ({ machines, areWorking }: Report, { frozen }: Present): string => {
+const outcomeOf = ({ machines, hasDeleted }: Report): string => {
   const down = machines.filter(({ lastBackAt }) => lastBackAt === null).length;
   const lost = machines.filter(({ workLost }) => workLost !== '').length;
   if (down > 0) return ` ${formatQuantity(down, 'is', 'are')} unavailable now.`;
   if (lost > 0) return ` ${formatCount(lost)} lost saved work.`;
-  return areWorking && frozen === 0 ? ' All are available now.' : '';
+  return hasDeleted ? '' : ' All are available now.';
 };
 
-const headlineOf = (report: Report, present: Present): string =>
+const headlineOf = (report: Report): string =>
   report.machines.length === 0
     ? 'No machine had downtime.'
-    : `${formatCount(report.machines.length)} of ${formatQuantity(report.vms, 'machine')} had downtime.${outcomeOf(report, present)}`;
+    : `${formatCount(report.machines.length)} of ${formatQuantity(report.vms, 'machine')} had downtime.${outcomeOf(report)}`;
 
-const statusOf = ({ servicesDown, frozen, problems, spare }: Present): Value[] => {
+const statusOf = ({ servicesDown, problems, spare }: Present): Value[] => {
   const services = servicesDown.length > 2 ? formatCount(servicesDown.length) : listed(servicesDown);
   const values: (Value | false | null)[] = [
     servicesDown.length > 0 && { label: 'Services down now', value: services, tone: 'error' },
-    frozen > 0 && { label: 'Machines frozen now', value: formatCount(frozen), tone: 'error' },
     problems.length > 0 && { label: 'Open problems', value: formatCount(problems.length), tone: 'warning' },
     spare,
   ];
@@ -98,7 +97,7 @@ export const reportText = (report: Report, present: Present, cost: PeriodCost): 
   const [from, to] = [0, report.to].map((at) => clockOf(report)(at).slice(0, -':00'.length));
   return {
     period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${from} to ${to}`,
-    headline: headlineOf(report, present),
+    headline: headlineOf(report),
     status: statusOf(present),
     figures: [outageFigure(report), lossFigure(report), costFigure(report, cost)],
   };

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { atOnce } from '../../../domain/slices.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { outages as listOutages } from '../../../engine/answers/outage-list.ts';
+import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { scenarioIn } from '../../../testing/case-file.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { headless } from '../testing/headless.ts';
@@ -18,11 +19,13 @@ it('given random incidents, then the figures of each virtual machine equal the t
     const { history, file } = randomHistory(seed);
     const expected = downtimeInTrace(file, { from: 0, to: history.at });
     const { machines } = finished(report(history));
-    const { outages } = atOnce(listOutages(headless({ ...file, untilMs: history.at }), {}));
+    const { outages } = atOnce(listOutages(withFrozenTime(headless({ ...file, untilMs: history.at })), {}));
     const paused = new Set(
-      outages.flatMap(({ name, planned, ms }) => (planned && ms <= 2 * SECOND ? name : [])),
+      outages.flatMap(({ name, planned, ms, frozenMs }) =>
+        (planned && ms <= 2 * SECOND) || frozenMs !== undefined ? name : [],
+      ),
     );
-    // The trace also has the pauses of live migrations.
+    // The trace also has the pauses of live migrations, and lacks frozen time, which the sweep checks.
     const isComparable = ({ name }: { name: string }) => !paused.has(name);
     expect
       .soft(byName(machines.filter(isComparable)), seed)

@@ -9,7 +9,6 @@ import { atOnce } from '../../../domain/slices.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { lanesOf } from '../../../engine/answers/chronicle-lanes.ts';
 import { chronicle, toldIn } from '../../../engine/answers/chronicle.ts';
-import { frozenIn } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { isNotable, momentOf } from '../../../engine/answers/moments.ts';
 import {
   fewGroups,
@@ -20,7 +19,7 @@ import {
   type OutageGroup,
 } from '../../../engine/answers/outage-groups.ts';
 import { serviceDowntime } from '../../../engine/answers/recent.ts';
-import type { AnyOutage } from '../../../engine/business/incidents.ts';
+import type { AnyOutage } from '../../../engine/business/frozen-time.ts';
 import { listedAmounts } from '../../../engine/business/money/figures.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
@@ -57,6 +56,9 @@ function* runWithEvents(plan: Plan, to: SimMs, today: VmNames): Work<Watched> {
   }
 }
 
+/** The diagnosis that is followed for the reasons has only the machines that are down. */
+const FROZEN = 'Its disk I/O was paused.';
+
 const machinesOf = (
   { world, reasons, losses }: Watched,
   groups: readonly OutageGroup[],
@@ -81,7 +83,8 @@ const machinesOf = (
         lostMemory: own.some(({ memory }) => memory === 'lost'),
         workLost: workLossText(lossOf(losses, vm)),
         causes: [...new Set(own.map(({ cause }) => cause))],
-        reason: reasons.textOf(vm),
+        reason:
+          reasons.textOf(vm) || (own.some(({ frozenUntil }) => frozenUntil !== undefined) ? FROZEN : ''),
       };
     },
   ).sort((a, b) => b.downtimeMs - a.downtimeMs);
@@ -131,7 +134,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
   const few = fewGroups(world, groups);
   const machines = machinesOf(run, groups);
   const deleted = machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm));
-  const [frozen, hasPrice] = [frozenIn(world), pricesIn(world)];
+  const hasPrice = pricesIn(world);
   const services = atOnce(serviceDowntime(world));
   return {
     name: scenario.name,
@@ -140,7 +143,7 @@ export function* report(history: History, names: VmNames = {}): Work<Report> {
     // The machine of a test failover would seem to have survived.
     vms: Object.values(world.vms).filter((vm) => !(vm.testOf && isNeverStarted(vm))).length + deleted.length,
     machines,
-    areWorking: deleted.length === 0 && machines.every(({ vm }) => !frozen.has(vm)),
+    hasDeleted: deleted.length > 0,
     longest: longestOf(world, outages),
     worstLoss: worstLossOf(run),
     unpriced: machines.filter(({ vm }) => !hasPrice(vm)).length,

@@ -6,6 +6,7 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
 import { atOnce } from '../../../domain/slices.ts';
 import { buildWorld } from '../../../engine/build.ts';
+import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { later } from '../../../engine/wiring/later.ts';
 import { engineOn, type Engine } from '../../../engine/wiring/core.ts';
 import { assignedMB } from '../../../engine/hyperv/memory.ts';
@@ -61,7 +62,7 @@ export const headlessWith = (file: Scenario, change: Change, original: World): W
 export const outcomeIn = (world: World, name: string): Outcome => {
   const vm = Object.values(world.vms).find((it) => it.name === name);
   const host = vm && Object.values(world.hosts).find(({ vms }) => vms.includes(vm.id));
-  const listed = atOnce(outages(world, {})).outages.filter((it) => it.name === name);
+  const listed = atOnce(outages(withFrozenTime(world), {})).outages.filter((it) => it.name === name);
   const isFrozen = diagnose(world).stalled.some(({ vms }) => vm && vms.includes(vm.id));
   const factor = vm && isServing(vm) && !isFrozen ? contentionIn(world).at(world.now)(vm.id).factor : 1;
   return {

@@ -11,6 +11,7 @@ import type { Host } from '../../../domain/records/hardware.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
+import { frozenIn } from '../../../engine/checks/stalls.ts';
 import type { Engine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
@@ -137,9 +138,9 @@ const ofGoodNews = ({ headline: { sentence, detail } }: Overview, { vms }: World
     : [];
 
 /** A machine that has never been available has no outage, so nobody's wait is counted for it. */
-const ofWait = ({ down, incident }: Overview, { vms }: World): string[] =>
-  down.every((vm) => vms[vm].outage === null && vms[vm].pastOutages.length === 0) ||
-  incident?.unavailable.some((vm) => down.includes(vm))
+const ofWait = ({ down, incident }: Overview, world: World): string[] =>
+  down.every((vm) => world.vms[vm].outage === null && world.vms[vm].pastOutages.length === 0) ||
+  incident?.unavailable.some((vm) => down.includes(vm) || frozenIn(world).has(vm))
     ? []
     : [`the wait is not that of the machines that are down: ${down.join(', ')}`];
 

@@ -10,6 +10,7 @@ import { CONTROLLERS } from '../../../domain/storage/controllers.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
+import { withFrozenTime, openOutages } from '../../../engine/business/frozen-time.ts';
 import type { Engine } from '../../../engine/engine.ts';
 import { isServed, isStalled, reaches } from '../../../engine/hardware/lun-access.ts';
 import { allFacts } from '../../../engine/kernel/history.ts';
@@ -107,8 +108,11 @@ const ofHost = ({ id, blocks, figure, lost }: Drawn['hosts'][number], engine: En
   };
 };
 
-const outagesOf = (vm: VmId, { vms, outages, now }: World): Outage[] =>
-  [...outages.past.filter((one) => one.vm === vm && one.to > now - HOUR), vms[vm].outage ?? []].flat();
+const outagesOf = (vm: VmId, world: World): Outage[] => {
+  const shown = withFrozenTime(world);
+  const recent = shown.outages.past.filter(({ to }) => to > world.now - HOUR);
+  return [...recent, ...openOutages(shown)].filter((one) => one.vm === vm);
+};
 
 const ofMachine = (
   { id, spans, course, needs }: Drawn['machines'][number],
@@ -130,7 +134,7 @@ const ofMachine = (
       sumOf(downSteps, ({ ms }) => ms) === last.to - last.from,
     'steps in progress':
       (course?.elapsedMs !== undefined) ===
-      (vm.outage !== null || (vm.migration !== null && world.migrations[vm.migration].endedAt === null)),
+      (last?.to === null || (vm.migration !== null && world.migrations[vm.migration].endedAt === null)),
     'needs of a machine': [vmHost(vm.phase) ?? [], vm.luns]
       .flat()
       .every((needed) => needs.some((one) => one.id === needed)),

@@ -6,10 +6,14 @@ import type { OutageRow } from '../../../domain/outages/chronicle.ts';
 import type { Report } from '../../../domain/outages/report.ts';
 import type { ListedOutage } from '../../../domain/records/outages.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { diagnoseAmong } from '../../../engine/answers/diagnosis/diagnose.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
+import { frozenIn } from '../../../engine/checks/stalls.ts';
 import { createEngine, type Engine } from '../../../engine/engine.ts';
 import { factsSince } from '../../../engine/kernel/history.ts';
 import { shownSum } from '../../../engine/kernel/shown-sum.ts';
+import { allOf } from '../../../engine/kernel/small-tables.ts';
+import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
 import { NOTHING_PRESENT } from '../../../features/report/incident/testing/present.ts';
@@ -21,15 +25,32 @@ import { outagesInFacts } from '../../../runs/what-if/testing/trace-downtime.ts'
 import { answer } from '../../../engine/answers/queries.ts';
 import { formatDuration } from '../../../format/format.ts';
 
+type Gap = { from: SimMs; to: SimMs | null };
+
+/** No event says which machines are frozen, so the diagnosis is asked after each instant. */
+const noteFrozen = (gaps: Map<VmId, Gap[]>, world: World): void => {
+  const frozen = new Set(
+    diagnoseAmong(world, {
+      clusters: [],
+      vms: [],
+      luns: allOf(world.luns).map(({ id }) => id),
+    }).stalled.flatMap(({ vms }) => vms),
+  );
+  for (const [vm, own] of gaps) if (own.at(-1)!.to === null && !frozen.delete(vm)) own.at(-1)!.to = world.now;
+  for (const vm of frozen) gaps.set(vm, [...(gaps.get(vm) ?? []), { from: world.now, to: null }]);
+};
+
 const watched = ({ scenario, journal }: History, to: SimMs) => {
   const engine = createEngine(scenario);
   const { world } = engine;
   const facts: Fact[] = [];
+  const frozen = new Map<VmId, Gap[]>();
   const actions = journal.filter(({ at }) => at <= to);
   for (let first = world.nextFact, isLast = false; !isLast; first = world.nextFact) {
     engine.runUntil(Math.min(to, engine.nextAt() ?? to, actions.at(0)?.at ?? to));
     for (; actions.at(0)?.at === world.now; actions.shift()) engine.order(actions[0].name, actions[0].args);
     facts.push(...factsSince(world.history, first));
+    noteFrozen(frozen, world);
     isLast = world.now === to;
   }
   const listed = answer(engine, 'outages', {}).outages;
@@ -38,12 +59,13 @@ const watched = ({ scenario, journal }: History, to: SimMs) => {
     ms <= 2 * SECOND &&
     (end !== null || Boolean(world.migrations[world.vms[vm].migration!]?.live));
   const pauses = new Set(listed.filter(isPause).map(({ id }) => id));
-  const rows = outagesInFacts(scenario, facts)
-    .map(({ id, outages }) => ({
-      id,
-      gaps: outages.filter((gap) => gap.to !== gap.from && !pauses.has(`${id}@${gap.from}`)),
-    }))
-    .filter(({ gaps }) => gaps.length > 0);
+  const down = new Map<VmId, Gap[]>(outagesInFacts(scenario, facts).map(({ id, outages }) => [id, outages]));
+  const rows = Array.from(new Set([...down.keys(), ...frozen.keys()]), (id) => ({
+    id,
+    gaps: [...(down.get(id) ?? []), ...(frozen.get(id) ?? [])]
+      .filter((gap) => gap.to !== gap.from && !pauses.has(`${id}@${gap.from}`))
+      .sort((a, b) => a.from - b.from),
+  })).filter(({ gaps }) => gaps.length > 0);
   return { world, facts, rows, counted: listed.filter(({ id }) => !pauses.has(id)) };
 };
 
@@ -88,7 +110,10 @@ const ofPresent = ({ told, history: { engine } }: Case): string[] =>
       differs(
         'machine in the report',
         [vm.name, told.machines.some((it) => it.vm === vm.id && it.lastBackAt === null)],
-        [vm.name, !isServing(vm) && (vm.outage !== null || vm.pastOutages.length > 0)],
+        [
+          vm.name,
+          isServing(vm) ? frozenIn(engine.world).has(vm.id) : vm.outage !== null || vm.pastOutages.length > 0,
+        ],
       ),
     );
 

@@ -7,7 +7,6 @@ import { diceOf } from '../../../engine/testing/dice.ts';
 import { accepted, kill, vmNamed } from '../../../engine/testing/run.ts';
 import { consoleOf, openDatacenter } from '../../../explain/testing/datacenter.ts';
 import { shownServices } from '../../../features/services/shown-service.ts';
-import { frozenServices } from '../../../store/frozen-services.ts';
 import { productDatacenter } from '../../product-datacenters.ts';
 import { referenceAt } from '../../reference.ts';
 import { sampleSize } from '../../sample-size.ts';
@@ -176,16 +175,23 @@ it('given a pause that is over and one that lasts, then requests are not merely 
   expect(told(engine, 'Web shop').notice).toBe('Requests get no answer yet.');
 });
 
-it('given one web server off and the storage of all others paused, then services are frozen, not Degraded or Available', () => {
+it('given one web server off and the storage of all others paused, then their services are unavailable at once', () => {
   const engine = played(['turnOffVm', 'VM-WEB01', MINUTE], ['turnOffVm', 'VM-EX01', MINUTE]);
-  const frozen = () => frozenServices(answer(engine, 'services', {}).items, consoleOf(engine).state());
-  expect(frozen().size).toBe(0);
+  const unavailable = () =>
+    answer(engine, 'services', {}).items.flatMap(({ name, state }) => (state === 'Unavailable' ? name : []));
+  expect(unavailable()).toEqual(['Mail']);
   for (const vm of ['VM-WEB02', 'VM-WEB03', 'VM-SQL01', 'VM-EX01'])
     accepted(engine, 'injectFault', {
       fault: { kind: 'lunLost', lun: engine.world.vms[vmNamed(engine, vm)].luns[0] },
     });
   engine.runUntil(engine.world.now + SECOND);
-  expect([...frozen()].toSorted()).toEqual(['Intranet', 'Order database', 'Order processing', 'Web shop']);
+  expect(unavailable().toSorted()).toEqual([
+    'Intranet',
+    'Mail',
+    'Order database',
+    'Order processing',
+    'Web shop',
+  ]);
 });
 
 const hostIn = ({ world }: Engine, name: string) =>
@@ -343,7 +349,7 @@ it('given running machines without their network, then no cause calls them down'
   expect(statusOf(engine, 'Files').trouble!.cause).toBe('VM-FS01 is unavailable');
 });
 
-it('given a lost owner of a shared volume, then the services that wait for it are paused, and not frozen', () => {
+it('given a lost owner of a shared volume, then the services that wait for it are paused', () => {
   const engine = createEngine(productDatacenter('three-nodes'));
   kill(engine, 'HVNODE02');
   engine.runUntil(10 * SECOND);
@@ -353,7 +359,6 @@ it('given a lost owner of a shared volume, then the services that wait for it ar
     'Files',
     'Order processing',
   ]);
-  expect(shown.filter((it) => it.isFrozen)).toEqual([]);
 });
 
 it('given random histories, then the report and Why? tell services as they were', () => {

@@ -11,6 +11,7 @@ import type { Service, Stretch } from '../../../domain/services/service.ts';
 import type { ServiceOutage } from '../../../domain/services/status.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
+import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { moneyIn } from '../../../engine/business/money/figures.ts';
 import { expectedStretches } from '../../../engine/business/services/states.ts';
@@ -230,7 +231,7 @@ const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] =
     (recovering ||
       cause.kind === 'slow' ||
       (cause.kind === 'down' && cause.member.startsWith('guestCluster:') && cause.since >= from));
-  const isReturn = engine.world.outages.past.some((it) => it.to === to);
+  const isReturn = withFrozenTime(engine.world).outages.past.some((it) => it.to === to);
   return untrue(
     {
       'end of a cost': !isReturn || reconnecting.every((it) => Math.min(it.to, now) <= cost.to),
@@ -330,7 +331,7 @@ const ofShutdowns = ({ world: { history } }: Engine): string[] => {
 
 /** Takes the whole history, and a few outages of machines: each in Why?, and its time as the period of a report. */
 export const untrueServices = (engine: Engine, dice: Dice): string[] => {
-  const { world } = engine;
+  const world = withFrozenTime(engine.world);
   const { outages } = answer(engine, 'outages', {});
   const { stretches } = atOnce(expectedStretches(world, 0, world.now + 1));
   const { firstAvailable = {} } = world.outages;

@@ -3,7 +3,6 @@ import type { Present } from '../../../../domain/outages/report.ts';
 /** For tests of the parts of a page that do not come from the Overview. */
 export const NOTHING_PRESENT: Present = {
   servicesDown: [],
-  frozen: 0,
   problems: [],
   spare: null,
   steps: [],

@@ -1,0 +1,66 @@
+/**
+ * Frozen time as downtime. To the rules, a virtual machine whose I/O is paused still runs, so its record has no outage, and
+ * traces and drill scores count none. Its users wait all the same, so every view reads outages through this file.
+ */
+import type { VmId } from '../ids.ts';
+import type { Freeze } from '../records/outages.ts';
+import { OUTAGES_KEPT, type Outage, type ShownOutage, type Vm } from '../records/virtual-machines.ts';
+
+export const NO_FREEZES: readonly Freeze[] = [];
+
+const indexes = new WeakMap<object, Map<VmId, Freeze[]>>();
+
+const byMachine = (freezes: readonly Freeze[]): Map<VmId, Freeze[]> => {
+  if (!indexes.has(freezes))
+    indexes.set(
+      freezes,
+      Map.groupBy(freezes, ({ vm }) => vm),
+    );
+  return indexes.get(freezes)!;
+};
+
+/** A freeze is the first part of the outage that it led to. */
+const extended = <O extends Outage>(outage: O, own: readonly Freeze[] | undefined): O & ShownOutage => {
+  const before = own?.find(({ to, sequel }) => to === outage.from && sequel === 'sameCause');
+  return before ? { ...outage, from: before.from, frozenUntil: outage.from } : outage;
+};
+
+/** Any other freeze is an outage of its own. */
+const standingAlone = (freezes: readonly Freeze[]): (Freeze & ShownOutage)[] =>
+  freezes.flatMap((freeze) => (freeze.sequel === 'sameCause' ? [] : { ...freeze, frozenUntil: freeze.to }));
+
+const byEnd = (a: Outage, b: Outage): number =>
+  Number(a.to === null) - Number(b.to === null) || a.to! - b.to!;
+
+/** Returns the outages of any machines with their frozen time: in the order in which they ended, then those in progress. */
+export const withFreezes = <O extends Outage & { vm: VmId }>(
+  outages: readonly O[],
+  freezes: readonly Freeze[],
+): ((O | Freeze) & ShownOutage)[] => {
+  const index = byMachine(freezes);
+  return [...outages.map((outage) => extended(outage, index.get(outage.vm))), ...standingAlone(freezes)].sort(
+    byEnd,
+  );
+};
+
+export type ShownOutages = { outage: ShownOutage | null; pastOutages: ShownOutage[] };
+
+/** Returns the outages that a virtual machine remembers, with their frozen time. */
+export const shownOutagesOf = (vm: Vm, freezes: readonly Freeze[]): ShownOutages => {
+  const own = byMachine(freezes).get(vm.id);
+  if (!own) return vm;
+  const recorded = [...vm.pastOutages.toReversed(), ...(vm.outage ? [vm.outage] : [])];
+  const all = [...recorded.map((outage) => extended(outage, own)), ...standingAlone(own)]
+    .sort(byEnd)
+    .reverse();
+  return {
+    outage: all.find(({ to }) => to === null) ?? null,
+    pastOutages: all.filter(({ to }) => to !== null).slice(0, OUTAGES_KEPT),
+  };
+};
+
+/** Returns the part of an outage that the rules know, which its events explain. A freeze alone stays as it is. */
+export const afterFreeze = <O extends ShownOutage>(outage: O): O =>
+  typeof outage.frozenUntil === 'number' && outage.frozenUntil !== outage.to
+    ? { ...outage, from: outage.frozenUntil }
+    : outage;

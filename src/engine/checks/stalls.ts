@@ -1,0 +1,89 @@
+/** Which running virtual machines are frozen, because they are waiting for their disks. */
+import type { Stalled, StorageObstacle } from '../../domain/diagnosis.ts';
+import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { unsharedNetwork } from '../cluster/storage/file-sharing.ts';
+import { serves, hasPathTo, isHeld } from '../hardware/lun-access.ts';
+import { pausesWithoutStorage } from '../hyperv/storage-pause.ts';
+import { lunOutOfReach } from '../hyperv/vm-files.ts';
+import type { ReadWorld } from '../kernel/context.ts';
+import { readAll } from '../kernel/small-tables.ts';
+import { pathObstacle } from './obstacles.ts';
+
+type Machine = ReadWorld['vms'][string];
+type Lun = ReadWorld['luns'][string];
+
+/** The time is in the past if the volume is already dismounted. */
+const heldUntil = (world: ReadWorld, lun: Lun, vm: Machine): SimMs | null => {
+  const access = lun.access.find(({ host }) => host === vm.lastHost);
+  if (access === undefined) return lun.mountedOn === vm.lastHost ? (lun.frozen?.until ?? null) : null;
+  // Hosts wait longer for another coordinator, but if none has a path, the disk fails before then.
+  if (
+    lun.kind === 'csv' &&
+    access.how === 'waiting' &&
+    access.until !== null &&
+    !lun.access.some(({ host }) => hasPathTo(world, host, lun))
+  )
+    return Math.min(access.until, lun.frozen?.until ?? access.since);
+  return access.how === 'waiting' || access.how === 'lost' ? (access.until ?? access.since) : null;
+};
+
+/** A path is not enough for a volume that the host has given up. */
+const holdOn = (world: ReadWorld, lun: Lun, host: HostId): StorageObstacle | null =>
+  pathObstacle(world, host, lun.id) ??
+  (lunOutOfReach(world, [lun.id], host) && { kind: 'lun', lun: lun.id, why: 'offline' });
+
+const canRedirect = (world: ReadWorld, { id, kind, access }: Lun): boolean =>
+  kind === 'csv' && access.some(({ host }) => pathObstacle(world, host, id) === null);
+
+/** Those that wait for the other controller of an array (F-20), and for nothing worse. */
+const inTakeover = (world: ReadWorld, seen: Set<VmId>): Stalled[] =>
+  readAll(world.arrays).flatMap((array): Stalled[] => {
+    if (array.stallUntil === null || !serves(array)) return [];
+    const vms = readAll(world.luns)
+      .flatMap((lun) =>
+        lun.array === array.id && array.controllersOut.includes(lun.controller) ? lun.vms : [],
+      )
+      .filter((vm) => isServing(world.vms[vm]) && !seen.has(vm) && seen.add(vm));
+    if (vms.length === 0) return [];
+    const hosts = [...new Set(vms.map((vm) => world.vms[vm].lastHost))];
+    const obstacle = { kind: 'array', array: array.id, why: 'takeover' } as const;
+    const blocker = { kind: 'obstacle', obstacle, hosts, others: 0 } as const;
+    return [{ vms, blocker, until: array.stallUntil, mayRedirect: true }];
+  });
+
+export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): Stalled[] => {
+  const groups = new Map<string, Stalled>();
+  const seen = new Set<VmId>();
+  for (const id of luns.filter((one) => isHeld(world.luns[one])))
+    for (const vm of world.luns[id].vms.map((one) => world.vms[one])) {
+      const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world, world.luns[id], vm) : null;
+      const obstacle = until === null ? null : holdOn(world, world.luns[id], vm.lastHost);
+      if (until === null || obstacle === null) continue;
+      seen.add(vm.id);
+      const mayRedirect =
+        obstacle.kind !== 'lun' &&
+        canRedirect(world, world.luns[id]) &&
+        unsharedNetwork(world, vm.lastHost, id) === null;
+      const pauses = world.luns[id].kind !== 'plain' && pausesWithoutStorage(world, vm);
+      const key = JSON.stringify([obstacle, mayRedirect, pauses]);
+      const group = groups.get(key) ?? {
+        vms: [],
+        blocker: { kind: 'obstacle', obstacle, hosts: [], others: 0 },
+        until,
+        mayRedirect,
+        ...(pauses && { pauses }),
+      };
+      groups.set(key, group);
+      group.vms.push(vm.id);
+      group.until = Math.min(group.until, until);
+      if (!group.blocker.hosts.includes(vm.lastHost)) group.blocker.hosts.push(vm.lastHost);
+    }
+  return [...groups.values(), ...inTakeover(world, seen)];
+};
+
+export const frozenIn = (world: ReadWorld): Set<VmId> => {
+  const held = readAll(world.luns).flatMap((lun) => (isHeld(lun) ? lun.id : []));
+  return new Set(stalledOn(world, held).flatMap(({ vms }) => vms));
+};

@@ -1,0 +1,79 @@
+/** Records when virtual machines were frozen. Several rules act on a volume in one instant, so only its end tells. */
+import type { FactName } from '../../domain/facts.ts';
+import type { FactId, VmId } from '../../domain/ids.ts';
+import { NO_FREEZES } from '../../domain/outages/freezes.ts';
+import type { Freeze } from '../../domain/records/outages.ts';
+import { frozenIn } from '../checks/stalls.ts';
+import type { FreezeWatch } from '../kernel/kernel.ts';
+import { OUTAGES_LISTED, reasonsOf } from '../kernel/outages.ts';
+import { allOf } from '../kernel/small-tables.ts';
+import type { World } from '../kernel/world.ts';
+
+/** The event with which the host of a virtual machine began to hold its I/O. */
+const holdOf = ({ vms, luns }: World, vm: VmId): FactId | undefined =>
+  vms[vm].luns
+    .flatMap((id) => {
+      const access = luns[id].access.find(({ host }) => host === vms[vm].lastHost);
+      if (!access) return luns[id].frozen?.because ?? [];
+      return access.how === 'waiting' || access.how === 'lost' ? access.because : [];
+    })
+    .at(0);
+
+/** The fault of the controller whose LUNs are being taken over. */
+const takeoverOf = ({ vms, luns, faults }: World, vm: VmId): FactId | undefined =>
+  allOf(faults).findLast(
+    ({ fault }) =>
+      fault.kind === 'controllerFailover' && vms[vm].luns.some((lun) => luns[lun].array === fault.array),
+  )?.because;
+
+const begun = (world: World, vm: VmId, lastFact: FactId): Freeze => {
+  const because = holdOf(world, vm) ?? takeoverOf(world, vm) ?? lastFact;
+  const reasons = reasonsOf(world.history, because);
+  return { vm, from: world.now, to: null, planned: false, because, endedBy: null, reasons };
+};
+
+const ended = ({ vms, now, history }: World, freeze: Freeze, lastFact: FactId): Freeze => {
+  const { outage } = vms[freeze.vm];
+  const over = { ...freeze, to: now, endedBy: outage?.because ?? lastFact };
+  if (!outage || outage.planned) return over;
+  return {
+    ...over,
+    sequel: reasonsOf(history, outage.because)[0] === freeze.reasons[0] ? 'sameCause' : 'otherCause',
+  };
+};
+
+const note: FreezeWatch['note'] = (world, lastFact) => {
+  const { freezes = NO_FREEZES } = world.outages;
+  const firstOpen = freezes.findLastIndex(({ to }) => to !== null) + 1;
+  const [open, frozen] = [freezes.slice(firstOpen), frozenIn(world)];
+  if (open.length === frozen.size && open.every(({ vm }) => frozen.has(vm))) return;
+  // One that began and ended in the same instant was none.
+  const over = open.filter(({ vm, from }) => !frozen.has(vm) && from < world.now);
+  const lasting = open.filter(({ vm }) => frozen.delete(vm));
+  world.outages.freezes = [
+    ...freezes.slice(Math.max(0, firstOpen - OUTAGES_LISTED), firstOpen),
+    ...over.map((freeze) => ended(world, freeze, lastFact)),
+    ...lasting,
+    ...Array.from(frozen, (vm) => begun(world, vm, lastFact)),
+  ];
+};
+
+export const freezeWatch: FreezeWatch = {
+  after: new Set<FactName>([
+    'faultInjected',
+    'faultHealed',
+    'lunFrozen',
+    'lunThawed',
+    'controllerFailedOver',
+    'controllerReturned',
+    'arrayGoesOn',
+    'volumeWaits',
+    'volumeWithoutSharing',
+    'volumePaused',
+    'volumeChangesHands',
+    'volumeBack',
+    'volumeLost',
+    'volumeNotAccessible',
+  ]),
+  note,
+};

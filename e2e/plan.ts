@@ -28,7 +28,7 @@ export const countIn = (main: Element) => {
       .map(
         (one) =>
           one.closest<HTMLElement>(
-            one.matches('.design-result') ? 'tbody' : '.plan-picture, .wiring, .cost-presets',
+            one.matches('.design-result') ? 'tbody' : '.map-marked, .wiring, .cost-presets',
           ) ?? one,
       ),
   );

@@ -5,7 +5,6 @@ import { firstRow, pageOf, rowLabelOf } from '../domain/weak-points/page/page.ts
 import { rowsOf } from '../domain/weak-points/page/rows.ts';
 import { createEngine } from '../engine/engine.ts';
 import type { History } from '../engine/testing/random-history.ts';
-import { drawingsOf } from '../widgets/plan-picture/drawing.ts';
 import { membersOf } from '../widgets/risk-tiles/members.ts';
 import { consoleOf } from '../explain/testing/datacenter.ts';
 import { savedOf } from '../runs/weak-points/job.ts';
@@ -35,7 +34,7 @@ const risksAfter = (moved: number, isRestored: boolean) => {
   if (isRestored) order('healFault', { fault: Object.values(world.faults)[0].id });
   engine.runUntil(45 * MINUTE);
   const analysis = analyze({ saved: savedOf(SAMPLE, world, journal), singlesOnly: true });
-  const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(engine).state())));
+  const rows = rowsOf(analysis, membersOf(consoleOf(engine).state()));
   return {
     first: firstRow(analysis, rows, false).name,
     pages: rows.map((row) => pageOf(analysis, rows, row)),

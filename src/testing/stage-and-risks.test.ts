@@ -9,7 +9,6 @@ import { savedAtStart } from '../runs/weak-points/job.ts';
 import { analyze } from '../runs/weak-points/testing/analyze.ts';
 import { answer } from '../runs/weak-points/worst/answer.ts';
 import { nameOfIn } from '../store/name-of.ts';
-import { drawingsOf } from '../widgets/plan-picture/drawing.ts';
 import { membersOf } from '../widgets/risk-tiles/members.ts';
 import { productDatacenter } from './product-datacenters.ts';
 
@@ -18,7 +17,7 @@ it.each(['reference', 'four-in-two-sites'] as const)(
   async (name) => {
     const scenario = productDatacenter(name);
     const [saved, state] = [savedAtStart(scenario), consoleOf(createEngine(scenario)).state()];
-    const [members] = membersOf(drawingsOf(state));
+    const [members] = membersOf(state);
     const analysis = analyze({ saved });
     const risks = risksOf(analysis, rowsOf(analysis, [members])[0], false);
     const requests = requestsOf(state, null).filter(({ asked }) => asked);

@@ -1,6 +1,7 @@
 /** Risks as a view and as a section of the Report, with its workers, and the Map and Compare for what it finds. */
 import { useDesigns } from '../../client/use-designs.ts';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import { MarkedMap } from '../../features/map/marked/marked-map.tsx';
 import type { Changes } from '../../features/weak-points/applying.tsx';
 import { RisksSection } from '../../features/weak-points/risks-section.tsx';
 import type { Watched } from '../../features/weak-points/use-watching.tsx';
@@ -53,6 +54,7 @@ export function WeakPoints({ files, goTo, onPrint, onImport, onCompare }: WeakPo
       find={findWeakPoints}
       askPrices={askPrices}
       dialog={dialog}
+      map={(props) => <MarkedMap {...props} />}
       designs={designs}
       changes={changes}
       validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}

@@ -10,6 +10,8 @@ type Pointing = {
   drag: Drag | null;
   offer: Carried | null;
   added?: readonly string[];
+  /** Draws each object in place of `Thing`, for a picture with marks of its own. */
+  draw?: (props: ThingProps) => ReactNode;
 };
 
 export const PointingContext = createContext<Pointing>({
@@ -26,7 +28,7 @@ export const classes = (...names: (string | false | null | undefined)[]): string
 export const variables = (values: Record<`--${string}`, string | number>): CSSProperties =>
   values as CSSProperties;
 
-type ThingProps = {
+export type ThingProps = {
   id: string;
   part?: Pick<Part, 'id' | 'kind' | 'state'>;
   label: string;
@@ -37,8 +39,10 @@ type ThingProps = {
   children?: ReactNode;
 };
 
-export function Thing({ id, part, label, className, style, echo, children }: ThingProps) {
-  const { selected, stop, added } = useContext(PointingContext);
+export function Thing(props: ThingProps) {
+  const { id, part, label, className, style, echo, children } = props;
+  const { selected, stop, added, draw } = useContext(PointingContext);
+  if (draw) return draw(props);
   const common = {
     'data-id': id,
     ...(part && partAttributes(part)),

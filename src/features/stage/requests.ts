@@ -7,7 +7,6 @@ import { partsOf } from '../../explain/picture/parts.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { EVERYTHING, framing } from './picture/framing.ts';
 import type { Members } from '../../domain/weak-points/page/rows.ts';
-import { drawingsOf } from '../../widgets/plan-picture/drawing.ts';
 import { membersOf } from '../../widgets/risk-tiles/members.ts';
 
 type Choice = { name: string; fault: Fault };
@@ -37,7 +36,7 @@ const WORDS = {
 };
 
 const membersIn = (state: DatacenterState, host: HostId): Members =>
-  membersOf(drawingsOf(state)).find(({ hosts }) => hosts.has(state.tables.hosts.get(host)!.name))!;
+  membersOf(state).find(({ hosts }) => hosts.has(state.tables.hosts.get(host)!.name))!;
 
 export const faultsFor = ({ faults, choices }: Request, names: readonly string[]): Fault[] => {
   const named = choices.filter(({ name }) => names.includes(name));

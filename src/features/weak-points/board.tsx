@@ -1,16 +1,14 @@
 /** The page Risks below its bar: headline, clusters, tiles, the picture with its card, and the folds. */
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Analysis } from '../../domain/weak-points/analysis.ts';
 import { firstRow, rowLabelOf } from '../../domain/weak-points/page/page.ts';
-import { rowsOf } from '../../domain/weak-points/page/rows.ts';
+import { rowsOf, type Members } from '../../domain/weak-points/page/rows.ts';
 import { isBearable, type TargetPage } from '../../domain/weak-points/page/target-page.ts';
 import type { TileId } from '../../domain/weak-points/page/tiles.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { Folds, type Fold } from '../../widgets/plan-page/folds.tsx';
 import { PlanHeadline } from '../../widgets/plan-page/plan-page.tsx';
-import type { Drawing } from '../../widgets/plan-picture/drawing.ts';
-import { PlanPicture } from '../../widgets/plan-picture/plan-picture.tsx';
-import { membersOf } from '../../widgets/risk-tiles/members.ts';
+import type { MarkedMapProps } from '../../widgets/plan-picture/marks.ts';
 import { RiskTiles } from '../../widgets/risk-tiles/risk-tiles.tsx';
 import type { Applying } from './applying.tsx';
 import { RiskCard } from './card.tsx';
@@ -21,7 +19,8 @@ import './board.css';
 
 type BoardProps = {
   analysis: Analysis;
-  drawings: readonly Drawing[];
+  members: readonly Members[];
+  picture: (props: MarkedMapProps) => ReactNode;
   isRunning: boolean;
   /** Null without targets. */
   targetPage: TargetPage | null;
@@ -37,7 +36,8 @@ const TARGETS = { id: 'targets', name: 'Your targets' };
 
 export function Board({
   analysis,
-  drawings,
+  members,
+  picture,
   isRunning,
   targetPage,
   onSetTargets,
@@ -47,7 +47,7 @@ export function Board({
   const [rowId, setRowId] = useState<string>();
   const [choice, setChoice] = useState<Choice>(null);
   const [fold, setFold] = useState<string | null>(null);
-  const rows = rowsOf(analysis, membersOf(drawings));
+  const rows = rowsOf(analysis, members);
   const labels = rows.map((one) => rowLabelOf(analysis, one, isRunning));
   // Targets are about the whole datacenter in good repair. What differs from that has a row of its own.
   const isListed = rows.length > 1 || (targetPage !== null && Boolean(analysis.imported ?? analysis.broken));
@@ -93,13 +93,7 @@ export function Board({
       </div>
       <Folds folds={folds} state={[fold, setFold]}>
         <div className="risks-board">
-          <div className="risks-pictures">
-            {drawings
-              .filter(({ cluster }) => cluster === row.cluster)
-              .map((drawing, i) => (
-                <PlanPicture key={i} drawing={drawing} marks={marks} onChoose={choose} />
-              ))}
-          </div>
+          {picture({ cluster: row.cluster, marks, onChoose: choose })}
           <RiskCard
             card={card}
             isOptional={targetPage !== null && !page.gainsTarget && !card.fix?.trial.repairs}

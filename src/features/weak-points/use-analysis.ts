@@ -10,10 +10,12 @@ import { FIGURES_COMMAND, figuresOfRisks } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
 import { TARGETS_COMMAND } from '../../domain/stored-targets.ts';
 import type { Analysis, FindWeakPoints, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
-import { drawingsOf, type Drawing } from '../../widgets/plan-picture/drawing.ts';
+import type { Members } from '../../domain/weak-points/page/rows.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { snapshotOf } from '../../store/snapshot.ts';
+import { membersOf } from '../../widgets/risk-tiles/members.ts';
 
 type Result = { job: WeakPointsJob; analysis: Analysis };
 
@@ -22,8 +24,9 @@ type Kept = {
   datacenter: number | undefined;
   /** Null once it has ended. */
   running: AbortController | null;
-  /** The datacenter as it was analyzed. */
-  drawings: readonly Drawing[];
+  /** The datacenter as it was analyzed, and its clusters. */
+  analyzed: DatacenterStore;
+  members: readonly Members[];
   result: Result | null;
   error: string | null;
 };
@@ -79,8 +82,9 @@ const analyze = async (
   const [shown, running] = [runOf(store), new AbortController()];
   const datacenter = store.getState().datacenter?.run;
   shown.getState()?.running?.abort();
-  const drawings = drawingsOf(store.getState());
-  shown.setState({ datacenter, running, drawings, result: null, error: null }, true);
+  const analyzed = snapshotOf(store.getState());
+  const members = membersOf(analyzed.getState());
+  shown.setState({ datacenter, running, analyzed, members, result: null, error: null }, true);
   const show = (change: Partial<Kept>) => shown.getState()?.running === running && shown.setState(change);
   const unsubscribe = store.subscribe((now) => now.datacenter?.run !== datacenter && running.abort());
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -149,7 +153,8 @@ export const useAnalysis = (find: FindWeakPoints) => {
       sent !== undefined &&
       (stateOf(sent, found) !== state ||
         (entered !== undefined && figuresOfRisks(entered.figures) !== figuresOfRisks(sent.money))),
-    drawings: run?.drawings ?? [],
+    analyzed: run?.analyzed,
+    members: run?.members ?? [],
     result: run?.result ?? null,
     error: run?.error ?? null,
     start,

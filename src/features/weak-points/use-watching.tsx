@@ -2,7 +2,6 @@
 import { useCallback, useState, type ReactNode } from 'react';
 import type { Case, Cell, Remedy, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { fixWords } from '../../domain/weak-points/page/fix-text.ts';
-import { membersOf } from '../../widgets/risk-tiles/members.ts';
 import type { Applying } from './applying.tsx';
 import { Price } from './prices.tsx';
 import type { Run } from './use-analysis.ts';
@@ -20,7 +19,7 @@ export type Watched = {
 
 export type DrawWatched = (watched: Watched) => ReactNode;
 
-export const useWatching = ({ result, drawings }: Run, draw: DrawWatched, applying: Applying) => {
+export const useWatching = ({ result, members }: Run, draw: DrawWatched, applying: Applying) => {
   const [chosen, choose] = useState<{ place: number; remedy: Remedy | null } | null>(null);
   const watch: Watch = useCallback((place, remedy = null) => choose({ place, remedy }), []);
   const cell = chosen && result?.analysis.cells[chosen.place];
@@ -28,7 +27,7 @@ export const useWatching = ({ result, drawings }: Run, draw: DrawWatched, applyi
   const [failure, { remedy }, onClose] = [result.analysis.cases[chosen.place], chosen, () => choose(null)];
   const trial = remedy?.found;
   const grown = trial?.changes.find(({ kind }) => kind === 'oneMoreNode')?.name;
-  const hosts = membersOf(drawings).find(({ cluster }) => cluster === grown)?.hosts.size ?? 0;
+  const hosts = members.find(({ cluster }) => cluster === grown)?.hosts.size ?? 0;
   const apply = () => {
     onClose();
     applying!.start(trial!);

@@ -36,6 +36,7 @@ const opened = (find: FindWeakPoints, apply?: Changes['apply']) => {
         askPrices={async (question) => pricesOf(question)}
         designs={{ targets: null, decision: undefined, error: null }}
         validation={null}
+        map={() => null}
         dialog={({ failure }) => <p>Watching {failure.subject}</p>}
       />
     </ClientProvider>

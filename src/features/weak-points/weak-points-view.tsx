@@ -11,12 +11,13 @@ import { progressOf } from '../../domain/weak-points/text.ts';
 import type { Fold } from '../../widgets/plan-page/folds.tsx';
 import { PlanPage } from '../../widgets/plan-page/plan-page.tsx';
 import { formatQuantity } from '../../format/format.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, DatacenterProvider } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import { useLetOut } from '../../ui/export/use-let-out.ts';
 import { csvParcel } from '../../ui/grid/grid-export.ts';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import type { MarkedMapProps } from '../../widgets/plan-picture/marks.ts';
 import { LastApplied, useApplying, type Changes } from './applying.tsx';
 import { Board } from './board.tsx';
 import { listOf } from './csv.ts';
@@ -31,6 +32,7 @@ type WeakPointsViewProps = Pick<ViewProps, 'goTo'> & {
   find: FindWeakPoints;
   askPrices: AskPrices;
   dialog: DrawWatched;
+  map: (props: MarkedMapProps) => ReactNode;
   /** The warnings of validation, for their fold. */
   validation: ReactNode;
   /** The comparison of Cost. */
@@ -86,7 +88,7 @@ const fold = (id: string, title: string, content: ReactNode): Fold => ({
 export function WeakPointsView(props: WeakPointsViewProps) {
   const { find, goTo, validation, changes, onReport, onImport } = props;
   const run = useAnalysis(find);
-  const { result, drawings, isRunning } = run;
+  const { result, analyzed, members, isRunning } = run;
   const analysis = result?.analysis ?? NOT_BEGUN;
   const applying = useApplying(changes, analysis.applied !== undefined);
   const { watch, dialog } = useWatching(run, props.dialog, applying);
@@ -129,10 +131,11 @@ export function WeakPointsView(props: WeakPointsViewProps) {
   return (
     <PlanPage title="Risks" onReport={onReport} more={useActions(run)} status={status}>
       <PricesContext value={prices.known}>
-        {hasMachines && drawings.length > 0 && (result || isRunning) ? (
+        {hasMachines && analyzed && members.length > 0 && (result || isRunning) ? (
           <Board
             {...details}
-            drawings={drawings}
+            members={members}
+            picture={(shown) => <DatacenterProvider store={analyzed}>{props.map(shown)}</DatacenterProvider>}
             targetPage={targetPage}
             onSetTargets={() => goTo('cost')}
             folds={folds}

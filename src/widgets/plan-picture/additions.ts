@@ -1,8 +1,8 @@
 /** Where the changes of a fix are drawn. One that adds no part is named in the head of the picture, so none is left out. */
 import type { EvidenceTopic } from '../../domain/evidence.ts';
 import { CHANGES, type Change, type ChangeKind } from '../../domain/runs/changes.ts';
-import type { Broken, Fix, Trial } from '../../domain/weak-points/analysis.ts';
-import type { Drawing } from './drawing.ts';
+import type { Broken, Fix } from '../../domain/weak-points/analysis.ts';
+import type { Marks } from './marks.ts';
 
 /**
  * `name`: the network of a `switch` or an `adapter`, the array of a `controller`, the site of a `host`, or the virtual machine.
@@ -44,17 +44,13 @@ const MENDED: Partial<Record<EvidenceTopic, Pick<Addition, 'at' | 'label'>>> = {
   'ha-off': { at: 'head', label: 'VMware HA' },
 };
 
-/** The names that a change of each kind of object may have to concern this picture. */
-const namesIn = ({ cluster, sites, networks }: Drawing) => ({
-  clusters: [cluster],
-  networks: networks.map(({ name }) => name),
-  arrays: sites.flatMap(({ arrays }) => arrays.map(({ name }) => name)),
-  vms: sites.flatMap(({ hosts }) => hosts.flatMap(({ machines }) => machines)),
-});
+/** The names of what one picture has. A change of anything else does not concern it. */
+type Names = { cluster: string | null } & Record<'hosts' | 'networks' | 'arrays' | 'vms', readonly string[]>;
 
-const ofChange = ({ kind, name, site }: Change, names: ReturnType<typeof namesIn>): Addition[] => {
+const ofChange = ({ kind, name, site }: Change, names: Names): Addition[] => {
   const { of, label } = CHANGES[kind];
-  if (of !== null && !names[of].some((one) => one === name)) return [];
+  if (of !== null && !(of === 'clusters' ? [names.cluster] : names[of]).some((one) => one === name))
+    return [];
   if (of === 'vms')
     return [
       { at: 'vm', label, name },
@@ -63,7 +59,7 @@ const ofChange = ({ kind, name, site }: Change, names: ReturnType<typeof namesIn
   return [{ ...(DRAWN[kind] ?? { at: 'head', label }), name: of === 'clusters' ? site : name }];
 };
 
-const ofFix = (fix: Fix, { cluster }: Drawing): Addition[] => {
+const ofFix = (fix: Fix, { cluster }: Names): Addition[] => {
   if (fix.kind === 'answer') return [];
   if (fix.kind === 'memory')
     return fix.cluster === cluster ? [{ at: 'inHosts', label: `Memory to ${fix.gigabytes} GB` }] : [];
@@ -76,23 +72,15 @@ const ofFix = (fix: Fix, { cluster }: Drawing): Addition[] => {
     : [{ at: 'head', label }, ...vms.map((name): Addition => ({ at: 'vm', label, name }))];
 };
 
-const ofRepairs = (broken: readonly Broken[], { sites }: Drawing): Addition[] =>
-  broken.map(({ name, isFault }) =>
-    sites.some(({ hosts }) => hosts.some((host) => host.name === name))
-      ? { at: 'inHosts', label: isFault ? 'Repair' : 'In service', hosts: [name] }
-      : { at: 'head', label: isFault ? `Repair of ${name}` : `${name} in service` },
-  );
+const ofRepairs = (broken: readonly Broken[], { hosts }: Names): Addition[] =>
+  broken.map(({ name, isFault }) => ({
+    at: hosts.includes(name) ? 'inHosts' : 'head',
+    label: isFault ? `Repair of ${name}` : `${name} in service`,
+    hosts: [name],
+  }));
 
-export const additionsOf = (
-  fix: Trial | null | undefined,
-  drawing: Drawing,
-  broken: readonly Broken[],
-): Addition[] => {
-  if (!fix) return [];
-  const names = namesIn(drawing);
-  return [
-    ...(fix.repairs ? ofRepairs(broken, drawing) : []),
-    ...fix.changes.flatMap((change) => ofChange(change, names)),
-    ...(fix.fixes ?? []).flatMap((one) => ofFix(one, drawing)),
-  ];
-};
+export const additionsOf = ({ fix, broken = [] }: Marks, names: Names): Addition[] => [
+  ...(fix?.repairs ? ofRepairs(broken, names) : []),
+  ...(fix?.changes ?? []).flatMap((change) => ofChange(change, names)),
+  ...(fix?.fixes ?? []).flatMap((one) => ofFix(one, names)),
+];

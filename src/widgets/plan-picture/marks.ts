@@ -42,6 +42,9 @@ export type Marks = {
   fix?: Trial | null;
 };
 
+/** The app hands Risks the Map that takes these. `cluster` is null for the hosts outside of clusters. */
+export type MarkedMapProps = { cluster: string | null; marks: Marks; onChoose: (part: PlanPart) => void };
+
 export const isAbout = (mark: Mark, { kind, name, which }: PlanPart): boolean =>
   mark.kind === kind && (mark.name ?? name) === name && (mark.which ?? which) === which;
 

@@ -1,20 +1,30 @@
+import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { Members } from '../../domain/weak-points/page/rows.ts';
-import type { Drawing } from '../plan-picture/drawing.ts';
+import { whereIs } from '../../explain/picture/moves.ts';
+import { partsOf } from '../../explain/picture/parts.ts';
+import { topologyOf, type Frame } from '../../explain/picture/topology.ts';
+import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 
-/** The clusters of some drawings, for `rowsOf`. All hosts outside of clusters count as one. */
-export const membersOf = (drawings: readonly Drawing[]): Members[] =>
-  Array.from(
-    Map.groupBy(drawings, ({ cluster }) => cluster),
-    ([cluster, own]) => {
-      const sites = own.flatMap((drawing) => drawing.sites);
-      const hosts = sites.flatMap((site) => site.hosts);
-      return {
-        cluster,
-        hosts: new Set(hosts.map(({ name }) => name)),
-        machines: new Set(hosts.flatMap(({ machines }) => machines)),
-        copied: new Set(
-          sites.flatMap(({ arrays }) => arrays.flatMap(({ name, copyTo }) => (copyTo ? name : []))),
-        ),
-      };
-    },
+/** The frame of each row of Risks, by the name of its failover cluster or VMware cluster. All other hosts share one. */
+export const framesByCluster = (tables: Tables): Map<string | null, Frame> => {
+  const named = Map.groupBy(topologyOf(tables, null).frames, ({ cluster, hosts }) =>
+    cluster ? tables.clusters.get(cluster)!.name : (tables.hosts.get(hosts[0])!.esx?.cluster ?? null),
   );
+  return new Map(
+    Array.from(named, ([name, own]) => [name, { ...own[0], hosts: own.flatMap(({ hosts }) => hosts) }]),
+  );
+};
+
+/** The clusters of a datacenter, for `rowsOf`. */
+export const membersOf = (state: DatacenterState): Members[] => {
+  const { tables } = state;
+  // Most machines of a real export are off, and no failure takes those down.
+  const inUse = [...tables.vms.values()].filter((vm) => !isNeverStarted(vm));
+  const machines = Map.groupBy(inUse, (vm) => whereIs(vm, tables));
+  return Array.from(framesByCluster(tables), ([cluster, frame]) => ({
+    cluster,
+    hosts: new Set(frame.hosts.map((id) => tables.hosts.get(id)!.name)),
+    machines: new Set(frame.hosts.flatMap((id) => machines.get(id)?.map(({ name }) => name) ?? [])),
+    copied: new Set(partsOf(state, frame).arrays.flatMap(({ name, copy }) => (copy ? name : []))),
+  }));
+};

@@ -14,7 +14,6 @@ import { createEngine, type Engine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
-import { drawingsOf } from '../../../widgets/plan-picture/drawing.ts';
 import { membersOf } from '../../../widgets/risk-tiles/members.ts';
 import { consoleOf } from '../../../explain/testing/datacenter.ts';
 import { planIn } from '../../../runs/cost/plan.ts';
@@ -83,7 +82,7 @@ export const untrueTiles = (history: History): string[] => {
   const job = jobOf(history, false);
   const analysis = analyze(job);
   const start = openForCases(job.saved).testbed.world;
-  const rows = rowsOf(analysis, membersOf(drawingsOf(consoleOf(history.engine).state())));
+  const rows = rowsOf(analysis, membersOf(consoleOf(history.engine).state()));
   const tiles = rows.flatMap((row) => pageOf(analysis, rows, row).tiles);
   return tiles.flatMap((tile) => {
     if (tile.place === null) return [];

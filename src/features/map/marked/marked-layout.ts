@@ -1,0 +1,119 @@
+/** The layout of the Map for Risks. In a small window, names would be too many words, so virtual machines are squares. */
+import { shortName } from '../../../explain/picture/short-names.ts';
+import { clamp } from '../../../format/numbers.ts';
+import { TARGET } from '../bus-layout.ts';
+import { HEIGHTS, layoutsOf, SITE, type Layout, type Pane } from '../layout.ts';
+import type { NodeRow } from '../node-rows.ts';
+import type { Scene } from '../scene.ts';
+import { NEW_HOST } from './marked-scene.ts';
+
+/** Below `plain`, narrower hosts are tried. `most` is in em. */
+const SQUARE = { least: 7, plain: 14, most: 5 };
+/** From this height on, virtual machines have their names if these fit. */
+const FOR_NAMES = 520;
+/** The line below the squares that counts them. */
+const FOOT = 18;
+/** The least widths of a site beside another, of its hosts, and of a host that has words below its name. */
+const LEAST = { site: 150, host: 30, words: 72 };
+
+/** `isCompact`: it has the narrow hosts of the small Map. `hasWords`: they count their virtual machines. */
+type Fitted = { layout: Layout; rows: NodeRow[]; isCompact: boolean; hasWords: boolean };
+
+/** Each switch gets a line that a pointer can hit. With `isSpare`, one stays free for a fix, so that choosing it moves no host. */
+const withBuses = (layout: Layout, { parts: { switches } }: Scene, isSpare: boolean): Layout => {
+  const { buses, body, nodes } = layout;
+  const lines = switches.length + Number(isSpare && !switches.some((it) => 'isAdded' in it));
+  const height = switches.length && lines * TARGET + 4;
+  const cablePitch = buses.places > 0 ? TARGET : clamp((nodes.w - TARGET) / lines, 4, 16);
+  return {
+    ...layout,
+    buses: { ...buses, pitch: TARGET, cablePitch, lift: 0, height },
+    body: { ...body, h: body.h + buses.height - height },
+    nodes: { ...nodes, h: nodes.h + buses.height - height },
+  };
+};
+
+const withSquares = (layout: Layout, rows: NodeRow[], isCompact: boolean): Fitted => {
+  const { body, nodes } = layout;
+  const hasWords = layout.rows === 1 && body.w >= LEAST.words;
+  const foot = hasWords ? FOOT : 0;
+  const count = Math.max(1, ...rows.map(({ tiles }) => tiles.length));
+  const sideWith = (columns: number) => Math.floor(body.w / columns);
+  const heightWith = (columns: number) => Math.ceil(count / columns) * sideWith(columns) + foot;
+  let columns = Math.max(2, Math.ceil(body.w / (SQUARE.most * layout.em)));
+  while (heightWith(columns) > body.h && sideWith(columns + 1) >= SQUARE.least) columns += 1;
+  const [side, height] = [sideWith(columns), heightWith(columns)];
+  return {
+    isCompact,
+    hasWords,
+    rows: body.w >= LEAST.words ? rows : rows.map((row) => ({ ...row, replicas: [] })),
+    layout: {
+      ...layout,
+      // Unlike in the small Map, parts can be chosen.
+      small: false,
+      // The style sheet stretches the hosts over the rest.
+      nodes: { ...nodes, h: nodes.h - body.h + height },
+      body: { ...body, h: Math.max(height, body.h) - foot },
+      tiles: { ...layout.tiles, squares: true, columns, w: side, h: side },
+    },
+  };
+};
+
+/** Two sites do not fit above each other, so they share a row as long as their hosts can be told apart. */
+const sideBySide = (scene: Scene, pane: Pane): Layout | null => {
+  const { sites, places } = scene;
+  const hosts = sites.map((site) => site.hosts[0]);
+  const [one] = layoutsOf([{ ...scene, places: { ...places, hosts } }], pane, true);
+  const { gap } = one.nodes;
+  const walls = sites.length * 2 * SITE.padding + (sites.length - 1) * SITE.between;
+  const w = (pane.w - walls + sites.length * gap) / places.hosts.length - gap;
+  if (one.rows > 1 || w < LEAST.host || sites.some((site) => site.hosts.length * (w + gap) < LEAST.site))
+    return null;
+  return {
+    ...one,
+    nodes: { ...one.nodes, w, columns: places.hosts.length },
+    fonts: { ...one.fonts, host: pane.em },
+    body: { ...one.body, w: one.body.w + w - one.nodes.w },
+  };
+};
+
+const compact = (scene: Scene, pane: Pane): Layout => {
+  const beside = scene.sites.length > 1 && sideBySide(scene, pane);
+  if (beside) return beside;
+  const [own] = layoutsOf([scene], pane, true);
+  // Unlike those of the small Map, its rows share one box for their storage.
+  const saved = own.disks ? Math.max(0, own.rows - scene.sites.length) * HEIGHTS.array : 0;
+  return layoutsOf([scene], { ...pane, h: pane.h + saved }, true)[0];
+};
+
+const withNames = (scene: Scene, rows: NodeRow[], pane: Pane): Fitted | null => {
+  const [layout] = layoutsOf([scene], { ...pane, h: pane.h - TARGET - FOOT }, false);
+  if (pane.h < FOR_NAMES || layout.scrolls || layout.rows > 1 || layout.tiles.squares) return null;
+  return { layout: withBuses(layout, scene, true), rows, isCompact: false, hasWords: true };
+};
+
+/** Takes the first that fits: names, squares in the hosts of the Map, in narrow ones, or in narrow ones with only the end of their names. */
+export const markedLayout = (scene: Scene, rows: NodeRow[], pane: Pane): Fitted => {
+  const large = withNames(scene, rows, pane);
+  if (large) return large;
+  const names = rows.map(({ name }) => name);
+  const named = (hosts: string[]): Scene => ({
+    ...scene,
+    places: { ...scene.places, cluster: null, title: null, vms: [[]], names: { hosts, vms: [], disks: [] } },
+  });
+  // The frame has no head.
+  const [wide] = layoutsOf([named(names)], { ...pane, h: pane.h + HEIGHTS.frameHead }, false);
+  const full = withSquares(withBuses(wide, scene, true), rows, false);
+  if (!wide.scrolls && wide.rows === 1 && full.layout.tiles.w >= SQUARE.plain) return full;
+
+  const narrow = compact(named(names), pane);
+  if (!narrow.scrolls && names.every((name) => pane.measure(name, true) + 4 <= narrow.body.w))
+    return withSquares(withBuses(narrow, scene, false), rows, true);
+  const short = rows.map((row) => {
+    const own = scene.sites.find(({ hosts }) => hosts.includes(row.id))!.hosts;
+    const others = rows.flatMap(({ id, name }) => (own.includes(id) && id !== NEW_HOST ? name : []));
+    return { ...row, name: row.id === NEW_HOST ? '+' : shortName(row.name, others) };
+  });
+  const least = compact(named(short.map(({ name }) => `${name} `)), pane);
+  return withSquares(withBuses(least, scene, false), short, true);
+};

@@ -1,0 +1,141 @@
+/** An object of the Map with the marks of Risks. It is a button if a single failure can take it away. */
+import { createContext, use } from 'react';
+import { staysDown, type Downed } from '../../../domain/weak-points/analysis.ts';
+import { formatCount, formatDuration, formatQuantity } from '../../../format/format.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { isAbout, type Marks } from '../../../widgets/plan-picture/marks.ts';
+import type { NodeRow } from '../node-rows.ts';
+import { PointingContext, type ThingProps } from '../thing.tsx';
+import type { MarkedScene } from './marked-scene.ts';
+import type { Subject } from './subject.ts';
+
+/** `down` and `machines`, the names of the drawn ones by their ids, are looked up for hundreds of squares. */
+export type Marked = MarkedScene &
+  Pick<Subject, 'named'> & {
+    marks: Marks;
+    down: ReadonlyMap<string, Downed>;
+    machines: ReadonlyMap<string, string>;
+  };
+
+export const MarkedContext = createContext<Marked | null>(null);
+
+/** Without a mark of its own, a cable would only be one more stop for the keyboard. */
+export const isChoosable = (id: string, { named, on }: Pick<Marked, 'named' | 'on'>): boolean =>
+  named.has(id) && (named.get(id)!.kind !== 'adapter' || Boolean(on(id).weak ?? on(id).failing));
+
+const Triangle = ({ note }: { note?: string | false }) => (
+  <span className="map-weak">
+    <Icon name="warning" />
+    {note}
+  </span>
+);
+
+function Machine({ id, className, style, children }: ThingProps) {
+  const { machines, down, marks, fixed } = use(MarkedContext)!;
+  const name = machines.get(id)!;
+  const fate = down.get(name);
+  const isWeak = marks.weak?.some((mark) => isAbout(mark, { kind: 'vm', name }));
+  const words = [
+    fate && (fate.downtimeMs === null ? 'stays down' : `down for ${formatDuration(fate.downtimeMs)}`),
+    isWeak && 'weak point',
+    fixed.has(id) && 'changed by the fix',
+  ].filter(Boolean);
+  return (
+    <div
+      className={className}
+      style={style}
+      title={words.length > 0 ? `${name}: ${words.join(', ')}` : name}
+      data-fate={fate && (staysDown(fate) ? 'down' : 'back')}
+      data-fixed={fixed.has(id) || undefined}
+      aria-hidden="true"
+    >
+      <span className="map-face">
+        {children}
+        {isWeak && <Triangle />}
+      </span>
+    </div>
+  );
+}
+
+/** How many of its virtual machines the chosen failure takes down. */
+const fatesOn = ({ tiles }: NodeRow, { down, machines }: Marked): string[] => {
+  const hit = tiles.flatMap(({ id }) => down.get(machines.get(id)!) ?? []);
+  const staying = hit.filter(staysDown).length;
+  return [
+    ...(staying > 0 ? [`${formatCount(staying)} down`] : []),
+    ...(hit.length > staying ? [`${formatCount(hit.length - staying)} back later`] : []),
+  ];
+};
+
+const labelOf = ({ id, label }: ThingProps, marked: Marked): string[] => {
+  const part = marked.named.get(id);
+  const row = marked.rows.find((it) => it.id === id);
+  if (part?.kind === 'controller') return [`Controller ${part.which} of ${part.name}`];
+  if (!row || !part) return [label];
+  const out = marked.marks.broken?.find(({ name }) => name === row.name)?.state;
+  return [
+    row.name,
+    ...(out ? [`already ${out}`] : []),
+    formatQuantity(row.tiles.length, 'machine'),
+    ...fatesOn(row, marked),
+  ];
+};
+
+/** Why a site or an array is weak, if it is for lack of a second one. */
+const isOnlyOne = (id: string, { named, scene: { sites, parts } }: Marked): boolean =>
+  named.get(id)?.name === '' || (parts.arrays.length + sites.length === 2 && parts.arrays[0]?.id === id);
+
+const marksAttributes = (id: string, { on, fixed }: Marked) => ({
+  'data-weak': on(id).weak && '',
+  'data-unknown': on(id).unknown && '',
+  // The id of a cable ends in that of its switch, with which it fails.
+  'data-failing': (on(id).failing ?? on(id.split('.').at(-1)!).failing) && '',
+  'data-fixed': fixed.has(id) || undefined,
+});
+
+function Piece(props: ThingProps) {
+  const { id, className, style, echo, children } = props;
+  const marked = use(MarkedContext)!;
+  const { stop } = use(PointingContext);
+  const { weak, unknown, failing } = marked.on(id);
+  const note = weak && !unknown && isOnlyOne(id, marked) && 'Only one';
+  const title = [
+    ...labelOf(props, marked),
+    weak && 'weak point',
+    note,
+    unknown && (unknown.note ?? 'assumed'),
+  ]
+    .filter(Boolean)
+    .join(', ');
+  const row = marked.rows.find((it) => it.id === id);
+  const canChoose = isChoosable(id, marked);
+  const shared = {
+    className,
+    style,
+    title,
+    'data-id': canChoose ? id : undefined,
+    ...marksAttributes(id, marked),
+  };
+  const face = (
+    <span className="map-face" role="img" aria-label={title} aria-hidden={echo}>
+      {children}
+      {weak && <Triangle note={note} />}
+      {unknown?.note && <span className="map-assumed">{unknown.note}</span>}
+      {row && row.tiles.length > 0 && (
+        <span className="map-foot">
+          {fatesOn(row, marked).join(', ') || formatQuantity(row.tiles.length, 'machine')}
+        </span>
+      )}
+    </span>
+  );
+  return canChoose && !echo ? (
+    <button type="button" {...shared} tabIndex={stop === id ? 0 : -1} aria-pressed={failing !== undefined}>
+      {face}
+    </button>
+  ) : (
+    <div {...shared}>{face}</div>
+  );
+}
+
+export const drawMarked = (props: ThingProps) =>
+  props.part?.kind === 'vm' ? <Machine {...props} /> : <Piece {...props} />;

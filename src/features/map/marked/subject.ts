@@ -1,0 +1,132 @@
+/** One cluster as Risks draws it, before any mark: its frame of the Map, with the other end of its replicas. */
+import type { HostId, SiteId } from '../../../domain/ids.ts';
+import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
+import { CONTROLLERS } from '../../../domain/storage/controllers.ts';
+import { whereIs } from '../../../explain/picture/moves.ts';
+import { fine, partId, partOf } from '../../../explain/picture/part-state.ts';
+import { partsOf } from '../../../explain/picture/parts.ts';
+import { flowsBetween } from '../../../explain/picture/replica-flows.ts';
+import type { Room } from '../../../explain/picture/sites.ts';
+import type { Frame } from '../../../explain/picture/topology.ts';
+import type { DatacenterState, Tables } from '../../../store/datacenter-store.ts';
+import type { PlanPart } from '../../../widgets/plan-picture/marks.ts';
+import { framesByCluster } from '../../../widgets/risk-tiles/members.ts';
+import { nodeRowsOf, type NodeRow } from '../node-rows.ts';
+import { placesOf } from '../places.ts';
+import type { Framed } from '../scene.ts';
+
+/** `named`: for each id of the Map, the part as an analysis names it. The hosts of a partner have their own row of Risks. */
+export type Subject = Framed & {
+  rows: NodeRow[];
+  named: ReadonlyMap<string, PlanPart>;
+  guestNetworks: string[];
+  isWitnessInCloud: boolean;
+};
+
+/** A datacenter without sites can be lost as a whole, too, so it is drawn as one. */
+const ONLY_SITE = 'site:-1';
+const PARTNER = 'site:-2';
+
+const roomOf = (id: SiteId, name: string, hosts: HostId[]): Room => ({
+  ...partOf(id, 'site', name, fine('Up')),
+  id,
+  hosts,
+  arrays: [],
+  fileServers: [],
+});
+
+/** The cluster that shares the most replicas with this one, and its hosts that have one of their two copies. */
+const partnerOf = (own: Frame, frames: ReadonlyMap<string | null, Frame>, tables: Tables) =>
+  [...frames]
+    .flatMap(([name, other]) => {
+      const vms = other === own ? [] : flowsBetween(tables, own.hosts, other.hosts).flatMap((it) => it.vms);
+      const ends = new Set(vms.flatMap((vm) => [whereIs(vm, tables), vm.replica!.host]));
+      return vms.length > 0 ? { name, vms, hosts: other.hosts.filter((id) => ends.has(id)) } : [];
+    })
+    .toSorted((a, b) => b.vms.length - a.vms.length)
+    .at(0);
+
+/** The partner stands last: in its site, or in a frame with its name if it has no site of its own. */
+const roomsWith = (rooms: Room[], partner: ReturnType<typeof partnerOf>, tables: Tables): Room[] => {
+  if (!partner) return rooms;
+  const { name, hosts } = partner;
+  const site = rooms.find((it) => it.id === tables.hosts.get(hosts[0])!.site && it.hosts.length === 0);
+  const room = site ? { ...site, hosts } : roomOf(PARTNER, name ?? 'Other hosts', hosts);
+  return [...rooms.filter((it) => it !== site), room];
+};
+
+/** Marks tell what would happen, so nothing is left of what has just happened, or is on its way. */
+const atRest = (row: NodeRow, { vms }: Tables): NodeRow => ({
+  ...row,
+  heartbeats: null,
+  removedAt: null,
+  platform: null,
+  replicas: row.replicas?.map((note) => ({ ...note, text: note.short })),
+  tiles: row.tiles.flatMap((tile) =>
+    tile.kind === 'tile' && !isNeverStarted(vms.get(tile.id)!)
+      ? { ...tile, transfer: null, look: { ...tile.look, tone: 'ok' } }
+      : [],
+  ),
+});
+
+const namesOf = (
+  { parts }: Framed,
+  rows: readonly NodeRow[],
+  cluster: string | null,
+  { hosts, servers }: Tables,
+) => {
+  const named = new Map<string, PlanPart>();
+  const nameOf = (host: HostId) => hosts.get(host)!.name;
+  for (const { id, name } of rows) named.set(id, { kind: 'host', name });
+  for (const { id, name, cables } of parts.switches) {
+    named.set(id, { kind: 'switch', name });
+    for (const cable of cables)
+      named.set(cable.id, { kind: 'adapter', name: nameOf(cable.host), which: name });
+  }
+  for (const { id, host, isDrives } of parts.paths)
+    named.set(id, { kind: isDrives ? 'drive' : 'path', name: nameOf(host) });
+  for (const { id, name, controllers } of parts.arrays) {
+    named.set(id, { kind: 'array', name });
+    controllers.forEach((one, i) => named.set(one.id, { kind: 'controller', name, which: CONTROLLERS[i] }));
+  }
+  if (parts.witness) named.set(parts.witness.id, { kind: 'witness', name: cluster ?? '' });
+  for (const { id, name } of servers.values())
+    named.set(partId(id, 'directory'), { kind: 'directory', name });
+  for (const { id, name } of parts.rooms)
+    if (id !== PARTNER) named.set(id, { kind: 'site', name: id === ONLY_SITE ? '' : name });
+  for (const { id, name } of parts.links) named.set(id, { kind: 'siteLink', name });
+  return named;
+};
+
+export const subjectOf = (state: DatacenterState, cluster: string | null): Subject | null => {
+  const { tables } = state;
+  const frames = framesByCluster(tables);
+  const own = frames.get(cluster);
+  if (!own) return null;
+  const partner = [...tables.vms.values()].some(({ replica }) => replica)
+    ? partnerOf(own, frames, tables)
+    : undefined;
+  const places = placesOf(state, { ...own, hosts: [...own.hosts, ...(partner?.hosts ?? [])] }, false);
+  const parts = partsOf(state, own);
+  const rooms = parts.rooms.length > 0 ? parts.rooms : [roomOf(ONLY_SITE, 'Site', own.hosts)];
+  const framed = {
+    places,
+    isWhole: true,
+    parts: { ...parts, rooms: roomsWith(rooms, partner, tables), luns: [], sides: [], ties: [] },
+  };
+  const rows = nodeRowsOf(state, places, false).map((row) => atRest(row, tables));
+  return {
+    ...framed,
+    rows,
+    named: namesOf(
+      framed,
+      rows.filter(({ id }) => own.hosts.includes(id)),
+      cluster,
+      tables,
+    ),
+    guestNetworks: parts.switches.flatMap(({ id }) =>
+      tables.networks.get(id)!.purpose === 'guest' ? id : [],
+    ),
+    isWitnessInCloud: own.cluster !== null && tables.clusters.get(own.cluster)!.quorumModel === 'NCM',
+  };
+};

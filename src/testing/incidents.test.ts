@@ -150,7 +150,7 @@ it('given two nodes that fail one after the other, then the incident names both,
   const { cause, waitMs, from, to } = answer(opened.engine, 'currentIncident', {})!;
   expect(cause).toBe('HVNODE02 lost power. HVNODE03 lost power');
   expect(waitMs).toBeLessThan(to! - from);
-  expect(opened.headline().detail).toContain(`available again after up to ${told(opened).waited}.`);
+  expect(opened.headline().sentence).toContain(`available again after up to ${told(opened).waited}.`);
 });
 
 it('given a machine that is still down after others are back, then wait and cost each name what they cover', () => {

@@ -10,7 +10,6 @@ import { headlineOf, type Headline } from '../explain/headline/headline.ts';
 import { currentOutage } from '../explain/outages/outage.ts';
 import { waitText } from '../explain/outages/recovery.ts';
 import { troubles } from '../explain/problems/troubles.ts';
-import { leadingHeadline } from '../explain/headline/lead.ts';
 import type { TroubledService } from '../domain/services/status.ts';
 import './headline-band.css';
 
@@ -26,16 +25,8 @@ const SHAPES: Record<Headline['tone'], IconName> = {
 /** A sentence with more letters shrinks a little before it takes a second line. */
 const LONG = 44;
 
-/** The present state alone, which also suits a copy. */
-export const usePresent = (): Headline =>
-  headlineOf(
-    useDatacenter((state) => state),
-    useDerived(currentOutage),
-    useDerived(troubles),
-  );
-
 export const useHeadline = (troubled?: readonly TroubledService[]): Headline =>
-  leadingHeadline(
+  headlineOf(
     useDatacenter((state) => state),
     useDerived(currentOutage),
     useDerived(troubles),
@@ -74,7 +65,7 @@ export function Band({ headline: { tone, sentence, detail, setting }, children }
 /** `clock` adds the length of the outage at the right. */
 export function HeadlineBand({ clock }: { clock?: boolean }) {
   // This band also shows copies, whose settings are not those of the open datacenter.
-  const headline = { ...usePresent(), setting: undefined };
+  const headline = { ...useHeadline(), setting: undefined };
   return <Band headline={headline}>{clock && <OutageClock />}</Band>;
 }
 

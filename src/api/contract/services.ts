@@ -85,7 +85,14 @@ export const serviceOperations = {
     summary: 'Services that are not Available, the worst first',
     answer: {
       status: 200,
-      schema: z.object({ total: about(z.int(), 'All services'), troubled: z.array(troubled) }),
+      schema: z.object({
+        total: about(z.int(), 'All services'),
+        troubled: z.array(
+          troubled.extend({
+            isRecovering: about(z.literal(true).optional(), 'Its machines are back, and it is reconnecting'),
+          }),
+        ),
+      }),
     },
   }),
   serviceOutages: operation({

@@ -1,5 +1,6 @@
 /** Backups of virtual machines from their hosts, and restores from them. */
 import type { FlowId, HostId, JobId, LunId } from '../ids.ts';
+import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
 /** `at`: the instant of its snapshot; negative before the start of the simulation. */
@@ -40,3 +41,17 @@ export const busyWithBackup = (work: Pick<BackupWork, 'stage'> | null): string |
   if (work === null || work.stage === 'reading' || work.stage === 'starting') return null;
   return work.stage === 'writing' ? 'being restored from its backup' : 'being backed up';
 };
+
+type BackedUp = {
+  readonly lastBackup: Backup | null;
+  readonly outage: { readonly from: SimMs } | null;
+  readonly phase: { readonly since: SimMs };
+};
+
+/**
+ * From the snapshot until users last worked with it, for a virtual machine that has stopped and has a backup. It returns to
+ * its own network, and a restore is refused if a disk that no backup has is lost (R-1623).
+ */
+export const backupLoss = ({ lastBackup, outage, phase }: BackedUp): CopyLoss => ({
+  workLostMs: Math.max(0, (outage?.from ?? phase.since) - lastBackup!.at),
+});

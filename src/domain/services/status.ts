@@ -11,7 +11,12 @@ export type Told = {
   sessionsLost: number;
 };
 
-export type TroubledService = Told & { name: string; state: Exclude<ServiceState, 'Available'> };
+export type TroubledService = Told & {
+  name: string;
+  state: Exclude<ServiceState, 'Available'>;
+  /** Only among the services that are in trouble now: its machines are back, and it is reconnecting. */
+  isRecovering?: true;
+};
 
 /** The worst first. */
 export type ServiceTroubles = { total: number; troubled: TroubledService[] };

@@ -106,11 +106,3 @@ export const arrayFlaws = (world: ReadWorld, source: ArrayId): CopyFlaws => {
     })),
   );
 };
-
-/**
- * From the snapshot until users last worked with it, for a virtual machine that has stopped and has a backup. It returns to
- * its own network, and a restore is refused if a disk that no backup has is lost (R-1623).
- */
-export const backupLoss = ({ lastBackup, outage, phase }: Machine): CopyLoss => ({
-  workLostMs: Math.max(0, (outage?.from ?? phase.since) - lastBackup!.at),
-});

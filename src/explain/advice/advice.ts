@@ -218,7 +218,9 @@ export const adviceFor = (told: Told, { vm, tables, facts }: About): string[] =>
         at <= (outage.to ?? at),
     );
   const own = facts.filter(({ ids, at }) => ids.vm === vm.id && at >= outage.from && at <= (outage.to ?? at));
-  if (causes.some((fact) => fact.ids.vm === vm.id && isOnEsx(fact)))
+  // The events of a freeze name no virtual machine.
+  const ofMachine = causes.filter(({ ids }) => ids.vm === vm.id);
+  if (ofMachine.length > 0 ? ofMachine.some(isOnEsx) : vm.esx !== null)
     return esxAdvice(causeOf(causes, nameOfIn(tables)), [...all, ...own], design, {
       failure: outage.planned ? [] : ofFailure(told, design, facts),
       recovery: ofAnyHypervisor(find, design),

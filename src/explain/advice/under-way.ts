@@ -1,9 +1,9 @@
 /** What is already being done about an outage. Advice must not work against it. */
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { keepsMemory, lacksRoom } from '../headline/progress.ts';
 import { downIn, isStuck } from '../outages/down.ts';
 import { recoveryOf } from '../outages/recovery.ts';
-import { keepsMemory, lacksRoom } from '../headline/restart-lines.ts';
 
 /**
  * `isComingBack`: all that are down return without help. `hasJob`: an administrator chose a restore or a site failover, so

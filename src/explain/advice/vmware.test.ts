@@ -59,9 +59,7 @@ describe('the console on ESX', () => {
     const lab = consoleOf(createEngine(sample));
     kill(lab.engine, 'ESX01');
     lab.after(5 * MINUTE);
-    const { sentence, detail } = lab.headline();
-    expect(sentence).toBe('ESX01 has no power.');
-    expect(detail).toMatch(/ESXCLUSTER has no spare host left\.$/);
+    expect(lab.headline().detail).toMatch(/^ESX01 lost power\. ESXCLUSTER has no spare host left\./);
   });
 
   it('given a host without storage, when its machines are down, then the recovery plan starts them on the other host', () => {

@@ -3,7 +3,7 @@ import type { Cause } from '../../domain/outages/causes.ts';
 import { capitalized, clauses } from '../../domain/diagnosis/wording.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
-import { sentenceOf, type Statement } from './headline-parts.ts';
+import { sentenceOf, type Statement } from './statement.ts';
 
 /** Causes that differ only in their name, with these names. Each network keeps its own clause. */
 const alikeIn = (causes: readonly Cause[]): { first: Cause; names: string[] }[] => {

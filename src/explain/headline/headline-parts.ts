@@ -1,4 +1,4 @@
-/** What all headlines of an outage share: their length, and the sentences about other virtual machines and nodes. */
+/** The sentences about other virtual machines and nodes, which several rows of the headline have in their second line. */
 import type { Cause } from '../../domain/outages/causes.ts';
 import type { Absent, Obstructed } from '../../domain/diagnosis.ts';
 import { explainStall } from '../../domain/diagnosis/machine-text.ts';
@@ -19,27 +19,10 @@ import { same } from '../../domain/same.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
-import { missingIn, neverStartedIn } from '../../store/never-started.ts';
+import { missingIn, neverStartedIn, availableIn } from '../../store/never-started.ts';
 import { downIn, type Reason } from '../outages/down.ts';
 import type { Trouble } from '../problems/trouble.ts';
 import { wordsOf } from '../words.ts';
-
-/** The letters that fit into the first line of a window of 1280 px. */
-export const LINE = 74;
-
-/** `reasons`: those that the lines give, with what they claim. */
-export type Lines = { sentence: string; detail: string; reasons?: readonly Reason[] };
-
-/** A sentence in two halves, without its period. `who` is empty if no other sentence can share it. */
-export type Statement = { who: string; what: string };
-
-export const sentenceOf = (it: Statement | null): string => (it ? `${sentences(it.who, it.what)}.` : '');
-
-/** "VM-EX01 stopped responding and is unavailable", instead of naming it twice. */
-export const together = (cause: Statement | null, effect: Statement | null): string =>
-  cause?.who && cause.who === effect?.who
-    ? `${cause.who} ${cause.what} and ${effect.what}.`
-    : sentences(sentenceOf(cause), sentenceOf(effect));
 
 /** After another problem, stopped virtual machines would read as its result. */
 export const briefly = ({ name, text, gist = text, claim }: Trouble): string =>
@@ -50,6 +33,19 @@ export const briefPauseText = (state: DatacenterState): string => {
   const count = briefPausesIn(state);
   return count > 0 ? `Disk I/O is briefly paused on ${formatQuantity(count, 'running machine')}.` : '';
 };
+
+export const countText = (state: DatacenterState): string => {
+  const { vms, serving } = availableIn(state);
+  if (vms === 0) return 'There are no virtual machines.';
+  if (serving > 1 && serving === vms && neverStartedIn(state).length > 0)
+    return `All ${formatCount(serving)} running virtual machines are available.`;
+  return vms === serving && vms > 1
+    ? `All ${formatCount(vms)} virtual machines are available.`
+    : `${formatCount(serving)} of ${formatQuantity(vms, 'virtual machine')} ${serving === 1 || vms === 1 ? 'is' : 'are'} available.`;
+};
+
+export const availability = (state: DatacenterState): string =>
+  sentences(countText(state), briefPauseText(state));
 
 const OUT_OF_REACH = 'hosts cannot reach their disks.';
 
@@ -135,7 +131,7 @@ const isNamedBy = ({ obstacles, told }: Reason, { obstacle, hosts }: Obstructed)
 /** Virtual machines whose I/O is paused while others are down. `said`: the reasons that were given already. */
 export const frozenText = (state: DatacenterState, said: readonly Reason[] = []): string => {
   const stall = stallOf(state);
-  if (stall === null) return '';
+  if (stall === null) return briefPauseText(state);
   const [{ stalled }, words] = [state.diagnosis, wordsOf(state)];
   const all = stalled.flatMap(({ vms }) => vms);
   const effect = `The I/O of ${machinesText(all, words, downIn(state).length > 0)} is frozen`;

@@ -20,7 +20,7 @@ const result = (lab: Opened) => {
   return lab.headline();
 };
 
-it('given a dead host, then the headline tells the wait while it lasts, in the result, and after a new period was set', () => {
+it('given a dead host, then the headline tells the wait while it lasts, and explains the setting in the first result only', () => {
   const { lab, name } = begin();
   kill(lab.engine, name);
   lab.after(MINUTE);
@@ -32,9 +32,13 @@ it('given a dead host, then the headline tells the wait while it lasts, in the r
     setting: { command: 'configureHeartbeat', on: 'cluster:1' },
   };
   expect(result(lab)).toMatchObject({ tone: 'good', ...told });
-  setPeriod(lab, 10);
-  lab.after(MINUTE);
-  expect(lab.headline()).toMatchObject(told);
+  lab.engine.order('healEverything', {});
+  lab.after(30 * MINUTE);
+  kill(
+    lab.engine,
+    Object.values(lab.engine.world.hosts).find((it) => it.name !== name && it.vms.length > 0)!.name,
+  );
+  expect(result(lab).detail).toMatch(/waited 4\smin for \S+ to return\.$/);
 });
 
 it.each([

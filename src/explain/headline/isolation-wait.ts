@@ -1,5 +1,6 @@
 /** Why a failover of 2016 or later took minutes longer, and the setting that shortens it. */
 import { CLUSTER_SETTINGS, MACHINE_SETTINGS } from '../../domain/clusters/resiliency-settings.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import { formatDuration } from '../../format/format.ts';
 import type { AskedForm } from '../../store/asked-form.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -16,7 +17,7 @@ export const settingOf = ({ isolation }: Outage, { tables }: DatacenterState): {
     : { setting: { command: 'configureGroup', on: isolation.vm } };
 };
 
-/** Returns an empty text if the cluster did not wait. */
+/** Returns an empty text if the cluster did not wait. The setting is explained only the first time. */
 export const waitedText = (outage: Outage, state: DatacenterState): string => {
   const [{ isolation }, { setting }] = [outage, settingOf(outage, state)];
   if (!isolation || !setting) return '';
@@ -25,5 +26,9 @@ export const waitedText = (outage: Outage, state: DatacenterState): string => {
     setting.command === 'configureGroup'
       ? `for ${nameOf(setting.on)} (${MACHINE_SETTINGS.resiliencyPeriodSeconds.property})`
       : `(${CLUSTER_SETTINGS.resiliencyPeriodSeconds.property})`;
-  return `During the outage, the cluster waited ${formatDuration(isolation.ms)} for ${nameOf(isolation.host)} to return. A lower resiliency period ${which} shortens that wait.`;
+  const isKnown = state.facts.some(({ kind, at }) => kind === 'isolationEnded' && at < outage.since);
+  return sentences(
+    `During the outage, the cluster waited ${formatDuration(isolation.ms)} for ${nameOf(isolation.host)} to return.`,
+    !isKnown && `A lower resiliency period ${which} shortens that wait.`,
+  );
 };

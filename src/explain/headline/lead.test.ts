@@ -3,9 +3,9 @@ import { HOUR, MINUTE } from '../../domain/units.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { consoleOf, openDatacenter, type Opened } from '../testing/datacenter.ts';
-import { leadingHeadline } from './lead.ts';
+import { headlineOf } from './headline.ts';
 
-const leadIn = (lab: Opened) => leadingHeadline(lab.state(), lab.outage(), lab.troubles());
+const leadIn = (lab: Opened) => headlineOf(lab.state(), lab.outage(), lab.troubles());
 
 it('given a recovery, then its result leads until the next action, with the warning below', () => {
   const lab = openDatacenter('reference');
@@ -15,7 +15,7 @@ it('given a recovery, then its result leads until the next action, with the warn
   lab.engine.order('healEverything', {});
   lab.after(3 * HOUR);
   expect(leadIn(lab).sentence).toMatch(/^16 virtual machines are available again/);
-  expect(leadIn(lab).detail).toMatch(/went down\. .* 16 roles have few failovers left/);
+  expect(leadIn(lab).detail).toMatch(/went down\. 16 roles have few failovers left/);
   lab.engine.order('pauseNode', { host: 'host:1' });
   lab.after(MINUTE);
   expect(leadIn(lab).importance).toBe('lostProtection');
@@ -57,7 +57,7 @@ it('given a restored checkpoint, then the lost work leads', () => {
   lab.after(MINUTE);
   lab.engine.order('startVm', { vm: args.vm });
   lab.after(10 * MINUTE);
-  expect(leadIn(lab).sentence).toMatch(/ lost all work since the restored checkpoint\.$/);
+  expect(leadIn(lab).sentence).toMatch(/ went back 1 h to a checkpoint, and lost all work since\.$/);
 });
 
 it('given space that was freed a moment ago, then the volume is no problem', () => {

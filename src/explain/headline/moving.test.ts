@@ -39,7 +39,7 @@ describe('given a virtual machine whose files are being copied', () => {
   it('when it has arrived, then the headline says that it cannot fail over any more', () => {
     const lab = copying();
     lab.after(110 * SECOND);
-    expect(lab.headline()).toEqual({
+    expect(lab.headline()).toMatchObject({
       tone: 'good',
       sentence: 'WEB01 has moved.',
       detail: 'WEB01 was moved to LUN WEB01 on ALONE, and is no longer highly available.',

@@ -38,9 +38,7 @@ it('given a site that is lost 4 min after a log, when all are failed over, then 
   for (const { id: vm } of Object.values(engine.world.vms))
     accepted(engine, 'failOverVm', { vm, point: 0, start: true });
   expect(at(6.25).sentence).toBe('5 virtual machines are starting after a failover to Hyper-V Replica.');
-  expect(at(15).detail).toContain(
-    'All 5 virtual machines are available. The failover lost up to 4 min of work.',
-  );
+  expect(at(15).sentence).toBe('The failover lost up to 4 min of work.');
 });
 
 it('given an array that goes down 2 min after a log, when its machines are paused, then it says how to fail over, and what is lost', () => {

@@ -21,13 +21,13 @@ it('given a lost LUN, when its virtual machine is restored, then the headline te
   // 2,400 of its 9,976 MB have arrived.
   expect(nextStep(vm, lab.state())).toBe('Restoring from backup 24 %, 40 MB/s.');
   expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
-    /SQL01 is being restored from backup\. Copying takes about 3 min/,
+    /SQL01 is being restored from backup\. .*Copying takes about 3 min.* The restore loses 10 h 1 min of work/,
   );
   expect(underWayIn(lab.state())).toMatchObject({ isComingBack: false, hasJob: true });
   lab.after(4 * MINUTE + 50_000);
   expect(`${lab.headline().sentence} ${lab.headline().detail}`).toMatch(
-    /available again after 15 min .*The restore lost 10 h 1 min of work/,
+    /The restore lost 10 h 1 min of work.*available again after 15 min /,
   );
   lab.after(5 * MINUTE);
-  expect(lab.headline().detail).toContain('The restore lost 10 h 1 min of work');
+  expect(lab.headline().sentence).toContain('The restore lost 10 h 1 min of work');
 });

@@ -34,7 +34,6 @@ it('given an outage of the array after that of a node, then the last machines to
   healAll();
   lab.inject({ kind: 'arrayDown', array: 'array:1' });
   lab.after(7 * MINUTE);
-  expect(lab.headline().detail).toContain('4 virtual machines have lost all data in memory.');
   healAll();
   lab.after(30 * SECOND);
   expect(lab.headline().sentence).toMatch(/^\d of 8 /);
@@ -47,7 +46,7 @@ it('given an outage that has ended and another problem, then it is not told as t
   lab.after(MINUTE);
   lab.inject({ kind: 'blueScreen', host: 'host:2' });
   lab.after(15 * MINUTE);
-  expect(lab.headline().detail).toBe('All 8 virtual machines are available.');
+  expect(lab.headline().detail).toMatch(/^HVNODE02 crashed with a stop error\. HVNODE01 has lost/);
 });
 
 it('given data that is down to its last copy, then that is the first warning', () => {

@@ -45,7 +45,7 @@ it('given a link that is cut during a planned failover, then that is the news, a
   lab.after(2 * MINUTE);
   expect(lab.headline().sentence).toBe('The WAN link is cut.');
   lab.after(20 * MINUTE);
-  expect(lab.headline().detail).toContain('The failover to Site B was not completed.');
+  expect(lab.headline().detail).toContain('The job "Fail over site" failed');
   expect(lab.troubles().find(({ id }) => id.startsWith('job:'))?.reason).toMatch(
     /^Its error was "The failover of Site A to Site B stopped/,
   );

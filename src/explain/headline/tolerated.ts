@@ -2,7 +2,8 @@
 import type { Tolerance } from '../../domain/clusters/tolerance.ts';
 import type { NameOf } from '../../domain/outages/fact-text.ts';
 import { formatQuantity } from '../../format/format.ts';
-import { type Headline, ALL_IS_WELL } from './headline.ts';
+import type { Headline } from './headline.ts';
+import { ALL_IS_WELL } from './problem-rows.ts';
 
 /** Returns a warning in its place if the loss of one node is not survived. */
 export const withTolerance = (

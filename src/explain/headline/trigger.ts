@@ -4,7 +4,7 @@
  * on random histories.
  */
 import { causeOf, reworded, chainOf, type Cause, REJOINED_FORCED } from '../../domain/outages/causes.ts';
-import { type Absent, type Blocked, type Obstacle, type Stopped } from '../../domain/diagnosis.ts';
+import type { Absent, Blocked, Obstacle, Stopped, Blocker, Obstructed } from '../../domain/diagnosis.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
 import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
@@ -16,7 +16,7 @@ import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
 import { downIn, isStuck, shownIn, stoppedIn } from '../outages/down.ts';
-import type { Statement } from './headline-parts.ts';
+import type { Statement } from './statement.ts';
 
 const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
   nodePowerLoss: ['has power again', 'have power again'],
@@ -59,51 +59,47 @@ const ON_START: ReadonlySet<Obstacle['kind']> = new Set([
   'savedState',
 ]);
 
-/** Whether a blocker follows from a cause. Other blockers are faults themselves, and their reason names them. */
-const leadsTo = ({ fault, ids }: Cause, { vms, blocker }: Blocked): boolean => {
-  if (ids.vm !== undefined && vms.some((vm) => vm !== ids.vm)) return false;
-  const isAbsentBy = ({ host, why }: Absent) =>
+const isAbsentBy =
+  ({ fault, ids }: Cause) =>
+  ({ host, why }: Absent): boolean =>
     fault === 'sitePowerLoss' || (host === ids.host && (why === 'noPower') === (fault === 'nodePowerLoss'));
-  switch (blocker.kind) {
-    case 'obstacle': {
-      const { obstacle } = blocker;
-      if (obstacle.kind === 'pool')
-        return [...obstacle.away, ...obstacle.behind].some((it) => it === ids.host);
-      // The loss of one host has left them to others, which have no path.
-      if (obstacle.kind === 'noPath') return fault === 'nodePowerLoss' && !blocker.hosts.includes(ids.host!);
-      if (obstacle.kind !== 'array') return ON_START.has(obstacle.kind);
-      if (obstacle.why === 'noReservations') return ids.array === undefined;
-      return fault === (obstacle.why === 'off' ? 'arrayDown' : 'secondDiskFailure');
-    }
-    case 'noOwner':
-      return blocker.owners.some(isAbsentBy);
-    case 'noEsxHost':
-      return blocker.hosts.some(isAbsentBy);
-    case 'site':
-      if (blocker.why === 'nodesOff') return false;
-      return blocker.why === 'lost' ? blocker.site === ids.site : fault === 'siteLinkLoss';
-    case 'notClustered':
-      return isAbsentBy(blocker.host);
-    case 'guestHung':
-      return fault === 'guestHang';
-    case 'unnoticed':
-      return ids.vm !== undefined;
-    case 'parked':
-    case 'otherSubnet':
-      return fault !== null;
-    case 'idle':
-      if (blocker.why === 'paused') return fault === 'lunFill';
-      // One that has failed was kept from starting by something that came later, and so was one that planned work stopped.
-      return !['failed', 'hostStopped', 'failoverCanceled', 'volumeMaintenance'].includes(blocker.why);
-    default:
-      return (
-        blocker.kind === 'deciding' ||
-        (blocker.kind === 'unmonitored' &&
-          ids.vm === undefined &&
-          (ids.host ?? blocker.host) === blocker.host) ||
-        (blocker.kind === 'haRestart' && (ids.host ?? blocker.host) === blocker.host)
-      );
-  }
+
+const leadsToObstacle = ({ fault, ids }: Cause, { obstacle, hosts }: Obstructed): boolean => {
+  if (obstacle.kind === 'pool') return [...obstacle.away, ...obstacle.behind].some((it) => it === ids.host);
+  // The loss of one host has left them to others, which have no path.
+  if (obstacle.kind === 'noPath') return fault === 'nodePowerLoss' && !hosts.includes(ids.host!);
+  if (obstacle.kind !== 'array') return ON_START.has(obstacle.kind);
+  if (obstacle.why === 'noReservations') return ids.array === undefined;
+  return fault === (obstacle.why === 'off' ? 'arrayDown' : 'secondDiskFailure');
+};
+
+/** One that has failed was kept from starting by something that came later, and so was one that planned work stopped. */
+const IDLE_SINCE_LATER = new Set(['failed', 'hostStopped', 'failoverCanceled', 'volumeMaintenance']);
+
+/** Whether a blocker follows from a cause. Other blockers are faults themselves, and their reason names them. */
+const FOLLOWS: {
+  [K in Blocker['kind']]?: (cause: Cause, blocker: Extract<Blocker, { kind: K }>) => boolean;
+} = {
+  obstacle: leadsToObstacle,
+  noOwner: (cause, { owners }) => owners.some(isAbsentBy(cause)),
+  noEsxHost: (cause, { hosts }) => hosts.some(isAbsentBy(cause)),
+  notClustered: (cause, { host }) => isAbsentBy(cause)(host),
+  site: ({ fault, ids }, { why, site }) =>
+    why === 'lost' ? site === ids.site : why !== 'nodesOff' && fault === 'siteLinkLoss',
+  guestHung: ({ fault }) => fault === 'guestHang',
+  unnoticed: ({ ids }) => ids.vm !== undefined,
+  parked: ({ fault }) => fault !== null,
+  otherSubnet: ({ fault }) => fault !== null,
+  idle: ({ fault }, { why }) => (why === 'paused' ? fault === 'lunFill' : !IDLE_SINCE_LATER.has(why)),
+  deciding: () => true,
+  unmonitored: ({ ids }, { host }) => ids.vm === undefined && (ids.host ?? host) === host,
+  haRestart: ({ ids }, { host }) => (ids.host ?? host) === host,
+};
+
+const leadsTo = (cause: Cause, { vms, blocker }: Blocked): boolean => {
+  // The table is typed by kind, which the compiler can't follow through a union.
+  const follows = FOLLOWS[blocker.kind] as ((cause: Cause, blocker: Blocker) => boolean) | undefined;
+  return vms.every((vm) => vm === (cause.ids.vm ?? vm)) && follows?.(cause, blocker) === true;
 };
 
 /** A stopped cluster has a trigger if losses of nodes explain all that it lacks. */

@@ -56,7 +56,7 @@ describe('the headline', () => {
     inject(lab.engine, { kind: 'partition', host: hostNamed(lab.engine, 'HVNODE03') });
     lab.after(20_000);
     expect(told(lab)).toMatch(
-      /^HVNODE03 was cut off from the rest of the cluster\. .* HVCLUSTER01 kept quorum and now has 4 of 5 votes\./,
+      /^4 virtual machines are restarting on other nodes\. HVNODE03 was cut off from the rest of the cluster\. .* HVCLUSTER01 kept quorum and now has 4 of 5 votes\./,
     );
   });
 
@@ -94,7 +94,7 @@ describe('the headline', () => {
     );
   });
 
-  it('given a failover, then its end is good news for 10 s, and the dead node a risk after that', () => {
+  it('given a failover, then its end is good news, and the dead node a risk after the next action', () => {
     const lab = openDatacenter('reference');
     killAll(lab, 'HVNODE02');
     for (let i = 0; i < 60 && lab.outage()?.overAt === null; i += 1) lab.after(5_000);
@@ -103,6 +103,7 @@ describe('the headline', () => {
       detail: expect.stringContaining(' guests lost all data in memory'),
     });
     lab.after(10_000);
+    accepted(lab.engine, 'createCheckpoint', { vm: 'vm:1', name: 'Before', description: '' });
     expect(lab.headline()).toMatchObject({ tone: 'warning', sentence: 'HVNODE02 has no power.' });
   });
 
@@ -157,7 +158,7 @@ describe('frozen I/O', () => {
     lab.after(1_000);
     expect(told(lab)).toMatch(/is frozen\. .* will try to redirect the I\/O through another node\.$/);
     lab.after(5 * MINUTE);
-    expect(lab.outage()).toBeNull();
+    expect(lab.engine.world.outages.past).toEqual([]);
   });
 });
 

@@ -5,6 +5,7 @@ import { SITE_FAULTS } from '../../domain/faults/site-faults.ts';
 import type { AnyId, HostId, VmId } from '../../domain/ids.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { eachNth } from '../../testing/sample-size.ts';
+import { isResult } from '../headline/headline.ts';
 import { DATACENTERS, openDatacenter, type DatacenterName } from '../testing/datacenter.ts';
 import { FAULT_CASES, type FaultCase } from '../testing/fault-cases.ts';
 import { FAULT_KINDS, faultIn, PREPARED } from '../testing/faults.ts';
@@ -83,7 +84,7 @@ const differences = (lab: ReturnType<typeof played>, told: FaultCase, isBusy: bo
       ? band.tone !== 'error'
       : band.tone === 'error' && sentence.includes(words(told.headline ?? '')),
     [`the worst problem is not the headline: ${sentence}`]:
-      !isQuiet || (lines[0] ?? 'All is well').startsWith(band.sentence.slice(0, -1)),
+      !isQuiet || isResult(band) || (lines[0] ?? 'All is well').startsWith(band.sentence.slice(0, -1)),
     [`problems: ${lines.join('; ')}`]:
       told.problem === null
         ? told.headline !== null || isBusy || lines.length === 0

@@ -1,7 +1,7 @@
 /** The headline for screen readers, in every view, whenever it has news. */
 import { useEffect, useState } from 'react';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { leadingHeadline } from '../../explain/headline/lead.ts';
+import { headlineOf } from '../../explain/headline/headline.ts';
 import { currentOutage } from '../../explain/outages/outage.ts';
 import { troubles } from '../../explain/problems/troubles.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
@@ -17,7 +17,7 @@ const MANY_MACHINES = 2_000;
 const DURATIONS = /(?:[\d.,]+ (?:ms|s|min|h|d|%)(?![a-z]) ?)+/g;
 
 const textIn = (store: DatacenterStore): string => {
-  const { sentence, detail } = leadingHeadline(store.getState(), currentOutage(store), troubles(store));
+  const { sentence, detail } = headlineOf(store.getState(), currentOutage(store), troubles(store));
   return sentences(sentence, detail);
 };
 

@@ -75,7 +75,7 @@ export const QUESTIONS = [
     change: inCluster('oneMoreNode'),
     design: { nodes: 4, hasWitness: false },
     orders: [powerLoss('NODE2'), powerLoss('NODE4', '3m')],
-    sentencesAt: [1_000, 8_000, 87_856, 97_856, 180_000, 187_000],
+    sentencesAt: [1_000, 8_000, 87_856, 180_000, 187_000],
     resultAt: 190_000,
     minutes: 7,
   },

@@ -1,6 +1,6 @@
 /** The sentence and the figures for a datacenter that follows no story. */
 import { useAnswer } from '../../client/use-current.ts';
-import { weakestOf } from '../../explain/headline/headline.ts';
+import { weakestOf, isResult } from '../../explain/headline/headline.ts';
 import { withTolerance } from '../../explain/headline/tolerated.ts';
 import { useHeadline, useIncident } from '../../widgets/headline-band.tsx';
 import { currentOutage } from '../../explain/outages/outage.ts';
@@ -9,7 +9,6 @@ import { useClusterHealth, useDerived } from '../../store/rows.ts';
 import { availableIn } from '../../store/never-started.ts';
 import type { VmCount } from '../../store/vm-rows.ts';
 import { formatCount } from '../../format/format.ts';
-import { isResult } from '../../explain/headline/lead.ts';
 import { useServiceTroubles } from '../../client/impact.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean };

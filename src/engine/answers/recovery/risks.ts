@@ -1,10 +1,11 @@
 /** What the steps of a plan cost in data, in words. */
+import { backupLoss } from '../../../domain/backup/backup.ts';
 import { machinesText, sentences } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { AnyStep } from '../../../domain/outages/recovery-plan.ts';
 import { joinedFlaws, joinedLoss, losesAnything, lossText } from '../../../domain/replication/loss.ts';
 import type { World } from '../../kernel/world.ts';
-import { arrayFlaws, backupLoss, givenUpLoss, pointsNow } from '../../manage/copy-loss.ts';
+import { arrayFlaws, givenUpLoss, pointsNow } from '../../manage/copy-loss.ts';
 import { isReplicated } from '../../manage/replica/ends.ts';
 import { replicatedIn } from '../../manage/replica/record.ts';
 import { sourcesOf } from '../../manage/sites/scope.ts';

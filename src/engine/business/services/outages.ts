@@ -133,7 +133,12 @@ export function* serviceTroubles(world: World): Sliced<ServiceTroubles> {
   const troubled = runs
     .flat()
     .sort((a, b) => b.stretches[0].lost - a.stretches[0].lost)
-    .map((run) => ({ name: run.service.name, state: run.stretches[0].state, ...toldOf(world, run) }));
+    .map((run) => ({
+      name: run.service.name,
+      state: run.stretches[0].state,
+      ...toldOf(world, run),
+      ...(run.stretches[0].recovering && { isRecovering: true as const }),
+    }));
   return { total: services.length, troubled };
 }
 

@@ -1,11 +1,11 @@
 /** Whether the files of a virtual machine are out of reach for all hosts, and what a restore would lose (R-1124, R-1125). */
+import { backupLoss } from '../../../domain/backup/backup.ts';
 import { isDataLost, type Blocked, type Obstacle } from '../../../domain/diagnosis.ts';
 import type { LunId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { joinedLoss } from '../../../domain/replication/loss.ts';
 import { isServed } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { backupLoss } from '../copy-loss.ts';
 
 type Machine = ReadWorld['vms'][string];
 

@@ -1,7 +1,7 @@
 /** What a backup or a restore of a virtual machine would mean now. Times assume idle storage links. */
 import { lossText } from '../../../domain/replication/loss.ts';
 import { formatMB } from '../../../format/format.ts';
-import type { BackupOutlook } from '../../../domain/backup/backup.ts';
+import { backupLoss, type BackupOutlook } from '../../../domain/backup/backup.ts';
 import { aboutText, sentences } from '../../../domain/diagnosis/wording.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
@@ -12,7 +12,6 @@ import { pathRate } from '../../hardware/links.ts';
 import { keeperOf } from '../../hyperv/vm-files.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { timingOf } from '../../kernel/timing.ts';
-import { backupLoss } from '../copy-loss.ts';
 import type { Machine } from '../moving/route.ts';
 import { refuse } from '../../checks/order.ts';
 import { checkBackup, sharedVolumesOf, SNAPSHOT_MS, whySaved, whyUnprepared } from './back-up.ts';

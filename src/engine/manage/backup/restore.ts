@@ -2,7 +2,7 @@
 import type { ActionArgs } from '../../../domain/actions.ts';
 import { lossText } from '../../../domain/replication/loss.ts';
 import { formatDuration } from '../../../format/format.ts';
-import type { BackupWork } from '../../../domain/backup/backup.ts';
+import { backupLoss, type BackupWork } from '../../../domain/backup/backup.ts';
 import type { CauseId, LunId, VmId } from '../../../domain/ids.ts';
 import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
 import { isActive, isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
@@ -13,7 +13,7 @@ import { lunsOwnedBy } from '../../hyperv/own-luns.ts';
 import { discardState } from '../../hyperv/power.ts';
 import { leaveCluster } from '../../hyperv/removal.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
-import { machinesOn, backupLoss } from '../copy-loss.ts';
+import { machinesOn } from '../copy-loss.ts';
 import { resume } from '../moving/ending.ts';
 import { releaseSpace, reserveSpace, switchFiles } from '../moving/files.ts';
 import { takeReceiver } from '../moving/order.ts';

@@ -11,6 +11,7 @@ import { answer } from '../../../engine/answers/queries.ts';
 import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
+import { headlineOf } from '../../../explain/headline/headline.ts';
 import { answered } from '../../../explain/testing/answered.ts';
 import { consoleOf } from '../../../explain/testing/datacenter.ts';
 import { faultsFor, requestsOf } from '../../../features/stage/requests.ts';
@@ -20,7 +21,6 @@ import { withPlan } from '../../../worker/planned.ts';
 import { smallSamples } from '../../product-datacenters.ts';
 import { menusOf } from './menus-of.ts';
 import { usesReplica } from '../../../domain/replica/replica.ts';
-import { leadingHeadline } from '../../../explain/headline/lead.ts';
 
 const WAITS = [0, 5 * SECOND, 40 * SECOND, 3 * MINUTE, 12 * MINUTE];
 /** The stage gets as long as the console took, and this much more. The cluster's own retry after an hour must not count. */
@@ -185,9 +185,7 @@ export const untrueWayBack = (presenter: Presenter, dice: Dice): string[] => {
 /** No result and no warning stands above a virtual machine that a failure keeps down. */
 const untrueLead = ({ engine, done }: Presenter): string[] => {
   const lab = consoleOf(engine);
-  const { importance, sentence } = lab.atOnce(() =>
-    leadingHeadline(lab.state(), lab.outage(), lab.troubles()),
-  );
+  const { importance, sentence } = lab.atOnce(() => headlineOf(lab.state(), lab.outage(), lab.troubles()));
   const { vms, outages } = engine.world;
   const isAnyDown = Object.values(vms).some(
     ({ id, outage }) => outage?.planned === false && outages.turns?.[id]?.stoppedAt === undefined,

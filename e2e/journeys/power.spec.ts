@@ -19,7 +19,6 @@ test('given a node of R2, when it has been evacuated, then it parks its processo
   const busy = Number.parseInt(await draws.innerText(), 10);
   await lab.act('Evacuate node…');
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByText(/parks 14 of its 16 logical processors and consumes \d+ W/)).toBeVisible();
   await dialog.getByRole('button', { name: 'Evacuate R2NODE01' }).click();
   await dialog.waitFor({ state: 'hidden' });
   await lab.advance(600_000);

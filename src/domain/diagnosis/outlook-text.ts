@@ -212,11 +212,12 @@ export const protectionClaim = (plan: WholePlan): ToldPlan['protection'] => {
 const protectionText = (plan: WholePlan, words: Words): string => {
   const { at, backAt, protection } = plan;
   const { mendedAt, disturbed, endsWithReplicas } = protection;
-  const { hasSteps, isRestored, isOpen, witnesses, lasting, chosen } = endingOf(plan);
+  const { hasSteps, isRestored, isOpen, witnesses, lasting } = endingOf(plan);
   return sentences(
     protection.waits && 'The later steps wait so as not to disturb the recovery.',
     isRestored &&
-      `${endsWithReplicas ? 'The health of all replicas will read Normal' : protection.isAway || protection.isStandalone ? (hasSteps ? 'The plan will be complete' : 'The recovery will be complete') : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} ${mendedAt === at ? 'at once' : `within ${aboutText(Math.max(mendedAt, backAt) - at)}`}.`,
+      mendedAt > at &&
+      `${endsWithReplicas ? 'The health of all replicas will read Normal' : protection.isAway || protection.isStandalone ? (hasSteps ? 'These steps will be complete' : 'The recovery will be complete') : 'Protection will be restored'}${hasSteps ? '' : ' automatically'} within ${aboutText(Math.max(mendedAt, backAt) - at)}.`,
     disturbed.length > 0 &&
       `Along the way, ${machinesText(disturbed, words)} will be unavailable for a while.`,
     ...witnesses.map(
@@ -229,7 +230,6 @@ const protectionText = (plan: WholePlan, words: Words): string => {
     isOpen &&
       protection.isPlayed &&
       `The plan cannot tell whether all ${lasting.length > 0 ? 'other ' : ''}warnings will end.`,
-    leftText('Unchanged by the plan', chosen, words),
   );
 };
 
@@ -253,7 +253,9 @@ export const outlookText = (plan: WholePlan, words: Words): string => {
   const staying =
     spared.length > 0 &&
     `The plan keeps ${machinesText(spared, words, plan.back.length > 0)} from going down.`;
-  const isIdle = plan.keptDown.length + plan.steps.length + plan.protection.steps.length === 0;
+  const isIdle =
+    plan.keptDown.length + plan.steps.length + plan.protection.steps.length + plan.protection.left.length ===
+    0;
   const ofMachines =
     sentences(
       enoughText(plan, words),

@@ -181,6 +181,7 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
     case 'stopStorageMaintenance':
       return actionText({ name: step.name, args: step.args }, words);
     case 'clearNode':
+    case 'stopMaintenanceMode':
     case 'addNode':
     case 'bringWitnessOnline':
     case 'resyncReplication':

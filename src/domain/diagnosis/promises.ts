@@ -22,7 +22,7 @@ export type Promised =
       | { kind: 'siteFailover'; to: SiteId }
     ));
 
-const promiseText = (promise: Promised, words: Words): string => {
+export const promiseText = (promise: Promised, words: Words): string => {
   const { now, nameOf } = words;
   if (promise.kind === 'clusterStarts')
     return promise.isAfterQuarantine

@@ -16,6 +16,7 @@ export type PlanAction =
   | { name: 'connectIscsi'; args: ActionArgs['connectIscsi'] }
   | { name: 'createVirtualSwitch'; args: ActionArgs['createVirtualSwitch'] }
   | { name: 'clearNode'; args: { host: HostId } }
+  | { name: 'stopMaintenanceMode'; args: { host: HostId } }
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'startVm' | 'resumeVm' | 'resetVm' | 'discardSavedState'; args: { vm: VmId } }
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }

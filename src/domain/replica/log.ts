@@ -192,8 +192,15 @@ export const workSince = ({ lastWriteAt, idle = [] }: ReplicaLog, pointAt: SimMs
 /** A restart does not interrupt the stretch of work that a copy lacks. */
 const RESTART_MS = 15 * MINUTE;
 
-/** For a log that is up to the instant at which its primary writes again. */
-export const idleUntilNow = ({ idle = [], lastWriteAt, lastCopyAt, at }: ReplicaLog): ReplicaLog['idle'] =>
+/**
+ * For a log that is up to the instant at which its primary writes again. A former primary has only the work that it has
+ * really done since the failover, so for one of those every gap counts.
+ */
+export const idleUntilNow = (
+  { idle = [], lastWriteAt, lastCopyAt, at }: ReplicaLog,
+  isFormer: boolean,
+): ReplicaLog['idle'] =>
   [...idle, { from: Math.max(lastWriteAt, idle.at(-1)?.to ?? lastWriteAt), to: at }].filter(
-    ({ from, to }) => to - from > RESTART_MS && to > (lastCopyAt ?? at) - MOST_RECOVERY_POINTS * HOUR,
+    ({ from, to }) =>
+      to - from > (isFormer ? 0 : RESTART_MS) && to > (lastCopyAt ?? at) - MOST_RECOVERY_POINTS * HOUR,
   );

@@ -6,12 +6,15 @@ import { isSiteDark } from '../hardware/site-power.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { readAll } from '../kernel/small-tables.ts';
 
-export const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] => {
+export const silentArray = (world: ReadWorld, id: ArrayId): Stop['array'] => {
   const array = world.arrays[id];
-  // Without power at the site, the hosts are the reason, and the same repair starts the arrays.
-  if (serves(array) || isSiteDark(world, array.site)) return null;
+  if (serves(array)) return null;
   return { kind: 'array', array: id, why: array.down ? 'off' : array.dataLost ? 'dataLost' : 'noController' };
 };
+
+/** Without power at the site, the hosts are the reason, and the same repair starts the arrays. */
+export const arrayObstacle = (world: ReadWorld, id: ArrayId): Stop['array'] =>
+  isSiteDark(world, world.arrays[id].site) ? null : silentArray(world, id);
 
 /** Returns what keeps all nodes of a cluster from the disks of one of its arrays. */
 export const arrayObstacleOf = (world: ReadWorld, id: ClusterId): Stop['array'] => {

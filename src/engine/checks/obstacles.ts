@@ -20,7 +20,7 @@ import { startFailure, type StartFailure } from '../hyperv/start-checks.ts';
 import { homeLun } from '../hyperv/virtual-machine.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { numberOf } from '../kernel/world.ts';
-import { arrayObstacle } from './arrays.ts';
+import { arrayObstacle, silentArray } from './arrays.ts';
 import { poolObstacle } from './pools.ts';
 import { diskOf } from '../cluster/resources/resource.ts';
 
@@ -44,7 +44,7 @@ export const pathObstacle = (world: ReadWorld, host: HostId, id: LunId): Storage
   }
   const there = world.arrays[lun.array];
   if (isApart(world.hosts[host], there)) return { kind: 'otherSite', lun: id, site: there.site! };
-  const array = arrayObstacle(world, lun.array) ?? poolObstacle(world, lun);
+  const array = arrayObstacle(world, lun.array) ?? poolObstacle(world, lun) ?? silentArray(world, lun.array);
   if (array !== null) return array;
   if (lun.lost || lun.broken) return { kind: 'lun', lun: id, why: 'lost' };
   return pathsOf(world.hosts[host]).up > 0

@@ -72,7 +72,10 @@ const returningText = ({ state, down }: Situation, hasTrigger: boolean): string 
   const blocked = new Set(shownIn(state.diagnosis).flatMap(({ vms }) => vms));
   const vms = down.filter(({ id }) => !blocked.has(id));
   if (vms.length === 0) return '';
-  const causes = hasTrigger ? [] : causesAt(lastBlows(vms, state.facts), state);
+  // A fault of storage keeps machines from starting, so it is not why one comes back.
+  const causes = hasTrigger
+    ? []
+    : causesAt(lastBlows(vms, state.facts), state).filter(({ fault }) => !OF_STORAGE.has(fault));
   return together(causesStatement(causes), progressOf(vms, state));
 };
 

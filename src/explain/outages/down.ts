@@ -79,8 +79,7 @@ export const isAwayIn = (state: DatacenterState): boolean =>
   ((hasReplicasIn(state) &&
     [...state.tables.vms.values()].some(({ replica }) => replica && needsWayHome(replica))) ||
     [...state.tables.arrays.values()].some(
-      ({ replication: it, site }) =>
-        it && !it.suspended && !it.interrupted && isAwayFromHome(it, state.tables.sites.get(site!)?.failover),
+      ({ replication: it, site }) => it && isAwayFromHome(it, state.tables.sites.get(site!)?.failover),
     ));
 
 /** The seconds in which a cluster decides count only if nothing lasts. */

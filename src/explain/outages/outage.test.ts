@@ -103,7 +103,7 @@ describe('the headline', () => {
       detail: expect.stringContaining(' guests lost all data in memory'),
     });
     lab.after(10_000);
-    accepted(lab.engine, 'createCheckpoint', { vm: 'vm:1', name: 'Before', description: '' });
+    accepted(lab.engine, 'createCheckpoint', { vm: 'vm:1', checkpoint: 'Before', description: '' });
     expect(lab.headline()).toMatchObject({ tone: 'warning', sentence: 'HVNODE02 has no power.' });
   });
 

@@ -1,6 +1,7 @@
 /** Virtual machines that users cannot reach, and those that an administrator has stopped: a row for each reason. */
 import { isStopped, type Blocked } from '../../domain/diagnosis.ts';
 import { explainMachines, type Told } from '../../domain/diagnosis/machine-text.ts';
+import { promiseText } from '../../domain/diagnosis/promises.ts';
 import { machinesText, sentences } from '../../domain/diagnosis/wording.ts';
 import type { AnyId, VmId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -8,6 +9,9 @@ import { formatQuantity } from '../../format/format.ts';
 import { blockedIn } from '../../store/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
+import { recordsWhere } from '../../store/records-where.ts';
+import { stallOf } from '../headline/headline-parts.ts';
+import { restoreLossText } from '../headline/restoring.ts';
 import { claimsOf, downIn, isLasting } from '../outages/down.ts';
 import type { Remedy, Trouble } from './trouble.ts';
 import { wordsOf } from '../words.ts';
@@ -59,13 +63,8 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
   // Beside the count of the headline, a smaller one would read as another total.
   const part = ids.length > 2 && ids.length < downIn(state).length && !where ? partText(vms, state) : '';
-  const { reason, next, cause } = explainMachines(claim, state.diagnosis, { ...words, named: name });
+  const { reason, cause, promise } = explainMachines(claim, state.diagnosis, { ...words, named: name });
   const why = (isRunning && cause) || reason;
-  // Only this tells them from others that wait for the same hosts.
-  const startsAlone =
-    blocker.kind === 'noEsxHost'
-      ? blocker.isAwaited
-      : blocker.kind === 'notClustered' && blocker.startsWithHost;
   return {
     id: `blocked ${ids[0]}`,
     on: ids[0],
@@ -74,17 +73,60 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
     since: sinceOf(vms),
     text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}${part}`,
     // The row of a stopped cluster has its reason.
-    ...(blocker.kind !== 'clusterStopped' && { reason: sentences(why, startsAlone && next) }),
+    ...(blocker.kind !== 'clusterStopped' && {
+      reason: sentences(why, promise && promiseText(promise, words)),
+    }),
     claim,
     remedy: remedyOf(claim.ready ?? claim, claim.ready?.vms ?? ids),
   };
 };
 
+/** The wait for an isolated node ends by itself, but takes minutes. */
+const hasRow = (blocked: Blocked): boolean => isLasting(blocked) || blocked.blocker.kind === 'unmonitored';
+
+const ofFrozen = (state: DatacenterState): Trouble[] => {
+  const [stall, vms] = [stallOf(state), state.diagnosis.stalled.flatMap((it) => it.vms)];
+  if (stall === null) return [];
+  return [
+    {
+      id: 'frozen',
+      on: vms[0],
+      name: machinesText(vms, wordsOf(state)),
+      text: `${vms.length === 1 ? 'is' : 'are'} frozen`,
+      reason: stall.next,
+      severity: 'serious',
+      since: state.freezes.find(({ to }) => to === null)?.from ?? null,
+      remedy: null,
+    },
+  ];
+};
+
+const isRestored = ({ backupWork }: Vm): boolean => backupWork?.stage === 'writing';
+const restoredIn = recordsWhere('vms', isRestored);
+
+const ofRestored = (state: DatacenterState): Trouble[] => {
+  const vms = restoredIn(state);
+  if (vms.length === 0) return [];
+  const ids = vms.map(({ id }) => id);
+  return [
+    {
+      id: 'restored',
+      on: ids[0],
+      name: machinesText(ids, wordsOf(state)),
+      text: `${ids.length === 1 ? 'is' : 'are'} being restored from backup`,
+      reason: restoreLossText(vms),
+      severity: 'serious',
+      since: sinceOf(vms),
+      remedy: null,
+    },
+  ];
+};
+
 /** The virtual machines that are failing over or restarting. */
 const recoveringIn = (state: DatacenterState): Vm[] =>
-  downIn(state).filter(({ id }) => {
-    const blocked = blockedIn(state, id);
-    return blocked === undefined || !isLasting(blocked);
+  downIn(state).filter((vm) => {
+    const blocked = blockedIn(state, vm.id);
+    return !isRestored(vm) && (blocked === undefined || !hasRow(blocked));
   });
 
 const ofRecovering = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
@@ -141,12 +183,14 @@ const ofStopped = (state: DatacenterState): Trouble[] => {
 
 export const machineTroubles = (state: DatacenterState, explained: ReadonlySet<AnyId>): Trouble[] => {
   const { machines } = state.diagnosis;
-  const lasting = machines.filter(isLasting).flatMap((blocked) => {
+  const lasting = machines.filter(hasRow).flatMap((blocked) => {
     const vms = blocked.vms.filter((id) => !(isOwnFault(blocked) && explained.has(id)));
     return vms.length > 0 ? { ...blocked, vms } : [];
   });
   return [
     ...claimsOf(lasting, state).map((claim) => ofLasting(claim, state)),
+    ...ofFrozen(state),
+    ...ofRestored(state),
     ...ofRecovering(state, explained),
     ...ofStopped(state),
   ];

@@ -3,6 +3,7 @@ import { spaceLeftText } from '../../domain/diagnosis/reserve-text.ts';
 import type { CloudFaults } from '../../domain/faults/cloud-faults.ts';
 import type { StorageFaults } from '../../domain/faults/storage-faults.ts';
 import type { ArrayId, ClusterId, HostId, VmId } from '../../domain/ids.ts';
+import { checkpointGrowthText } from '../../domain/machines/checkpoint-growth.ts';
 import type { Lun } from '../../domain/records/hardware.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
 import { storagePaths } from '../../store/storage-paths.ts';
@@ -11,7 +12,7 @@ import type { Around, Effect, Effects } from './trouble.ts';
 import type { PoolFaults } from '../../domain/faults/pool-faults.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
 import { WITNESS_FAULTS } from '../../domain/clusters/witness-faults.ts';
-import { machinesText, verbsFor } from '../../domain/diagnosis/wording.ts';
+import { machinesText, verbsFor, sentences } from '../../domain/diagnosis/wording.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { waitingLogsOn } from '../../domain/replica/replica.ts';
 
@@ -36,6 +37,11 @@ export const spaceEffect = (
   );
   const logs = waitingLogsOn(lun, (vm) => tables.vms.get(vm)?.replica);
   const named = (some: VmId[]) => machinesText(some, { nameOf: nameOfIn(tables) });
+  const reason = sentences(
+    logs.megabytes > 0 &&
+      `Unsent replication logs of ${named(logs.vms)} take ${formatMB(logs.megabytes)} of the volume.`,
+    checkpointGrowthText(lun, (vm) => tables.vms.get(vm)),
+  );
   return {
     ...(paused.length > 0
       ? {
@@ -43,9 +49,7 @@ export const spaceEffect = (
           ...withDetail(text, `${named(paused)} ${verbsFor(paused.length, {}).is} paused`),
         }
       : { severity: 'warning', text }),
-    ...(logs.megabytes > 0 && {
-      reason: `Unsent replication logs of ${named(logs.vms)} take ${formatMB(logs.megabytes)} of the volume.`,
-    }),
+    ...(reason !== '' && { reason }),
   };
 };
 

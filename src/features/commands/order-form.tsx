@@ -9,6 +9,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import type { Notice } from '../../ui/layout/notices.tsx';
 import { ActionOutlook } from './action-outlook.tsx';
 import { BackupOutlook } from './backup-outlook.tsx';
+import { CheckpointStakes } from './checkpoint-stakes.tsx';
 import { Field, ProblemText } from './field.tsx';
 import { NewerConfiguration } from './newer-configuration.tsx';
 import { FORM, type ReadOrder } from './read-form.ts';
@@ -102,6 +103,9 @@ export function OrderFormPart({ id, form, onLabel, ...props }: OrderFormProps) {
       )}
       <BackupOutlook form={form} vm={values['params.vm']} />
       <ReplicaStakes action={form.operation} vms={[values['params.vm']]} />
+      {form.operation === 'restoreCheckpoint' && (
+        <CheckpointStakes vm={values['params.vm']} name={values['body.checkpoint']} />
+      )}
       {form.operation === 'resyncReplication' && <ResyncStakes array={values['params.array']} />}
       <RequestPreview form={form} read={read} />
       {hasScript(form) && <ViewScript orders={() => scriptOrders(form, read())} />}

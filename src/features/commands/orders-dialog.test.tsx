@@ -257,7 +257,7 @@ describe('faults', () => {
     const { engine, onClose } = opened({ what: 'faults' });
     killsIn('NODE2');
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
-    expect(screen.getByText('Fault 1 is active until it is healed (Restore power).')).toBeTruthy();
+    expect(screen.getByText('Done.')).toBeTruthy();
     expect(engine.world.hosts[hostNamed(engine, 'NODE2')].power.kind).toBe('off');
   });
 

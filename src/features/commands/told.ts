@@ -1,4 +1,4 @@
-/** The notice after an accepted request: its job, its fault, or that it is done. */
+/** The notice after an accepted request: its job, or that it is done. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { OrderForm } from '../../client/order-forms.ts';
 import type { Notice } from '../../ui/layout/notices.tsx';
@@ -13,14 +13,7 @@ export const toldOf = ({ title, fault }: OrderForm, subject: string, given: unkn
   const answer = answerOf(given);
   const what = fault === null ? title : FAULT_CATALOGUE[fault].label;
   const whole = subject === '' ? what : `${what}: ${subject}`;
-  const text = (): string => {
-    if (typeof answer.job === 'string') return `Job ${numberOf(answer.job)} started.`;
-    if (fault === null) return 'Done.';
-    const { heal } = FAULT_CATALOGUE[fault];
-    return typeof answer.fault === 'string'
-      ? `Fault ${numberOf(answer.fault)} is active until it is healed${heal === null ? '' : ` (${heal})`}.`
-      : 'The fault occurred. There is nothing to heal.';
-  };
+  const text = typeof answer.job === 'string' ? `Job ${numberOf(answer.job)} started.` : 'Done.';
   const about = [answer.job, fault && answer.fault].find((id) => typeof id === 'string');
-  return { kind: 'info', title: whole, text: text(), about };
+  return { kind: 'info', title: whole, text, about };
 };

@@ -16,7 +16,6 @@ import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { DepartureTable, useEmptying } from './departure-table.tsx';
-import { PowerWhenEmpty } from './power.tsx';
 
 /** Names the stopped and saved machines of a host, except those that move with a running one of their group. */
 const idleText = (host: HostId, tables: Tables): string | null => {
@@ -101,7 +100,6 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
             ' You can then bring its virtual machines back; only groups that allow failback return automatically.'}
         </p>
       )}
-      <PowerWhenEmpty id={host.id} />
       <ViewScript orders={() => [{ name: 'evacuateNode', args: { host: host.id } }]} />
     </Dialog>
   );

@@ -1,8 +1,7 @@
 /** Power consumption and parked processors, of a host and of all nodes of a cluster together. */
 import { isUnknown } from '../../domain/console-status.ts';
-import type { ClusterId, HostId } from '../../domain/ids.ts';
-import { canPark, hostDraw, POWER_PLAN_NAMES } from '../../domain/hosts/power.ts';
-import { PARENT_LOAD } from '../../domain/load/utilisation.ts';
+import type { ClusterId } from '../../domain/ids.ts';
+import { canPark, POWER_PLAN_NAMES } from '../../domain/hosts/power.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { useDraws, type DrawRow } from '../../store/host-draw.ts';
 import { useAll, useEntity } from '../../store/hooks.tsx';
@@ -47,22 +46,6 @@ export function HostPower({ host }: { host: Host }) {
         { name: 'Power consumption', value: watts([draw]) },
       ]}
     />
-  );
-}
-
-/** Tells how much power an evacuated host saves. */
-export function PowerWhenEmpty({ id }: { id: HostId }) {
-  const host = useEntity('hosts', id);
-  const cluster = useEntity('clusters', host?.cluster);
-  const [draw] = useDraws([id]);
-  if (!host || !draw) return null;
-  const empty = hostDraw(host, cluster, PARENT_LOAD.processors);
-  if (empty.watts >= draw.watts || empty.parked === 0) return null;
-  return (
-    <p className="ui-muted">
-      Without virtual machines, {host.name} parks {empty.parked} of its {host.logicalCpus} logical processors
-      and consumes {empty.watts} W instead of {draw.watts} W.
-    </p>
   );
 }
 

@@ -45,19 +45,17 @@ const stepsIn = async (
     return { steps, outlook: 'The plan is being carried out.' };
   }
   const now = situation(store);
-  // Without a plan, the Overview has a button beside each problem that it can end.
-  if (!now.hasSteps || onlyRemedyIn(now, problems)) {
-    const steps = problems.flatMap(({ name, remedy }): Line[] =>
-      remedy ? [{ text: `${remedyLabel(remedy, tables)}: ${name}`, reason: '' }] : [],
-    );
-    return { steps, outlook: '' };
-  }
+  // Without steps, the Overview has a button beside each problem that it can end.
+  const buttons = problems.flatMap(({ name, remedy }): Line[] =>
+    remedy ? [{ text: `${remedyLabel(remedy, tables)}: ${name}`, reason: '' }] : [],
+  );
+  if (!now.hasSteps || onlyRemedyIn(now, problems)) return { steps: buttons, outlook: '' };
   const plan = await call(transporter, 'recoveryPlan', { view });
   const steps = plan.stages.map((stage) => {
     const when = whenText(stage, plan);
     return { text: when ? `${stage.text} (${when})` : stage.text, reason: stage.risk ?? '' };
   });
-  return { steps, outlook: plan.outlook };
+  return { steps: steps.length > 0 ? steps : buttons, outlook: plan.outlook };
 };
 
 /** Reads the store before it waits for any answer, because a running datacenter moves on. */

@@ -8,6 +8,7 @@ import { forget } from '../../kernel/small-tables.ts';
 import { checkPlan } from '../../../testing/sweep/checks/plans.ts';
 import { randomHistory } from '../../testing/random-history.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../../testing/run.ts';
+import { answer } from '../queries.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { toldDiagnosis } from './told.ts';
 
@@ -174,9 +175,7 @@ describe('the recovery plan', () => {
     accepted(lab.engine, 'evacuateNode', { host: hostNamed(lab.engine, 'NODE2') });
     lab.after(MINUTE);
     inject(lab.engine, { kind: 'patchDrift', host: hostNamed(lab.engine, 'NODE1') });
-    expect(planOf(lab).outlook).toMatch(
-      /Unchanged by the plan: NODE\d is paused\W+(and )?NODE\d is paused\.$/,
-    );
+    expect(answer(lab.engine, 'recoveryPlan', {}).protection?.unchanged).toHaveLength(2);
   });
 
   it('given a host without power in a site that is lost, then the site comes first', () => {
@@ -220,7 +219,7 @@ describe('the recovery plan', () => {
     lab.after(7 * SECOND);
     expect(planOf(lab)).toMatchObject({
       texts: ['Turn on MD3000i'],
-      outlook: 'The plan keeps 16 virtual machines from going down. Protection will be restored at once.',
+      outlook: 'The plan keeps 16 virtual machines from going down.',
     });
   });
 

@@ -56,6 +56,9 @@ const FEW_REPAIRS = 3;
 /** Up to this many steps are each left out in turn. */
 const FEW_STEPS = 12;
 
+/** A virtual machine could also be started without this step, but on a host that is being worked on. */
+const endsMaintenance = ({ name }: PlanAction): boolean => name === 'stopMaintenanceMode';
+
 const runningJobs = ({ jobs }: World) => Object.values(jobs).filter(({ endedAt }) => endedAt === null);
 
 class Planner {
@@ -151,8 +154,12 @@ function* bestOf(planner: Planner, repairs: Means['repairs']): Sliced<Attempt | 
 }
 
 /** To resume a node ends its evacuation. That is done only if it brings back more, and not to save the pauses of the moves. */
-function* withoutRisk(planner: Planner, world: World): Sliced<Attempt | null> {
-  const all = [...repairsIn(world), ...omissionsIn(world)];
+function* withoutRisk(planner: Planner, world: World, needed: readonly VmId[]): Sliced<Attempt | null> {
+  const ends = Array.from(new Set(needed.map((vm) => world.vms[vm].lastHost)), (host): PlanAction => ({
+    name: 'stopMaintenanceMode',
+    args: { host },
+  }));
+  const all = [...ends, ...repairsIn(world), ...omissionsIn(world)];
   const emptied = runningJobs(world).flatMap(({ kind, host }) => (EMPTYING.has(kind) ? host : []));
   const gentle = all.filter((it) => it.name !== 'resumeNode' || !emptied.includes(it.args.host));
   const first = yield* bestOf(planner, gentle);
@@ -162,8 +169,8 @@ function* withoutRisk(planner: Planner, world: World): Sliced<Attempt | null> {
 }
 
 /** Returns the best that can be done, with steps that risk data only if they bring back more. */
-function* utmost(planner: Planner, world: World): Sliced<Attempt | null> {
-  const first = yield* withoutRisk(planner, world);
+function* utmost(planner: Planner, world: World, needed: readonly VmId[]): Sliced<Attempt | null> {
+  const first = yield* withoutRisk(planner, world, needed);
   if (first === null) return null;
   const { means: safe, outcome } = first;
   const restoring = { repairs: safe.repairs.filter((it) => !givesWayToBackup(world, it)), mayRiskData: true };
@@ -203,7 +210,8 @@ function* withFewRepairs(planner: Planner, world: World, best: Attempt): Sliced<
   const tried = new Set<string>();
   function* makesDoWith(repairs: Means['repairs']): Sliced<boolean> {
     const key = JSON.stringify(repairs);
-    if (tried.has(key)) return false;
+    if (tried.has(key) || means.repairs.some((it) => endsMaintenance(it) && !repairs.includes(it)))
+      return false;
     tried.add(key);
     const fewer = { ...means, repairs };
     const next = yield* planner.improvise(fewer, by);
@@ -250,7 +258,7 @@ function* withFewSteps(planner: Planner, outcome: Outcome): Sliced<Outcome> {
     doubtful.filter(({ name }) => name === 'startVm'),
     ...doubtful.toReversed().map((step) => [step]),
   ];
-  for (const left of choices.filter(({ length }) => length > 0)) {
+  for (const left of choices.filter((some) => some.length > 0 && !some.some(endsMaintenance))) {
     const tried = yield* planner.follow(
       steps.filter((step) => !left.includes(step)),
       at,
@@ -322,11 +330,12 @@ function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
 const hasFailedSince = (vm: Vm | undefined, at: SimMs): boolean =>
   [vm?.outage, ...(vm?.pastOutages ?? [])].some((it) => it && !it.planned && it.from > at);
 
-export function* planRecovery(world: World): Sliced<RecoveryPlan> {
+/** `needed`: virtual machines that it brings back although maintenance mode has stopped them. */
+export function* planRecovery(world: World, needed: readonly VmId[] = []): Sliced<RecoveryPlan> {
   const { now: at } = world;
   const { clusters, machines } = diagnose(world);
   yield;
-  const keptDown = yield* stoppedOnPurpose(world);
+  const keptDown = (yield* stoppedOnPurpose(world)).filter((vm) => !needed.includes(vm));
   const nothing = {
     at,
     isTried: true,
@@ -347,7 +356,7 @@ export function* planRecovery(world: World): Sliced<RecoveryPlan> {
     leftAlone: [],
   };
   const planner = new Planner(world, new Set(keptDown));
-  const best = yield* utmost(planner, world);
+  const best = yield* utmost(planner, world, needed);
   if (best === null) return { ...nothing, isTried: false };
   const short = yield* withFewSteps(planner, yield* withFewRepairs(planner, world, best));
   const outcome = yield* withLateStarts(planner, yield* withoutAutomatic(planner, short));

@@ -222,7 +222,7 @@ class Protector {
 const nextStepFor = ({ repairs, action }: Warning, at: SimMs): AnyStep | null => {
   const repair = repairs.find(({ fault }) => isOfSite(fault)) ?? repairs.at(0);
   if (repair) return { name: 'healFault', args: { fault: repair.id }, fault: repair.fault, at };
-  // Only what an administrator chose has an action that no plan takes, such as the end of maintenance mode.
+  // Only what an administrator chose has an action that no plan takes.
   return action && { ...(action as PlanAction), at };
 };
 

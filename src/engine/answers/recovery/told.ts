@@ -16,6 +16,7 @@ import { idOf } from '../../../domain/diagnosis/warnings.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { faultValues, isAmount, isTarget } from '../../../domain/faults.ts';
 import type { AnyId, VmId } from '../../../domain/ids.ts';
+import { checkpointGrowthText } from '../../../domain/machines/checkpoint-growth.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { NameOf } from '../../../domain/outages/fact-text.ts';
 import {
@@ -36,12 +37,13 @@ import { wordsIn } from '../diagnosis/words.ts';
 import type { World } from '../../kernel/world.ts';
 import { distinctNameIn, nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
+import { costlyMaintenanceIn } from './maintenance.ts';
 import { heldByTests, replicaWayIn, siteWayIn, blockedWayText } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { mayNeed } from './plays.ts';
 import { withProtection } from './protection.ts';
 import { Rehearsal } from './rehearsal.ts';
-import { wayHomeIn, wayHomeText } from './way-home.ts';
+import { wayHomeIn, wayHomeText, laterWayText } from './way-home.ts';
 import { betterBackupText, restoreText, riskOf } from './risks.ts';
 import { shownStages } from './stages.ts';
 
@@ -100,8 +102,12 @@ const asUsersSee = (world: World, plan: WholePlan, steps: readonly AnyStep[]): W
   };
 };
 
+/** More space only puts off the next pause. */
+const growthText = (world: World, step: AnyStep): string =>
+  step.name === 'extendLun' ? checkpointGrowthText(world.luns[step.args.lun], (vm) => world.vms[vm]) : '';
+
 export function* toldPlan(world: World): Sliced<ToldPlan> {
-  const plan = yield* withProtection(world, yield* planRecovery(world));
+  const plan = yield* withProtection(world, yield* planRecovery(world, yield* costlyMaintenanceIn(world)));
   const siteWay = yield* siteWayIn(world, plan);
   const replicaWay = yield* replicaWayIn(world, plan);
   yield;
@@ -139,7 +145,11 @@ export function* toldPlan(world: World): Sliced<ToldPlan> {
     outlook: sentences(
       seen && outlookText(seen, words),
       ...steps.map((step) => restoreText(world, step, steps)),
+      ...new Set(steps.map((step) => growthText(world, step))),
       home && wayHomeText(home, words),
+      !home &&
+        protection.isAway &&
+        (yield* laterWayText(world, steps, Math.max(backAt, protection.mendedAt), words)),
       failover && failover.text,
       replicaFailover?.text,
       !siteWay && !replicaWay && (yield* blockedWayText(world, plan)),

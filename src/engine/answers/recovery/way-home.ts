@@ -2,7 +2,12 @@
 import { aboutText, machinesText, sentences, type Words } from '../../../domain/diagnosis/wording.ts';
 import type { VmId, SiteId } from '../../../domain/ids.ts';
 import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
-import type { PlanAction, PlanStep } from '../../../domain/outages/recovery-plan.ts';
+import {
+  canWait,
+  type PlanAction,
+  type PlanStep,
+  type AnyStep,
+} from '../../../domain/outages/recovery-plan.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { needsWayHome } from '../../../domain/replica/replica.ts';
 import { leftBehindText } from '../../../domain/replication/loss.ts';
@@ -153,3 +158,23 @@ export const wayHomeText = ({ vms, disks, normalAt, downtimeMs }: WayHome, words
     leftBehindText(disks),
     downtimeMs > 0 && `The planned failover interrupts users for about ${aboutText(downtimeMs)}.`,
   );
+
+/** Says what the way home will take once the steps of a plan are done and the arrays replicate again; empty if there will be none. */
+export function* laterWayText(
+  world: World,
+  steps: readonly AnyStep[],
+  until: SimMs,
+  words: Words,
+): Sliced<string> {
+  const play = new Rehearsal(world, new Set());
+  for (const step of steps) {
+    yield play.runUntil(step.at);
+    if (canWait(step)) play.take(step);
+    else play.takeFirst(step);
+  }
+  yield play.runUntil(Math.max(until, play.world.now));
+  const way = yield* wayHomeIn(play.world);
+  return way
+    ? `The next plan then takes ${machinesText(way.vms, words)} home, which interrupts users for about ${aboutText(way.downtimeMs)}.`
+    : '';
+}

@@ -70,7 +70,7 @@ const followOne = (ctx: Ctx, id: VmId): void => {
   followObstacle(ctx, vm);
   const load = loadOf(world, vm);
   if (load.iops > 0 && vm.replica.log.load.iops === 0)
-    changeLog(ctx, id, { idle: idleUntilNow(logNow(world, vm.replica)) });
+    changeLog(ctx, id, { idle: idleUntilNow(logNow(world, vm.replica), vm.replica.former !== null) });
   if (!same(load, vm.replica.log.load)) changeLog(ctx, id, { load });
   followAddress(ctx, vm);
   if (isDue(world, vm)) {

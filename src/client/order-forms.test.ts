@@ -5,7 +5,7 @@ import { OPERATIONS, type OperationName } from '../api/contract/operations.ts';
 import { RECOVERY_TAG } from '../api/contract/recovery-operations.ts';
 import { z } from '../api/contract/schema.ts';
 import { FAULT_CATALOGUE, FAULT_KINDS, faultFields, isAmount } from '../domain/faults.ts';
-import { FAULT_SUMMARIES } from '../domain/faults/summaries.ts';
+import { FAULT_FORM_WORDS } from '../domain/faults/form-words.ts';
 import { fieldsOf, fixedIn, jsonSchemaOf, wordsOf } from './form-fields.ts';
 import { orderForms } from './order-forms.ts';
 
@@ -59,7 +59,7 @@ describe('the forms of the catalogue', () => {
     expect(others).toEqual([]);
     expect(form).toMatchObject({
       title: FAULT_CATALOGUE[kind].inject,
-      summary: FAULT_SUMMARIES[kind],
+      summary: FAULT_FORM_WORDS[kind].summary,
     });
     expect(form.fields.map(({ path: [name], label }) => [name, label])).toEqual(
       faultFields(kind).map(([name, { label }]) => [name, label]),

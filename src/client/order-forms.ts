@@ -15,7 +15,7 @@ import {
   type FaultField,
   type FaultKind,
 } from '../domain/faults.ts';
-import { FAULT_SUMMARIES } from '../domain/faults/summaries.ts';
+import { FAULT_FORM_WORDS } from '../domain/faults/form-words.ts';
 import type { CallOptions } from './call.ts';
 import {
   fieldsOf,
@@ -70,7 +70,7 @@ const inCatalogueWords = (field: FormField, { is, label, ...rest }: FaultField):
 
 const faultForm = (form: OrderForm, kind: FaultKind): OrderForm => {
   const words = new Map(faultFields(kind));
-  const [{ inject }, summary] = [FAULT_CATALOGUE[kind], FAULT_SUMMARIES[kind]];
+  const [{ inject }, summary] = [FAULT_CATALOGUE[kind], FAULT_FORM_WORDS[kind].summary];
   return {
     ...form,
     fault: kind,

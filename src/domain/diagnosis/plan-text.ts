@@ -1,6 +1,6 @@
 /** The steps of a recovery plan in words. */
 import { formatMB } from '../../format/format.ts';
-import type { Fault, FaultKind } from '../faults.ts';
+import { FAULT_CATALOGUE, type Fault, type FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
@@ -10,78 +10,20 @@ import { type WarningAction } from './warnings.ts';
 import { machinesText, namesOf, type Words } from './wording.ts';
 import { replicaName } from '../replica/diagnosis-text.ts';
 
-/** The repair of each fault that lasts. Words in braces are the things that the fault names. */
-const REPAIRS: Record<FaultKind, string | null> = {
-  nodePowerLoss: 'Restore power to {host}',
-  sitePowerLoss: 'Restore power to the datacenter',
-  siteLoss: 'Restore {site}',
-  siteLinkLoss: 'Repair {siteLink}',
-  blueScreen: null,
-  clusterServiceKill: null,
-  clusterServiceHang: null,
-  mixedVersionJoin: 'Install the right version of Windows Server on {host}',
-  patchDrift: 'Install the updates of {host} on all hosts',
-  nicFailure: 'Replace the adapter of {host} on {network}',
-  networkDown: 'Repair the switch of {network}',
-  partition: 'End the isolation of {host}',
-  split: 'Repair the network split that separates {hosts} from the rest of the cluster',
-  trunkLoss: 'Repair the trunk at {host}',
-  pairLoss: 'Reconnect {host} and {other}',
-  routeLoss: 'Restore the route between {host} and {other} on {network}',
-  fileSharingOff: 'Turn on file and printer sharing on {network}',
-  heartbeatJitter: 'Stop the loss of heartbeats of {host} on {network}',
-  storagePathLoss: 'Reconnect the storage path of {host}',
-  hostStorageLoss: 'Reconnect the storage paths of {host}',
-  lunPathLoss: 'Present {lun} to {host} again',
-  lunLost: 'Present {lun} to the hosts again',
-  arrayDown: 'Turn on {array}',
-  controllerFailover: 'Replace controller {controller} of {array}',
-  diskFailure: 'Replace the failed disk of {array}',
-  secondDiskFailure: 'Replace the failed disks of {array}',
-  driveFailure: 'Replace the failed drive of {host}',
-  drivePulled: 'Put back the drive of {host}',
-  cacheDriveFailure: 'Replace the failed cache drive of {host}',
-  poolFill: 'Free the space in {array}',
-  cloudKeyChanged: 'Update the key of the cloud witness of {cluster}',
-  witnessShareDown: 'Start the file server that hosts the witness share of {cluster}',
-  witnessSlow: 'Repair the slow witness of {cluster}',
-  reservationStolen: null,
-  lunFill: 'Delete the files that fill {lun}',
-  dirtyVolume: null,
-  witnessDiskFail: 'Repair the witness disk of {cluster}',
-  prUnsupported: 'Update {array} to firmware that supports persistent reservations',
-  vmConfigCorrupt: 'Restore the configuration file of {vm}',
-  savedStateCorrupt: 'Restore the saved state file of {vm}',
-  virtualNetworkMissing: 'Create the virtual network on {host} again',
-  hostMemoryPressure: 'Free the memory that other programs use on {host}',
-  cpuMismatch: 'Give {host} the same processors as the other hosts',
-  vmmsStop: 'Start the Virtual Machine Management service on {host}',
-  vmWorkerCrash: null,
-  resourceHang: 'Repair the hung cluster resource of {vm}',
-  guestBugcheck: null,
-  replicationError: null,
-  appCrash: 'Start the application on {vm}',
-  guestHang: 'Reset {vm}',
-  guestShutdown: null,
-  cpuSurge: 'Return the CPU load of {vm} to normal',
-  memorySurge: 'Return the memory use of {vm} to normal',
-  duplicateIP: 'Change the address of the computer that uses the IP address of {cluster}',
-  dcDown: 'Start the directory service on {server}',
-  dnsDown: 'Start the DNS service on {server}',
-  computerObjectDeleted: 'Restore the computer object of {cluster}',
-};
-
-type Names = Pick<Words, 'nameOf'> & { repairs?: Partial<typeof REPAIRS> };
+type Names = Pick<Words, 'nameOf'> & { repairs?: Partial<Record<FaultKind, string>> };
 
 export const repairText = (fault: Fault, words: Names): string =>
-  (words.repairs?.[fault.kind] ?? REPAIRS[fault.kind]!).replace(/\{(\w+)\}/g, (_, field: string) => {
-    // The table names only fields that the fault has.
-    const value = (fault as Record<string, unknown>)[field] as AnyId | AnyId[];
-    if (field === 'controller') return String(value);
-    const names = namesOf([value].flat(), words);
-    if (field === 'siteLink') return linkPhrase(names);
-    return field === 'network' ? networkPhrase(names) : names;
-  });
+  (words.repairs?.[fault.kind] ?? FAULT_CATALOGUE[fault.kind].repair!).replace(
+    /\{(\w+)\}/g,
+    (_, field: string) => {
+      // The catalogue names only fields that the fault has.
+      const value = (fault as Record<string, unknown>)[field] as AnyId | AnyId[];
+      if (field === 'controller') return String(value);
+      const names = namesOf([value].flat(), words);
+      if (field === 'siteLink') return linkPhrase(names);
+      return field === 'network' ? networkPhrase(names) : names;
+    },
+  );
 
 const ON_MACHINES = {
   startVm: 'Start',

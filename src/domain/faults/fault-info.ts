@@ -1,4 +1,4 @@
-/** What the catalogue holds for each fault: its texts, and the fields that name what it affects. */
+/** The one row of each fault: its words, and the fields that name what it affects. Forms add `form-words.ts`. */
 import type { ControllerKey } from '../storage/controllers.ts';
 import type { PathRole } from '../storage/mpio.ts';
 import type { AdapterKey } from '../hosts/adapters.ts';
@@ -54,6 +54,18 @@ export type InfoOf<T> = {
   inject: string;
   /** The action that ends it; null for a fault that is over at once and leaves nothing to heal. */
   heal: string | null;
+  /**
+   * What happened, as a clause that begins with a name or "the". Here and in `repair`, words in braces are the things that
+   * the fault names, and words in brackets are for one and for several.
+   */
+  cause: string;
+  causeOnEsx?: string;
+  /** What is wrong while it lasts, after the name of its object. If that depends on the state, see `explain/problems/`. */
+  problem?: { severity: 'serious' | 'warning'; text: string; detail?: string };
+  /** The step of a recovery plan that ends it; null like `heal`. */
+  repair: string | null;
+  /** What its object does after the repair, for one and for several, if that is why virtual machines restart. */
+  back?: readonly [one: string, several: string];
   /** The rule in `docs/rules` that says what follows. */
   rule: string;
   fields: { [F in keyof T]: FieldFor<T[F]> };

@@ -3,72 +3,11 @@ import { jobLabel } from '../actions/job-labels.ts';
 import { capitalized } from '../diagnosis/wording.ts';
 import { factSentence, factText, type NameOf } from './fact-text.ts';
 import { FACTS, type Fact, type FactName } from '../facts.ts';
-import type { FaultKind } from '../faults.ts';
+import { FAULT_CATALOGUE, type FaultKind } from '../faults.ts';
 import type { FactId, Ids } from '../ids.ts';
 import { listed } from '../text/listed.ts';
 import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
 import { isOnEsx } from '../vmware/wording.ts';
-
-/** As a clause that begins with a name or "the". Words in braces are the things that the fault names, and words in brackets are for one and for several. */
-const CLAUSES: Record<FaultKind, string> = {
-  nodePowerLoss: '{host} lost power',
-  sitePowerLoss: 'the whole datacenter lost power',
-  siteLoss: '{site} [was|were] lost',
-  siteLinkLoss: '{siteLink} [was|were] cut',
-  blueScreen: '{host} crashed with a stop error',
-  clusterServiceKill: 'the cluster service on {host} stopped unexpectedly',
-  clusterServiceHang: 'the cluster service on {host} stopped responding',
-  mixedVersionJoin: '{host} [was|were] reinstalled with another version of Windows Server',
-  patchDrift: '{host} received updates that the other nodes do not have',
-  nicFailure: '{host} lost an adapter on {network}',
-  networkDown: '{network} went down',
-  partition: '{host} [was|were] cut off from the rest of the cluster',
-  split: '{subject} lost contact with the other nodes',
-  trunkLoss: 'the trunk between the switches was cut',
-  pairLoss: '{subject} lost contact with each other',
-  routeLoss: '{host} lost one route to another node on {network}',
-  fileSharingOff: 'the sharing of files and printers was turned off on {network}',
-  heartbeatJitter: '{host} lost heartbeats on {network}',
-  storagePathLoss: '{host} lost a storage path',
-  hostStorageLoss: '{host} lost all storage paths',
-  lunPathLoss: '{host} lost access to {lun}',
-  lunLost: '{lun} became unreachable from all hosts',
-  arrayDown: '{array} went down',
-  controllerFailover: '{array} lost a controller',
-  diskFailure: '{array} lost a disk',
-  secondDiskFailure: '{array} lost a second disk',
-  driveFailure: '{host} [lost|each lost] a drive',
-  drivePulled: '{host} [had|each had] a drive pulled',
-  cacheDriveFailure: '{host} [lost|each lost] a cache drive',
-  poolFill: '{array} ran out of space',
-  cloudKeyChanged: '{cluster} lost access to [its cloud witness|their cloud witnesses]',
-  witnessShareDown: '{cluster} lost [its file share witness|their file share witnesses]',
-  witnessSlow: 'the witness of {cluster} responded too slowly',
-  reservationStolen: '{lun} [was|were] reserved by a host outside the cluster',
-  lunFill: '{lun} filled up',
-  dirtyVolume: '{lun} [was|were] not dismounted cleanly',
-  witnessDiskFail: '{cluster} lost [its witness disk|their witness disks]',
-  prUnsupported: '{array} stopped supporting persistent reservations',
-  vmConfigCorrupt: 'the configuration file of {vm} became corrupt',
-  replicationError: 'the replication of {vm} stopped with an error',
-  savedStateCorrupt: 'the saved state of {vm} became corrupt',
-  virtualNetworkMissing: '{host} lost [its virtual network|their virtual networks]',
-  hostMemoryPressure: 'the memory of {host} was used up by other programs',
-  cpuMismatch: 'the processors of {host} lack a feature that the other hosts have',
-  vmmsStop: 'the Virtual Machine Management service on {host} stopped',
-  vmWorkerCrash: 'the worker [process|processes] of {vm} crashed',
-  resourceHang: 'the cluster [resource|resources] of {vm} stopped responding',
-  guestBugcheck: '{vm} crashed with a stop error',
-  appCrash: 'the [application|applications] on {vm} crashed',
-  guestHang: '{vm} stopped responding',
-  cpuSurge: 'the CPU load of {vm} surged',
-  memorySurge: 'the memory use of {vm} surged',
-  guestShutdown: '{vm} [was|were] shut down from inside [its guest|their guests]',
-  duplicateIP: '{cluster} lost [its IP address to another computer|their IP addresses to other computers]',
-  dcDown: '{server} stopped working as a domain controller',
-  dnsDown: '{server} stopped working as a DNS server',
-  computerObjectDeleted: 'the computer object of {cluster} was deleted',
-};
 
 /** Events as causes. That of an action says what is going on, but a cause is in the past. */
 const ACTED: Partial<Record<FactName, string>> = {
@@ -89,14 +28,6 @@ const ACTED: Partial<Record<FactName, string>> = {
 
 /** After the name of a host. Its reconnection alone would take nothing down. */
 export const REJOINED_FORCED = 'was reconnected while a cluster was running with forced quorum';
-
-const ON_ESX: Partial<Record<FaultKind, string>> = {
-  blueScreen: '{host} crashed with a purple diagnostic screen',
-  patchDrift: '{host} received updates that the other hosts do not have',
-  partition: '{host} [was|were] cut off from the other hosts',
-  split: '{subject} lost contact with the other hosts',
-  vmWorkerCrash: 'the VMX [process|processes] of {vm} crashed',
-};
 
 /** The words before and after the name that a clause is about. */
 export type Frame = readonly [before: string, after: string];
@@ -141,7 +72,7 @@ export const chainOf = (facts: readonly Fact[], id: FactId): Fact[] => {
 };
 
 const isFault = (kind: unknown): kind is FaultKind =>
-  typeof kind === 'string' && Object.hasOwn(CLAUSES, kind);
+  typeof kind === 'string' && Object.hasOwn(FAULT_CATALOGUE, kind);
 
 const PHRASES: Partial<Record<string, (name: string) => string>> = {
   '{network}': networkPhrase,
@@ -199,8 +130,10 @@ export const causeOf = (chain: readonly Fact[], nameOf: NameOf): Cause | undefin
         nameOf,
       ),
     };
-  if (root.kind === 'faultInjected' && isFault(fault))
-    return { id, at, fault, ...told((isOnEsx(root) && ON_ESX[fault]) || CLAUSES[fault], root, nameOf) };
+  if (root.kind === 'faultInjected' && isFault(fault)) {
+    const { cause, causeOnEsx = cause } = FAULT_CATALOGUE[fault];
+    return { id, at, fault, ...told(isOnEsx(root) ? causeOnEsx : cause, root, nameOf) };
+  }
   // A move that went as planned is not what is wrong with a virtual machine on another subnet.
   const first =
     chain.find(({ kind }) => kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected') ??

@@ -6,7 +6,7 @@
 import { causeOf, reworded, chainOf, type Cause, REJOINED_FORCED } from '../../domain/outages/causes.ts';
 import type { Absent, Blocked, Obstacle, Stopped, Blocker, Obstructed } from '../../domain/diagnosis.ts';
 import type { Fact, FactName } from '../../domain/facts.ts';
-import { FAULT_CATALOGUE, type FaultKind } from '../../domain/faults.ts';
+import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { FactId, VmId } from '../../domain/ids.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -17,14 +17,6 @@ import { nameOfIn } from '../../store/name-of.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
 import { downIn, isStuck, shownIn, stoppedIn } from '../outages/down.ts';
 import type { Statement } from './statement.ts';
-
-const BACK: Partial<Record<FaultKind, [one: string, several: string]>> = {
-  nodePowerLoss: ['has power again', 'have power again'],
-  sitePowerLoss: ['The datacenter has power again', ''],
-  arrayDown: ['is back', 'are back'],
-  siteLoss: ['is back', 'are back'],
-  lunLost: ['is back', 'are back'],
-};
 
 const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
   fault !== null &&
@@ -42,7 +34,9 @@ export const repairedText = (
   if ([...tables.faults.values()].some(isBack)) return null;
   // After a later fault, the repair is no news.
   if (facts.some(({ kind, id }) => kind === 'faultInjected' && id > causes.at(-1)!.id)) return null;
-  const verbs = causes.every(({ fault }) => fault === causes[0].fault) ? BACK[causes[0].fault!] : undefined;
+  const verbs = causes.every(({ fault }) => fault === causes[0].fault)
+    ? FAULT_CATALOGUE[causes[0].fault!].back
+    : undefined;
   if (!verbs) return null;
   const names = [...new Set(causes.map(({ subject }) => subject))].sort(compareTexts);
   return { who: listed(names), what: verbs[Number(names.length > 1)] };

@@ -64,11 +64,10 @@ export const useHarms = (): (() => (row: { id: string }) => number) => {
 
 /** Of services that are hit alike, the one whose outages have cost the most. */
 export const serviceHarm = (
-  { state, trouble, since, cost, isFrozen }: ServiceStatus & { isFrozen: boolean },
+  { state, trouble, since, cost }: ServiceStatus,
   { incidents: { failure } }: DatacenterState,
 ): number => {
-  if (isFrozen || (trouble && !trouble.planned))
-    return harm(state === 'Degraded' ? 'warning' : 'serious', cost);
+  if (trouble && !trouble.planned) return harm(state === 'Degraded' ? 'warning' : 'serious', cost);
   return failure && since !== null && since >= failure.from ? harm('hit', cost) : GRADES.none;
 };
 

@@ -17,14 +17,6 @@ export const nodeEffects: Effects<NodeFaults> = {
     name: 'The datacenter',
     ...NO_POWER,
   }),
-  blueScreen: null,
-  clusterServiceKill: null,
-  clusterServiceHang: null,
-  mixedVersionJoin: () => ({
-    severity: 'warning',
-    text: 'has a different version of Windows Server than the other nodes and cannot join their cluster',
-  }),
-  patchDrift: () => ({ severity: 'warning', text: 'has updates that the other nodes do not have' }),
 };
 
 /** Ports to guests carry users, those to storage their disks; the others carry what hosts tell each other. */
@@ -94,7 +86,6 @@ export const networkEffects: Effects<NetworkFaults> = {
     severity: 'warning',
     text: `and ${nameOf(other)} cannot reach each other on ${networkPhrase(nameOf(network))}`,
   }),
-  fileSharingOff: () => ({ severity: 'warning', text: 'has file and printer sharing turned off' }),
   heartbeatJitter: ({ network, percent }, { nameOf }) => ({
     severity: 'warning',
     text: `is losing ${percent} % of its heartbeats on ${networkPhrase(nameOf(network))}`,

@@ -14,33 +14,10 @@ import { withDetail } from '../../domain/diagnosis/predicate.ts';
 const isWatched = (vm: Vm | undefined): boolean => vm?.checkHeartbeat === true && vm.silentSince !== null;
 
 export const hyperVEffects: Effects<HyperVFaults> = {
-  vmConfigCorrupt: () => ({ severity: 'serious', text: 'has a corrupt configuration file' }),
-  savedStateCorrupt: () => ({
-    severity: 'serious',
-    text: 'has a corrupt saved state and cannot be restored',
-  }),
-  virtualNetworkMissing: () => ({
-    severity: 'serious',
-    ...withDetail('has no virtual network', 'users cannot reach its virtual machines'),
-  }),
   hostMemoryPressure: ({ megabytes }) => ({
     severity: 'warning',
     text: `has ${formatMB(megabytes)} less memory for virtual machines because other programs are using it`,
   }),
-  cpuMismatch: () => ({
-    severity: 'warning',
-    ...withDetail(
-      'has processors without a feature that the other hosts have',
-      'virtual machines can boot there, but saved states from other hosts cannot be restored',
-    ),
-  }),
-  vmmsStop: () => ({
-    severity: 'serious',
-    ...withDetail('cannot manage its virtual machines', 'the Virtual Machine Management service is stopped'),
-  }),
-  vmWorkerCrash: null,
-  resourceHang: () => ({ severity: 'warning', text: 'has a cluster resource that does not respond' }),
-  guestBugcheck: null,
   appCrash: ({ vm }, { tables }) =>
     tables.vms.get(vm)?.phase.kind === 'running'
       ? { severity: 'serious', text: 'is running, but its application has stopped' }
@@ -51,10 +28,6 @@ export const hyperVEffects: Effects<HyperVFaults> = {
       ? withDetail('does not respond', 'the cluster notices that after a minute without a heartbeat')
       : { text: `does not respond${tables.vms.get(vm)?.group ? ', and the cluster does not notice' : ''}` }),
   }),
-  guestShutdown: null,
-  replicationError: null,
-  cpuSurge: () => ({ severity: 'warning', text: 'has an unusually high CPU load' }),
-  memorySurge: () => ({ severity: 'warning', text: 'uses an unusual amount of memory' }),
 };
 
 /** Hosts ask only the servers of the datacenter, not every virtual machine that runs such an application. */
@@ -64,7 +37,6 @@ const withResult = (text: string, result: string, { servers }: Tables, server: S
     : withDetail(text, `the hosts are set to use only this one, so ${result}`);
 
 export const directoryEffects: Effects<DirectoryFaults> = {
-  duplicateIP: () => ({ severity: 'warning', text: 'has an IP address that another computer uses' }),
   dcDown: ({ server }, { tables }) => {
     const text = 'no longer works as a domain controller';
     const waiting = [...tables.clusters.values()].find(({ os }) => !can(os, 'startsWithoutDirectory'));
@@ -83,13 +55,6 @@ export const directoryEffects: Effects<DirectoryFaults> = {
       tables,
       server,
       'dns',
-    ),
-  }),
-  computerObjectDeleted: () => ({
-    severity: 'warning',
-    ...withDetail(
-      'has no computer object in Active Directory',
-      'its network name resource will fail the next time it is brought online',
     ),
   }),
 };

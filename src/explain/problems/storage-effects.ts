@@ -67,10 +67,7 @@ const hasOnlyBackups = ({ arrays, luns, vms }: Around['tables'], id: ArrayId): b
 
 export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> = {
   storagePathLoss: ({ host }, around) => pathsText(around, host),
-  hostStorageLoss: () => ({ severity: 'serious', text: 'has no working storage path' }),
   lunPathLoss: ({ lun }, { nameOf }) => ({ severity: 'warning', text: `cannot reach ${nameOf(lun)}` }),
-  lunLost: () => ({ severity: 'serious', text: 'cannot be reached from any host' }),
-  arrayDown: () => ({ severity: 'serious', ...withDetail('is off', 'no host can reach its LUNs') }),
   controllerFailover: ({ array, controller }, { tables }) =>
     tables.arrays.get(array)?.controllersOut.length === tables.arrays.get(array)?.controllers
       ? { severity: 'serious', ...withDetail('has no working controller', 'no host can reach its LUNs') }
@@ -105,9 +102,6 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
     );
     return { severity: 'warning', text: length > 1 ? `has ${length} failed drives` : 'has a failed drive' };
   },
-  drivePulled: () => ({ severity: 'warning', text: 'is missing a drive' }),
-  cacheDriveFailure: () => ({ severity: 'warning', text: 'has a failed cache drive' }),
-  poolFill: () => ({ severity: 'warning', ...withDetail('is full', 'a failed drive cannot be repaired') }),
   cloudKeyChanged: ofWitness('has an outdated key for its cloud witness'),
   witnessShareDown: ofWitness('cannot reach its file share witness'),
   witnessSlow: ({ cluster, answerMs }, { tables }) => {
@@ -118,7 +112,6 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
       text: `has a ${witnessName(model)} that takes ${formatDuration(answerMs)} to respond`,
     };
   },
-  reservationStolen: null,
   lunFill: ({ lun: id, freeMB }, { tables, diagnosis }) => {
     const lun = tables.luns.get(id);
     if (!lun) return null;
@@ -132,7 +125,6 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
       ...(!/lun|volume|csv/i.test(lun.name) && { name: `The LUN ${lun.name}` }),
     };
   },
-  dirtyVolume: null,
   witnessDiskFail: ({ cluster }, { tables }) => {
     const lun = [...tables.luns.values()].find((it) => it.broken && it.cluster === cluster);
     const witness = tables.clusters.get(cluster)?.witness;
@@ -143,8 +135,4 @@ export const storageEffects: Effects<StorageFaults & CloudFaults & PoolFaults> =
       text: isWitness || !lun ? 'has a failed witness disk' : `has a failed disk, ${lun.name}`,
     };
   },
-  prUnsupported: () => ({
-    severity: 'warning',
-    ...withDetail('does not support persistent reservations', 'its disks cannot move to another node'),
-  }),
 };

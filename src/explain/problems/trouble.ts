@@ -53,10 +53,7 @@ export type Around = Pick<DatacenterState, 'tables' | 'diagnosis'> & { nameOf: N
 /** What a fault in effect does. `on` and `name`: left out for the first thing that the fault names. */
 export type Effect = Predicate & { severity: Severity; on?: AnyId; name?: string; reason?: string };
 
-/**
- * For each fault of the catalogue the effect that lasts until it is healed. null as an answer: there is nothing to see of
- * it at the moment. null in the table: it is over at once, and what follows from it has troubles of its own.
- */
+/** The effects that depend on the state, in place of `problem` in the catalogue. null: there is nothing to see at the moment. */
 export type Effects<Faults> = {
-  [K in keyof Faults & FaultKind]: ((fault: FaultOf<K>, around: Around) => Effect | null) | null;
+  [K in keyof Faults & FaultKind]?: (fault: FaultOf<K>, around: Around) => Effect | null;
 };

@@ -2,8 +2,9 @@
  * Everything that is wrong or not as usual at this moment, the worst first: faults in effect, and what the diagnosis
  * says of nodes, disks and virtual machines. What a fault explains is not listed a second time.
  */
+import { withDetail } from '../../domain/diagnosis/predicate.ts';
 import { worstFirst } from '../../domain/diagnosis/warning-text.ts';
-import type { Fault } from '../../domain/faults.ts';
+import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
 import type { AnyId } from '../../domain/ids.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -57,10 +58,17 @@ const isDormant = (fault: Fault, { tables }: Around): boolean => {
   );
 };
 
-const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | null => {
+/** A fault without either is over at once, and what follows from it has troubles of its own. */
+const effectOf = (fault: Fault, around: Around): Effect | null => {
+  const { problem } = FAULT_CATALOGUE[fault.kind];
+  if (problem) return { ...problem, ...(problem.detail && withDetail(problem.text, problem.detail)) };
   // The table is typed by kind, which the compiler can't follow through a union.
-  const effectOf = EFFECTS[fault.kind] as ((one: Fault, within: Around) => Effect | null) | null;
-  const effect = effectOf?.(fault, around);
+  const ofState = EFFECTS[fault.kind] as ((one: Fault, within: Around) => Effect | null) | undefined;
+  return ofState?.(fault, around) ?? null;
+};
+
+const ofFault = ({ id, fault, since }: ActiveFault, around: Around): Trouble | null => {
+  const effect = effectOf(fault, around);
   if (!effect) return null;
   const { on = namedBy(fault)[0], name = around.nameOf(on) } = effect;
   const dormant = isDormant(fault, around) && ({ severity: 'note', isDormant: true } as const);

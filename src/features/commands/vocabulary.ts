@@ -5,7 +5,7 @@
  */
 import type { OrderForm } from '../../client/order-forms.ts';
 import type { CommandName } from '../../client/order.tsx';
-import type { FaultKind } from '../../domain/faults.ts';
+import { FAULT_FORM_WORDS } from '../../domain/faults/form-words.ts';
 import { PROVISIONING_WORDS } from './provisioning-vocabulary.ts';
 import type { IconName } from '../../ui/controls/icons.tsx';
 import { INFRASTRUCTURE_WORDS } from './infrastructure-words.ts';
@@ -169,84 +169,11 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   startAgain: ['refresh', 'Start over', 'start again, reset lab, reset datacenter'],
 };
 
-const FAULTS: Record<FaultKind, Words> = {
-  nodePowerLoss: [
-    'Kill {host}',
-    'kill, unplug, pull the plug, cut power, power loss, power failure, power outage, blackout, fail node, node down, test failover',
-  ],
-  siteLoss: ['Take down {site}', 'lose site, disaster, fire, flood'],
-  siteLinkLoss: ['Cut the link {siteLink}', 'wan, leased line, site link, excavator'],
-  sitePowerLoss: [
-    'Cut the power to the datacenter',
-    'site down, datacenter down, all power, total outage, ups, cooling',
-  ],
-  blueScreen: [
-    'Crash {host} with a stop error',
-    'bsod, blue screen, bluescreen, crash, bugcheck, kernel panic, psod',
-  ],
-  clusterServiceKill: ['Kill the cluster service on {host}', 'crash clussvc'],
-  clusterServiceHang: ['Hang the cluster service on {host}', 'freeze clussvc, watchdog'],
-  mixedVersionJoin: ['Install the wrong version on {host}', 'mixed versions, rolling upgrade'],
-  patchDrift: ['Install updates on {host} only', 'patch drift, hotfix, windows update'],
-  nicFailure: ['Fail a network adapter of {host}', 'nic, network card, unplug cable, pull cable, link down'],
-  networkDown: ['Take {network} down', 'switch failure, network outage, break network'],
-  partition: ['Isolate {host}', 'isolation, firewall, disconnect'],
-  split: [
-    'Split {hosts} from the cluster',
-    'split brain, splitbrain, partition, network partition, netsplit',
-  ],
-  trunkLoss: ['Cut the trunk at {host}', 'uplink, inter-switch link'],
-  pairLoss: ['Disconnect {host}[ from {other}]', 'partial partition'],
-  routeLoss: ['Cut a route from {host}[ to {other}]', 'routing'],
-  fileSharingOff: [
-    'Turn off file sharing on {network}',
-    'smb, printer sharing, unbind, client for microsoft networks',
-  ],
-  heartbeatJitter: ['Drop heartbeats of {host}', 'packet loss, jitter, flaky network, flapping'],
-  storagePathLoss: ['Cut one storage path of {host}', 'mpio, multipath, hba, unplug iscsi cable'],
-  hostStorageLoss: ['Cut all storage paths of {host}', 'all paths down, apd, unplug storage'],
-  lunPathLoss: ['Remove {lun} from {host}', 'masking, zoning'],
-  lunLost: ['Remove {lun} from all hosts', 'delete lun, unmap, permanent device loss, pdl'],
-  arrayDown: ['Turn {array} off', 'san down, san failure, storage outage, kill array, unplug array'],
-  controllerFailover: ['Fail a controller of {array}', 'storage processor, trespass'],
-  diskFailure: ['Fail a disk in {array}', 'disk failure, raid, rebuild, degraded, hard drive'],
-  secondDiskFailure: ['Fail a second disk in {array}', 'double disk failure, data loss'],
-  driveFailure: ['Fail a drive of {host}', 's2d, failed media, physical disk'],
-  drivePulled: ['Pull a drive of {host}', 's2d, lost communication, physical disk'],
-  cacheDriveFailure: ['Fail a cache drive of {host}', 's2d, journal'],
-  poolFill: ['Fill the storage pool {array}', 's2d, reserve capacity'],
-  cloudKeyChanged: ['Change the key of the cloud witness of {cluster}', 'azure, rotate key'],
-  witnessShareDown: ['Stop the witness file server of {cluster}', 'fsw'],
-  witnessSlow: ['Slow down the witness of {cluster}', 'latency'],
-  reservationStolen: ['Steal the reservation of {lun}', 'scsi reservation conflict'],
-  lunFill: ['Fill {lun}', 'disk full, out of space, datastore full'],
-  dirtyVolume: ['Mark {lun} dirty', 'chkdsk, fsck, ntfs corruption'],
-  witnessDiskFail: ['Fail the witness disk of {cluster}', 'quorum disk failure, kill witness'],
-  prUnsupported: ['Install unsuitable firmware on {array}', 'scsi-3'],
-  vmConfigCorrupt: ['Corrupt the configuration of {vm}', 'xml, vmx'],
-  replicationError: ['Stop the replication of {vm} with an error', 'hyper-v replica, 32086, suspended'],
-  savedStateCorrupt: ['Corrupt the saved state of {vm}', 'vsv'],
-  virtualNetworkMissing: ['Delete the virtual network of {host}', 'vswitch, virtual switch'],
-  hostMemoryPressure: ['Use up memory on {host}', 'memory leak, memory pressure, out of memory, oom'],
-  cpuMismatch: ['Replace the processors of {host}', 'cpu mismatch, cpu compatibility, evc'],
-  vmmsStop: ['Stop the management service on {host}', 'vmms'],
-  vmWorkerCrash: ['Crash the worker process of {vm}', 'vmwp'],
-  resourceHang: ['Hang the cluster resource of {vm}', 'rhs, deadlock'],
-  guestBugcheck: ['Crash the guest of {vm}', 'bsod, bluescreen, crash, bugcheck, kernel panic'],
-  appCrash: ['Crash the application of {vm}', 'app crash'],
-  guestHang: ['Hang the guest of {vm}', 'hang, freeze, frozen, unresponsive'],
-  guestShutdown: ['Shut down {vm} from inside', 'user shutdown'],
-  cpuSurge: ['Drive up the CPU load of {vm}', 'overload, high cpu, busy, stress, spike'],
-  memorySurge: ['Drive up the memory use of {vm}', 'overload, high memory, stress, spike'],
-  duplicateIP: ['Duplicate the IP address of {cluster}', 'ip conflict'],
-  dcDown: ['Stop the directory service on {server}', 'active directory, ad, dc down, kerberos'],
-  dnsDown: ['Stop the DNS service on {server}', 'name resolution'],
-  computerObjectDeleted: ['Delete the computer object of {cluster}', 'cno, computer account'],
-};
-
 export const vocabularyOf = ({ id, fault, title }: OrderForm) => {
-  const [icon, phrase, synonyms]: Row =
-    fault === null ? (COMMANDS[id] ?? ['settings', title, '']) : ['bolt', ...FAULTS[fault]];
+  const ofFault = fault && FAULT_FORM_WORDS[fault];
+  const [icon, phrase, synonyms]: Row = ofFault
+    ? ['bolt', ofFault.phrase, ofFault.synonyms]
+    : (COMMANDS[id] ?? ['settings', title, '']);
   return { icon, phrase, synonyms };
 };
 

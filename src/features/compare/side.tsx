@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { usePresent, useIncident } from '../../widgets/headline-band.tsx';
+import { useHeadline, useIncident } from '../../widgets/headline-band.tsx';
 import { availableIn } from '../../store/never-started.ts';
 import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
@@ -31,7 +31,7 @@ function Outage() {
 
 /** One side at the instant of the clock. Screen readers hear its sentence and its count when they change. */
 export function Side({ side, name, map }: SideProps) {
-  const { sentence, detail, tone } = usePresent();
+  const { sentence, detail, tone } = useHeadline();
   const count = useDerived(vmCount);
   const box = useFailoverInView();
   return (

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { useOrder } from '../../client/order.tsx';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import { FAULT_SUMMARIES } from '../../domain/faults/summaries.ts';
+import { FAULT_FORM_WORDS } from '../../domain/faults/form-words.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useHostRows, useReadOnly } from '../../store/rows.ts';
@@ -40,7 +40,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
   const only = hosts.find(({ id }) => id === host);
   const isBlocked = readOnly !== undefined;
   const { inject } = FAULT_CATALOGUE.nodePowerLoss;
-  const summary = FAULT_SUMMARIES.nodePowerLoss;
+  const summary = FAULT_FORM_WORDS.nodePowerLoss.summary;
   return (
     <Dialog
       title={only ? `Kill node ${only.name}` : inject}

@@ -7,7 +7,7 @@ import { isVmotion } from '../../domain/vmware/esx.ts';
 import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
-import { missingIn } from '../../store/never-started.ts';
+import { missingIn, availableIn } from '../../store/never-started.ts';
 import { leftText, recoveryOf } from '../outages/recovery.ts';
 import { wordsOf } from '../words.ts';
 import { availability, briefly } from './headline-parts.ts';
@@ -106,17 +106,17 @@ const unplanned = (situation: Situation): Situation => ({
   ),
 });
 
-/** An update takes long, so a fault leads meanwhile. */
+/** An update takes long, so a fault leads meanwhile. If nothing runs, a later row says that. */
 export const updating: Row = (situation) => {
   const [{ state }, apart] = [situation, unplanned(situation)];
   const lead = leadOf(apart);
   const update = updateLines(state, !lead);
-  if (!update) return null;
+  if (!update || (lead && availableIn(state).serving === 0)) return null;
   const running = runningIn(state);
   const now = running.length > 0 ? ofMigrations(running, state).sentence : availability(state);
   if (!lead) return { tone: 'busy', sentence: update.sentence, detail: sentences(update.doing, now) };
   const last = sentences(update.sentence, now);
-  return stopped(situation) ?? { ...problemLines(lead, apart, { last }), tone: 'warning' };
+  return { ...problemLines(lead, apart, { last }), tone: 'warning' };
 };
 
 export const moving: Row = (situation) => {

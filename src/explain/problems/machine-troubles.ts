@@ -63,8 +63,12 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
   const where = blocker.kind === 'clusterStopped' && hasSeveral ? ` in ${words.nameOf(blocker.cluster)}` : '';
   // Beside the count of the headline, a smaller one would read as another total.
   const part = ids.length > 2 && ids.length < downIn(state).length && !where ? partText(vms, state) : '';
-  const { reason, cause, promise } = explainMachines(claim, state.diagnosis, { ...words, named: name });
+  const { reason, next, cause, promise } = explainMachines(claim, state.diagnosis, { ...words, named: name });
   const why = (isRunning && cause) || reason;
+  // What happens without help, and when. Steps are left to the plan.
+  const outlook = promise
+    ? promiseText(promise, words)
+    : blocker.kind === 'noEsxHost' && blocker.isAwaited && next;
   return {
     id: `blocked ${ids[0]}`,
     on: ids[0],
@@ -74,7 +78,7 @@ const ofLasting = (claim: Told, state: DatacenterState): Trouble => {
     text: isRunning ? `${is} running, but users cannot reach ${it}` : `${is} unavailable${where}${part}`,
     // The row of a stopped cluster has its reason.
     ...(blocker.kind !== 'clusterStopped' && {
-      reason: sentences(why, promise && promiseText(promise, words)),
+      reason: sentences(why, outlook),
     }),
     claim,
     remedy: remedyOf(claim.ready ?? claim, claim.ready?.vms ?? ids),

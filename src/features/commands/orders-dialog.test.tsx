@@ -267,7 +267,7 @@ describe('faults', () => {
     pick('Node', 'NODE2');
     fireEvent.click(screen.getByRole('button', { name: 'Inject and add another' }));
     await screen.findByRole('listbox');
-    expect(screen.getAllByText(/Fault 1 is active/).length).toBeGreaterThan(0);
+    expect(screen.getAllByText(/Node power loss: NODE2/).length).toBeGreaterThan(0);
     killsIn('NODE3');
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
     expect(Object.keys(engine.world.faults)).toEqual(['fault:1', 'fault:2']);

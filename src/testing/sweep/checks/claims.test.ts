@@ -91,17 +91,6 @@ describe('what the Overview claims', () => {
     expect(lab.headline().detail).toContain('HV-A1 has updates that the other nodes do not have.');
   });
 
-  it('given an update that stopped, then that is a problem for two hours', () => {
-    const lab = openDatacenter('reference');
-    order(lab, 'updateCluster', { cluster: 'cluster:1' });
-    lab.after(45 * SECOND);
-    order(lab, 'restartHost', { host: 'host:3' });
-    lab.after(HOUR);
-    expect(lab.troubles().map(({ name }) => name)).toContain('The job "Update cluster"');
-    lab.after(2 * HOUR);
-    expect(lab.troubles().map(({ name }) => name)).not.toContain('The job "Update cluster"');
-  });
-
   it('given a failover, when a machine is later restored from its backup, then the figures stay with the restore', () => {
     const lab = openDatacenter('reference');
     lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });

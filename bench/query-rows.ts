@@ -78,6 +78,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   clusterUpdates: { cluster },
   services: {},
   serviceTroubles: {},
+  work: {},
   serviceOutages: {},
   cost: { from: 0 },
   costForecast: { vm, ms: MINUTE },

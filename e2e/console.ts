@@ -192,9 +192,9 @@ export class Lab {
     return this.page.getByRole('contentinfo', { name: 'Status' });
   }
 
-  /** Has the count of available virtual machines: the first figure of the Overview, or in other views the bottom bar. */
+  /** Has the count of available virtual machines: the second figure of the Overview, or in other views the bottom bar. */
   get available(): Locator {
-    return this.page.locator('.overview-figures > :first-child, .app-summary > :last-child');
+    return this.page.locator('.overview-figures > :nth-child(2), .app-summary > :last-child');
   }
 
   // ------------------------------------------------------------------------------------------------- grids

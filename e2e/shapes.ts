@@ -20,10 +20,13 @@ const countIn = (root: Element): number => {
     return Number(styles.some(isPainted)) + Number(hasText);
   };
   return [...root.querySelectorAll('*')]
-    .filter((element) => element.checkVisibility() && !element.closest('.ui-visually-hidden'))
+    .filter(
+      (element) =>
+        element.checkVisibility() && !element.closest('.ui-visually-hidden, .flow-row, .flow-layer'),
+    )
     .filter((element) => !element.parentElement!.closest('svg'))
     .reduce((sum, element) => sum + shapesOf(element), 0);
 };
 
-/** The shapes and labels of the picture, with the head that has its votes. */
+/** The shapes and labels of the picture, with the head that has its votes. The flow of work is a layer of its own. */
 export const shapesOnMap = (map: Locator): Promise<number> => map.locator('.map-stage').evaluate(countIn);

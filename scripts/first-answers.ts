@@ -9,6 +9,7 @@ export const answersOf = (scenario: Scenario): KnownAnswer[] => {
   const params = { cluster: Object.values(engine.world.clusters)[0].id };
   return [
     { name: 'cost', options: {}, answer: answer(engine, 'cost', {}) },
+    { name: 'work', options: {}, answer: answer(engine, 'work', {}) },
     { name: 'tolerance', options: { params }, answer: answer(engine, 'tolerance', params)! },
   ];
 };

@@ -3,7 +3,7 @@ export const LIMITS = {
   /** Scripts and style sheets before the live picture. */
   requests: 20,
   /** The script among them. */
-  script: 380_000,
+  script: 400_000,
   /** Every visitor downloads all scripts in the end. A second copy of the engine would not fit. */
   allScripts: 2_900_000,
 };

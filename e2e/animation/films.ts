@@ -1,4 +1,4 @@
-/** Writes the animations of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, and its virtual machines fail over. */
+/** Writes the animations of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, its virtual machines fail over, and their users work again. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { FactName } from '../../src/domain/facts.ts';
@@ -17,7 +17,9 @@ const FILE = withOrders(sample('reference'), powerLoss('HVNODE02'));
 type Part = { from: number; stepMs: number; shownMs: number };
 
 const partsOf = (): Part[] => {
-  const { facts } = reelOf(scenarioIn({ orders: [], ...FILE }), null).frameAt(300_000);
+  const reel = reelOf(scenarioIn({ orders: [], ...FILE }), null);
+  const { facts } = reel.frameAt(300_000);
+  const working = reel.work().wait!.to!;
   const times = (name: FactName) => facts.filter(({ kind }) => kind === name).map(({ at }) => at);
   const [died, moved, back] = [
     times('vmDied')[0],
@@ -25,12 +27,14 @@ const partsOf = (): Part[] => {
     times('applicationReady').at(-1)!,
   ];
   return [
-    { from: died - 1_000, stepMs: 1_000, shownMs: 2_000 },
-    { from: died, stepMs: 1_000, shownMs: 500 },
+    { from: died - 3_000, stepMs: 150, shownMs: 100 },
+    { from: died, stepMs: 250, shownMs: 130 },
     { from: moved, stepMs: 60, shownMs: 80 },
     { from: moved + 1_200, stepMs: 2_000, shownMs: 300 },
     { from: moved + 13_200, stepMs: 4_000, shownMs: 250 },
-    { from: back, stepMs: Infinity, shownMs: 4_000 },
+    { from: back, stepMs: 6_000, shownMs: 250 },
+    { from: working, stepMs: 250, shownMs: 150 },
+    { from: working + 2_500, stepMs: Infinity, shownMs: 4_000 },
   ];
 };
 

@@ -100,6 +100,6 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await lab.advance(1_200_000);
     await expect(lab.healthyHosts).toHaveCount(4);
     await expect(page.getByRole('treeitem', { name: 'HVCLUSTER01 has 2 votes to spare' })).toBeVisible();
-    await expect(cluster.getByText('5 votes')).toBeVisible();
+    await expect(cluster).toHaveAccessibleName(/5 of 5\svotes/);
   });
 });

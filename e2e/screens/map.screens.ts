@@ -68,6 +68,7 @@ tour('map: a failover', async (walk) => {
     ['calm', sample('reference'), 3_000],
     ['heartbeats', FAILOVER, 7_500],
     ['failover', FAILOVER, 46_000],
+    ['reconnecting', FAILOVER, 120_000],
     ['available', FAILOVER, 82_000],
   ]);
   await page.getByRole('button', { name: /^VM-DC01/ }).click({ button: 'right' });

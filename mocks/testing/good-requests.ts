@@ -211,6 +211,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   changeService: { path: '/services/change', body: { service: 'DNS', users: 7 } },
   removeService: { path: '/services/remove', body: { service: 'DNS' } },
   services: { path: '/services' },
+  work: { path: '/services/work' },
   serviceTroubles: { path: '/services/troubles' },
   serviceOutages: { path: '/services/outages?from=0' },
   configureMoney: { path: '/cost/figures', body: { employees: 50 } },

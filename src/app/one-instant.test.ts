@@ -21,7 +21,11 @@ it('given a failover at 100x, then each frame has the services and the cost of i
     worker.clock.turn(100);
     const { at, impact } = store.getState();
     twin.runUntil(at);
-    expect(impact).toEqual({ services: answer(twin, 'serviceTroubles', {}), cost: answer(twin, 'cost', {}) });
+    expect(impact).toEqual({
+      services: answer(twin, 'serviceTroubles', {}),
+      work: answer(twin, 'work', {}),
+      cost: answer(twin, 'cost', {}),
+    });
     counts.add(impact!.services.troubled.length);
   }
   expect(counts.size).toBeGreaterThan(2);

@@ -1,6 +1,6 @@
-/** The troubled services and the cost of the incident: from the frames, or from the API where these do not carry them. */
+/** The troubled services, the work that has stopped, and the cost of the incident: from the frames, or from the API where these do not carry them. */
 import { useState } from 'react';
-import { useDatacenter } from '../store/hooks.tsx';
+import { useDatacenter, useKept } from '../store/hooks.tsx';
 import { useClient } from './client.tsx';
 import { useAnswer, type Current } from './use-current.ts';
 
@@ -17,6 +17,13 @@ export const useServiceTroubles = (enabled = true) => {
   const carried = useDatacenter(({ impact }) => impact?.services);
   const troubles = useBridged(carried, useAnswer('serviceTroubles', { enabled: enabled && !carried }));
   return enabled ? troubles : undefined;
+};
+
+/** Undefined until it is known. It keeps its identity while it says the same. */
+export const useWork = (enabled = true) => {
+  const carried = useDatacenter(({ impact }) => impact?.work);
+  const work = useKept(useBridged(carried, useAnswer('work', { enabled: enabled && !carried })));
+  return enabled ? work : undefined;
 };
 
 /** The cost of the incident that is in progress, or else of the last one. Undefined until it is known. */

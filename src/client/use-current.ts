@@ -93,7 +93,8 @@ export const useForecast = <N extends OperationName>(name: N, options: CallOptio
 
 export type KnownAnswer = { [N in OperationName]: { name: N; options: CallOptions<N>; answer: AnswerOf<N> } }[
   | 'cost'
-  | 'tolerance'];
+  | 'tolerance'
+  | 'work'];
 
 /** Lets `useAnswer` show these at once. It asks for them all the same. */
 export const provideAnswers = (queries: QueryClient, scope: string, known: readonly KnownAnswer[]): void => {

@@ -14,6 +14,7 @@ import type { TimingProfileName } from '../domain/scenario.ts';
 import type { BranchInfo } from '../domain/runs/timeline.ts';
 import type { Leg } from '../domain/runs/leg.ts';
 import type { ServiceTroubles } from '../domain/services/status.ts';
+import type { Work } from '../domain/services/work.ts';
 import type { SimMs } from '../domain/units.ts';
 
 /**
@@ -75,8 +76,8 @@ export type Changed = { [K in Kind]?: EntityOf<K>[] };
 export type Patched = { [K in Kind]?: (Partial<EntityOf<K>> & { id: IdOf<K> })[] };
 export type Removed = { [K in Kind]?: IdOf<K>[] };
 
-/** The answers to the queries `serviceTroubles` and `cost`. They stand beside the records, so they must be of their instant. */
-export type Impact = { services: ServiceTroubles; cost: PeriodCost };
+/** The answers to the queries `serviceTroubles`, `work` and `cost`. They stand beside the records, so they must be of their instant. */
+export type Impact = { services: ServiceTroubles; work: Work; cost: PeriodCost };
 
 /** How many events a window mirrors. A new window gets as many, so that all windows derive the same from them. */
 export const FACTS_KEPT = 2_000;

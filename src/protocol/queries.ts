@@ -45,7 +45,7 @@ import type { RoleQueries } from './roles.ts';
 import type { ProQueries } from './pro.ts';
 import type { LifecycleQueries } from './lifecycle.ts';
 import type { Saved } from './saved.ts';
-import type { ServiceQueries } from './services.ts';
+import type { ServiceQueries, WorkQueries } from './services.ts';
 import type { DataProtectionQueries } from './data-protection.ts';
 import type { StorageQueries } from './storage.ts';
 import type { ReplicaQueries } from './replicas.ts';
@@ -317,6 +317,7 @@ type BasicQueries = {
 export type Queries = BasicQueries &
   ProQueries &
   ServiceQueries &
+  WorkQueries &
   MoneyQueries &
   CustomerQueries &
   LifecycleQueries &

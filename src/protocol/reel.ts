@@ -3,8 +3,8 @@ import type { ActionForecast } from '../domain/action-forecast.ts';
 import type { HostId } from '../domain/ids.ts';
 import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { Scenario } from '../domain/scenario.ts';
-import type { ServiceTroubles } from '../domain/services/status.ts';
 import type { StoryAmounts } from '../domain/runs/story.ts';
+import type { Work } from '../domain/services/work.ts';
 import type { Sliced } from '../domain/slices.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame } from './frames.ts';
@@ -18,7 +18,7 @@ export type Reel = {
    */
   measure: (figure: string, since?: SimMs) => { value: string; amount: number };
   /** At the instant of the last frame. */
-  services: () => ServiceTroubles;
+  work: () => Work;
   /** The cost of the incident whose downtime the frames tell. */
   incidentCost: () => PeriodCost;
   /** If the host lost power at the instant of the last frame before the first slice. */

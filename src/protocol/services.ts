@@ -1,6 +1,7 @@
 /** The queries of services. */
 import type { VmId } from '../domain/ids.ts';
 import type { ServiceOutage, ServiceStatus, ServiceTroubles } from '../domain/services/status.ts';
+import type { Work } from '../domain/services/work.ts';
 import type { SimMs } from '../domain/units.ts';
 
 export type ServiceQueries = {
@@ -15,3 +16,6 @@ export type ServiceQueries = {
     answer: { items: ServiceOutage[]; total: number };
   };
 };
+
+/** Its forecast needs the countdowns, so a higher level of the engine answers it. */
+export type WorkQueries = { work: { args: Record<string, never>; answer: Work } };

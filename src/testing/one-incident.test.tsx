@@ -67,8 +67,8 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  expect(figures.replace(/Earlier|Unplanned/, isOver ? 'Longest' : 'Machine'), `in ${where}`).toContain(
-    `${isOver ? 'Longest downtime' : 'Machine downtime'}${wait} `,
+  expect(figures, `in ${where}`).toContain(
+    isOver ? `${planned ? 'Down as planned' : 'Machines down'} ${wait}.` : ` for ${wait}`,
   );
   expect(figures.replace('No price', '$0'), `in ${where}`).toContain(`Downtime cost${amount} `);
   // The stage leaves out an incident that has ended once its sentence is about something else.

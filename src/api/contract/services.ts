@@ -2,8 +2,9 @@
 import { service, SERVICE_SETTINGS } from '../../domain/actions/business.ts';
 import { SERVICE_STATES, type MemberId } from '../../domain/services/service.ts';
 import type { ServiceOutage, ServiceStatus, Told } from '../../domain/services/status.ts';
+import type { Work } from '../../domain/services/work.ts';
 import { shapeOf } from './fields.ts';
-import { anyId, simMs, vmId } from './ids.ts';
+import { anyId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
 import { z } from './schema.ts';
@@ -59,6 +60,52 @@ const status = z
   })
   .meta({ id: 'Service' }) satisfies z.ZodType<ServiceStatus>;
 
+const share = z.number().min(0).max(1);
+const wait = z
+  .object({
+    from: simMs,
+    to: about(simMs.nullable(), 'null while it lasts'),
+    expectedTo: about(simMs.nullable(), 'While it lasts: when it will end, if that can be told'),
+  })
+  .nullable();
+const used = z.object({
+  name: z.string(),
+  state: z.enum(SERVICE_STATES),
+  rank: about(
+    z.int().nullable(),
+    'By the cost of a working hour without it, from 1; null if its users lose less than a tenth of their work or sales',
+  ),
+  sessions: z.int(),
+  stopped: about(share, 'The share of its users who wait'),
+  wait: about(wait, 'The last one of its own users, since the current incident began'),
+  awaited: about(
+    z
+      .object({
+        member: about(member.nullable(), 'null if the service has no machine in operation'),
+        vm: vmId.nullable(),
+        service: about(z.string().nullable(), 'The service of that machine, if that is another one'),
+        reconnectsAt: about(simMs.nullable(), 'The machine is back, and the service reconnects until then'),
+      })
+      .nullable(),
+    'What its users wait for; null during a drill',
+  ),
+  machines: z.int(),
+  down: about(z.int(), 'How many of its machines are down; 0 during a drill'),
+  vms: about(z.array(vmId), 'Up to 12 of its virtual machines; none during a drill'),
+  hosts: about(z.array(hostId), 'The hosts of all its virtual machines; none during a drill'),
+});
+const work = z
+  .object({
+    workStopped: about(share, 'The share of all work that has stopped. Slow responses do not count'),
+    salesStopped: about(share, 'The same of all sales'),
+    wait: about(
+      wait,
+      'The time in which work or sales stop: the present one, or else the longest of the current incident',
+    ),
+    services: about(z.array(used), 'The services that people use themselves'),
+  })
+  .meta({ id: 'Work' }) satisfies z.ZodType<Work>;
+
 const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 
 export const serviceOperations = {
@@ -94,6 +141,14 @@ export const serviceOperations = {
         ),
       }),
     },
+  }),
+  work: operation({
+    method: 'GET',
+    path: '/services/work',
+    hasDowntime: true,
+    tag,
+    summary: 'The share of work that has stopped, who waits for what, and until when',
+    answer: { status: 200, schema: work },
   }),
   serviceOutages: operation({
     method: 'GET',

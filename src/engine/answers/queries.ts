@@ -57,6 +57,7 @@ import { replicaAnswers } from '../manage/replica/report.ts';
 import { tryReplicaSetup } from './forecast/replica-setup.ts';
 import { forecastReplicas } from './forecast/replica.ts';
 import { playDiagnosed } from './forecast/warnings.ts';
+import { workIn } from './work.ts';
 
 /** Every other node of the VM's cluster, with what the command would say and how long it would take. */
 const migrationTargets = (world: World, id: VmId): MigrationTarget[] | null => {
@@ -134,6 +135,7 @@ const slow = {
   tolerance: (world, { cluster }) => toleranceOf(world, cluster),
   updateForecast: forecastUpdate,
   ...serviceAnswers,
+  work: (world) => workIn(world),
   cost: periodCost,
   growth: growthOutlook,
   proTips: (world) => tipsInSlices(world),
@@ -188,6 +190,7 @@ const OF_DOWNTIME: ReadonlySet<string> = new Set<WorldQueryName>([
   'recentDowntime',
   'recentFailures',
   'cost',
+  'work',
   ...(Object.keys(serviceAnswers) as WorldQueryName[]),
 ]);
 

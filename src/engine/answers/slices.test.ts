@@ -46,6 +46,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['loadHistory', { of: host, period: 'hour' }],
     ['services', {}],
     ['serviceTroubles', {}],
+    ['work', {}],
     ['serviceOutages', {}],
     ['cost', { from: 0 }],
     ['growth', {}],

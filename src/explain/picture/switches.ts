@@ -8,7 +8,13 @@ import type { Frame } from './topology.ts';
 
 export type Cable = Part & { host: HostId };
 /** `isPath`: it is one of several networks for storage, and the storage paths of the hosts stand for it. */
-export type Switch = Part & { id: NetworkId; carriesHeartbeats: boolean; isPath?: boolean; cables: Cable[] };
+export type Switch = Part & {
+  id: NetworkId;
+  purpose: Network['purpose'];
+  carriesHeartbeats: boolean;
+  isPath?: boolean;
+  cables: Cable[];
+};
 
 /** A host that is off has no link either, but its cable is not the reason. */
 const cableCondition = (host: Host, network: Network, lostRoutes: ReadonlySet<HostId | null>): Condition => {
@@ -30,7 +36,7 @@ export const switchOf = (
   carriesHeartbeats: boolean,
   tables: Tables,
 ): Switch => {
-  const { id, name, down } = network;
+  const { id, name, purpose, down } = network;
   const [mark] = marksOn(id, { tables });
   const condition = down ? failed('Switch failed') : mark ? atRisk(mark) : fine('Up');
   // Only one of the two hosts has the record of a lost route.
@@ -51,6 +57,7 @@ export const switchOf = (
   return {
     ...partOf(id, 'switch', name, condition),
     id,
+    purpose,
     isForward: condition.state !== 'fine' || cables.some(({ isForward }) => isForward),
     carriesHeartbeats,
     cables,
@@ -74,8 +81,7 @@ export const switchesOf = (
     .map((network) => switchOf(network, hosts, network.role !== 0 && ofCluster.includes(network.id), tables));
   const heartbeats = all.filter(({ carriesHeartbeats }) => carriesHeartbeats);
   const isForward = isSplit || heartbeats.some((one) => one.isForward);
-  const usedFor = (purpose: Network['purpose']) =>
-    all.filter(({ id }) => tables.networks.get(id)!.purpose === purpose);
+  const usedFor = (purpose: Network['purpose']) => all.filter((one) => one.purpose === purpose);
   const [guests, storage] = [usedFor('guest'), usedFor('storage')];
   return [
     ...heartbeats.map((one) => ({ ...one, isForward })),

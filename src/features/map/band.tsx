@@ -47,7 +47,7 @@ function Band({
   ...props
 }: BandsProps & { isFirst: boolean; isLast: boolean }) {
   const more = useMore();
-  const { parts, places } = scene;
+  const { parts } = scene;
   const hosts = rows.map(({ id }) => id);
   const transfers = props.transfers.filter(({ from, to }) => hosts.includes(from) || hosts.includes(to));
   const row = { hosts, parts, layout };
@@ -94,9 +94,7 @@ function Band({
                 echo={layout.small}
               />
             ))}
-        {hasLane && more && (
-          <more.LaneArrows rows={rows} all={places.hosts} drawn={transfers} layout={layout} />
-        )}
+        {hasLane && more && <more.LaneArrows rows={rows} drawn={transfers} layout={layout} />}
       </div>
       {layout.isBeside
         ? disks

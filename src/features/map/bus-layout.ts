@@ -16,6 +16,8 @@ export type BusLayout = {
   isBrief: boolean;
   /** The height that a switch takes above its line, where it has no room on it. */
   lift: number;
+  /** How far cables and switches move to the right, to be clear of the wires of services. */
+  shift: number;
   height: number;
 };
 
@@ -32,14 +34,14 @@ export const switchText = ({ name, state, word, isForward }: Switch, isBrief: bo
 };
 
 /** `columns`: the nodes of the shortest row. */
-type Row = { columns: number; w: number; gap: number; small: boolean };
+type Row = { columns: number; w: number; gap: number; small: boolean; hasWires: boolean };
 
 /** The glyph or the shape of a switch, and its padding. */
 export const BESIDE_SWITCH = 34;
 
 export const busLayoutOf = (
   { switches, ties }: Parts,
-  { columns, w, gap, small }: Row,
+  { columns, w, gap, small, hasWires }: Row,
   { measure }: Pane,
 ): BusLayout => {
   const count = switches.length;
@@ -56,6 +58,7 @@ export const busLayoutOf = (
       places,
       isBrief: false,
       lift: 0,
+      shift: hasWires && places === 1 ? (w - count * TARGET) / 2 - 2 : 0,
       height: heightOf(count * pitch + 6),
     };
   }
@@ -68,5 +71,13 @@ export const busLayoutOf = (
   const cablePitch = hasRoom ? wide : Math.min(CLOSE, (w - TARGET) / Math.max(1, count));
   const lift = hasRoom || chip + TARGET + (count - 1) * cablePitch <= w ? 0 : small ? 14 : TARGET;
   const pitch = small ? 22 : TARGET;
-  return { pitch, cablePitch, places: 0, isBrief, lift, height: heightOf(count * (pitch + lift) + 8) };
+  return {
+    pitch,
+    cablePitch,
+    places: 0,
+    isBrief,
+    lift,
+    shift: 0,
+    height: heightOf(count * (pitch + lift) + 8),
+  };
 };

@@ -4,9 +4,10 @@ import type { HostId } from '../../domain/ids.ts';
 import { StateShape } from '../../widgets/picture/glyphs.tsx';
 import { TONES } from '../../explain/picture/part-state.ts';
 import type { Parts } from '../../explain/picture/parts.ts';
-import type { Cable } from '../../explain/picture/switches.ts';
-import { BESIDE_SWITCH, switchText, TARGET } from './bus-layout.ts';
+import type { Cable, Switch } from '../../explain/picture/switches.ts';
+import { BESIDE_SWITCH, switchText, TARGET, type BusLayout } from './bus-layout.ts';
 import { Chip } from './chip.tsx';
+import type { Point } from './geometry.ts';
 import { leftOf, type Layout } from './layout.ts';
 import { classes, Thing, variables } from './thing.tsx';
 
@@ -15,7 +16,7 @@ type BusesProps = { hosts: readonly HostId[]; parts: Parts; layout: Layout; firs
 
 /** The line of a switch: its height, where a cable meets it, and the text and the middle of its label. */
 export const lineOf = (row: number, { hosts, parts, layout }: Omit<BusesProps, 'first'>) => {
-  const { pitch, lift, places, cablePitch, isBrief } = layout.buses;
+  const { pitch, lift, places, cablePitch, isBrief, shift } = layout.buses;
   const { w, gap } = layout.nodes;
   const part = parts.switches[row];
   const bundle = parts.switches.length * TARGET;
@@ -24,12 +25,15 @@ export const lineOf = (row: number, { hosts, parts, layout }: Omit<BusesProps, '
   const text = switchText(part, places ? widthOf(switchText(part, false)) > room : isBrief);
   const place = row % (places * (hosts.length - 1));
   // The cable of the topmost switch is the rightmost, so that it passes the end of the lines below it.
-  const right = places ? (w + bundle) / 2 : w;
+  const right = places ? (w + bundle) / 2 + shift : w;
   return {
     text,
     y: row * (pitch + lift) + lift + pitch / 2,
     x: places
-      ? leftOf(layout, Math.floor(place / places)) + right + ((place % places) + 0.5) * room
+      ? leftOf(layout, Math.floor(place / places)) +
+        right +
+        ((place % places) + 0.5) * room +
+        (shift && TARGET / 2)
       : widthOf(text) / 2,
     cableX: (host: HostId) => leftOf(layout, hosts.indexOf(host)) + right - TARGET / 2 - row * cablePitch,
   };
@@ -48,6 +52,7 @@ function SwitchLine({ row, first, ...props }: BusesProps & { row: number }) {
   const { text, x, y, cableX } = lineOf(row, props);
   const ends = [places ? x : 0, ...cables.map(({ host }) => cableX(host))];
   const left = Math.min(...ends);
+  const beating = parts.switches.findLast((one) => one.carriesHeartbeats && one.state !== 'failed');
   return (
     <>
       <span
@@ -67,26 +72,34 @@ function SwitchLine({ row, first, ...props }: BusesProps & { row: number }) {
           cable={cable}
           x={ends[i + 1]}
           y={y}
-          layout={layout}
+          buses={layout.buses}
+          echo={layout.small}
           isForward={part.isForward}
+          beats={part === beating && !layout.small}
         />
       ))}
     </>
   );
 }
 
-type CableProps = { cable: Cable; x: number; y: number; layout: Layout; isForward: boolean };
+/** `beats`: heartbeats are drawn on its line. */
+type CableProps = Point & {
+  cable: Cable;
+  buses: Pick<BusLayout, 'height' | 'cablePitch'>;
+  isForward: boolean;
+  echo?: boolean;
+  beats?: boolean;
+};
 
 /** Cables that are too close for a pointer are told apart by the row of their switch. */
-function CableEnd({ cable, x, y, layout, isForward }: CableProps) {
-  const { height, cablePitch } = layout.buses;
+function CableEnd({ cable, x, y, buses: { height, cablePitch }, isForward, echo, beats }: CableProps) {
   const top = Math.min(y - TARGET / 2, height - TARGET);
   return (
     <Thing
       id={cable.id}
       part={cable}
       label={`${cable.name}, ${cable.word}`}
-      echo={layout.small}
+      echo={echo}
       className={classes('map-cable', `map-${TONES[cable.state]}`, isForward && 'map-forward')}
       style={{
         top,
@@ -96,6 +109,32 @@ function CableEnd({ cable, x, y, layout, isForward }: CableProps) {
       }}
     >
       {cable.state !== 'halted' && <StateShape state={cable.state} size={14} />}
+      {beats && <i data-beat={cable.host} />}
     </Thing>
+  );
+}
+
+/** In em, where the layer of work draws the branch of a host. */
+const BRANCH = 1.15;
+
+/** The switch of the line below the services, with the ends of its cables. Its wires belong to the layer of work. */
+export function Trunk({ part, hosts, layout }: { part: Switch; hosts: readonly HostId[]; layout: Layout }) {
+  const { nodes, em } = layout;
+  const text = switchText(part, false);
+  const left = leftOf(layout, Math.min(1, hosts.length - 1)) + nodes.w / 2;
+  return (
+    <div className="map-trunk">
+      <Chip part={part} text={text} echo={false} className="map-switch map-centered" style={{ left }} />
+      {part.cables.map((cable) => (
+        <CableEnd
+          key={cable.id}
+          cable={cable}
+          x={leftOf(layout, hosts.indexOf(cable.host)) + BRANCH * em}
+          y={0}
+          buses={{ height: TARGET / 2, cablePitch: TARGET }}
+          isForward={part.isForward}
+        />
+      ))}
+    </div>
   );
 }

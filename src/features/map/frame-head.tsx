@@ -22,10 +22,11 @@ export function FrameHead({ frame: { cluster, title }, brief, opens }: FrameHead
   const health = useClusterHealth().find(({ id }) => id === cluster);
   // Until the cluster notices a split, it still counts every vote, which would contradict the counts of the sides.
   const isSplit = health?.isSplit ?? false;
+  const hasDots = !brief && !isSplit && health !== undefined && health.nodes <= MOST_VOTES;
   const votes = health && (
     <>
-      {!brief && !isSplit && health.nodes <= MOST_VOTES && <Votes health={health} />}
-      <Count health={health} isSplit={isSplit} isShort={opens} />
+      {hasDots && <Votes health={health} />}
+      <Count health={health} isSplit={isSplit} isShort={opens} hasDots={hasDots} />
     </>
   );
   return (
@@ -52,23 +53,22 @@ function Count({
   health: { id, up, stop, forced, votes, total, need },
   isSplit,
   isShort,
+  hasDots,
 }: {
   health: ClusterHealth;
   isSplit: boolean;
-  /** While all votes are there, only their number is told. */
+  /** While all votes are there, the dots tell it, or else their number. */
   isShort?: boolean;
+  hasDots: boolean;
 }) {
   const more = useMore();
   const decision = useDatacenter(({ tables, at }) => more?.decisionText(id, tables, at) ?? '');
   const count = `${votes} of ${formatQuantity(total, 'vote')}, ${need} needed`;
   if (decision !== '') return <span className="map-count map-name map-busy">{decision}</span>;
   if (isSplit) return <span className="map-count map-name map-warning">Split, not noticed yet</span>;
+  const whole = hasDots ? '' : formatQuantity(votes, 'vote');
   if (up && !forced)
-    return (
-      <span className="map-name ui-muted">
-        {isShort && votes === total ? formatQuantity(votes, 'vote') : count}
-      </span>
-    );
+    return <span className="map-name ui-muted">{isShort && votes === total ? whole : count}</span>;
   const tone = up ? 'warning' : 'error';
   return (
     <span className={`map-count map-name map-${tone}`}>

@@ -31,6 +31,8 @@ export type Layout = {
   /** The room inside a node, below its head. */
   body: Size;
   scrolls: boolean;
+  /** Set by the frame while none of its virtual machines has news. */
+  isCalm?: boolean;
   /** `squares`: there is no room for all names, so only virtual machines with news get a tile. */
   tiles: Grid & { squares: boolean; rows: number; least: number };
   /** `w`: the least width of a disk with a name; 0 if there are too many for names. */
@@ -38,9 +40,12 @@ export type Layout = {
   buses: BusLayout;
   /** The lines for the copies of a pool, and the height that they take in a node with its drives. */
   pool: { lines: number; h: number };
-  /** The height between nodes and disks. Arrows need all nodes in one row. */
+  /** The height between nodes and disks. */
   lane: number;
-  arrows: boolean;
+  /** The switch whose line the services share. It stands below them, and not among the others. */
+  trunk: string | null;
+  /** The width that a node leaves free for wires, left of its virtual machines. */
+  gutter: number;
   /** Font sizes at which the longest names fit. */
   fonts: { host: number; vm: number };
   em: number;
@@ -58,14 +63,14 @@ const SIZES = {
 };
 type Sizes = typeof SIZES.full;
 
-const ONE_ROW = 6;
+export const ONE_ROW = 6;
 /** The length of a NetBIOS name. Longer names may end in an ellipsis. */
 const WHOLE_LETTERS = 15;
 export const HEIGHTS = {
   frameHead: 30,
   chips: 24,
   run: 30,
-  arrows: 34,
+  wiredHead: 24,
   array: 34,
   disk: 24,
   copy: 21,
@@ -76,12 +81,13 @@ export const SITE = { head: 28, padding: 8, between: 100, below: 36 };
 /** Frames that stand side by side: the least width for each host, and their distance. */
 export const FRAMES = { host: 150, gap: 20 };
 /** The height that a tile needs for its lines of text and its bar, in em. */
-export const LINES = { two: 3.4, three: 5.2 };
+export const LINES = { tight: 3.05, two: 3.4, three: 5.2 };
 const MOST_DISK_ROWS = 4;
+const GUTTER = 14;
 /** The shape beside the name of a disk, and its padding. */
 const BESIDE_DISK = 24;
 /** Below this width a finger is likely, and nodes have their own sizes. */
-const NARROW = 500;
+export const NARROW = 500;
 /** From this width on, two sites with a frame each stand side by side. */
 const APART = 700;
 /** The border and padding beside a name, the same with a shape in front of it, and in a tile of one line; and the glyph of an application. */
@@ -202,14 +208,21 @@ export const hasOneBox = ({ disks, small }: Pick<Layout, 'disks' | 'small'>): bo
   !small && disks?.rows === 0;
 
 /** Everything about a frame that follows from the width alone. `above` and `below`: the height that its nodes cannot use. */
-const acrossOf = (scene: Scene, pane: Pane, small: boolean, sizes: Sizes) => {
+const acrossOf = (scene: Scene, pane: Pane, small: boolean, sizes: Sizes, isAlone = false) => {
   const { places, parts, sites } = scene;
   const { rows, stacks, columns, fewest, w } = nodeRows(scene, pane, small, sizes);
   const disks = scene.storage && diskGrid(scene, w, pane, small);
-  const arrows = !small && rows === 1 && (places.cluster !== null || places.title !== null);
   const hasPaths = disks && !(scene.isQuiet && sizes === SIZES.narrow);
-  const lane = arrows ? HEIGHTS.arrows : hasPaths ? TARGET : disks ? 4 : 0;
-  const buses = busLayoutOf(parts, { columns: fewest, w, gap: sizes.gap, small }, pane);
+  const lane = hasPaths ? TARGET : disks ? 4 : 0;
+  const hasWires = scene.isWired && rows === 1;
+  const guests = parts.switches.filter((one) => one.purpose === 'guest' && !one.carriesHeartbeats);
+  const trunk = hasWires && isAlone && sites.length === 0 && guests.length === 1 ? guests[0].id : null;
+  const switches = parts.switches.filter(({ id }) => id !== trunk);
+  const buses = busLayoutOf(
+    { ...parts, switches },
+    { columns: fewest, w, gap: sizes.gap, small, hasWires },
+    pane,
+  );
   const pool = poolOf(scene, !small && rows === 1);
   const walls = sites.length && stacks * (SITE.head + SITE.padding) + (stacks - 1) * SITE.below;
   const above =
@@ -218,7 +231,7 @@ const acrossOf = (scene: Scene, pane: Pane, small: boolean, sizes: Sizes) => {
     ? (hasOneBox({ disks, small }) ? stacks : rows) * HEIGHTS.array + rows * disks.rows * HEIGHTS.disk
     : 0;
   const below = walls + boxes + rows * (lane + pool.h) + (rows - stacks) * sizes.gap;
-  return { places, width: pane.w, rows, columns, w, disks, pool, arrows, lane, buses, above, below };
+  return { places, width: pane.w, rows, columns, w, disks, pool, hasWires, trunk, lane, buses, above, below };
 };
 
 /** The frames side by side, if each has room for one row of nodes; otherwise null. */
@@ -230,7 +243,7 @@ const besideOf = (frames: readonly Scene[], pane: Pane) => {
     return null;
   const all = frames.map((scene, i) => acrossOf(scene, { ...pane, w: unit * weights[i] }, false, SIZES.full));
   if (all.some(({ rows }) => rows > 1)) return null;
-  return all.map((one) => ({ ...one, lane: HEIGHTS.arrows, below: one.below + HEIGHTS.arrows - one.lane }));
+  return all.map((one) => ({ ...one, lane: TARGET, below: one.below + TARGET - one.lane }));
 };
 
 /**
@@ -261,18 +274,19 @@ export const layoutsOf = (frames: readonly Scene[], pane: Pane, small: boolean):
 const sharing = (frames: readonly Scene[], pane: Pane, sizes: Sizes): Layout[] => {
   const small = sizes === SIZES.small;
   const beside = sizes === SIZES.full ? besideOf(frames, pane) : null;
-  const all = beside ?? frames.map((scene) => acrossOf(scene, pane, small, sizes));
+  const all = beside ?? frames.map((scene) => acrossOf(scene, pane, small, sizes, frames.length === 1));
   const around = sizes.head + sizes.padding;
-  const heads = small ? (frames.length - 1) * sizes.gap : frames.length * HEIGHTS.frameHead;
+  const head = frames.at(0)?.isWired ? HEIGHTS.wiredHead : HEIGHTS.frameHead;
+  const heads = small ? (frames.length - 1) * sizes.gap : frames.length * head;
   const fixed = beside
-    ? HEIGHTS.frameHead +
-      Math.max(...all.map(({ above }) => above)) +
-      Math.max(...all.map(({ below }) => below))
+    ? head + Math.max(...all.map(({ above }) => above)) + Math.max(...all.map(({ below }) => below))
     : heads + sumOf(all, ({ above, below }) => above + below);
   const offered = Math.floor((pane.h - fixed) / (beside ? 1 : sumOf(all, ({ rows }) => rows))) - around;
 
-  return all.map(({ places, width, rows, columns, w, disks, pool, arrows, lane, buses }) => {
-    const inner = w - 2 * sizes.padding;
+  return all.map(({ places, width, rows, columns, w, disks, pool, hasWires, trunk, lane, buses }) => {
+    const spare = w - 2 * sizes.padding - tileText(places.names.vms, pane) - BESIDE.name;
+    const gutter = hasWires && spare >= GUTTER ? GUTTER : 0;
+    const inner = w - 2 * sizes.padding - gutter;
     const room = Math.max(4, roomFor(places.vms));
     const perRow = Math.max(1, Math.floor(inner / sizes.square));
     const squares = {
@@ -300,7 +314,8 @@ const sharing = (frames: readonly Scene[], pane: Pane, sizes: Sizes): Layout[] =
       pool,
       buses,
       lane,
-      arrows,
+      trunk,
+      gutter,
       fonts: {
         host: clamp(
           fontFor(widest(places.names.hosts, pane, true), inner - 24),
@@ -321,6 +336,23 @@ const sharing = (frames: readonly Scene[], pane: Pane, sizes: Sizes): Layout[] =
 export const hasRoomFor = (name: string, { body, measure }: Layout): boolean =>
   name.length > WHOLE_LETTERS || measure(name) + BESIDE.oneLine <= body.w;
 
+const layoutsAtRest = (frames: readonly Framed[], pane: Pane, layers: Partial<PartLayers>): Layout[] =>
+  layoutsOf(
+    frames.map((frame) => sceneOf(atRest(frame), { ...NO_LAYERS, chips: true, ...layers }, null)),
+    pane,
+    false,
+  );
+
+/** From the first height on, a picture has room for the services if they cost no name; from the second, in any case. */
+const FOR_SERVICES = { least: 300, ample: 440 };
+
+/** `below`: the room that the services leave. */
+export const hasRoomForServices = (frames: readonly Framed[], pane: Pane, below: Pane): boolean => {
+  if (pane.h >= FOR_SERVICES.ample || pane.h < FOR_SERVICES.least) return pane.h >= FOR_SERVICES.ample;
+  const [before, after] = [pane, below].map((room) => layoutsAtRest(frames, room, { arrays: true }));
+  return after.every(({ tiles }, i) => !tiles.squares || before[i].tiles.squares);
+};
+
 /** The fullest first. */
 const STRUCTURES = [
   { arrays: true, networks: true, disks: true },
@@ -333,18 +365,15 @@ const STRUCTURES = [
  * The layers for which no virtual machine loses its name. What comes forward is not counted, so that a failure does
  * not make other things disappear.
  */
-export const layersWithRoom = (frames: readonly Framed[], pane: Pane): Partial<PartLayers> => {
-  const layoutsWith = (layers: Partial<PartLayers>) =>
-    layoutsOf(
-      frames.map((frame) => sceneOf(atRest(frame), { ...NO_LAYERS, chips: true, ...layers }, null)),
-      pane,
-      false,
-    );
+export const layersWithRoom = (frames: readonly Framed[], pane: Pane, wired = false): Partial<PartLayers> => {
+  const layoutsWith = (layers: Partial<PartLayers>) => layoutsAtRest(frames, pane, { wired, ...layers });
   const bare = layoutsWith({});
   const fits = (layers: Partial<PartLayers>) =>
     layoutsWith(layers).every(
-      ({ scrolls, rows, tiles: { squares } }, i) =>
+      ({ scrolls, rows, tiles: { squares, columns } }, i) =>
         !scrolls &&
+        // A wire reaches only the first column.
+        (!wired || !(layers.networks || layers.disks) || squares || columns <= bare[i].tiles.columns) &&
         (rows === 1 || !(layers.networks || layers.disks)) &&
         (!squares || (bare[i].tiles.squares && !layers.disks)),
     );

@@ -77,7 +77,7 @@ describe('the map at rest', () => {
     expect(thing(/^VM01 on NODE1, Running, 2 GB/)).toBeTruthy();
     expect(thing(/^LUN01, Online on NODE1, used by VM01/)).toBeTruthy();
     expect(thing(/^Witness, Online on NODE1, witness disk, 1 vote/)).toBeTruthy();
-    expect(screen.getByText('5 votes')).toBeTruthy();
+    expect(thing(/^Quorum of CLUSTER1: 5 of 5 votes/)).toBeTruthy();
   });
 
   it('given the disks are hidden, then they stay hidden until one is selected', async () => {

@@ -19,6 +19,9 @@ const gridOf = (columns: number, h: number, gap: number) =>
 const hasWords = (tile: NodeRow['tiles'][number]): boolean =>
   tile.kind === 'tile' && (tile.look.tone !== 'ok' || tile.role !== '');
 
+/** In em, the most for one line of text and for two. Only a high node has the second, which adds many words. */
+const GROWN = { one: 3.3, two: 5, from: 480 };
+
 /** The height of each tile. In one column, those with something to say take the room that the others leave. */
 const tileHeights = ({ row, layout, height }: MachinesProps): number[] => {
   const { columns, gap, h, least } = layout.tiles;
@@ -26,8 +29,16 @@ const tileHeights = ({ row, layout, height }: MachinesProps): number[] => {
   const rows = Math.max(1, Math.ceil(tiles.length / columns));
   const even = clamp((height + gap) / rows - gap, least, h);
   if (layout.small || columns > 1) return tiles.map(() => even);
-  const plain = Math.floor(Math.min(even, clamp(0.85 * h, least, 3.2 * layout.em)));
   const tall = tiles.filter(hasWords).length;
+  const small = Math.min(even, clamp(0.85 * h, least, 3.2 * layout.em));
+  // While nothing happens, tiles grow until the free room is as high as one of them.
+  const grown = Math.min(
+    height / (rows + 1) - gap,
+    (height > GROWN.from ? GROWN.two : GROWN.one) * layout.em,
+  );
+  const plain = Math.floor(
+    layout.isCalm && tall === 0 && row.look.tone === 'ok' ? Math.max(small, grown) : small,
+  );
   const share = (height - (rows - 1) * gap - (rows - tall) * plain) / Math.max(1, tall);
   const most = (h > LINES.three * layout.em ? LINES.three : LINES.two) * layout.em + 2;
   return tiles.map((tile) => (hasWords(tile) ? Math.floor(clamp(share, plain, most)) : plain));

@@ -6,7 +6,7 @@ import { MenuButton } from '../../ui/menus/menu.tsx';
 import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import { DetailsLine, HeatMap } from './later-parts.tsx';
 import { FrameHead } from './frame-head.tsx';
-import { layersWithRoom } from './layout.ts';
+import { layersWithRoom, hasRoomForServices } from './layout.ts';
 import { Picture } from './picture.tsx';
 import type { Places } from './places.ts';
 import { partsIn, sceneOf } from './scene.ts';
@@ -19,6 +19,7 @@ import { usePane } from './use-pane.ts';
 import { usePlaces } from './use-places.ts';
 import { FULL_SCREEN, LAYERS, useViewActions } from './view-actions.ts';
 import './map.css';
+import { NO_SERVICES, servicesIn, Work, type MapServices } from './work.tsx';
 
 const vmsIn = ({ vms }: Places): string[] => vms.flat().map(({ id }) => id);
 const disksIn = ({ unowned, disks }: Places): string[] => [...unowned, ...disks.flat().map(({ id }) => id)];
@@ -29,10 +30,12 @@ type MapPaneProps = StageHandlers & {
   offer?: Carried | null;
   /** It shows a copy of the datacenter in a dialog, where nothing can be done to it. */
   isWatched?: boolean;
+  services?: MapServices;
 };
 
 export function MapPane({
   isWatched = false,
+  services = NO_SERVICES,
   selected,
   onSelect,
   onMenu,
@@ -49,9 +52,12 @@ export function MapPane({
   const { ref, pane } = usePane();
   const [isFull, setFull] = useFullScreen();
   const part = framed.flatMap(partsIn).find(({ id }) => id === selected);
+  const room = pane && servicesIn(pane, services, topology);
   const { layers, actions } = useLayers({
     heat,
-    withRoom: pane === null || heat ? {} : layersWithRoom(framed, pane),
+    hasRoomForWork: !!pane && !!room && (room.height === 0 || hasRoomForServices(framed, pane, room.below)),
+    withRoom: (work) =>
+      !pane || !room || heat ? {} : layersWithRoom(framed, work ? room.below : pane, work && room.isWired),
     needsDisks:
       places.flatMap(disksIn).some((id) => id === selected) &&
       part?.isForward !== true &&
@@ -63,7 +69,10 @@ export function MapPane({
     run: () => setFull(!isFull),
   };
   useViewActions(isWatched, [{ ...LAYERS, items: actions }, fullScreen]);
-  const scenes = framed.map((frame) => sceneOf(frame, { ...layers, chips: true }, selected));
+  const work = layers.work ? room : null;
+  const scenes = framed.map((frame) =>
+    sceneOf(frame, { ...layers, chips: true, wired: work?.isWired }, selected),
+  );
   // Full screen and a dialog hide the menus.
   const hasTools = isFull || isWatched;
   return (
@@ -117,8 +126,9 @@ export function MapPane({
               onMenu(id, at);
             }}
           >
-            {heat && <HeatMap frames={frames} pane={pane} small={false} />}
-            <Picture scenes={scenes} pane={pane} small={false} />
+            {work && <Work services={services} room={work} places={places} />}
+            {heat && <HeatMap frames={frames} pane={work?.below ?? pane} small={false} />}
+            <Picture scenes={scenes} pane={work?.below ?? pane} small={false} />
           </Stage>
         )}
       </div>

@@ -21,7 +21,6 @@ const tiles = (lab: Lab) =>
     );
 const disks = (lab: Lab) =>
   lab.nodes().map((node) => node.disks.map((disk) => (disk.kind === 'free' ? '-' : disk.name)).join(' '));
-const arrows = (lab: Lab) => lab.nodes().map(({ arrivals }) => arrivals.map(({ from }) => from));
 
 describe('a failover, in a window that opens at any instant', () => {
   it('given a dead node, then its virtual machines go behind those of the survivor and leave outlines until it is back', () => {
@@ -32,10 +31,8 @@ describe('a failover, in a window that opens at any instant', () => {
     lab.after(30_000);
     expect(tiles(lab)).toEqual(['VM01 ok, VM03 ok, VM02 busy, VM04 busy', 'VM02 left, VM04 left']);
     expect(disks(lab)).toEqual(['LUN01 LUN03 LUN02 LUN04', '- -']);
-    expect(arrows(lab)).toEqual([['host:2', 'host:2'], []]);
     lab.after(600_000);
     expect(tiles(lab)).toEqual(['VM01 ok, VM03 ok, VM02 ok, VM04 ok', 'VM02 left, VM04 left']);
-    expect(arrows(lab)).toEqual([[], []]);
     accepted(lab.engine, 'healFault', power);
     lab.after(600_000);
     expect(tiles(lab)[1]).toBe('');
@@ -94,11 +91,10 @@ describe('a migration, in a window that opens at any instant', () => {
     expect(tiles(lab)[1]).toBe('VM02 ok, VM04 ok, VM01 ok, VM03 ok');
   });
 
-  it('given memory is being saved, then the arrow has the rate, and the disk fills', () => {
+  it('given memory is being saved, then the disk fills', () => {
     const lab = pictured(TWO);
     lab.migrate('VM01', 'NODE2');
     lab.after(5_000);
-    expect(arrows(lab)).toEqual([[], ['host:1']]);
     while (lab.engine.world.vms['vm:1'].phase.kind !== 'saved') lab.engine.step();
     expect(lab.nodes()[0].disks[0]).toMatchObject({ name: 'LUN01', tone: 'busy', saved: 1 });
   });

@@ -1,5 +1,5 @@
 /** What each node of a frame shows at the instant of the store: its head, its tiles and the disks below it. */
-import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import type { LunId, VmId } from '../../domain/ids.ts';
 import type { Host, Lun } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -48,8 +48,6 @@ export type NodeRow = HostRow & {
   /** Of an ESX host: its version, and whether VMM lacks its credentials. */
   platform: string | null;
   replicas?: ReplicaNote[];
-  /** The virtual machines that are changing to this node. */
-  arrivals: { vm: VmId; from: HostId }[];
 };
 
 const movedInOutage = ({ outage }: Vm, move: Move | null): boolean =>
@@ -138,16 +136,6 @@ export const diskOf = (slot: Slot<LunId>, places: Places, state: DatacenterState
   };
 };
 
-/** While any of them is on its way, those that arrived with it and cannot start are counted, too. */
-const arrivalsIn = (slots: readonly Slot<VmId>[], state: DatacenterState): NodeRow['arrivals'] => {
-  const all = slots.flatMap(({ id, state: kind, move }) => {
-    const vm = state.tables.vms.get(id);
-    if (!vm || !move || kind === 'left' || (kind === 'here' && !movedInOutage(vm, move))) return [];
-    return [{ vm: id, from: move.from, isOnItsWay: kind === 'coming' || isRecovering(vm, move, state) }];
-  });
-  return all.some(({ isOnItsWay }) => isOnItsWay) ? all.map(({ vm, from }) => ({ vm, from })) : [];
-};
-
 /** `hasDisks`: false leaves the disks out, for a picture in which they are not drawn. */
 export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = true): NodeRow[] => {
   const copies = copiesByHost(state.tables);
@@ -174,7 +162,6 @@ export const nodeRowsOf = (state: DatacenterState, places: Places, hasDisks = tr
         platform:
           host.esx &&
           `${ESX_NAMES[host.esx.version]}${host.esx.credentials || host.power.kind !== 'on' ? '' : ', no credentials'}`,
-        arrivals: arrivalsIn(places.vms[i], state),
       },
     ];
   });

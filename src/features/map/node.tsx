@@ -67,13 +67,16 @@ export const Node = memo(({ row, layout, children }: NodeProps) => {
   const notes = [
     ...(isFine || hasAside ? [] : [{ tone: look.tone, text: aside }]),
     ...notesOf(row, clock),
-  ].filter((_, i, all) => (i === 0 && !small) || heightOf(all.slice(0, i + 1), layout) <= height - least);
+  ].filter(
+    ({ tone }, i, all) =>
+      (i === 0 && !small && tone !== 'ok') || heightOf(all.slice(0, i + 1), layout) <= height - least,
+  );
   const isAtRisk = (isFine || look.state === 'planned') && row.links.warnings.length > 0;
   const Machines = tiles.squares ? Squares : Tiles;
   const machines = { row, layout, height: height - heightOf(notes, layout) };
   const room = { w: body.w, h: small ? 0 : freeHeight(machines, selected) };
   const isTarget = offer !== null && drag === null && offer.targets.includes(id) && room.h >= LEAST.room;
-  const isFree = !isTarget && isFine && room.h >= LEAST.room && measure(`${row.free} free`) + 4 <= body.w;
+  const isFree = !isTarget && isFine && room.h >= LEAST.room;
   const drop = drag?.targets.includes(id) ? (drag.over === id ? 'map-drop-here' : 'map-drop-possible') : null;
   return (
     <div
@@ -81,6 +84,7 @@ export const Node = memo(({ row, layout, children }: NodeProps) => {
       aria-label={name}
       className={classes('map-node', `map-${look.tone}`, drop)}
       data-host={id}
+      data-gutter={layout.gutter > 0}
       {...partAttributes({ id, kind: 'host', state: isAtRisk ? 'atRisk' : look.state })}
     >
       <Thing id={id} label={row.label} className="map-node-head" echo={small}>
@@ -95,7 +99,7 @@ export const Node = memo(({ row, layout, children }: NodeProps) => {
       <div className="map-node-body" data-id={id}>
         <Machines {...machines} />
         {isTarget && <MoveHere carried={offer} to={id} host={name} room={room} />}
-        {isFree && <p className="map-room">{row.free} free</p>}
+        {isFree && <p className="map-room" title={`${row.free} free`} />}
         <div className="map-notes">
           {look.word === NO_POWER && room.h >= SIGN_HEIGHT && (
             <Icon name="power" size={36} className="map-sign" />

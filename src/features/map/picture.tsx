@@ -5,6 +5,7 @@ import { useDerived } from '../../store/rows.ts';
 import { stableRows } from '../../store/stable-rows.ts';
 import { Part } from '../../ui/loading/part.tsx';
 import { Bands } from './band.tsx';
+import { Trunk } from './buses.tsx';
 import { Chip } from './chip.tsx';
 import { FrameHead } from './frame-head.tsx';
 import { MoreMissing, useMore } from './later-parts.tsx';
@@ -45,7 +46,7 @@ export function Picture({ scenes, pane, small }: { scenes: readonly Scene[]; pan
 const hasIncident = ({ tiles }: NodeRow): boolean =>
   tiles.some((tile) => tile.kind === 'tile' && ['error', 'busy', 'good'].includes(tile.look.tone));
 
-/** The transfers whose LUN or network is drawn. The others have the plain arrow from node to node. */
+/** The transfers whose LUN or network is drawn. */
 const drawnTransfers = (rows: readonly NodeRow[], { parts, storage }: Scene): Transfer[] =>
   rows
     .flatMap(({ tiles }) => tiles.flatMap((tile) => (tile.kind === 'tile' && tile.transfer) || []))
@@ -61,10 +62,16 @@ function Frame({ scene, layout }: { scene: Scene; layout: Layout }) {
     useMemo(() => stableRows((state) => nodeRowsOf(state, places, hasDisks)), [places, hasDisks]),
   );
   const { nodes, fonts, small, width } = layout;
-  const bands = { rows: all, transfers: drawnTransfers(all, scene), scene, layout };
+  const isCalm = !all.some(hasIncident);
+  const inFrame = useMemo(() => ({ ...layout, isCalm }), [layout, isCalm]);
+  const trunk = scene.parts.switches.find(({ id }) => id === layout.trunk);
+  const switches = scene.parts.switches.filter((one) => one !== trunk);
+  const below = trunk ? { ...scene, parts: { ...scene.parts, switches } } : scene;
+  const bands = { rows: all, transfers: drawnTransfers(all, below), scene: below, layout: inFrame };
   const style = variables({
     '--node-gap': `${nodes.gap}px`,
     '--node-height': `${nodes.h + layout.pool.h}px`,
+    '--gutter': `${layout.gutter}px`,
     '--node-font': `${fonts.host}px`,
     '--tile-font': `${fonts.vm}px`,
   });
@@ -79,7 +86,8 @@ function Frame({ scene, layout }: { scene: Scene; layout: Layout }) {
   }, [busy]);
   const hasVotes = small && !scene.isWhole;
   return (
-    <div>
+    <div className={scene.isWired ? 'map-wired' : undefined}>
+      {trunk && <Trunk part={trunk} hosts={places.hosts} layout={layout} />}
       {!small && (
         <div className="map-frame-top">
           <FrameHead frame={places} opens />
@@ -87,7 +95,7 @@ function Frame({ scene, layout }: { scene: Scene; layout: Layout }) {
             scene.chips.map((part) => <Chip key={part.id} part={part} echo={false} />)}
         </div>
       )}
-      <div className={classes('map-frame', all.some(hasIncident) && 'map-incident')} style={style}>
+      <div className={classes('map-frame', !isCalm && 'map-incident')} style={style}>
         {(hasVotes || outside.length > 0) && (
           <div className="map-outside">
             {hasVotes && <FrameHead frame={places} />}

@@ -5,7 +5,7 @@ import type { Room, RoomLink } from '../../explain/picture/sites.ts';
 import type { ArrayPart, Paths } from '../../explain/picture/storage-parts.ts';
 import type { Places } from './places.ts';
 
-/** `chips`: the parts that no layer draws stand above the frame, so that they are named and can be clicked. */
+/** `chips`: the parts that no layer draws stand above the frame, so that they are named and can be clicked. `wired`: the wires of services come in from above. */
 export type PartLayers = {
   arrays: boolean;
   disks: boolean;
@@ -13,6 +13,7 @@ export type PartLayers = {
   otherNetworks: boolean;
   servers: boolean;
   chips?: boolean;
+  wired?: boolean;
 };
 
 export const NO_LAYERS: PartLayers = {
@@ -30,6 +31,7 @@ export type Framed = { places: Places; parts: Parts; isWhole: boolean };
 export type Scene = Framed & {
   /** Which disks are drawn; null if not even the arrays are. */
   storage: 'all' | 'forward' | null;
+  isWired: boolean;
   /** Nothing about the storage is selected or comes forward. */
   isQuiet: boolean;
   /** The witness disks that are drawn in their arrays. */
@@ -107,6 +109,7 @@ export const sceneOf = (
     places,
     isWhole,
     storage,
+    isWired: layers.wired === true,
     isQuiet,
     witnessDisks: isAmongDisks ? [witness.id] : [],
     pool,

@@ -103,7 +103,7 @@ function Between({ scene, site, echo }: { scene: Scene; site: number; echo: bool
     <div className="map-between">
       <div>
         {link && (
-          <Link part={link}>
+          <Link part={link} beats>
             <Chip part={link} echo={echo} />
           </Link>
         )}
@@ -146,13 +146,18 @@ function Replicas({ flow, to }: { flow: Flow; to: string }) {
   );
 }
 
-/** It has an arrowhead if `isBack` is given. */
-function Link({ part, isBack, children }: { part: Part; isBack?: boolean | undefined; children: ReactNode }) {
+/** It has an arrowhead if `isBack` is given. `beats`: heartbeats cross it. */
+type LinkProps = { part: Part; isBack?: boolean | undefined; beats?: boolean; children: ReactNode };
+
+function Link({ part, isBack, beats, children }: LinkProps) {
   const head = isBack !== undefined && (isBack ? 'map-to-first' : 'map-to-second');
   return (
     <div className={classes(`map-link map-${TONES[part.state]}`, head)}>
       {children}
-      <span className={`map-line map-forward map-${TONES[part.state]}`} />
+      <span
+        className={`map-line map-forward map-${TONES[part.state]}`}
+        data-beat={beats ? 'link' : undefined}
+      />
     </div>
   );
 }

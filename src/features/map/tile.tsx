@@ -15,8 +15,9 @@ export const ConnectedContext = createContext<string | undefined>(undefined);
 
 export type Room = { size: Size; layout: Layout };
 
-export const linesIn = ({ size, layout: { em } }: Room): number =>
-  size.h >= LINES.three * em ? 3 : size.h >= LINES.two * em ? 2 : 1;
+/** News gets its second line in less room. */
+export const linesIn = ({ size, layout: { em } }: Room, hasNews = false): number =>
+  size.h >= LINES.three * em ? 3 : size.h >= LINES[hasNews ? 'tight' : 'two'] * em ? 2 : 1;
 
 export function Tile({
   row: { id, name, app, look, label, transfer, role },
@@ -24,12 +25,12 @@ export function Tile({
   ...room
 }: Room & { row: TileRow; echo: boolean }) {
   const { size, layout } = room;
-  const { state, tone, more, fraction, faded = 0 } = look;
+  const { state, tone, fraction, faded = 0 } = look;
   const isConnected = use(ConnectedContext) === id;
   const isPartner = role !== '' && tone === 'ok';
   const word = isPartner ? role.replace(/^./, (first) => first.toUpperCase()) : look.word;
   const level = transfer && (transfer.step === 'up' ? transfer.inTarget : transfer.inSource);
-  const lines = linesIn(room);
+  const lines = linesIn(room, tone !== 'ok');
   const hasApp = !layout.small && size.w >= layout.widestName + BESIDE.name + BESIDE.app;
   const width = size.w - (hasApp ? BESIDE.app : 0);
   // Beside a glyph, the name is one pixel larger than the text that is measured.
@@ -40,12 +41,13 @@ export function Tile({
   const mark = state === 'halted' ? <StateShape state={state} /> : <Shape tone={tone} />;
   const shape = isPartner ? <Glyph kind="tie" size={12} /> : tone !== 'busy' && mark;
   const hasWord = lines > 1 || (tone !== 'ok' && spare >= layout.measure(word, true) + (shape ? 15 : 0));
-  const hasMore =
-    tone === 'ok' && more !== COLD_BOOT
-      ? size.h >= 7 * layout.em
-      : lines > 2 ||
-        (lines > 1 &&
-          layout.measure(`${word} ${more}`, true) + (shape ? BESIDE.shape : BESIDE.name) <= width);
+  const fits = (text: string) =>
+    lines > 2 ||
+    (lines > 1 && layout.measure(`${word} ${text}`, true) + (shape ? BESIDE.shape : BESIDE.name) <= width);
+  const more = [look.more, look.left].find(
+    (text) =>
+      text !== undefined && (tone === 'ok' && text !== COLD_BOOT ? size.h >= 7 * layout.em : fits(text)),
+  );
   return (
     <Thing
       id={id}
@@ -68,7 +70,7 @@ export function Tile({
           {hasWord && <span className="map-name">{word}</span>}
         </span>
       )}
-      {hasMore && more !== undefined && layout.measure(more) <= width - BESIDE.name && (
+      {more !== undefined && layout.measure(more) <= width - BESIDE.name && (
         <span className="map-tile-more">{more}</span>
       )}
       {fraction !== undefined && <Bar fraction={fraction} tone="busy" />}

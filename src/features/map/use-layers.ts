@@ -7,6 +7,7 @@ import { useStored } from '../../ui/stored.ts';
 import { NO_LAYERS, type PartLayers } from './scene.ts';
 
 const LAYERS = [
+  { id: 'work', label: 'Flow of work' },
   { id: 'disks', label: 'Disks' },
   { id: 'networks', label: 'Networks' },
   { id: 'otherNetworks', label: 'Storage networks' },
@@ -22,16 +23,20 @@ const isChoice = (value: unknown): value is Partial<Layers> =>
 
 type LayersInput = {
   heat: boolean;
-  withRoom: Partial<PartLayers>;
+  hasRoomForWork: boolean;
+  /** The layers that have room, with or without the flow of work. */
+  withRoom: (work: boolean) => Partial<PartLayers>;
   /** A disk is selected, which would otherwise not be seen. */
   needsDisks: boolean;
 };
 
-export const useLayers = ({ heat, withRoom, needsDisks }: LayersInput) => {
+export const useLayers = ({ heat, hasRoomForWork, withRoom, needsDisks }: LayersInput) => {
   const [chosen, choose] = useStored<Partial<Layers>>('map.layers', {}, isChoice);
-  const layers: PartLayers = {
+  const work = chosen.work ?? hasRoomForWork;
+  const layers: PartLayers & Layers = {
     ...NO_LAYERS,
-    ...withRoom,
+    work,
+    ...withRoom(work),
     ...chosen,
     ...(needsDisks && { disks: true }),
   };

@@ -1,10 +1,11 @@
 /**
  * The picture of the open datacenter, with all that can be done in it. It is a function of the store and the room that it
- * has, so every window shows the same. It shares `explain/picture` with the stage. Only `travel.tsx` runs between frames,
- * from simulated time.
+ * has, so every window shows the same. It shares `explain/picture` with the stage. Only `travel.tsx` and the flow of work move
+ * between frames, from simulated time.
  */
-import { useMemo, useState } from 'react';
+import { useMemo, useState, type ComponentProps } from 'react';
 import { useClient } from '../../client/client.tsx';
+import { useWork } from '../../client/impact.ts';
 import { useOrder } from '../../client/order.tsx';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { useInject } from '../../explain/film/first-failover.ts';
@@ -14,7 +15,7 @@ import type { OpenCard } from '../../widgets/picture/card-view.tsx';
 import type { Card as Entries } from '../../explain/picture/card.ts';
 import { recordOf } from '../../explain/picture/part-state.ts';
 import { topologyOf } from '../../explain/picture/topology.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDatacenter, useStore, useKept } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import type { Action } from '../../ui/menus/action.ts';
@@ -45,6 +46,12 @@ const followedBy = (action: Action, after: () => void): Action => ({
     after();
   },
 });
+
+/** A component of its own, so that the view around the picture is not drawn again with each change of the work. */
+function MapWithServices(props: ComponentProps<typeof MapPane>) {
+  const services = useKept(useWork()?.services);
+  return <MapPane {...props} services={services ?? 'pending'} />;
+}
 
 export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapProps) {
   const store = useStore();
@@ -101,7 +108,7 @@ export function useLiveMap({ selected, onSelect, onDetails, ...doors }: LiveMapP
   const connected = useConnection()?.vm;
   const picture = (
     <ConnectedContext value={connected}>
-      <MapPane
+      <MapWithServices
         selected={selected}
         offer={readOnly === undefined ? offer : null}
         onSelect={onSelect}

@@ -1,9 +1,9 @@
 /** Four figures, each always in the same place, so that a presenter can point at them. */
 import type { ReactNode } from 'react';
-import { useServiceTroubles } from '../../client/impact.ts';
-import { shownIncident } from '../../domain/outages/incidents.ts';
+import { useWork } from '../../client/impact.ts';
+import type { Work } from '../../domain/services/work.ts';
+import { lengthOfWait, stoppedIn } from '../../explain/flow/work-figures.ts';
 import { downIn, stoppedAfterFailureIn } from '../../explain/outages/down.ts';
-import { recordsWhere } from '../../store/records-where.ts';
 import { useIncident } from '../../widgets/headline-band.tsx';
 import { weakestOf } from '../../explain/headline/headline.ts';
 import { briefPausesIn } from '../../store/disk-waits.ts';
@@ -20,7 +20,6 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CostValue } from './cost-value.tsx';
 import { weakestEsxOf } from './spare-nodes.ts';
 import { ToleranceValue } from './tolerance-value.tsx';
-import { SECOND } from '../../domain/units.ts';
 
 /** So many fit into the one line below a figure, in a window of 1280 px. */
 const CAPTION_LETTERS = 28;
@@ -39,10 +38,11 @@ export const toleranceLabel = stableValue((state) => {
 const weakestEsx = stableValue((state) => weakestEsxOf(state, weakestOf(clusterHealthIn(state))));
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
+  const work = useWork();
   return (
     <dl className="overview-figures">
-      <Available />
-      <Waiting goTo={goTo} />
+      <Stopped work={work} goTo={goTo} />
+      <Available>{work?.wait?.to === null && <Downtime goTo={goTo} />}</Available>
       <Cost goTo={goTo} />
       <Tolerance />
     </dl>
@@ -83,22 +83,35 @@ const waitingCount = stableValue(briefPausesIn);
 const downCount = stableValue((state) => downIn(state).length);
 const leftCount = stableValue(stoppedAfterFailureIn);
 
-function Available() {
+/** `children`: the caption while none is missing. */
+function Available({ children }: { children: ReactNode }) {
   const { vms, serving, frozen } = useDerived(vmCount);
   const failed = useDerived(downCount);
   const left = useDerived(leftCount);
   const coming = useDerived(comingCount);
   const off = useDerived(offCount);
   const waiting = useDerived(waitingCount);
-  const { troubled = [] } = useServiceTroubles() ?? {};
-  const services = troubled.filter(({ state }) => state === 'Unavailable').length;
+  const incident = useIncident();
   const planned = useDerived(missingCount) - failed - left - coming;
+  // The downtime of an incident that lasts follows the first count of its kind.
+  const timed = (counts: (string | false)[], isPlanned: boolean) =>
+    counts
+      .filter(Boolean)
+      .map((text, i) =>
+        i === 0 && incident?.to === null && incident.planned === isPlanned
+          ? `${text} for ${incident.text}`
+          : text,
+      );
   const missing = [
-    failed > 0 && `${formatCount(failed)} down`,
-    left > 0 && `${formatCount(left)} stopped after a failure`,
-    frozen > 0 && `${formatCount(frozen)} frozen`,
-
-    planned > 0 && `${formatCount(planned)} ${failed + frozen > 0 ? 'planned' : 'in planned downtime'}`,
+    ...timed(
+      [
+        failed > 0 && `${formatCount(failed)} down`,
+        frozen > 0 && `${formatCount(frozen)} frozen`,
+        left > 0 && `${formatCount(left)} stopped after a failure`,
+      ],
+      false,
+    ),
+    ...timed([planned > 0 && `${formatCount(planned)} down as planned`], true),
     coming > 0 && `${formatCount(coming)} being created`,
     off > 0 && `${formatCount(off)} ${off === vms && serving === 0 ? '' : 'more '}not started`,
     waiting > 0 && `I/O paused on ${failed > 0 ? formatCount(waiting) : formatQuantity(waiting, 'machine')}`,
@@ -114,88 +127,21 @@ function Available() {
     >
       {missing
         .filter((_, i) => i === 0 || missing.slice(0, i + 1).join(', ').length <= CAPTION_LETTERS)
-        .join(', ') ||
-        (services > 0 && `but ${formatQuantity(services, 'service is', 'services are')} down`)}
+        .join(', ') || children}
     </Figure>
   );
 }
 
-/** Those that are down on purpose may have been so for longer than any machine of the last incident. */
-const hasStopped = stableValue(
-  (state) =>
-    missingIn(state) > 0 &&
-    state.diagnosis.machines.some(
-      ({ blocker }) => blocker.kind === 'stopped' && blocker.state !== 'being created',
-    ),
-);
-
-const plannedLast = recordsWhere(
-  'vms',
-  ({ outage, pastOutages }) => (outage ?? pastOutages.at(0))?.planned === true,
-);
-
-/** Planned downtime outside the incident has been longer, so the figures are not those of all downtime. */
-const isOutlasted = stableValue((state) => {
-  const incident = shownIncident(state.incidents);
-  if (!incident) return false;
-  return plannedLast(state).some(({ outage, pastOutages: [last] }) =>
-    incident.to === null
-      ? outage !== null && outage.from < incident.from
-      : !outage && last.to! > incident.from && last.to! - last.from > incident.wait.ms,
-  );
-});
-
-const downBefore = recordsWhere('vms', ({ pastOutages }) => pastOutages.length > 0);
-
-/** An earlier incident had a longer outage. */
-const isSurpassed = stableValue((state) => {
-  const incident = shownIncident(state.incidents);
-  return (
-    incident !== null &&
-    incident.to !== null &&
-    downBefore(state).some(({ pastOutages }) =>
-      pastOutages.some(
-        ({ from, to }) =>
-          from < incident.from && Math.round((to! - from) / SECOND) > Math.round(incident.wait.ms / SECOND),
-      ),
-    )
-  );
-});
-
-function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
+/** The downtime of the machines in an incident that is over. */
+function Downtime({ goTo }: Pick<ViewProps, 'goTo'>) {
   const incident = useIncident();
   const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
-  const isMigration = useDatacenter(
-    ({ tables }) =>
-      incident?.planned &&
-      incident.unavailable.every((id) => {
-        const migration = tables.vms.get(id)?.migration;
-        return migration && tables.migrations.get(migration)?.live === null;
-      }),
-  );
   const clock = useClockText();
-  const isPart = useDerived(isOutlasted);
-  const usualName = useDerived(isSurpassed) ? 'Latest downtime' : 'Longest downtime';
-  const isEarlier = useDerived(hasStopped) || isPart;
-  if (incident === null) return <Figure name="Machine downtime" value="0 s" tone="zero" />;
-  const { text, wait, to, planned, longest } = incident;
-  if (to === null)
-    return (
-      <Figure
-        name={isPart ? (planned ? 'Latest downtime' : 'Unplanned downtime') : 'Machine downtime'}
-        value={text}
-        tone={planned ? 'busy' : 'error'}
-      >
-        {isMigration ? 'for a quick migration' : planned ? 'so far, planned' : `since ${clock(wait.since!)}`}
-      </Figure>
-    );
+  if (incident === null || incident.to === null) return null;
+  const { text, to, planned, isSum, longest } = incident;
   return (
-    <Figure
-      name={isPart && !planned ? 'Unplanned downtime' : isEarlier ? 'Earlier downtime' : usualName}
-      value={text}
-      tip={`Until ${clock(to)}`}
-    >
-      {incident.isSum ? `${planned ? 'planned stops' : 'outages'} added up. ` : planned && 'planned. '}
+    <span title={`The longest of one machine${isSum ? ', its outages added up' : ''}. Until ${clock(to)}`}>
+      {planned ? 'Down as planned' : 'Machines down'} {text}.{' '}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}
@@ -204,6 +150,30 @@ function Waiting({ goTo }: Pick<ViewProps, 'goTo'>) {
           Why?
         </LinkButton>
       )}
+    </span>
+  );
+}
+
+/** While work stops, its share and how long that lasts; afterward, how long it did. */
+function Stopped({ work, goTo }: Pick<ViewProps, 'goTo'> & { work: Work | undefined }) {
+  const wait = work?.wait;
+  const is = useDatacenter(({ at }) => wait && lengthOfWait(wait, at).is);
+  const time = useDatacenter(({ at }) => wait && lengthOfWait(wait, at).text);
+  const share = work && stoppedIn(work);
+  if (!share || !time || is === 'whole')
+    return (
+      <Figure
+        name={time ? 'Work stopped for' : 'Work stopped'}
+        value={time ?? share?.text ?? '–'}
+        tone={!time && 'zero'}
+      >
+        <Downtime goTo={goTo} />
+      </Figure>
+    );
+  return (
+    <Figure name={share.of === 'work' ? 'Work stopped' : 'Sales stopped'} value={share.text} tone="error">
+      <span className="overview-if-wide">for {is === 'left' && 'about '}</span>
+      {time} {is === 'left' ? 'more' : 'so far'}
     </Figure>
   );
 }

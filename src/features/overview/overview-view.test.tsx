@@ -79,7 +79,12 @@ describe('before anything happened', () => {
     runUntil(3_900);
     expect(document.activeElement?.textContent).toBe('NODE2 lost power. 2 virtual machines are unavailable.');
     await waitFor(() =>
-      expect(figures()).toEqual(['6 of 8 2 down', '3 s since 08:00:00', expect.any(String), '1 more node']),
+      expect(figures()).toEqual([
+        expect.stringMatching(/^\d+ % for 3 s so far$/),
+        '6 of 8 2 down for 3 s',
+        expect.any(String),
+        '1 more node',
+      ]),
     );
   });
 
@@ -89,7 +94,7 @@ describe('before anything happened', () => {
       vmsPerNode: 2,
       vm: (i) => (i === 0 ? { state: 'off' } : {}),
     });
-    expect(figures()[0]).toBe('7 of 7 1 more not started');
+    expect(figures()[1]).toBe('7 of 7 1 more not started');
     expect(isShown('What is wrong')).toBe(false);
     killNode('NODE2');
     runUntil(3_900);
@@ -100,7 +105,7 @@ describe('before anything happened', () => {
 
   it('given that all is well, then nothing that is empty is shown', async () => {
     opened();
-    await waitFor(() => expect(figures()).toEqual(['8 of 8', '0 s', '$0', '2 nodes']));
+    await waitFor(() => expect(figures()).toEqual(['0 %', '8 of 8', '$0', '2 nodes']));
     expect(
       screen
         .getAllByRole('button')
@@ -211,8 +216,7 @@ describe('a failover', () => {
     accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
     show();
     runUntil(612_000);
-    expect(screen.getAllByRole('term')[1].textContent).toBe('Machine downtime');
-    expect(figures()[1]).toMatch(/^12 s since /);
+    expect(figures()[1]).toBe('0 of 8 8 frozen for 12 s');
   });
 
   it('given the failover under way, then it tells in a sentence how far it is, and ends', async () => {
@@ -306,7 +310,7 @@ describe('jobs', () => {
       to: hostNamed(engine, 'NODE2'),
     });
     runUntil(5_000);
-    expect(figures()[1]).toBe('5 s for a quick migration');
+    expect(figures()[1]).toBe('7 of 8 1 down as planned for 5 s');
     await lookCloser('Events');
     fireEvent.click(screen.getByRole('tab', { name: 'Jobs' }));
     const jobs = region('Jobs');
@@ -333,7 +337,7 @@ it('given an array that stops responding, then its machines are frozen and not a
   expect(region('What is happening').getByRole('heading').textContent).toMatch(
     /I\/O of 8 virtual machines is frozen/,
   );
-  expect(figures()[0]).toBe('0 of 8 8 frozen');
+  expect(figures()[1]).toMatch(/^0 of 8 8 frozen for /);
 });
 
 it('given replicas, when their link is cut, then they are listed beside the link, and lead to their tab', async () => {

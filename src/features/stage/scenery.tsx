@@ -1,8 +1,9 @@
 /** The middle of the stage: the datacenter, or the comparison that a story shows in its place. */
+import type { Work } from '../../domain/services/work.ts';
 import { currentOutage } from '../../explain/outages/outage.ts';
 import type { Board } from '../../domain/runs/story.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useKept } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import { StageBoard } from './board.tsx';
 import { EVERYTHING } from './picture/framing.ts';
@@ -14,6 +15,8 @@ import type { Position } from './talk.ts';
 
 type SceneryProps = {
   position: Position | null;
+  /** Of the open datacenter. */
+  work?: Work | undefined;
   selected: string | null;
   onPick: (picked: Picked) => void;
 };
@@ -30,7 +33,8 @@ const boardAt = (board: Board, { scene, at, figures }: Position): Board => {
   return { ...board, rows };
 };
 
-export function Scenery({ position, selected, onPick }: SceneryProps) {
+export function Scenery({ position, work, selected, onPick }: SceneryProps) {
+  const services = useKept((position ? position.work : work)?.services);
   const outage = useDerived(currentOutage);
   const now = useDatacenter(({ at }) => at);
   const lastFaultAt = useDatacenter(
@@ -51,7 +55,9 @@ export function Scenery({ position, selected, onPick }: SceneryProps) {
           selected,
           newsSince,
           isLive: position === null,
+          services,
         }}
+        speed={position?.speed}
         onPick={onPick}
       />
     </WithConnect>

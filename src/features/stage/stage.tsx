@@ -1,11 +1,11 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
-import { useIncidentCost } from '../../client/impact.ts';
+import { useIncidentCost, useWork } from '../../client/impact.ts';
 import { countedText } from '../../domain/money/amount-text.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
+import { leadingFigures, leadingInStory } from './leading-figures.ts';
 import { Scenery } from './scenery.tsx';
-import { Services } from './services.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
 import type { Position } from './talk.ts';
 import { useCaption, type ShownFigure } from './use-caption.ts';
@@ -20,15 +20,15 @@ import './small-screens.css';
 const partsOf = (text: string): string[] =>
   text.replaceAll(/(\d) (?=(s|min|h)\b)/g, '$1\u00a0').split(/(?<=^[^.]*\.) /);
 
-/** The small letters of a line in the largest type and in the next one, beside figures and without them. */
-const LINE = { narrow: [34, 42], wide: [43, 54] };
+/** The small letters of a line in the largest type and in the next one, by the figures beside it. */
+const LINE = { led: [30, 37], narrow: [34, 42], wide: [43, 54] };
 
 /** Names in capitals are much wider than words. */
 const widthOf = (text: string): number => text.length + 0.35 * text.replaceAll(/[^A-Z]/g, '').length;
 
 /** The head has room for two lines of the largest type, or three of the next. */
-const lengthOf = (text: string, isNarrow: boolean) => {
-  const [largest, next] = LINE[isNarrow ? 'narrow' : 'wide'].map((line) =>
+const lengthOf = (text: string, room: keyof typeof LINE) => {
+  const [largest, next] = LINE[room].map((line) =>
     partsOf(text).reduce((sum, part) => sum + Math.ceil(widthOf(part) / line), 0),
   );
   return text.length > 100 || next > 3 ? 'longest' : largest > 2 ? 'long' : undefined;
@@ -66,6 +66,13 @@ export function Stage({ show, commands, children }: StageProps) {
   const held = useHeld(live.sentence, position ? !isTold && position.isPlaying : isPlaying, epoch);
   const { sentence, figures } = isTold ? storyCaption(position) : { ...live, sentence: held };
   const hasBoard = position?.scene.board !== undefined;
+  const work = useWork(position === null);
+  const now = useNow();
+  // With an incident, its downtime stands beside the count of machines.
+  const leading = isTold
+    ? leadingInStory(position)
+    : leadingFigures(position?.work ?? work, now, figures.length > 1);
+  const room = leading.length > 0 ? 'led' : !hasBoard && figures.length > 0 ? 'narrow' : 'wide';
   return (
     <div
       className="stage"
@@ -74,22 +81,17 @@ export function Stage({ show, commands, children }: StageProps) {
       data-at={position?.at}
     >
       <div className="stage-head">
-        <h1
-          data-length={lengthOf(sentence, !hasBoard && figures.length > 0)}
-          aria-live="polite"
-          aria-atomic="true"
-        >
+        <h1 data-length={lengthOf(sentence, room)} aria-live="polite" aria-atomic="true">
           {partsOf(sentence).map((part) => (
             <Fragment key={part}>
               <span>{part}</span>{' '}
             </Fragment>
           ))}
         </h1>
-        {!hasBoard && <Figures figures={figures} isLive={!isTold} />}
+        {!hasBoard && <Figures figures={figures} leading={leading} isLive={!isTold} />}
       </div>
-      <Scenery position={position} selected={selected} onPick={pick} />
+      <Scenery position={position} work={work} selected={selected} onPick={pick} />
       {card}
-      {!hasBoard && <Services position={position} hasMoney={Boolean(talk?.story.money)} />}
       {talk && position ? (
         <StoryFoot talk={talk} position={position}>
           {children}

@@ -1,5 +1,6 @@
 /** Where a presenter is in a story, and what the keys do there. It has no clock: `tick` is given the time that has passed. */
 import { createStore } from 'zustand/vanilla';
+import type { Work } from '../../domain/services/work.ts';
 import { filmSpeed } from '../../explain/film/film-speed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
@@ -22,7 +23,8 @@ type Shown = {
   stoodMs: number;
 };
 
-export type Position = Shown & { figures: Counter[] };
+/** `work` is null in a scene that does not show people and their services. */
+export type Position = Shown & { figures: Counter[]; work: Work | null };
 
 /** Film speed in a story while nothing is under way. */
 const WAITING_SPEED = 20;
@@ -32,10 +34,18 @@ const startOf = ({ playsFrom, to }: Scene, { orders }: Scenario): SimMs =>
   orders.find(({ at }) => at > playsFrom && at <= Math.min(to, playsFrom + SECOND))?.at ?? playsFrom;
 
 const projected = (shown: Shown, { money }: PlayedStory): Position => {
-  const { reel, scene, at } = shown;
+  const { reel, scene, scenario, at } = shown;
   reel.show(at);
+  // A story is about machines unless it prices or defines services, and designs side by side have none in common.
+  const hasPeople =
+    scene.camera.sides.length < 2 && !scene.board && (money !== null || scenario.services?.length);
   const figures = countersOf(shown, reel.measure, money !== null);
-  return { ...shown, figures, isPlaying: shown.isPlaying && at < scene.to };
+  return {
+    ...shown,
+    figures,
+    work: hasPeople ? reel.work() : null,
+    isPlaying: shown.isPlaying && at < scene.to,
+  };
 };
 
 export class Talk {

@@ -11,7 +11,7 @@ import type { VmCount } from '../../store/vm-rows.ts';
 import { formatCount } from '../../format/format.ts';
 import { useServiceTroubles } from '../../client/impact.ts';
 
-export type ShownFigure = { label: string; value: string; isBad: boolean };
+export type ShownFigure = { label: string; value: string; isBad: boolean; isForecast?: boolean };
 
 const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   const all = `of ${formatCount(vms)}`;

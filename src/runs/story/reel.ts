@@ -5,6 +5,7 @@
  */
 import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { periodCost } from '../../engine/business/money/cost.ts';
+import { workIn } from '../../engine/answers/work.ts';
 import { takeIn } from '../conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
@@ -14,7 +15,6 @@ import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts'
 import { forecastAction } from '../../engine/answers/forecast/actions.ts';
 import { onFrozen } from '../../engine/kernel/frozen.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
-import { serviceTroubles } from '../../engine/business/services/outages.ts';
 import type { Frame } from '../../protocol/frames.ts';
 import type { ReelOf } from '../../protocol/reel.ts';
 import { fullContent, replayedInfo } from '../play/frames.ts';
@@ -63,8 +63,8 @@ export const reelOf: ReelOf = (scenario, money) => {
   return {
     frameAt,
     measure: (figure, since) => measured(figure, run.take, since),
-    services: () => atOnce(serviceTroubles(withFrozenTime(run.take.engine.world))),
     incidentCost: () => atOnce(periodCost(withFrozenTime(run.take.engine.world), {})),
+    work: () => atOnce(workIn(withFrozenTime(run.take.engine.world))),
     powerLoss: (host) =>
       onFrozen(run.take.engine.world, (world) => forecastAction(world, { action: 'nodePowerLoss', host })),
     marks: [...run.marks],

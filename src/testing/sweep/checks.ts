@@ -37,6 +37,7 @@ import { untrueReplicaForecast } from './checks/replica-forecast.ts';
 import { untrueServices } from './checks/services.ts';
 import { untrueStage } from './checks/stage.ts';
 import { untrueReport, untrueStates } from './checks/states.ts';
+import { untrueWork, WORK_KINDS } from './checks/work.ts';
 import { PHRASES } from './phrases.ts';
 
 export type Check = {
@@ -72,6 +73,7 @@ export const CHECKS: Record<string, Check> = {
   'promises of the headline': { when: 'action', untrue: untrueHeadlinePromises },
   countdowns: { when: 'event', untrue: untrueCountdown },
   services: { when: 'end', untrue: untrueServices, kinds: Object.keys(PHRASES.services) },
+  work: { when: 'action', untrue: untrueWork, kinds: WORK_KINDS },
   availability: { when: 'event', untrue: untrueAvailability },
   'all is well': { when: 'end', untrue: untrueAllIsWell },
   tolerance: { when: 'end', untrue: untrueTolerance },

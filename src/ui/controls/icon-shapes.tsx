@@ -100,6 +100,7 @@ export const iconShapes = {
     </>
   ),
   idle: <circle cx="8" cy="8" r="5.5" />,
+  hourglass: <path d="M3 1.5h10M3 14.5h10M4.5 1.5c0 6 7 7 7 13M11.5 1.5c0 6-7 7-7 13M6 13.5 8 11l2 2.5z" />,
   clock: (
     <>
       <circle cx="8" cy="8" r="6.5" {...soft} />

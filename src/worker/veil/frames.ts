@@ -102,7 +102,11 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   planned: () => [],
   overCommitted: 'shown',
   countdowns: withoutFaults,
-  impact: ({ services, cost }) => ({ services: SERVICE_ANSWERS.serviceTroubles(services), cost }),
+  impact: ({ services, work, cost }) => ({
+    services: SERVICE_ANSWERS.serviceTroubles(services),
+    work: SERVICE_ANSWERS.work(work),
+    cost,
+  }),
   veiled: 'shown',
   exercise: 'shown',
   branch: 'shown',

@@ -1,8 +1,11 @@
 /** A learner sees the states of services and what users notice, but not the first cause. */
 import type { Told } from '../../domain/services/status.ts';
+import type { Wait } from '../../domain/services/work.ts';
 import type { Answer } from '../../protocol/queries.ts';
 
 const veiled = <T extends Told>(told: T): T => ({ ...told, cause: '', member: null });
+
+const withoutForecast = (wait: Wait | null): Wait | null => wait && { ...wait, expectedTo: null };
 
 export const SERVICE_ANSWERS = {
   services: (all: Answer<'services'>) => ({
@@ -10,5 +13,17 @@ export const SERVICE_ANSWERS = {
     items: all.items.map((it) => ({ ...it, trouble: it.trouble && veiled(it.trouble), down: [] })),
   }),
   serviceTroubles: (all: Answer<'serviceTroubles'>) => ({ ...all, troubled: all.troubled.map(veiled) }),
+  work: ({ wait, services, ...shares }: Answer<'work'>): Answer<'work'> => ({
+    ...shares,
+    wait: withoutForecast(wait),
+    services: services.map((it) => ({
+      ...it,
+      wait: withoutForecast(it.wait),
+      awaited: null,
+      down: 0,
+      vms: [],
+      hosts: [],
+    })),
+  }),
   serviceOutages: (all: Answer<'serviceOutages'>) => ({ ...all, items: all.items.map(veiled) }),
 };

@@ -1,4 +1,5 @@
 /** The picture as data: a function of the datacenter at one instant, the camera and the size, and of nothing before. */
+import type { UsedService } from '../../../domain/services/work.ts';
 import { downIn } from '../../../explain/outages/down.ts';
 import type { Outage } from '../../../explain/outages/outage.ts';
 import { linksOf } from '../../../explain/picture/links.ts';
@@ -11,8 +12,8 @@ import { framing } from './framing.ts';
 import type { Size } from './geometry.ts';
 import { journeysOf } from './journeys.ts';
 import { chipsBeside, chipsIn, type Marks, type Wire } from './marks.ts';
-import { networkOf } from './network.ts';
-import { NO_ROOM, panelOf, type Panel, type PlacedPanel, type View } from './panel.ts';
+import { networkOf, trunkOf } from './network.ts';
+import { NO_ROOM, panelOf, hasPeople, type Panel, type PlacedPanel, type View } from './panel.ts';
 import { poolHeight } from './pool.ts';
 import { areReplicated, replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { serversOf, type Server } from './servers.ts';
@@ -27,9 +28,9 @@ export type DrawnPanel = PlacedPanel & Marks & { servers: Server[]; shelves: She
 type Instant = { state: DatacenterState; outage: Outage | null; voters: readonly ClusterVoters[] };
 
 /** The room for the picture on a 16:9 screen. */
-export const WIDE: Size = { w: 167, h: 66 };
+export const WIDE: Size = { w: 167, h: 68 };
 
-const wantedBy = ({ rooms, hosts, machines, parts, state: { tables } }: Panel): Wanted => {
+const wantedBy = ({ rooms, hosts, machines, parts, label, view, state: { tables } }: Panel): Wanted => {
   const cellOf = (id: (typeof hosts)[number]) => ({ id, ramMB: tables.hosts.get(id)!.ramMB });
   const misfits = { hasWalls: false, cells: [{ ...cellOf(hosts[0]), id: NO_ROOM }] };
   return {
@@ -39,6 +40,8 @@ const wantedBy = ({ rooms, hosts, machines, parts, state: { tables } }: Panel): 
     ],
     hasShare: parts.witness?.isShare === true,
     inside: poolHeight(parts),
+    hasPeople: hasPeople(view),
+    hasLabel: label !== '',
   };
 };
 
@@ -61,7 +64,8 @@ const draw = (
   // An arrow above the hosts takes the place of the quiet switch.
   const replicaLabels = replicas.flatMap(({ labels }) => labels);
   const isCrossed = journeys.above.length + replicaLabels.length > 0 || conversion !== null;
-  const above = network.labels.filter(({ tone }) => !isCrossed || tone !== 'ok');
+  const [trunk, others] = trunkOf(panel, network.labels);
+  const above = others.filter(({ tone }) => !isCrossed || tone !== 'ok');
   const below = journeys.wires.filter(({ way }) => !way?.startsWith('live'));
   return {
     ...panel,
@@ -70,6 +74,7 @@ const draw = (
     wires: [share, network, paths, copies, writers, journeys, ...replicas].flatMap(({ wires }) => wires),
     ties: [...ties.flatMap(({ wires }) => wires), ...arriving.map(({ wire }) => wire)],
     chips: [
+      ...trunk,
       ...chipsIn(panel.plan.network, [
         ...above,
         ...journeys.above,
@@ -102,14 +107,20 @@ const framesOf = (state: DatacenterState, outage: Outage | null, { camera, selec
 
 export const drawingOf = (
   { state, outage, voters }: Instant,
-  view: View,
+  whole: View,
   room: Size,
-): { panels: DrawnPanel[]; size: Size } => {
-  const panels = framesOf(state, outage, view).map((frame) => panelOf(frame, state, view));
+): { panels: DrawnPanel[]; size: Size; services: readonly UsedService[] } => {
+  const frames = framesOf(state, outage, whole);
+  const hosts = frames.flatMap((frame) => frame.hosts);
+  // A drill does not tell the hosts of a service.
+  const services = (whole.services ?? []).filter(
+    (it) => state.veiled || it.hosts.some((id) => hosts.includes(id)),
+  );
+  const panels = frames.map((frame) => panelOf(frame, state, { ...whole, services }));
   const { plans, size } = floorPlan(panels.map(wantedBy), room, areReplicated(panels));
   const placed = panels.map((panel, i) => ({ ...panel, plan: plans[i] }));
   const conversion = conversionIn(placed);
   const replicas = replicaMarksIn(placed);
   const ownOf = (panel: PlacedPanel) => replicas.filter((marks) => marks.panel === panel);
-  return { panels: placed.map((panel) => draw(panel, voters, conversion, ownOf(panel))), size };
+  return { panels: placed.map((panel) => draw(panel, voters, conversion, ownOf(panel))), size, services };
 };

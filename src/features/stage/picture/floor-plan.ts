@@ -1,14 +1,21 @@
 /**
- * Where everything stands. From the top, a panel has its heading, the network, the hosts and the storage. So memory that
+ * Where everything stands. Below the services, a panel has its heading, the network, the hosts and the storage. So memory that
  * goes over the network passes above the hosts, and memory that goes through a disk passes below them.
  */
 import { sum } from '../../../format/numbers.ts';
-import { spans, type Point, type Rect, type Size } from './geometry.ts';
+import { ROW } from '../../../widgets/work-flow/service-row.tsx';
+import { spans, TYPE, type Point, type Rect, type Size } from './geometry.ts';
 
 /** What needs a place: for each room of each panel, its hosts with their memory. */
 type Rooms = { hasWalls: boolean; cells: { id: string; ramMB: number }[] }[];
 /** `hasShare`: its witness is in a place of its own, above the rooms. `inside`: the height that a pool takes in each host. */
-export type Wanted = { rooms: Rooms; hasShare: boolean; inside: number };
+export type Wanted = {
+  rooms: Rooms;
+  hasShare: boolean;
+  inside: number;
+  hasPeople: boolean;
+  hasLabel: boolean;
+};
 
 /** `tank` is the memory of the host. Its area is in proportion to that of every other tank in the picture. */
 export type Cell = { id: string; box: Rect; tank: Rect; ramMB: number; isTop: boolean; isBottom: boolean };
@@ -25,10 +32,15 @@ const HEIGHTS = {
   network: 4.2,
   votes: 1.4,
   paths: 6.2,
+  shortPaths: 4.6,
   storage: 10,
   pool: 4,
   leastHost: 15,
 };
+export const SERVICES = (ROW.tiles + ROW.withSwitch) * TYPE;
+/** The least width for all tiles of services, and the room for wires and piles left of the first host. */
+export const SIX_TILES = 140;
+export const MARGIN = 2;
 const GAP = { panels: 4, widePanels: 19, rooms: 4, wideRooms: 14, hosts: 2, wall: 1 };
 const TANK = { head: 7.6, margin: 0.8 };
 const LEAST_WIDTH = 15;
@@ -55,13 +67,19 @@ const shareOf = ({ hasShare }: Wanted): number => (hasShare ? HEIGHTS.share : 0)
 
 const storageOf = ({ inside }: Wanted): number => (inside > 0 ? HEIGHTS.pool : HEIGHTS.storage);
 
+/** Below services there is less room, so the verdict of the votes stands in the lane after it, unless that has walls. */
+const headingOf = ({ hasPeople, hasLabel, hasShare, rooms }: Wanted): number =>
+  hasPeople && !hasLabel && (hasShare || wallOf(rooms) === 0) ? 0 : HEIGHTS.heading;
+
+const pathsOf = ({ hasPeople }: Wanted): number => (hasPeople ? HEIGHTS.shortPaths : HEIGHTS.paths);
+
 const lanesOf = (wanted: Wanted): number =>
-  HEIGHTS.heading +
+  headingOf(wanted) +
   shareOf(wanted) +
   wallOf(wanted.rooms) +
   HEIGHTS.network +
   HEIGHTS.votes +
-  HEIGHTS.paths +
+  pathsOf(wanted) +
   storageOf(wanted);
 
 const cellsIn = (area: Rect, cells: Rooms[number]['cells'], weights: number[], rows: number): Cell[] => {
@@ -88,11 +106,11 @@ const planOf = (area: Rect, wanted: Wanted, weightOf: (ramMB: number) => number)
   );
   const lane = (y: number, h: number): Rect => ({ ...area, y, h });
   const heading = lane(area.y, HEIGHTS.heading);
-  const share = lane(heading.y + heading.h, shareOf(wanted));
+  const share = lane(area.y + headingOf(wanted), shareOf(wanted));
   const top = share.y + share.h;
   const network = lane(top + wallOf(rooms), HEIGHTS.network);
   const hosts = lane(network.y + network.h + HEIGHTS.votes, area.h - lanesOf(wanted));
-  const paths = lane(hosts.y + hosts.h, HEIGHTS.paths);
+  const paths = lane(hosts.y + hosts.h, pathsOf(wanted));
   const isSpacious =
     rooms.every(({ hasWalls }) => hasWalls) && area.w / weights.flat().length > 1.5 * LEAST_WIDTH;
   const walls = spans(area.x, area.w, weights.map(sum), isSpacious ? GAP.wideRooms : GAP.rooms).map(
@@ -116,6 +134,8 @@ const planOf = (area: Rect, wanted: Wanted, weightOf: (ramMB: number) => number)
   };
 };
 
+export const isUprightRoom = ({ w, h }: Size): boolean => w < 1.2 * h;
+
 /** Shortens tanks until a megabyte has the same area in all of them. */
 const toOneScale = (plans: Plan[]): Plan[] => {
   const scale = Math.min(
@@ -134,13 +154,16 @@ const toOneScale = (plans: Plan[]): Plan[] => {
  */
 export const floorPlan = (
   panels: readonly Wanted[],
-  size: Size,
+  room: Size,
   isWide = false,
 ): { plans: Plan[]; size: Size } => {
+  const hasPeople = panels.some((wanted) => wanted.hasPeople);
+  const [left, top] = hasPeople ? [MARGIN, SERVICES] : [0, 0];
+  const size = { w: room.w - left, h: room.h - top };
   const memories = panels.map(({ rooms }) => rooms.flatMap(({ cells }) => cells.map(({ ramMB }) => ramMB)));
   const least = Math.min(...memories.flat());
   const weightOf = (ramMB: number) => Math.min(WIDEST, ramMB / least);
-  const isUpright = size.w < 1.2 * size.h;
+  const isUpright = isUprightRoom(room);
   const widths = isUpright
     ? panels.map(() => ({ from: 0, length: size.w }))
     : spans(
@@ -157,12 +180,12 @@ export const floorPlan = (
   const heights = isUpright ? spans(0, h, needs, GAP.hosts) : panels.map(() => ({ from: 0, length: h }));
   const plans = panels.map((wanted, i) =>
     planOf(
-      { x: widths[i].from, y: heights[i].from, w: widths[i].length, h: heights[i].length },
+      { x: left + widths[i].from, y: top + heights[i].from, w: widths[i].length, h: heights[i].length },
       wanted,
       weightOf,
     ),
   );
-  return { plans: toOneScale(plans), size: { ...size, h } };
+  return { plans: hasPeople ? plans : toOneScale(plans), size: { ...room, h: top + h } };
 };
 
 /** The way from a host at `x` up or down to the height `y`. It passes other rows in the gap beside the host. */

@@ -4,6 +4,9 @@ export type Size = { w: number; h: number };
 export type Point = { x: number; y: number };
 export type Rect = Point & Size;
 
+/** The smallest type, which the picture is set in. */
+export const TYPE = 2.5;
+
 /** The side of a shape that stands beside text, with its gap. */
 export const SHAPE = 3.1;
 

@@ -6,7 +6,7 @@ import { clamp } from '../../../format/numbers.ts';
 import type { ClusterHealth } from '../../../store/cluster-health.ts';
 import { fitting, placed, SHAPE, textWidth, type Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
-import { isAboutHeartbeats, type PlacedPanel } from './panel.ts';
+import { isAboutHeartbeats, hasPeople, type PlacedPanel } from './panel.ts';
 import type { Room } from './rooms.ts';
 import { User } from './shapes.tsx';
 
@@ -25,9 +25,9 @@ const verdictsOf = ({ stop, deciding, votes, total, need }: ClusterHealth): stri
 
 const SHORT = { working: 'Users work', waiting: 'Users wait' };
 
-/** Only a story has a crowd. In the open datacenter, users depend on services, which have their own line. */
+/** Only a story about machines has a crowd. Elsewhere, people stand above their services. */
 const withUsers = ({ machines, view }: PlacedPanel) =>
-  view.isLive ? [] : machines.filter(({ users }) => users !== null);
+  view.isLive || hasPeople(view) ? [] : machines.filter(({ users }) => users !== null);
 
 /** The verdict of the votes, and the width that it and the label leave for the users. */
 const shareOut = ({ label, votes, rooms, plan }: PlacedPanel) => {

@@ -8,11 +8,18 @@ import { wayOut } from './floor-plan.ts';
 import { middleOf, textWidth, type Point } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import type { Label, Wire } from './marks.ts';
-import { cellOf, diedInPlace, lastMoveOf, movesOfMachine, type PlacedPanel } from './panel.ts';
+import { cellOf, diedInPlace, lastMoveOf, movesOfMachine, hasPeople, type PlacedPanel } from './panel.ts';
 import type { Disk } from './storage.ts';
 
 type Way = Transfer['way'] | 'restart';
-type Journey = { way: Way; from: HostId; to: HostId; step: Transfer['step'] | 'done'; lun?: string };
+type Journey = {
+  way: Way;
+  from: HostId;
+  to: HostId;
+  step: Transfer['step'] | 'done';
+  lun?: string;
+  vm?: string;
+};
 
 const TEXTS: Record<Way, Partial<Record<Journey['step'], string[]>>> = {
   quick: {
@@ -80,9 +87,10 @@ const drawn = (journey: Journey, panel: PlacedPanel, disks: readonly Disk[]) => 
     done: whole,
   }[step];
   const tone = step === 'done' ? 'good' : 'busy';
+  const stream = journey.vm && step !== 'handover' ? `${step} ${journey.vm}` : undefined;
   const wires: Wire[] = [
     ...(active === whole ? [] : [{ points: whole, tone, form: 'route' } as const]),
-    { points: active, tone, form: 'flow', way: `${way} ${step}` },
+    { points: active, tone, form: 'flow', way: `${way} ${step}`, stream },
   ];
   return { way, step, wires, start: start.x, end: end.x };
 };
@@ -103,12 +111,29 @@ const labelFor = (arrows: readonly Drawn[]): Label => {
   return { texts, tone: wires[0].tone, x };
 };
 
+/** Below services, a line joins each restarting machine to its disk, if that is the disk that it had before. */
+export const hasDiskLines = ({ view, plan, parts: { arrays } }: PlacedPanel): boolean =>
+  hasPeople(view) && plan.rows === 1 && arrays.length === 1 && !arrays[0].pool;
+
+const SAME_DISKS = ['Same disks, other servers', 'Same disks'];
+
 /** Returns the arrows, and one label for each way: in the lane above the hosts, or below them. */
 export const journeysOf = (
   panel: PlacedPanel,
   disks: readonly Disk[],
 ): { wires: Wire[]; above: Label[]; below: Label[] } => {
-  const all = journeysIn(panel).map((journey) => drawn(journey, panel, disks));
+  const journeys = journeysIn(panel);
+  const restarts = hasDiskLines(panel) ? journeys.filter(({ way }) => way === 'restart') : [];
+  const all = journeys.filter((one) => !restarts.includes(one)).map((one) => drawn(one, panel, disks));
+  const sameDisks = restarts
+    .filter(({ step }) => step !== 'done')
+    .slice(0, 1)
+    .map(({ from }): Label => ({
+      texts: SAME_DISKS,
+      tone: 'busy',
+      way: 'restart across',
+      x: middleOf(cellOf(panel, from)!.box) + 3,
+    }));
   const labelsOf = (isLive: boolean): Label[] =>
     [
       ...Map.groupBy(
@@ -119,6 +144,6 @@ export const journeysOf = (
   return {
     wires: all.flatMap(({ wires }) => wires).toReversed(),
     above: labelsOf(true),
-    below: labelsOf(false),
+    below: [...labelsOf(false), ...sameDisks],
   };
 };

@@ -12,13 +12,17 @@ export type Wire = {
   part?: Part;
   /** Of a flow: how the machine gets to its new host. */
   way?: string;
+  /** Memory streams along it: the step, and the machine. */
+  stream?: string | undefined;
+  /** The host whose heartbeats begin at its upper end. */
+  beat?: string | undefined;
 };
 
 /** `texts`: from the longest to the shortest. `x`: where its middle should be. */
-export type Label = { texts: string[]; tone: Status; x: number; part?: Part };
+export type Label = { texts: string[]; tone: Status; x: number; part?: Part; way?: string };
 /** An upright chip has a large shape above its text. */
 export type Chip = Rect &
-  Pick<Label, 'tone' | 'part'> & { text: string; isUpright?: boolean; hasVote?: boolean };
+  Pick<Label, 'tone' | 'part' | 'way'> & { text: string; isUpright?: boolean; hasVote?: boolean };
 export type Marks = { wires: Wire[]; chips: Chip[] };
 
 const CHIP = { h: 3.9, padding: 2, gap: 1 };
@@ -38,6 +42,7 @@ export const chipsIn = (lane: Rect, labels: readonly Label[]): Chip[] => {
       return {
         tone: label.tone,
         part: label.part,
+        way: label.way,
         text,
         x: label.x - w / 2,
         y: lane.y + (lane.h - CHIP.h) / 2,

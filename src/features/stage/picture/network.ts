@@ -1,18 +1,21 @@
 /** The lane above the hosts. All networks are one quiet line, until one of them has trouble. */
 import { failed, fine, partOf, type Part, type PartState } from '../../../explain/picture/part-state.ts';
 import type { Switch } from '../../../explain/picture/switches.ts';
-import { wayOut, type Cell } from './floor-plan.ts';
+import { wayOut, SERVICES, SIX_TILES, type Cell } from './floor-plan.ts';
 import { middleOf, textWidth } from './geometry.ts';
-import { labelOf, wireOf, type Chip, type Label, type Wire } from './marks.ts';
-import { cellOf, type PlacedPanel } from './panel.ts';
+import { labelOf, wireOf, chipsIn, type Chip, type Label, type Wire } from './marks.ts';
+import { cellOf, hasPeople, type PlacedPanel } from './panel.ts';
 
 const WORST_FIRST: PartState[] = ['failed', 'halted', 'atRisk', 'fine'];
 
 /** Cables leave a host near its left edge, so that its middle is free for arrows. */
 export const portOf = ({ box }: Cell): number => box.x + Math.min(5, box.w / 6);
 
-export const isForStorage = ({ id }: Switch, { state }: PlacedPanel): boolean =>
-  state.tables.networks.get(id)?.purpose === 'storage';
+/** The wires of services come down on the left, and the names of switches stand in the `middle` of the line. */
+const portBelowServices = ({ box }: Cell, middle: number): number =>
+  box.x + box.w * (middleOf(box) < middle - 1 ? 0.42 : 0.85);
+
+export const isForStorage = ({ purpose }: Switch): boolean => purpose === 'storage';
 
 const hasTrouble = (one: Switch): boolean => [one, ...one.cables].some(({ state }) => state !== 'fine');
 
@@ -60,7 +63,7 @@ export const captionOf = (part: Part, from: number, to: number, y: number): Chip
 
 export const networkOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[]; chips: Chip[] } => {
   const { plan, rooms } = panel;
-  const switches = panel.parts.switches.filter((one) => !isForStorage(one, panel));
+  const switches = panel.parts.switches.filter((one) => !isForStorage(one));
   const y = plan.network.y + plan.network.h / 2;
   const line = (from: number, to: number, part?: Part) =>
     wireOf(
@@ -72,9 +75,11 @@ export const networkOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[];
     );
   const named = switchLabels(switches, middleOf(plan.network));
   const cables = rooms.map(({ hosts }) =>
-    hosts.map((id) =>
-      wireOf(wayOut(cellOf(panel, id)!, portOf(cellOf(panel, id)!), y), cableOf(id, switches)),
-    ),
+    hosts.map((id): Wire => {
+      const cell = cellOf(panel, id)!;
+      const x = hasPeople(panel.view) ? portBelowServices(cell, middleOf(plan.network)) : portOf(cell);
+      return { ...wireOf(wayOut(cell, x, y), cableOf(id, switches)), beat: cell.isTop ? id : undefined };
+    }),
   );
   const links = rooms.slice(1).map((room, i) => {
     const [part, from, to] = [linkOf(panel, i), plan.rooms[i].x + plan.rooms[i].w, plan.rooms[i + 1].x];
@@ -104,7 +109,7 @@ export const networkOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[];
     x: middleOf(plan.rooms[i]),
   }));
   // Users depend on this switch alone, so an audience can point at it.
-  const guests = switches.slice(1).find(({ id }) => panel.state.tables.networks.get(id)?.purpose === 'guest');
+  const guests = switches.slice(1).find(({ purpose }) => purpose === 'guest');
   if (guests && panel.view.isLive && rooms.length === 1) {
     quiet[0].texts = [switches[0].name, ''];
     quiet.push({ ...quiet[0], part: guests, texts: [guests.name, ''] });
@@ -118,4 +123,18 @@ export const networkOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[];
     ],
     chips: links.flatMap(({ captions }) => captions),
   };
+};
+
+/** The line below the services is the network of the virtual machines, so its switch stands there. Returns the other labels, too. */
+export const trunkOf = ({ view, parts, plan }: PlacedPanel, labels: Label[]): [Chip[], Label[]] => {
+  const guests = parts.switches.filter(({ purpose }) => purpose === 'guest');
+  const own = labels.filter(({ part }) => guests.length === 1 && part === guests[0]);
+  if (!hasPeople(view) || plan.network.y !== SERVICES || plan.rows > 1 || plan.network.w < SIX_TILES)
+    return [[], labels];
+  const lane = { ...plan.network, y: SERVICES - 3.7 };
+  const chips = chipsIn(
+    lane,
+    own.map((label) => ({ ...label, x: lane.x + 0.37 * lane.w })),
+  );
+  return [chips, labels.filter((label) => !own.includes(label))];
 };

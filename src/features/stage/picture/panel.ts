@@ -1,4 +1,5 @@
 /** What one panel shows, before anything has a place. */
+import type { UsedService } from '../../../domain/services/work.ts';
 import { moverOf, movesOf, whereIs, type Move, type Mover } from '../../../explain/picture/moves.ts';
 import { partsOf, type Parts } from '../../../explain/picture/parts.ts';
 
@@ -13,7 +14,16 @@ import { machineOf, type Machine } from './machines.ts';
 import { roomsOf, type Room } from './rooms.ts';
 
 /** What has ended since `newsSince` is still shown as good news. `isLive`: the open datacenter, where all can be broken. */
-export type View = { camera: Camera; selected: string | null; newsSince: SimMs; isLive: boolean };
+export type View = {
+  camera: Camera;
+  selected: string | null;
+  newsSince: SimMs;
+  isLive: boolean;
+  /** With these, the picture is about people and their work. Without, it is about machines and their memory. */
+  services?: readonly UsedService[] | undefined;
+};
+
+export const hasPeople = ({ services = [] }: View): boolean => services.length > 0;
 
 export type Panel = Omit<Framed, 'rooms'> & {
   state: DatacenterState;

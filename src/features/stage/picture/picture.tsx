@@ -2,13 +2,17 @@
 import { Fragment, useRef } from 'react';
 import { outagePhases } from '../../../explain/outages/outage-phases.ts';
 import { currentOutage } from '../../../explain/outages/outage.ts';
-import { useDatacenter } from '../../../store/hooks.tsx';
+import { useDatacenter, useKept } from '../../../store/hooks.tsx';
 import { useDerived } from '../../../store/rows.ts';
 import { voters } from '../../../store/voters.ts';
 import { PhaseBar } from '../../../ui/controls/phase-bar.tsx';
+import { FlowLayer } from '../../../widgets/work-flow/flow-layer.tsx';
+import { ServiceRow, TOO_MANY_HOSTS } from '../../../widgets/work-flow/service-row.tsx';
 import { drawingOf, type DrawnPanel } from './drawing.ts';
-import { placed } from './geometry.ts';
+import { isUprightRoom, SIX_TILES, MARGIN } from './floor-plan.ts';
+import { placed, textWidth, TYPE } from './geometry.ts';
 import { Heading, machinesPerPerson, Walls } from './heading.tsx';
+import { hasDiskLines } from './journeys.ts';
 import type { View } from './panel.ts';
 import { ServerBox } from './server-box.tsx';
 import { ArrayShelf } from './shelf.tsx';
@@ -18,7 +22,11 @@ import { useSize } from './use-size.ts';
 import { WireLabel, Wires } from './wires.tsx';
 import './picture.css';
 
-type PictureProps = { view: View; onPick: (picked: Picked) => void };
+/** `speed`: that of a story. */
+type PictureProps = { view: View; speed?: number | undefined; onPick: (picked: Picked) => void };
+
+/** Regular type is a little narrower than the bold one of the estimate. */
+const measure = (text: string, isBold: boolean): number => (textWidth(text) * (isBold ? 1 : 0.92)) / TYPE;
 
 /** The machine whose last outage is drawn step by step, in place of the heading. */
 const explainedIn = ({ view: { camera }, machines }: DrawnPanel) => {
@@ -37,7 +45,7 @@ function Top({ panel, each }: { panel: DrawnPanel; each: number }) {
   );
 }
 
-export function Picture({ view, onPick }: PictureProps) {
+export function Picture({ view, speed, onPick }: PictureProps) {
   const ref = useRef<HTMLDivElement>(null);
   const instant = {
     state: useDatacenter((state) => state),
@@ -45,10 +53,21 @@ export function Picture({ view, onPick }: PictureProps) {
     voters: useDerived(voters),
   };
   const room = useSize(ref);
-  const { panels, size } = drawingOf(instant, view, room);
+  const { panels, size, ...shown } = drawingOf(instant, view, room);
+  const services = { services: useKept(shown.services), isNarrow: size.w < SIX_TILES, isPlain: true };
+  const hosts = panels.flatMap(({ servers }) => servers.flatMap(({ row }) => row?.id ?? []));
   const each = machinesPerPerson(panels);
   return (
-    <div ref={ref} className="stage-picture">
+    <div ref={ref} className="stage-picture" data-people={shown.services.length > 0 || undefined}>
+      {shown.services.length > 0 && (
+        <ServiceRow {...services} width={(size.w - MARGIN) / TYPE} measure={measure} />
+      )}
+      <FlowLayer
+        {...services}
+        hosts={isUprightRoom(room) || hosts.length >= TOO_MANY_HOSTS ? [] : hosts}
+        speed={speed}
+        hasArrows={!panels.every(hasDiskLines)}
+      />
       {panels.map((panel) => (
         <div key={panel.hosts[0]} className="stage-panel">
           <Top panel={panel} each={each} />

@@ -4,6 +4,7 @@ import { partAttributes } from '../../../explain/picture/part-state.ts';
 import { Bar } from '../../../ui/controls/bar.tsx';
 import { Icon } from '../../../ui/controls/icons.tsx';
 import { fitting, inUnits, placed, SHAPE, textWidth, type Rect } from './geometry.ts';
+import { gutterOf } from './news-places.ts';
 import { freeRoomOf, type Server } from './servers.ts';
 import { Vote } from './shapes.tsx';
 import { MachineTile } from './tile.tsx';
@@ -13,13 +14,13 @@ const SIGN = { least: 4.5, most: 11 };
 /** The name is set larger than the smallest type by this factor, if it has the room. */
 const LARGE = 1.2;
 
-function Sign({ server: { state, tone, free } }: { server: Server }) {
+function Sign({ server: { state, tone, isOff } }: { server: Server }) {
   if (tone === 'good') return <Icon name="check" />;
   if (state === 'moving') return <Icon name="refresh" />;
-  return state === 'planned' && free === '' ? <Icon name="power" /> : <StateShape state={state} />;
+  return state === 'planned' && isOff ? <Icon name="power" /> : <StateShape state={state} />;
 }
 
-/** The part of the tank above its machines: free memory, its replicas, or a large sign of the state of the host. */
+/** The part of the tank that its machines leave: free memory, its replicas, or a large sign of the state of the host. */
 function FreeRoom({ server, rect }: { server: Server; rect: Rect }) {
   const { box, state, tone, free, words, replicas } = server;
   const hasSign = (tone === 'good' || (state !== 'fine' && state !== 'atRisk')) && rect.h >= SIGN.least;
@@ -67,17 +68,17 @@ function Replicas({ server: { replicaTiles, box } }: { server: Server }) {
 
 export function ServerBox({ server }: { server: Server }) {
   const { id, name, row, box, tank, tiles, state, tone, words, free, hasVote } = server;
-  const withShape = fitting(words, tank.w - SHAPE);
+  const width = tank.w - (server.hasPeople ? gutterOf(tank) : 0);
+  const withShape = fitting(words, width - SHAPE);
   const status =
-    words.length === 0
-      ? fitting([free && `${free} free`, free], tank.w)
-      : withShape || fitting(words, tank.w);
+    words.length === 0 ? fitting([free && `${free} free`, free], width) : withShape || fitting(words, width);
   return (
     <li
       className="stage-server"
       style={placed(box)}
       data-tone={tone}
-      data-narrow={textWidth(name) * LARGE > tank.w - SHAPE || undefined}
+      data-gutter={width < tank.w || undefined}
+      data-narrow={textWidth(name) * LARGE > width - SHAPE || undefined}
       {...(row ? partAttributes({ id, kind: 'host', state }) : { 'data-no-room': true })}
     >
       <div className="stage-server-head">

@@ -13,7 +13,7 @@ import { formatMB, formatQuantity } from '../../../format/format.ts';
 import type { Status } from '../../../ui/controls/status-badge.tsx';
 import type { Cell } from './floor-plan.ts';
 import { textWidth } from './geometry.ts';
-import type { PlacedPanel } from './panel.ts';
+import { hasPeople, type PlacedPanel } from './panel.ts';
 import { replicaTilesOf, type ReplicaTile } from './replica-tiles.ts';
 import { tilesOf, type Tile } from './tiles.ts';
 
@@ -33,6 +33,9 @@ export type Server = Cell &
     replicaTiles: ReplicaTile[];
     /** The amount of free memory; empty where none is shown. */
     free: string;
+    isOff: boolean;
+    /** Its tank is not its memory, and has its machines at the top. */
+    hasPeople: boolean;
     /** Null while votes are not shown. */
     hasVote: boolean | null;
   };
@@ -115,20 +118,23 @@ const misfitsOf = (panel: PlacedPanel, cell: Cell): Server => {
     replicas: [],
     replicaTiles: [],
     free: '',
+    isOff: false,
+    hasPeople: hasPeople(panel.view),
     hasVote: null,
   };
 };
 
-/** The part of the tank above its machines. */
-export const freeRoomOf = ({
-  tank,
-  tiles,
-  keptMB,
-  ramMB,
-}: Cell & Pick<Server, 'tiles' | 'keptMB'>): Cell['tank'] => ({
-  ...tank,
-  h: Math.min(tank.h * (1 - keptMB / ramMB), ...tiles.map(({ rect }) => rect.y - tank.y)),
-});
+/** The part of the tank that its machines leave free. */
+export const freeRoomOf = (server: Cell & Pick<Server, 'tiles' | 'keptMB' | 'hasPeople'>): Cell['tank'] => {
+  const { tank, tiles, keptMB, ramMB } = server;
+  if (!server.hasPeople)
+    return {
+      ...tank,
+      h: Math.min(tank.h * (1 - keptMB / ramMB), ...tiles.map(({ rect }) => rect.y - tank.y)),
+    };
+  const y = Math.max(tank.y, ...tiles.map(({ rect }) => rect.y + rect.h));
+  return { ...tank, y, h: Math.max(0, tank.y + tank.h - y) };
+};
 
 export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[] => {
   const { state, plan, parts, votes } = panel;
@@ -138,20 +144,27 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
     ({ id, tank }) => textWidth(lookUp(tables.hosts, id)?.name ?? '') > tank.w - 0.4,
   );
   const copies = copiesByHost(tables);
+  const tellsMemory = !hasPeople(panel.view) || panel.machines.some(({ misfit }) => misfit);
   return plan.cells.map((cell) => {
     const host = lookUp(tables.hosts, cell.id);
     if (!host) return misfitsOf(panel, cell);
     const row = hostRowOf(host, state);
     const voter = votes && voters.find(({ id }) => id === host.node);
-    const filled = { ...cell, ...standingOf(host, row, panel), ...tilesOf(panel, cell) };
+    const filled = {
+      ...cell,
+      ...standingOf(host, row, panel),
+      ...tilesOf(panel, cell),
+      hasPeople: hasPeople(panel.view),
+    };
     const isUp = filled.state === 'fine' || filled.state === 'atRisk';
     return {
       ...filled,
       replicaTiles: isUp ? replicaTilesOf(copies.get(host.id) ?? [], freeRoomOf(filled), panel) : [],
       name: isNarrow ? shortName(host.name, names) : host.name,
       row,
+      isOff: host.power.kind !== 'on',
       replicas: replicaTexts(copies.get(host.id)),
-      free: host.power.kind === 'on' ? row.free : '',
+      free: host.power.kind === 'on' && tellsMemory ? row.free : '',
       hasVote: voter
         ? voter.votes || (voter.current && parts.sides.some(({ hosts }) => hosts.includes(host.id)))
         : null,

@@ -181,10 +181,7 @@ export const pathsOf = (panel: PlacedPanel): { wires: Wire[]; labels: Label[] } 
   return {
     wires: parts.paths.flatMap((paths) => (paths.isDrives ? [] : pathWires(paths, panel))),
     labels: [
-      ...switchLabels(
-        parts.switches.filter((one) => isForStorage(one, panel)),
-        middleOf(plan.paths),
-      ),
+      ...switchLabels(parts.switches.filter(isForStorage), middleOf(plan.paths)),
       ...parts.servers
         .filter((part) => part.isForward && !isLostWithSite(part, panel))
         .map((part) => labelOf(part, end)),

@@ -1,5 +1,6 @@
 /** A virtual machine, as large as its memory. It shows as much as it has room for, and the color and label say the rest. */
 import { partAttributes } from '../../../explain/picture/part-state.ts';
+import { AppGlyph } from '../../../widgets/picture/app-glyph.tsx';
 import { Shape } from '../../../widgets/picture/shape.tsx';
 import { formatMB } from '../../../format/format.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -16,19 +17,27 @@ const toneOf = ({ machine: { tone, users, transfer }, role }: Tile) => {
   return role === 'here' && transfer?.way === 'live' && users !== 'waiting' ? 'ok' : tone;
 };
 
-const detailsOf = ({ machine: { vm, word, left, transfer, misfit }, role, megabytes }: Tile): string[] => {
+const detailsOf = ({
+  machine: { vm, word, left, transfer, misfit },
+  role,
+  megabytes,
+  isIcon,
+}: Tile): string[] => {
   // It may have moved, or crashed and been taken over.
   if (role === 'left') return ['Was here'];
   if (role === 'arriving') return vm.move?.converts ? ['Converting from ESX', 'Converting'] : [];
   const size = formatMB(megabytes);
-  if (misfit || word === '') return [size];
+  // Only a tile that is as large as its memory tells its size.
+  const hasSize = isIcon === undefined;
+  if (misfit || word === '') return misfit || hasSize ? [size] : [];
   if (transfer?.step === 'across' && word === 'Copying') return ['Still running', 'Running'];
-  return left === '' ? [`${word}, ${size}`, word] : [`${word}, ${left}`, word];
+  const more = left || (hasSize && size);
+  return more ? [`${word}, ${more}`, word] : [word];
 };
 
 const contentOf = (tile: Tile) => {
   const { machine, rect, role } = tile;
-  const width = rect.h < HEIGHT.oneLine ? 0 : rect.w - PADDING;
+  const width = tile.isIcon || rect.h < HEIGHT.oneLine ? 0 : rect.w - PADDING;
   const isTall = rect.h >= HEIGHT.twoLines;
   const shortest = textWidth(machine.titles.at(-1)!);
   const isQuiet = machine.tone === 'ok' && !machine.isForward;
@@ -41,12 +50,19 @@ const contentOf = (tile: Tile) => {
   return { title, detail, hasUser, hasShape, isTall };
 };
 
+const shapeOf = (tile: Tile) => {
+  const { machine, isIcon } = tile;
+  const tone = toneOf(tile);
+  if (isIcon && tone === 'ok') return <AppGlyph app={machine.vm.app} />;
+  return tone === 'busy' && !machine.transfer ? <Icon name="refresh" /> : <Shape tone={tone} />;
+};
+
 export function MachineTile({ tile, origin }: { tile: Tile; origin: Point }) {
   const { machine, rect, role, level, megabytes } = tile;
   const { vm, state, titles, word, users, fraction } = machine;
   const { title, detail, hasUser, hasShape, isTall } = contentOf(tile);
   const tone = toneOf(tile);
-  const shape = tone === 'busy' && !machine.transfer ? <Icon name="refresh" /> : <Shape tone={tone} />;
+  const shape = shapeOf(tile);
   const label = [titles[0], vm.name, formatMB(megabytes), word, users && `users ${users}`];
   const meaning =
     role === 'here'
@@ -74,10 +90,10 @@ export function MachineTile({ tile, origin }: { tile: Tile; origin: Point }) {
         <i className="stage-progress" style={{ width: `${Math.round(100 * fraction)}%` }} />
       )}
       {title === '' ? (
-        role === 'here' && (
+        (role === 'here' || tile.isIcon) && (
           <p
             className="stage-tile-shape"
-            style={{ fontSize: inUnits(Math.min(2.5, rect.w - 0.7, rect.h - 0.7)) }}
+            style={{ fontSize: inUnits(Math.min(tile.isIcon ? 3 : 2.5, rect.w - 0.7, rect.h - 0.7)) }}
           >
             {shape}
           </p>

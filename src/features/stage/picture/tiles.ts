@@ -7,7 +7,8 @@ import type { Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import { placesIn, type Change } from './memory-places.ts';
 import { withNames } from './named-tiles.ts';
-import { diedInPlace, lastMoveOf, movesOfMachine, NO_ROOM, type PlacedPanel } from './panel.ts';
+import { newsPlaces } from './news-places.ts';
+import { diedInPlace, lastMoveOf, movesOfMachine, NO_ROOM, hasPeople, type PlacedPanel } from './panel.ts';
 
 export type Tile = {
   machine: Machine;
@@ -17,6 +18,8 @@ export type Tile = {
   role: 'here' | 'arriving' | 'left';
   /** While its memory is on the way: the share of it that is here. */
   level: number | null;
+  /** It shows the glyph of its application, and no name. */
+  isIcon?: boolean;
 };
 
 /** The least height of a row of machines: enough for a name, or where hosts are small, for a shape. */
@@ -60,7 +63,34 @@ const changesOf = (
   ];
 };
 
-export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles: Tile[]; keptMB: number } => {
+/** Of a machine that has failed, only the group may have moved. */
+const hasLeft = (panel: PlacedPanel, machine: Machine, host: string): boolean =>
+  machine.tone !== 'error' && lastMoveOf(panel, machine)?.from === host && !diedInPlace(panel, machine);
+
+const belowServices = (
+  panel: PlacedPanel,
+  { id, tank }: Cell,
+  all: Machine[],
+  sizeOf: (one: Machine) => number,
+): Tile[] => {
+  const awaited = new Set(
+    panel.view.services!.flatMap(({ awaited: it, vms }) => (it?.reconnectsAt ? vms.slice(0, 1) : [])),
+  );
+  const tiles = [...panel.machines, ...panel.incoming].flatMap((machine): Omit<Tile, 'rect'>[] => {
+    const common = { machine, megabytes: sizeOf(machine) };
+    if (!all.includes(machine))
+      return hasLeft(panel, machine, id) ? [{ ...common, role: 'left', level: null }] : [];
+    return [{ ...common, role: homeOf(machine) === id ? 'here' : 'arriving', level: levelOf(machine, id) }];
+  });
+  const hasNews = ({ machine: { vm, tone, word, isForward }, role }: Omit<Tile, 'rect'>) =>
+    role !== 'left' && (isForward || awaited.has(vm.id) || (word !== '' && tone !== 'stopped'));
+  const [quiet, news] = [tiles.filter((tile) => !hasNews(tile)), tiles.filter(hasNews)];
+  const places = newsPlaces(tank, quiet.length, news.length);
+  return [...quiet, ...news].map((tile, i) => ({ ...tile, ...places[i] }));
+};
+
+export const tilesOf = (panel: PlacedPanel, cell: Cell): { tiles: Tile[]; keptMB: number } => {
+  const { id, tank, ramMB } = cell;
   const { tables, at } = panel.state;
   const host = lookUp(tables.hosts, id);
   const assigned = host ? memoryOn(host, tables, at) : {};
@@ -68,6 +98,7 @@ export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles:
   const kept = host ? parentMB(host) + host.pressureMB : 0;
   const machines = [...panel.machines, ...panel.incoming];
   const all = machines.filter((one) => [homeOf(one), one.transfer?.to, one.vm.move?.to].includes(id));
+  if (hasPeople(panel.view)) return { tiles: belowServices(panel, cell, all, sizeOf), keptMB: 0 };
   // Stopped machines take no memory, so they are drawn only where it is free.
   const isCrowded = all.reduce((used, one) => used + sizeOf(one), kept) > ramMB;
   const present = all.filter(({ state }) => !isCrowded || state !== 'planned');
@@ -83,13 +114,7 @@ export const tilesOf = (panel: PlacedPanel, { id, tank, ramMB }: Cell): { tiles:
         { ...common, rect, role: homeOf(machine) === id ? 'here' : 'arriving', level: levelOf(machine, id) },
       ];
     const old = left.get(machine.vm.id);
-    // Of a machine that has failed, only the group may have moved.
-    return old &&
-      machine.tone !== 'error' &&
-      lastMoveOf(panel, machine)?.from === id &&
-      !diedInPlace(panel, machine)
-      ? [{ ...common, rect: old, role: 'left', level: null }]
-      : [];
+    return old && hasLeft(panel, machine, id) ? [{ ...common, rect: old, role: 'left', level: null }] : [];
   });
   return { tiles: panel.plan.rows === 1 ? withNames(tiles, tank) : tiles, keptMB: kept };
 };

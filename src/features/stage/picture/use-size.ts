@@ -1,9 +1,6 @@
 import { useLayoutEffect, useState, type RefObject } from 'react';
 import { WIDE } from './drawing.ts';
-import type { Size } from './geometry.ts';
-
-/** The smallest type, which the picture is set in, in units. */
-const TYPE = 2.5;
+import { TYPE, type Size } from './geometry.ts';
 
 /** The size of an element in whole units. */
 export const useSize = (ref: RefObject<HTMLElement | null>): Size => {

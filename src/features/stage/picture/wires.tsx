@@ -10,14 +10,14 @@ const listOf = (points: readonly Point[]): string =>
   points.map(({ x, y }) => `${x.toFixed(2)},${y.toFixed(2)}`).join(' ');
 
 /** The line ends where its head begins, so that the tip stays sharp. */
-function Arrow({ points }: Pick<Wire, 'points'>) {
+function Arrow({ points, stream }: Pick<Wire, 'points' | 'stream'>) {
   const [before, tip] = points.slice(-2);
   const [dx, dy] = [Math.sign(tip.x - before.x), Math.sign(tip.y - before.y)];
   const base = { x: tip.x - dx * HEAD.long, y: tip.y - dy * HEAD.long };
   const corner = (side: number) => ({ x: base.x + side * dy * HEAD.wide, y: base.y + side * dx * HEAD.wide });
   return (
     <>
-      <polyline points={listOf([...points.slice(0, -1), base])} />
+      <polyline points={listOf([...points.slice(0, -1), base])} data-stream={stream} />
       <polygon points={listOf([tip, corner(1), corner(-1)])} />
     </>
   );
@@ -40,9 +40,13 @@ export function Wires({ wires, size, isAbove }: { wires: readonly Wire[]; size: 
       aria-hidden="true"
       data-above={isAbove}
     >
-      {wires.map(({ points, tone, form, part, way }, i) => (
+      {wires.map(({ points, tone, form, part, way, stream, beat }, i) => (
         <g key={i} data-tone={tone} data-form={form} data-way={way} {...(part && partAttributes(part))}>
-          {form === 'flow' ? <Arrow points={points} /> : <polyline points={listOf(points)} />}
+          {form === 'flow' ? (
+            <Arrow points={points} stream={stream} />
+          ) : (
+            <polyline points={listOf(points)} data-beat={beat} />
+          )}
           {part?.kind === 'tie' &&
             [points[0], points.at(-1)!].map(({ x, y }, end) => <circle key={end} cx={x} cy={y} r={1.1} />)}
           {tone === 'error' && part && 'host' in part && <Cross points={points} />}
@@ -53,7 +57,7 @@ export function Wires({ wires, size, isAbove }: { wires: readonly Wire[]; size: 
 }
 
 export function WireLabel({ chip }: { chip: Chip }) {
-  const { part, tone, text, isUpright, hasVote } = chip;
+  const { part, tone, text, isUpright, hasVote, way } = chip;
   const shape = hasStateShape(part) && <StateShape state={part.state} />;
   return (
     <p
@@ -61,6 +65,7 @@ export function WireLabel({ chip }: { chip: Chip }) {
       style={placed(chip)}
       data-tone={tone}
       data-upright={isUpright}
+      data-way={way}
       {...(part && partAttributes(part))}
     >
       {(isUpright && shape) || (part && <Glyph kind={part.kind} />)}

@@ -101,6 +101,9 @@ export class Seen {
 
   /** The crowd above the picture. */
   users(are: 'working' | 'waiting'): boolean {
-    return this.has(`.stage-users [data-users=${are}]`) && (are === 'waiting' || !this.users('waiting'));
+    return (
+      this.has(`:is(.stage-users, .flow-row) [data-users=${are}]`) &&
+      (are === 'waiting' || !this.users('waiting'))
+    );
   }
 }

@@ -1,7 +1,7 @@
 /** The figures of the Overview, and of the views of services, outages and storage. */
 import { aboutText, leftText } from '../../../domain/diagnosis/wording.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
-import { formatCount, formatDuration, formatMB } from '../../../format/format.ts';
+import { formatCount, formatDuration, formatMB, formatPercent } from '../../../format/format.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { answersIn } from '../../../runs/play/frames.ts';
 import { readText } from '../reading.ts';
@@ -15,6 +15,14 @@ const lastStartMs = ({ world }: Given): number | null => {
     .flatMap(({ id }) => start[id] ?? [])
     .map(({ until, laterMs }) => until + sumOf(laterMs, (ms) => ms));
   return ends.length > 1 && ends.length === down.length ? Math.max(...ends) - world.now : null;
+};
+
+const ofWork = ({ ask }: Given) => {
+  const { workStopped, wait } = ask('work', {});
+  return {
+    'work stopped': workStopped > 0 && `Work stopped|${formatPercent(workStopped)}`,
+    'whole wait': !!wait?.to && `Work stopped for|${formatDuration(wait.to - wait.from)}`,
+  };
 };
 
 const costliest = ({ ask }: Given) =>
@@ -38,6 +46,7 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
       const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
       const isAlone = Object.keys(world.clusters).length === 1;
       return {
+        ...ofWork(given),
         cost:
           isCounted &&
           !isRate &&

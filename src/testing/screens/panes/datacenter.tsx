@@ -3,6 +3,7 @@ import type { FilesLater } from '../../../app/datacenters/files-later.ts';
 import { readPlace } from '../../../app/routing/routing.ts';
 import { View } from '../../../app/routing/view.tsx';
 import { Window } from '../../../app/window/window.tsx';
+import { useWork } from '../../../client/impact.ts';
 import { cardActions } from '../../../explain/picture/card-actions.ts';
 import { cardOf } from '../../../explain/picture/card.ts';
 import { OrdersDialog } from '../../../features/commands/orders-dialog.tsx';
@@ -27,13 +28,16 @@ import { ProButton } from '../../../features/pro/pro-button.tsx';
 import { ServicesView } from '../../../features/services/services-view.tsx';
 import { Forecast } from '../../../features/stage/forecast.tsx';
 import { Scenery } from '../../../features/stage/scenery.tsx';
-import { Services } from '../../../features/stage/services.tsx';
 import { useCaption } from '../../../features/stage/use-caption.ts';
 import { jobRows } from '../../../store/job-rows.ts';
 import { noted } from './outgoing.ts';
 import { AROUND, nothing, withId, type Pane } from './pane.ts';
 import { Card } from '../../../widgets/picture/card-view.tsx';
 import { WhereTimeGoes } from '../../../widgets/where-time-goes.tsx';
+
+function StagePicture() {
+  return <Scenery position={null} work={useWork()} selected={null} onPick={nothing} />;
+}
 
 function Caption() {
   const { sentence, detail, figures } = useCaption(true);
@@ -46,7 +50,6 @@ function Caption() {
           {value} {label}
         </p>
       ))}
-      <Services position={null} hasMoney />
     </>
   );
 }
@@ -116,7 +119,7 @@ export const DATACENTER_PANES: Record<string, Pane> = {
     );
   },
   'stage-caption': () => <Caption />,
-  'stage-picture': () => <Scenery position={null} selected={null} onPick={nothing} />,
+  'stage-picture': () => <StagePicture />,
   'stage-forecast': ([selected]) => <Forecast show={{ selected, position: null }} />,
   faults: () => <FaultsPanel {...AROUND} />,
   'job-list': () => <JobsView {...AROUND} />,

@@ -10,10 +10,10 @@ import { consoleOf } from '../../../explain/testing/datacenter.ts';
 import { skipped } from '../counts.ts';
 
 /** A countdown says "about", and chance varies each step that is still to come. */
-const toleranceMs = (leftMs: number): number => Math.max(15 * SECOND, leftMs / 3);
+export const toleranceMs = (leftMs: number): number => Math.max(15 * SECOND, leftMs / 3);
 
 /** Work that begins later shares the processors, disks and links, and a failure can stop anything. */
-const disturbs = ({ kind }: Fact): boolean =>
+export const disturbs = ({ kind }: Fact): boolean =>
   FACTS[kind].level !== 'info' || ['vmStarting', 'vmSaving', 'vmRestoring'].includes(kind);
 
 /** A countdown holds if nothing else happens. Every fifth event is looked at. */

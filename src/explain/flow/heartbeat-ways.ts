@@ -1,0 +1,46 @@
+/** Between which neighbors heartbeats pass, and whose are missed. */
+import type { HostId } from '../../domain/ids.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
+
+/** `everyMs`: the time from one spike to the next. `isAcross`: the hosts are in two sites. */
+export type Beat = { from: HostId; to: HostId; everyMs: number; isAcross: boolean };
+
+/** A spike stands for many healthy heartbeats, which would only flicker. */
+const SPIKE_MS = 5_000;
+
+const nodesOf = (hosts: readonly HostId[], tables: Tables) =>
+  hosts.flatMap((id) => {
+    const { node: nodeId, site, power } = tables.hosts.get(id) ?? {};
+    const node = nodeId && tables.nodes.get(nodeId);
+    if (!node) return [];
+    const own = node.phase.kind === 'active' ? node.phase.component : null;
+    // A dead node has left its component, which still counts its heartbeats.
+    const component = own ?? tables.clusters.get(node.cluster)?.component;
+    const silence = component
+      ? tables.components.get(component)?.silences.find((it) => it.node === node.id)
+      : undefined;
+    const isHeard = own !== null && !silence && power?.kind === 'on';
+    return { id, site, cluster: node.cluster, component, silence, isHeard };
+  });
+
+/** `hosts` are in the order of the picture. `silent`: the nodes that their running cluster does not hear. */
+export const heartbeatsAmong = (
+  hosts: readonly HostId[],
+  tables: Tables,
+): { beats: Beat[]; silent: HostId[] } => {
+  const nodes = nodesOf(hosts, tables);
+  const beats = nodes.flatMap((node, i): Beat[] => {
+    const isPeer = (other: typeof node) => other.isHeard && other.component === node.component;
+    const next = nodes.slice(i + 1).find(isPeer);
+    const [from, to] = node.isHeard ? [node, next] : [next ?? nodes.slice(0, i).findLast(isPeer), node];
+    // Once heartbeats are missed, each of them counts, and so each is drawn.
+    const everyMs = node.isHeard ? SPIKE_MS : node.silence?.delayMs;
+    const isAcross = from?.site !== to?.site;
+    return from && to && everyMs && (node.isHeard || !isAcross)
+      ? [{ from: from.id, to: to.id, everyMs, isAcross }]
+      : [];
+  });
+  const isMissed = ({ cluster, isHeard }: (typeof nodes)[number]) =>
+    !isHeard && nodes.some((other) => other.cluster === cluster && other.isHeard);
+  return { beats, silent: nodes.filter(isMissed).map(({ id }) => id) };
+};

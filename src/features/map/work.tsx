@@ -1,0 +1,48 @@
+/** The services above the Map, and the layer that leads their work to its machines. */
+import type { UsedService } from '../../domain/services/work.ts';
+import { countHosts, type Topology } from '../../explain/picture/topology.ts';
+import { ROW, ServiceRow, TOO_MANY_HOSTS } from '../../widgets/work-flow/service-row.tsx';
+import { useMore } from './later-parts.tsx';
+import { NARROW, ONE_ROW, type Pane } from './layout.ts';
+import type { Places } from './places.ts';
+
+/** `pending`: they are not known yet, and their room is kept free. */
+export type MapServices = readonly UsedService[] | 'pending';
+
+export const NO_SERVICES: readonly UsedService[] = [];
+
+/** What the services need of a pane: whether they get wires, the height of their row, and the room that they leave. */
+export const servicesIn = (pane: Pane, services: MapServices, { frames, heat }: Topology) => {
+  const isThere = services === 'pending' || services.length > 0;
+  const hasWires = !heat && pane.w >= NARROW && countHosts(frames) < TOO_MANY_HOSTS;
+  const strip = !hasWires ? ROW.piles : countHosts(frames) > ONE_ROW ? ROW.wires : ROW.withSwitch;
+  const height = isThere ? Math.ceil((ROW.tiles + strip) * pane.em) : 0;
+  return { hasWires, isWired: isThere && hasWires, height, below: { ...pane, h: pane.h - height } };
+};
+
+type WorkProps = {
+  services: MapServices;
+  room: ReturnType<typeof servicesIn>;
+  places: readonly Places[];
+};
+
+/** Goes into the element of the picture, before the frames. */
+export function Work({ services: given, room: { hasWires, height, below }, places }: WorkProps) {
+  const more = useMore();
+  const { w, em, measure } = below;
+  const services = {
+    services: given === 'pending' ? NO_SERVICES : given,
+    isNarrow: w < 1.3 * NARROW,
+    isPlain: false,
+  };
+  return (
+    <>
+      <div style={{ height }}>
+        {services.services.length > 0 && (
+          <ServiceRow {...services} width={w / em} measure={(text, isBold) => measure(text, isBold) / em} />
+        )}
+      </div>
+      {more && <more.FlowLayer {...services} hosts={hasWires ? places.flatMap(({ hosts }) => hosts) : []} />}
+    </>
+  );
+}

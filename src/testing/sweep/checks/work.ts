@@ -1,0 +1,134 @@
+/** The share of work that has stopped, the time until it goes on, and the tiles and piles of the picture agree with the services. */
+import { FIGURES } from '../../../domain/money/figures.ts';
+import type { ServiceStatus } from '../../../domain/services/status.ts';
+import type { Work } from '../../../domain/services/work.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
+import { moneyIn } from '../../../engine/business/money/figures.ts';
+import { stretchesIn } from '../../../engine/business/services/states.ts';
+import { fork, type Engine } from '../../../engine/engine.ts';
+import { factsSince } from '../../../engine/kernel/history.ts';
+import { flowOf, PILE } from '../../../explain/flow/flow.ts';
+import { serviceTilesOf } from '../../../explain/flow/service-tiles.ts';
+import { consoleOf } from '../../../explain/testing/datacenter.ts';
+import { machineOf } from '../../../store/frozen-services.ts';
+import { judged, skipped } from '../counts.ts';
+import { disturbs, toleranceMs } from './countdowns.ts';
+
+type Items = readonly ServiceStatus[];
+
+export const WORK_KINDS = ['share of work', 'whole wait', 'end of a wait', 'tile', 'pile'];
+
+const judge = (kind: string, isTrue: boolean, said: unknown): string[] =>
+  judged(kind, isTrue ? [] : [`${kind}: ${JSON.stringify(said)}`]);
+
+const isPriced = ({ users, workLostPercent, salesLostPercent }: ServiceStatus): boolean =>
+  users * workLostPercent + salesLostPercent > 0;
+
+/** A degraded service stops anything from none to all of its work. */
+const ofShares = ({ world }: Engine, { workStopped, salesStopped, wait }: Work, items: Items): string[] => {
+  const staff = Math.max(
+    Math.min(moneyIn(world).employees, FIGURES.employees.usual) || 1,
+    ...items.map((it) => (it.workLostPercent > 0 ? it.users : 0)),
+  );
+  const isBetween = (share: number, partOf: (service: ServiceStatus) => number) => {
+    const [least, most] = [['Unavailable'], ['Unavailable', 'Degraded']].map(
+      (states) =>
+        1 - items.reduce((left, it) => (states.includes(it.state) ? left * (1 - partOf(it)) : left), 1),
+    );
+    return least - 1e-9 <= share && share <= most + 1e-9;
+  };
+  return judge(
+    'share of work',
+    isBetween(workStopped, (it) => (it.users * it.workLostPercent) / staff / 100) &&
+      isBetween(salesStopped, (it) => it.salesLostPercent / 100) &&
+      workStopped + salesStopped > 0 === (wait?.to === null),
+    { workStopped, salesStopped, wait },
+  );
+};
+
+/** Some users wait in each instant of it, and none just after it. */
+const ofLength = ({ world }: Engine, { wait }: Work, items: Items): string[] => {
+  if (!wait?.to) return skipped('no wait is over');
+  if (world.services?.some(({ until }) => until !== undefined) || Object.keys(world.removed).length > 0)
+    return skipped('a service may have ended');
+  const reached = stretchesIn(withFrozenTime(world), 0, world.now, { contention: false })
+    .filter(({ service, lost }) => lost > 0 && items.some((it) => it.name === service && isPriced(it)))
+    .toSorted((a, b) => a.from - b.from)
+    .reduce((end, { from, to }) => (from <= end ? Math.max(end, to) : end), wait.from);
+  return judge('whole wait', reached === wait.to, { ...wait, reached });
+};
+
+const ofForecast = (engine: Engine, { wait }: Work): string[] => {
+  if (!wait?.expectedTo) return skipped('no end is told');
+  const { now, nextFact } = engine.world;
+  const tolerance = toleranceMs(wait.expectedTo - now);
+  const copy = fork(engine);
+  const waitsAt = (at: number) => {
+    copy.runUntil(at);
+    return answer(copy, 'work', {}).wait?.to === null;
+  };
+  const isTrue = waitsAt(Math.max(now, wait.expectedTo - tolerance)) && !waitsAt(wait.expectedTo + tolerance);
+  if (isTrue) return judged('end of a wait', []);
+  if (factsSince(copy.world.history, nextFact).some(disturbs))
+    return skipped('later work or a failure changes the time');
+  // Services reconnect only after an outage of a minute, and chance decides on which side of that one ends.
+  if (
+    copy.world.outages.past.some(({ from, to }) => to > now && Math.abs(to - from - MINUTE) <= toleranceMs(0))
+  )
+    return skipped('an outage lasts about a minute');
+  return judge('end of a wait', false, { now, ...wait });
+};
+
+const ofPicture = (engine: Engine, { services }: Work, items: Items): string[] => {
+  const state = consoleOf(engine).state();
+  const { tables } = state;
+  const tiles = serviceTilesOf(services, state, { isNarrow: false, isPlain: false });
+  const { ways } = flowOf(state, tiles, [...tables.hosts.keys()]);
+  return tiles.flatMap(({ key, tone, people, waiting, label, services: own }) => {
+    const listed = own.map(({ name }) => items.find((it) => it.name === name)!);
+    const down = listed.filter((it) => it.state === 'Unavailable');
+    const piles = ways.filter((way) => way.tile === key && way.tone === 'error');
+    const isAtCause = ({ name, trouble, machines }: ServiceStatus) => {
+      const isReconnecting = own.find((it) => it.name === name)!.awaited?.reconnectsAt;
+      const ends = (isReconnecting ? machines : [trouble!.member]).map(
+        (id) => (id && machineOf(tables, id)) ?? null,
+      );
+      const known = ends.map((id) => (id && tables.vms.has(id) ? id : null));
+      return piles.some(({ to }) => known.includes(to as never) || tables.networks.get(to as never)?.down);
+    };
+    return [
+      ...judge(
+        'tile',
+        listed.every((it) => label.includes(`${it.name}: ${it.state}`)) &&
+          (tone === 'ok' || tone === 'good') === listed.every((it) => it.state === 'Available') &&
+          (down.length === 0 || tone === 'error') &&
+          (down.every(({ sessions }) => sessions === 0) || waiting > 0) &&
+          waiting <= people &&
+          people > 0 === listed.some(({ sessions }) => sessions > 0),
+        { label, tone, people, waiting },
+      ),
+      ...(piles.length + down.length === 0
+        ? []
+        : judge(
+            'pile',
+            tone === 'error' &&
+              down.every(isAtCause) &&
+              piles.some(({ piled }) => piled > 0) === waiting > 0 &&
+              piles.every(({ piled }) => piled <= Math.min(PILE.most, PILE.perPerson * people)),
+            { label, piles },
+          )),
+    ];
+  });
+};
+
+export const untrueWork = (engine: Engine): string[] => {
+  const [work, { items }] = [answer(engine, 'work', {}), answer(engine, 'services', {})];
+  return [
+    ...ofShares(engine, work, items),
+    ...ofLength(engine, work, items),
+    ...ofForecast(engine, work),
+    ...ofPicture(engine, work, items),
+  ];
+};

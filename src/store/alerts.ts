@@ -6,8 +6,6 @@ import { warningLine, type Severity } from '../domain/diagnosis/warning-text.ts'
 import { objectOf, type Warning } from '../domain/diagnosis/warnings.ts';
 import { capitalized } from '../domain/diagnosis/wording.ts';
 import type { AnyId, ArrayId, LunId } from '../domain/ids.ts';
-import type { StorageArray } from '../domain/records/hardware.ts';
-import { arrayHealth } from './array-health.ts';
 import { momentText } from './clock.ts';
 import type { DatacenterState, Tables } from './datacenter-store.ts';
 import { nameOfIn } from './name-of.ts';
@@ -97,12 +95,3 @@ export const useAlerts = (): Alerts => useDerived(keptAlerts);
 /** `shown`: the status that the caller already shows of the object. */
 export const useAlert = (id: string | undefined, shown?: string): Alert | undefined =>
   useDerived((store) => beyond(shown, keptAlerts(store)[id ?? '']));
-
-/** The health of an array, or its alert if that is worse. */
-export const arrayStatus = (
-  array: StorageArray,
-  alerts: Alerts,
-): { status: Alert['status'] | 'ok'; text: string } => {
-  const { status, says } = arrayHealth(array);
-  return beyond(status, alerts[array.id]) ?? { status, text: says };
-};

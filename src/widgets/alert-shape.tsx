@@ -1,8 +1,15 @@
 import { useAlert } from '../store/alerts.ts';
 import { StatusShape, type Status } from '../ui/controls/status-badge.tsx';
+import './alert-shape.css';
 
-/** Follows the status of a row, if the diagnosis knows worse of the object than that status says. */
-export function AlertShape({ id, shown }: { id: string; shown?: Status }) {
+/** Marks the status before it, if the diagnosis knows worse of the object than that status says. */
+export function AlertShape({ id, shown }: { id: string; shown: Status }) {
   const alert = useAlert(id, shown);
-  return alert && <StatusShape status={alert.status} title={alert.text} />;
+  return (
+    alert && (
+      <span className="alert-shape">
+        <StatusShape status={alert.status} title={alert.text} />
+      </span>
+    )
+  );
 }

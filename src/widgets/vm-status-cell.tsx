@@ -6,6 +6,7 @@ import type { VmRow } from '../store/vm-rows.ts';
 import { Bar } from '../ui/controls/bar.tsx';
 import { StatusBadge } from '../ui/controls/status-badge.tsx';
 import { restingStatus, isResting, statusLook } from '../explain/vm-status-look.ts';
+import { AlertShape } from './alert-shape.tsx';
 
 export function VmStatusCell({ row }: { row: VmRow }) {
   const condition = useDatacenter((state) => {
@@ -14,7 +15,10 @@ export function VmStatusCell({ row }: { row: VmRow }) {
   });
   // Only the few rows that are changing follow the clock.
   return isResting(row, condition) && !(condition === 'failed' && row.status === 'Running') ? (
-    <StatusBadge {...restingStatus(row, condition)} />
+    <>
+      <StatusBadge {...restingStatus(row, condition)} />
+      <AlertShape id={row.id} shown={restingStatus(row, condition).status} />
+    </>
   ) : (
     <Changing row={row} />
   );
@@ -32,6 +36,7 @@ function Changing({ row }: { row: VmRow }) {
     <>
       <StatusBadge status={status} text={vm && isVague ? tileLook(vm, state).word : text} />
       {fraction !== undefined && <Bar tone="busy" fraction={fraction} />}
+      <AlertShape id={row.id} shown={status} />
     </>
   );
 }

@@ -1,6 +1,6 @@
 import type { ArrayId } from '../../domain/ids.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
-import { arrayStatus, useAlerts } from '../../store/alerts.ts';
+import { arrayHealth } from '../../store/array-health.ts';
 import { unallocatedIn } from '../../store/array-room.ts';
 import { useAll, useDatacenter, useEntity } from '../../store/hooks.tsx';
 import { formatCount, formatMB, formatRate } from '../../format/format.ts';
@@ -64,16 +64,16 @@ const controllersOf = ({ controllers, controllersOut: out }: StorageArray): stri
 export function ArrayOverview({ id, title = 'Storage array' }: { id: ArrayId; title?: string }) {
   const array = useEntity('arrays', id);
   const freeMB = useDatacenter(({ tables }) => unallocatedIn(tables, id));
-  const alerts = useAlerts();
   if (!array) return null;
   if (array.pool) return <PoolDetails id={id} />;
+  const health = arrayHealth(array);
   const sizeMB = array.capacityMB - freeMB;
   return (
     <PropertyColumns>
       <PropertyList
         title={title}
         properties={[
-          { name: 'State', value: <StatusBadge {...arrayStatus(array, alerts)} /> },
+          { name: 'State', value: <StatusBadge status={health.status} text={health.says} /> },
           { name: 'Model', value: array.model },
           { name: 'Disks', value: `${array.disks}, ${array.raid}` },
           { name: 'Controllers', word: 'controller', value: controllersOf(array) },

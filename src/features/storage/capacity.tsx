@@ -3,7 +3,8 @@ import type { StorageArray } from '../../domain/records/hardware.ts';
 import { sharedPrefix } from '../../explain/dashboard/blocks.ts';
 import { capacityBlocks } from '../../explain/dashboard/capacity.ts';
 import { formatMB } from '../../format/format.ts';
-import { arrayStatus, useAlerts } from '../../store/alerts.ts';
+import { useAlert } from '../../store/alerts.ts';
+import { arrayHealth } from '../../store/array-health.ts';
 import { useKept } from '../../store/hooks.tsx';
 import { useTables } from '../../store/use-tables.ts';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
@@ -19,12 +20,17 @@ export function Capacity({
   onSelect,
 }: { array: StorageArray } & Pick<ViewProps, 'selected' | 'onSelect'>) {
   const { blocks, sizeMB, spareMB, about } = useKept(capacityBlocks(array, selected, useTables()));
-  const { status, text } = arrayStatus(array, useAlerts());
+  const health = arrayHealth(array);
+  const { status, text } = useAlert(array.id, health.status) ?? { ...health, text: health.says };
   const isColumn = useIsColumn();
   return (
     <div className="storage-capacity">
       <PictureCaption title={array.name} note={about}>
-        {status !== 'ok' && <StatusBadge status={status} text={text} />}
+        {status !== 'ok' && (
+          <span className="summary-abnormal" title={text} data-may-cut>
+            <StatusBadge status={status} text={text} />
+          </span>
+        )}
       </PictureCaption>
       <Blocks
         label={`Capacity of ${array.name}`}

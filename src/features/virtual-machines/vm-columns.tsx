@@ -3,7 +3,6 @@ import { useMemo } from 'react';
 import type { VmId } from '../../domain/ids.ts';
 import { downMs, downText, vmSpans, type OlderOutages } from '../../explain/dashboard/strips.ts';
 import { useStoreToSubscribe } from '../../store/hooks.tsx';
-import { AlertShape } from '../../widgets/alert-shape.tsx';
 import { DowntimeText, MachinesStrip, STRIP_COLUMN } from '../../widgets/dashboard/outage-columns.tsx';
 import { AppGlyph } from '../../widgets/picture/app-glyph.tsx';
 import { VmStatusCell } from '../../widgets/vm-status-cell.tsx';
@@ -86,12 +85,7 @@ export const vmColumns = (
     width: 164,
     narrow: 138,
     value: (vm) => statusText(vm.status),
-    render: (vm) => (
-      <>
-        <VmStatusCell row={vm} />
-        <AlertShape id={vm.id} />
-      </>
-    ),
+    render: (vm) => <VmStatusCell row={vm} />,
   },
   { id: 'host', title: 'Host', width: 80, narrow: 80, names: true, value: (vm) => vm.hostName || null },
   ...(hasReplicas ? [REPLICATION] : []),

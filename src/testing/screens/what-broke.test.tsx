@@ -78,6 +78,26 @@ it('given former primaries that run again, then Hosts draws them on their hosts'
   window.close();
 });
 
+it('given a replica without its network, when the failover of the plan is chosen, then its dialog asks first, and connects it', async () => {
+  const { worker, give, wait, idOf } = await beginHistory(productDatacenter('replica'), 'connects');
+  await give('configureVmReplication', { vm: idOf('FS01'), connected: false });
+  await give('injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
+  await wait(5 * MINUTE);
+  const window = await openWindow(worker, '#/overview');
+  const press = async (name: RegExp) => (
+    fireEvent.click(screen.getByRole('button', { name })),
+    window.settle()
+  );
+  await press(/^Fail over to the replicas…/);
+  const forecast = screen.getByRole('region', { name: 'Forecast' }).textContent;
+  expect(forecast).toMatch(/^5\svirtual machines would be available again[^]*connected for FS01/);
+  await press(/^Fail over 5/);
+  await wait(10 * MINUTE);
+  await window.go('#/hosts');
+  expect(document.querySelector('.app-bottom')!.textContent).toMatch(/5\sof\s5/);
+  window.close();
+});
+
 const VIEWS = { host: 'hosts', lun: 'storage', vm: 'virtual-machines' };
 const SAMPLES = ['two-node', 'two-sites', 'hyperconverged', 'replica', 'r2-shared-volumes'];
 

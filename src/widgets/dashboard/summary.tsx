@@ -6,7 +6,10 @@ import './summary.css';
 
 export type Abnormal = { status: Status; text: string };
 
-/** `abnormal`: the properties that are not as they should be, the worst first. They share one line with the alert `of` the object, if that is worse. */
+/**
+ * `abnormal`: the properties that are not as they should be, the worst first. They share one line. The alert `of` the object
+ * replaces the first if it is worse, since both mostly tell of one trouble.
+ */
 export function SummaryFrame({
   of,
   abnormal,
@@ -18,7 +21,7 @@ export function SummaryFrame({
 }) {
   const own = abnormal.flatMap((one) => one || []);
   const alert = useAlert(of, own.at(0)?.status);
-  const shown = alert ? [alert, ...own] : own;
+  const shown = alert ? [alert, ...own.slice(1)] : own;
   const text = [...new Set(shown.map((one) => one.text))].join(' · ');
   return (
     <div className="summary">

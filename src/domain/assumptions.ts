@@ -71,6 +71,8 @@ export const ASSUMPTION_TOPICS = [
   'witness-place',
   /** `count` running machines that the files lack share the memory and processors that their hosts have left to explain. */
   'estimated-machines',
+  /** The raw device mappings of `vms` are simulated and priced as virtual hard disks. */
+  'raw-disks',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];

@@ -82,6 +82,10 @@ const CAVEATS: Record<AssumptionTopic, { concerns: Concerns } & ({ assumed: stri
       ofStorage(kind, outcome) && outcome.machines.some((it) => !it.isHighlyAvailable),
     says: 'Virtual machines that are not highly available are simulated on an array. On local disks, they would not depend on it.',
   },
+  'raw-disks': {
+    concerns: ofStorage,
+    says: 'Raw device mappings are simulated as virtual hard disks.',
+  },
   nfs: {
     concerns: ofStorage,
     says: 'NFS datastores are simulated as a shared array, without their file server.',

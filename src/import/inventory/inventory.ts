@@ -85,6 +85,8 @@ export type InventoryHost = {
   sockets?: number | null;
   coreMHz?: number | null;
   processorModel: string | null;
+  /** VMware hides the newer instructions of its processors (Enhanced vMotion Compatibility). */
+  hasEvc?: true;
   /** What it really runs. `os` is the version that is simulated. */
   product?: Product | null;
   os: ClusterOs | null;
@@ -106,8 +108,8 @@ export type InventoryHost = {
   assignedProcessors?: number | null;
   memoryUsedPercent: number | null;
   cpuUsedPercent?: number | null;
-  /** To each volume. An adapter works if one of its paths does. */
-  paths: (Links & { volume: string; adapters?: Links | null })[];
+  /** To each volume. An adapter works if one of its paths does. `array`: the vendor and model of its storage. */
+  paths: (Links & { volume: string; adapters?: Links | null; array?: string })[];
   /** Of its standard switches, on VMware. */
   portGroups?: PortGroup[];
   /** Its virtual switches. `uplinks`: the physical adapters that have a link. */
@@ -155,6 +157,8 @@ export type InventoryMachine = {
   system: string | null;
   diskMB: number | null;
   usedDiskMB: number | null;
+  /** A LUN is mapped into it as a raw device. */
+  hasRawDisk?: true;
   /** Names of volumes. */
   volumes: string[];
   /** The virtual switches that it is connected to. */
@@ -167,6 +171,8 @@ export type InventoryMachine = {
   /** No file lists it. The conversion has made it from the sums of its host. */
   isEstimated?: true;
   isOfLiveOptics?: boolean;
+  /** Its table is one of VMware, which may name no host or cluster. */
+  isOfVmware?: true;
   /** Whether vCenter reaches it, and whether VMware HA has taken over its protection. */
   isConnected?: boolean | null;
   isProtected?: boolean | null;

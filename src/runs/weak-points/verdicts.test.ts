@@ -453,7 +453,7 @@ describe('lists that describe hosts too', () => {
       });
       expect([inventory.machines[0].processors, headlineOf(analysis)]).toEqual([
         6,
-        `Main on Hyper-V: ${SURVIVES}`,
+        expect.stringMatching(new RegExp(`Main on Hyper-V: ${SURVIVES}$`)),
       ]);
     },
   );

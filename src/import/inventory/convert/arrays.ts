@@ -1,4 +1,5 @@
 /** Puts the LUNs of all clusters on arrays. No inventory lists arrays, so volumes share one wherever the files suggest it. */
+import { nameKey } from '../../../domain/names.ts';
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
 import { LOCAL_DISKS } from '../../../domain/storage/local-disks.ts';
 import { FreeNames } from '../../../domain/text/free-names.ts';
@@ -11,10 +12,10 @@ import type { MadeLun } from './storage.ts';
 type Stored = { part: Part; luns: MadeLun[] };
 
 /**
- * The identifiers of the LUNs of one array begin alike, with its maker and a part of its serial number. Makers differ in
+ * For volumes whose vendor and model no file names. The identifiers of the LUNs of one array begin alike, with its maker and a part of its serial number. Makers differ in
  * how much of it is the same, so this errs toward one array. An NFS address begins with its server.
  */
-const deviceOf = ({ given }: MadeLun): string | undefined =>
+const addressOf = ({ given }: MadeLun): string | undefined =>
   (given?.kind === 'nfs' ? /^[^\s:/,]+/ : /^(naa|eui)\.[\da-f]{12}/).exec(
     given?.address?.toLowerCase() ?? '',
   )?.[0];
@@ -42,6 +43,9 @@ const grouped = (all: readonly Stored[], keyOf: (lun: MadeLun, part: number) => 
 
 export const arraysOf = (all: readonly Stored[], context: Context) => {
   const leaders = leadersOf(all);
+  const paths = all.flatMap(({ part }) => part.group.hosts.flatMap((it) => it.paths));
+  const models = new Map(paths.map(({ volume, array }) => [nameKey(volume), array]));
+  const deviceOf = (lun: MadeLun) => models.get(nameKey(lun.given?.name ?? '')) ?? addressOf(lun);
   const usual = all.map(({ luns }) => luns.map(deviceOf).find(Boolean));
   const likely = (lun: MadeLun, i: number) =>
     lun.pool ? `pool ${i}` : (deviceOf(lun) ?? usual[i] ?? leaders[i]);

@@ -9,7 +9,7 @@ import type { ImportChoices, Review, Size } from '../review.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { barsAmong } from './bars.ts';
 import { fileOf } from './file.ts';
-import { groupsOf, knownOs, platformOf, type Group } from './groups.ts';
+import { groupsOf, knownOs, platformOf, withPlatform, type Group } from './groups.ts';
 import { hostsOf, shortNames } from './hosts.ts';
 import { findStandIns, machineOf, type Context } from './machines.ts';
 import { labelOf, Notes } from './notes.ts';
@@ -106,7 +106,7 @@ export const convert = (
   const all = groupsOf(inventory, notes);
   const chosen = all.filter(({ key }) => !choices.leftOut.includes(key));
   const volumes = new Map(inventory.volumes.map((volume) => [volume.name, volume]));
-  const listed = withoutPhysical(chosen, notes);
+  const listed = withoutPhysical(withPlatform(chosen, notes), notes);
   const groups = withUnlisted(listed, volumes, notes);
   const context = { notes, volumes, settings: settingsOf(groups, volumes, notes) };
   const parts = withinLimits(allParts(groups, context), notes);

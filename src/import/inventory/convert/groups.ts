@@ -11,6 +11,8 @@ export type Group = {
   cluster: InventoryCluster | null;
   hosts: InventoryHost[];
   machines: InventoryMachine[];
+  /** The user's answer, where the files name no platform. */
+  platform?: Platform;
 };
 
 const UNNAMED = 'HVCLUSTER01';
@@ -66,6 +68,27 @@ export const groupsOf = ({ clusters, hosts, machines }: Inventory, notes: Notes)
 export const knownOs = ({ cluster, hosts }: Group): ClusterOs | undefined =>
   cluster?.os ?? OS_KEYS.find((os) => hosts.some((host) => host.os === os));
 
-/** null: the files do not say, as in a plain list. */
-export const platformOf = ({ cluster, hosts }: Group): Platform | null =>
-  cluster?.platform ?? hosts.find(({ platform }) => platform)?.platform ?? null;
+/** null: neither the files nor the user say, as for a plain list. */
+export const platformOf = ({ cluster, hosts, machines, platform }: Group): Platform | null =>
+  cluster?.platform ??
+  hosts.find((it) => it.platform)?.platform ??
+  (machines.some(({ isOfVmware }) => isOfVmware) ? 'vmware' : (platform ?? null));
+
+/** Nothing is suggested, because a wrong guess would leave the renewal or the migration out of every price. */
+export const withPlatform = (groups: readonly Group[], notes: Notes): Group[] => {
+  const platform = notes.option<Platform | 'unknown'>(
+    {
+      key: 'platform',
+      label: 'Platform today',
+      because: 'Not given in the files. It decides whether a renewal or a migration is priced.',
+      options: [
+        ['unknown', 'Not known'],
+        ['hyper-v', 'Hyper-V'],
+        ['vmware', 'VMware'],
+      ],
+      suggestion: 'unknown',
+    },
+    groups.some((it) => it.hosts.length > 0 && platformOf(it) === null),
+  );
+  return groups.map((it) => (platform === 'unknown' ? it : { ...it, platform }));
+};

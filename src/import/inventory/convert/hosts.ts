@@ -44,11 +44,14 @@ const usualCpus = ({ group, machines, rules }: Given): number =>
     ),
   );
 
-/** Where the files count only cores, the `largest` machine gets their threads if it needs them. */
+/**
+ * Where the files count only cores, each has two threads, as in a new host. Where it is open what they count, that holds
+ * only if the `largest` machine needs it.
+ */
 export const threadsOf = (
-  { logicalProcessors: count, mayHaveThreads }: InventoryHost,
+  { logicalProcessors: count, cores, mayHaveThreads }: InventoryHost,
   largest: number,
-): number | null => (count !== null && mayHaveThreads && largest > count ? 2 * count : count);
+): number | null => (count !== null && mayHaveThreads && (cores || largest > count) ? 2 * count : count);
 
 /** `ramMB` is 0 where it is not known. */
 const knownHost = (

@@ -198,11 +198,11 @@ const showCounts = (part: Part, { notes }: Context): void => {
     notes.assume('estimated-machines', { cluster, vms: estimated, count: estimated.length });
 };
 
-/** No file tells which machines use processor compatibility mode, or whether VMware hides newer instructions. */
+/** No file tells which machines of Hyper-V use processor compatibility mode. EVC of VMware stands for it. */
 const assumeProcessors = (part: Part, { notes }: Context): void => {
   const kinds = [...new Map(part.hosts.map((it) => cpuOf(it, part)).map((it) => [it.family, it])).values()];
   const answers = kinds.flatMap((one) => kinds.map((other) => offersAllOf(one, other)));
-  if (!part.isCluster || answers.every(Boolean)) return;
+  if (!part.isCluster || answers.every(Boolean) || part.hosts.every(({ given }) => given?.hasEvc)) return;
   const detail = `${part.name}: ${kinds.map(({ family }) => family).join(', ')}`;
   notes.assume('processors', { cluster: part.name });
   if (answers.includes(false)) notes.find('processors-differ', detail);
@@ -331,6 +331,7 @@ const recordSingleHosts = ({ group, hosts }: Part, { notes }: Context): void => 
   if (group.machines.some(({ memoryMB, power }) => memoryMB === null && power !== 'off'))
     notes.assume('memory', {}, ['memory']);
   if (platformOf(group) === 'vmware') notes.show({ topic: 'vmware' });
+  if (platformOf(group) === null) notes.show({ topic: 'other-platform' });
 };
 
 export const recordDatacenter = (
@@ -351,6 +352,8 @@ export const recordDatacenter = (
       !guestFor(given.system),
   );
   notes.assume('boot-times', { count: guessed.length });
+  const raw = machines.flatMap(({ given, name }) => (given.hasRawDisk ? name : []));
+  if (raw.length > 0) notes.assume('raw-disks', { vms: raw });
   if (parts.every(({ isCluster }) => !isCluster)) for (const part of parts) recordSingleHosts(part, context);
   notes.assume('directory', {}, ['directory']);
   notes.assume('switches', {}, ['switches']);

@@ -141,6 +141,7 @@ export const vmIn = (placed: Placed, part: Part, context: Context) => {
     ...(dynamicMemory && { dynamicMemory }),
     vcpus: limiter(context.notes, 'machine-limit', name)('processors', machine.vcpus, [1, on.cpus]),
     ...(machine.load && { load: machine.load }),
+    ...(on.given?.hasEvc && can(part.os, 'processorCompatibility') && { cpuCompatibility: true }),
     ...(machine.isClustered
       ? groupOf(placed, part, context)
       : { highlyAvailable: false, startsIfRunning: true }),

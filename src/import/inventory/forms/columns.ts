@@ -83,6 +83,7 @@ export const RVTOOLS_SHEETS = {
       cluster: 'Cluster',
       maintenance: 'in Maintenance Mode',
       model: 'CPU Model',
+      evc: 'Current EVC',
       speed: 'Speed',
       threads: 'HT Active',
       sockets: '# CPU',
@@ -100,7 +101,7 @@ export const RVTOOLS_SHEETS = {
     unchecked: {
       alarms: 'Config status; in Quarantine Mode',
       reservations: 'Memory Tiering Type; VM Memory Swapped; VM Memory Ballooned',
-      'live migration': 'Current EVC; Max EVC; VMotion support; Storage VMotion support',
+      'live migration': 'Max EVC; VMotion support; Storage VMotion support',
       'host-rules': 'vSAN Fault Domain Name',
     },
     irrelevant: `Compliance Check State; HT Available; Cores per CPU; Console; # NICs; # HBAs; # VMs total;
@@ -153,10 +154,10 @@ export const RVTOOLS_SHEETS = {
       Major Version; Version; VMFS Upgradeable; MHA; URL; Object ID; VI SDK Server; VI SDK UUID`,
   },
   vDisk: {
-    read: { ...MACHINE, path: 'Path' },
+    read: { ...MACHINE, path: 'Path', raw: 'Raw' },
     needs: ['name', 'path'],
     unchecked: {
-      devices: 'Raw; Raw LUN ID; Raw Comp. Mode; Sharing mode; Shared Bus; Disk Mode',
+      devices: 'Raw LUN ID; Raw Comp. Mode; Sharing mode; Shared Bus; Disk Mode',
       space: 'Thin',
     },
     irrelevant: `Disk; Disk Key; Disk UUID; Disk Path; Capacity MiB; Capacity MB; Eagerly Scrub; Split; Write Through;
@@ -192,6 +193,8 @@ export const RVTOOLS_SHEETS = {
     read: {
       name: 'Host',
       volume: 'Datastore',
+      vendor: 'Vendor',
+      model: 'Model',
       ...Object.fromEntries(
         PATH_NUMBERS.flatMap((n) => [
           [`path${n}`, `Path ${n}`],
@@ -201,7 +204,7 @@ export const RVTOOLS_SHEETS = {
     },
     needs: ['name', 'path1state'],
     unchecked: { alarms: 'Oper. State' },
-    irrelevant: `Disk; Display name; Policy; vStorage; Queue depth; Vendor; Model; Revision; Level; Serial #; UUID;
+    irrelevant: `Disk; Display name; Policy; vStorage; Queue depth; Revision; Level; Serial #; UUID;
       Object ID; ${OF_A_HOST_PART}`,
   },
 } as const satisfies Record<string, KnownSheet>;

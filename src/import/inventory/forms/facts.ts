@@ -68,6 +68,7 @@ export type ClusterFact = Fact & Partial<Omit<InventoryCluster, 'name'>>;
 /** A row of a table of the disks, network adapters or DVD drives of machines. */
 type DeviceFact = Pick<MachineFact, 'disksOn' | 'isosOn' | 'switches' | 'portGroups'> & {
   machine: string;
+  isRaw?: boolean;
   host: string | null;
 };
 
@@ -102,6 +103,8 @@ export type Facts = {
   rules: { name: string; isApart: boolean; isSoft: boolean; roles: string[] }[];
   /** Tables of no known form with names and memory, which may describe hosts. Those that are `unread` give no machines. */
   lists: { place: string; rows: MachineFact[]; unread?: string }[];
+  /** Each reads one further sheet about machines, which takes long and is rarely needed. */
+  repeated: (() => MachineFact[])[];
   volumes: VolumeFact[];
   networks: (Fact & Omit<InventoryNetwork, 'cluster'>)[];
 };
@@ -117,6 +120,7 @@ export const noFacts = (): Facts => ({
   hostParts: [],
   rules: [],
   lists: [],
+  repeated: [],
   volumes: [],
   networks: [],
 });

@@ -10,7 +10,8 @@ import { guessList, type GuessedList } from './guess-list.ts';
 import { PLAIN_LIST } from './lists.ts';
 import { placeOf, readTable, recordsOf, type FileContext } from './read-table.ts';
 import { checkNoProxmoxTable } from './proxmox.ts';
-import { recognize } from './recognize.ts';
+import { recognize, type Recognized } from './recognize.ts';
+import { REPEATED } from './repeated.ts';
 import type { Table } from './table.ts';
 import type { FileTables } from './tables-in.ts';
 
@@ -52,6 +53,17 @@ const setAside = (table: Table, context: FileContext): void => {
   context.facts.lists.push({ place: unread, unread, rows: apart.facts.machines });
 };
 
+const keepRepeated = (table: Table, found: Recognized, context: FileContext): void => {
+  const { form, headingRow } = found;
+  const isOfRvTools = form ? form.platform === 'vmware' && !form.listsMachines : found.is !== 'unknown';
+  if (!isOfRvTools || !table.rows[headingRow - 1].includes('VM')) return;
+  context.facts.repeated.push(() => {
+    const apart = { ...context, facts: noFacts(), findings: new Findings() };
+    readTable(table, REPEATED, recordsOf(table, REPEATED, { headingRow }), apart);
+    return apart.facts.machines;
+  });
+};
+
 const reportUnread = (
   { reading: { columns, titles } }: GuessedList,
   { findings, label }: FileContext,
@@ -69,6 +81,7 @@ export const readFile = (
 ): ReadFile => {
   const { facts, findings, label } = context;
   const found = tables.map((table) => ({ table, ...recognize(table) }));
+  for (const it of found) keepRepeated(it.table, it, context);
   const known = found.filter((it) => it.form !== null);
   const others = found.filter((it) => it.form === null);
   if (found.every((it) => it.form === null && it.is === 'extra'))

@@ -55,9 +55,10 @@ const commandIn = (prompt: string): string => {
 };
 
 /** `extra`: one of the sheets of RVTools that say nothing that is needed. `rvtools`: probably such a sheet. */
-export type Recognized =
-  | { form: Form; headingRow: number }
-  | { form: null; is: 'extra' | 'rvtools' | 'unknown' };
+export type Recognized = { headingRow: number } & (
+  | { form: Form }
+  | { form: null; is: 'extra' | 'rvtools' | 'unknown' }
+);
 
 export const recognize = ({ rows, prompt = '' }: Table): Recognized => {
   const filled: number[] = [];
@@ -71,9 +72,9 @@ export const recognize = ({ rows, prompt = '' }: Table): Recognized => {
         next: 'Export again, with Select-Object in place of the Format command.',
       });
     const form = wholeSheetOf(rows[i], WHOLE_SHEETS) ?? FORMS.find(({ fits }) => fits(clues));
-    if (form === 'extra') return { form: null, is: form };
+    if (form === 'extra') return { form: null, is: form, headingRow: i + 1 };
     if (form) return { form, headingRow: i + 1 };
-    if (isOfRvTools(clues)) return { form: null, is: 'rvtools' };
+    if (isOfRvTools(clues)) return { form: null, is: 'rvtools', headingRow: i + 1 };
   }
-  return { form: null, is: 'unknown' };
+  return { form: null, is: 'unknown', headingRow: 1 };
 };

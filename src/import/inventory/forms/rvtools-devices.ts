@@ -29,10 +29,16 @@ const vDisk = form({
   fields: {
     ...ofMachine('vdisk'),
     path: { label: 'Path', headings: '(vdisk)?path', marksRecord: true },
+    raw: { label: 'Raw', headings: '(vdisk)?raw' },
   },
   read: (row, at) => {
     if (!isTemplate(row, at))
-      at.facts.devices.push({ machine: row.name!, host: row.host, disksOn: datastoreIn(row.path) });
+      at.facts.devices.push({
+        machine: row.name!,
+        host: row.host,
+        disksOn: datastoreIn(row.path),
+        isRaw: at.meaning(row.raw, TRUTH) === true,
+      });
   },
 });
 
@@ -150,6 +156,8 @@ const vMultiPath = form({
   fields: {
     name: { label: 'Host', headings: 'host|vmultipathhost(name)?' },
     volume: { label: 'Datastore', headings: '(vmultipath)?datastore' },
+    vendor: { label: 'Vendor', headings: '(vmultipath)?vendor' },
+    model: { label: 'Model', headings: '(vmultipath)?model' },
     ...PATH_FIELDS,
   },
   read: (row, at) => {
@@ -165,6 +173,7 @@ const vMultiPath = form({
       working,
       dead: paths.length - working,
       adapters: adaptersOf(paths),
+      ...(row.vendor && row.model && { array: `${row.vendor} ${row.model}` }),
     };
     at.facts.hostParts.push({ host: row.name!, paths: [counted] });
   },

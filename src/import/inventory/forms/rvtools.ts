@@ -147,9 +147,11 @@ const vHost = form({
   sheet: RVTOOLS_SHEETS.vHost,
   platform: 'vmware',
   fits: ({ has }) =>
-    has('vhostname') || (has('host', '#memory|htactive|inmaintenancemode|esxversion') && !has('vm(name)?')),
+    has('vhostname') ||
+    (has('host', '#memory|htactive|inmaintenancemode|esxversion') && !has('vm(name)?')) ||
+    (has('htactive|inmaintenancemode|esxi?version|htavailable|vmspercore') && !has('vm(name)?|powerstate')),
   fields: {
-    name: { label: 'Host', headings: 'host|vhostname' },
+    name: { label: 'Host', headings: ['host|vhostname', '(host)?name'] },
     datacenter: { label: 'Datacenter', headings: '(vhost)?datacenter' },
     cluster: { label: 'Cluster', headings: '(vhost)?cluster' },
     memory: { label: '# Memory', headings: 'memory|vhostmemorysize', amount: HOST_MEMORY },
@@ -159,6 +161,7 @@ const vHost = form({
     assigned: { label: 'vRAM', headings: 'vhostvram', amount: EXPORTED_MEMORY },
     threads: { label: 'HT Active', headings: '(vhost)?htactive' },
     model: { label: 'CPU Model', headings: '(vhost)?cpumodel' },
+    evc: { label: 'Current EVC', headings: '(vhost)?currentevc(modekey)?' },
     running: { label: '# VMs', headings: '(vhost)?vms', amount: COUNT },
     used: {
       label: 'Memory usage %',
@@ -196,6 +199,7 @@ const vHost = form({
       product: productIn(row.version),
       cpuUsedPercent: row.cpuUsed,
       processorModel: row.model,
+      ...(/^(intel|amd)-/i.test(row.evc ?? '') && { hasEvc: true }),
       runningMachines: row.running,
       memoryUsedPercent: row.used,
     });

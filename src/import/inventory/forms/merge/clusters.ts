@@ -66,7 +66,9 @@ export class Clusters {
   #get(name: string, origin: Origin): InventoryCluster {
     const key = nameKey(name);
     if (!this.#byKey.has(key)) this.#byKey.set(key, noCluster(name, origin));
-    return this.#byKey.get(key)!;
+    const cluster = this.#byKey.get(key)!;
+    cluster.platform ??= origin.platform;
+    return cluster;
   }
 
   /** Returns the name of a cluster, with its server or datacenter if others share it. Null if the fact lacks these. */

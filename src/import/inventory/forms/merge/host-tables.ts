@@ -18,7 +18,7 @@ const hostOf = ({
   system = null,
   guests = null,
 }: MachineFact): HostFact => ({
-  origin,
+  origin: /\besxi?\b/i.test(system ?? '') ? { ...origin, platform: 'vmware' } : origin,
   name,
   cluster,
   standalone,

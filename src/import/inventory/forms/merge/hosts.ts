@@ -189,6 +189,7 @@ export const placeMachines = (machines: readonly MachineFact[], merging: Merging
   }
   settleHyperVHosts(merging, placed);
   for (const [machine, host] of placed) {
+    if (host) host.platform ??= machine.origin.platform;
     const named = clusters.named(machine)?.name;
     if (host && named && host.cluster !== named)
       findings.add(

@@ -163,6 +163,7 @@ const addDevices = (machines: readonly MachineFact[], { devices }: Facts, findin
   for (const machine of devices.length > 0 ? machines : []) {
     const own = byMachine.get(nameKey(machine.name))?.filter(({ host }) => agree(host, machine.host)) ?? [];
     machine.areIsosListed ||= hasDvds;
+    if (own.some(({ isRaw }) => isRaw)) machine.hasRawDisk = true;
     fillIn(machine, {
       disksOn: own.flatMap(({ disksOn = [] }) => disksOn),
       isosOn: own.flatMap(({ isosOn = [] }) => isosOn),

@@ -3,6 +3,7 @@ import { OS_KEYS } from '../../../../domain/cluster-os.ts';
 import type { Inventory, InventoryHost, InventoryMachine, InventoryNetwork } from '../../inventory.ts';
 import type { Fact, Facts, MachineFact } from '../facts.ts';
 import type { Findings } from '../findings.ts';
+import { takeRepeated } from '../repeated.ts';
 import { checkClusters, checkHosts, checkMachines, checkVolumes } from './checks.ts';
 import { Clusters } from './clusters.ts';
 import { takeHostTables } from './host-tables.ts';
@@ -50,6 +51,8 @@ const machineOf = (fact: MachineFact, stored: Stored, merging: Merging): Invento
     diskMB: fact.diskMB ?? null,
     usedDiskMB: fact.usedDiskMB ?? null,
     ...(fact.hostCpuPercent && { hostCpuPercent: fact.hostCpuPercent }),
+    ...(fact.hasRawDisk && { hasRawDisk: true }),
+    ...(fact.origin.platform === 'vmware' && { isOfVmware: true }),
     ...stored,
     switches: [...new Set(fact.switches)],
     portGroups: fact.portGroups ?? [],
@@ -145,6 +148,7 @@ export const merge = (
   findings: Findings,
   fileNames: readonly string[],
 ): Omit<Inventory, 'files' | 'findings'> & { ofFiles: (string[] | null)[] } => {
+  takeRepeated(facts);
   takeHostTables(facts, findings);
   nameClusters(facts);
   const clusters = new Clusters(

@@ -1,0 +1,64 @@
+/**
+ * RVTools repeats the power state, cluster, host and system of a machine on each sheet about machines. Where a column of
+ * vInfo was deleted, these fill the gap.
+ */
+import { nameKey } from '../../../domain/names.ts';
+import type { Facts, MachineFact } from './facts.ts';
+import { form } from './form.ts';
+import { fillIn } from './merge/names.ts';
+import { COUNT, powerStates, TRUTH } from './values.ts';
+
+const POWER = powerStates();
+
+/** Its rows are machines that vInfo has already, so they are read apart from all other facts. */
+export const REPEATED = form({
+  title: 'RVTools',
+  platform: 'vmware',
+  fits: () => false,
+  fields: {
+    name: { label: 'VM', headings: 'vm', verbatim: true },
+    power: { label: 'Powerstate', headings: 'powerstate' },
+    template: { label: 'Template', headings: 'template' },
+    processors: { label: 'CPUs', headings: 'cpus', amount: COUNT },
+    cluster: { label: 'Cluster', headings: 'cluster', last: true },
+    host: { label: 'Host', headings: 'host', last: true },
+    system: { label: 'OS', headings: ['osaccordingtothevmwaretools', 'osaccordingtotheconfigurationfile'] },
+    id: { label: 'VM ID', headings: 'vmid', last: true },
+  },
+  read: ({ name, power, template, processors, cluster, host, system, id }, at) => {
+    if (at.meaning(template, TRUTH)) return;
+    at.facts.machines.push({
+      origin: at.origin,
+      place: at.place,
+      name: name!,
+      power: at.meaning(power, POWER),
+      processors: processors || null,
+      cluster,
+      standalone: at.hasColumn('cluster') && cluster === null,
+      host,
+      system,
+      id,
+    });
+  },
+});
+
+const lacksFact = ({ power, processors, cluster, standalone, host, system }: MachineFact): boolean =>
+  !(power && processors && (cluster ?? standalone) && host && system);
+
+const IDENTIFYING = ['id', 'host', 'cluster'] as const;
+
+const mayBeSame = (a: MachineFact, b: MachineFact): boolean =>
+  IDENTIFYING.every((key) => !a[key] || !b[key] || a[key] === b[key]);
+
+/** A row that fits several machines of one name is about none of them. */
+export const takeRepeated = ({ machines, repeated }: Facts): void => {
+  const own = machines.filter(({ origin }) => origin.platform === 'vmware');
+  const byName = Map.groupBy(own, ({ name }) => nameKey(name));
+  for (const rowsOf of repeated)
+    for (const row of own.some(lacksFact) ? rowsOf() : []) {
+      const fitting = byName.get(nameKey(row.name))?.filter((it) => mayBeSame(it, row)) ?? [];
+      if (fitting.length !== 1) continue;
+      fillIn(fitting[0], row);
+      fitting[0].standalone ||= row.standalone === true && fitting[0].cluster === null;
+    }
+};

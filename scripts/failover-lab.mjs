@@ -55,6 +55,12 @@ const commands = {
     does: 'Prints which failures a datacenter does not survive. Exits with 1 if one host is enough.',
     start: runHeadless,
   },
+  recommend: {
+    takes:
+      'FILE [--targets basic|standard|critical] [--keep storage,platform|nothing] [--workers N] [--format text|ndjson] [--set path=value …]',
+    does: 'Prints the cheapest design that meets the targets. Exits with 1 if none does.',
+    start: runHeadless,
+  },
   shell: {
     takes:
       'FILE [--command TEXT] [--on NODE] [--anyway] [--until 24h] [--seed TEXT] [--set path=value …] [--state FILE]',

@@ -69,10 +69,10 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
 
   await test.step('Risks leads with the fix that gains the target, and still points to the recommendation', async () => {
     await lab.show('Risks');
-    await headline.getByText(/^Fixing it adds .* less than yours unchanged: see Cost/).waitFor();
+    await headline.getByText(/^Fixing it adds .* less than yours if bought new: see Cost/).waitFor();
     await page.getByRole('button', { name: 'Add the second switch' }).click();
     await headline.getByText('Your three hosts meet all targets.').waitFor();
-    await headline.getByText(/less: see Cost/).waitFor();
+    await headline.getByText(/less than yours if bought new: see Cost/).waitFor();
   });
 });
 
@@ -165,5 +165,5 @@ test('given a dropped export, then its proposal is printed with 7 clicks, and 2 
   await page.getByLabel('Replace all names with neutral ones').uncheck();
   await click('Print with real names');
   await expect(page.locator('html')).toHaveAttribute('data-printed-after', String(7 + 2));
-  await expectPaper(page, 3);
+  await expectPaper(page, 2);
 });

@@ -9,13 +9,25 @@ export type StoredTargets = {
   targetsAssumed?: boolean;
   /** Whether only future spending counts. Left out: only for an import. */
   alreadyOwned?: boolean;
+  /** Whether the shared storage must stay. Left out: only for an import, and only if a design then meets the targets. */
+  keepsStorage?: boolean;
+  /** Whether VMware must stay. */
+  keepsPlatform?: boolean;
 };
 
 /** Leaves out what is not set, so that a datacenter without targets keeps its hash. */
-export const storedTargets = ({ targets, targetsAssumed, alreadyOwned }: StoredTargets): StoredTargets => ({
+export const storedTargets = ({
+  targets,
+  targetsAssumed,
+  alreadyOwned,
+  keepsStorage,
+  keepsPlatform,
+}: StoredTargets): StoredTargets => ({
   ...(targets && { targets }),
   ...(targetsAssumed && { targetsAssumed }),
   ...(alreadyOwned !== undefined && { alreadyOwned }),
+  ...(keepsStorage !== undefined && { keepsStorage }),
+  ...(keepsPlatform && { keepsPlatform }),
 });
 
 /** All that a recommendation needs besides the played designs. */
@@ -23,6 +35,8 @@ export type PresentTargets = {
   targets: Targets | null;
   targetsAssumed: boolean;
   alreadyOwned: boolean;
+  keepsStorage: boolean | null;
+  keepsPlatform: boolean;
   /** The cost of a working hour without any virtual machine, and who gave it. */
   workingHour: number;
   hourFrom: HourOrigin;

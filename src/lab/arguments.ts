@@ -1,6 +1,6 @@
 /** The command line of the headless runner. */
 import { parseArgs } from 'node:util';
-import { PRESET_NAMES, type PresetName } from '../domain/targets/targets.ts';
+import { PRESET_NAMES, KEPT, type PresetName, type Kept } from '../domain/targets/targets.ts';
 
 type Format = 'text' | 'ndjson';
 
@@ -36,6 +36,8 @@ export type RunArguments = {
   singles: boolean;
   /** Of the command `recommend`; null for those of the file. */
   targets: PresetName | null;
+  /** Of the command `recommend`: what must stay; null for what the file says. */
+  keep: Kept[] | null;
   /** Of the command `shell`: the text after --command. */
   script: string | null;
   /** Of the command `shell`: the host on which the script runs; null for the VMM server. */
@@ -50,7 +52,7 @@ diagnose prints why virtual machines are down at the end of a run, and the recov
 years FILE [--years 1000] [--workers N] prints availability and cost per service over years of ordinary failures.
 import FILE… [--out FILE] [--answer KEY=VALUE] turns inventory files into a datacenter file.
 weak-points FILE [--singles] [--workers N] prints which failures a datacenter does not survive, and what would help.
-recommend FILE [--targets basic|standard|critical] prints the cheapest design that meets the targets.
+recommend FILE [--targets basic|standard|critical] [--keep storage,platform|nothing] [--workers N] prints the cheapest design that meets the targets.
 shell FILE [--command TEXT] [--on NODE] [--anyway] runs PowerShell commands on a datacenter, or a script from standard input.
 story FILE plays a story and checks it; --seed and --set change its datacenter.
 drill FILE plays the solution of a drill and doing nothing, and prints both scores.`;
@@ -68,9 +70,28 @@ const options = {
   years: { type: 'string' },
   workers: { type: 'string' },
   targets: { type: 'string' },
+  keep: { type: 'string', multiple: true },
   singles: { type: 'boolean', default: false },
   set: { type: 'string', multiple: true, default: [] as string[] },
 } as const;
+
+const wishesIn = (
+  given: { targets?: string; keep?: string[] },
+  command: Command,
+): Pick<RunArguments, 'targets' | 'keep'> | { reason: string } => {
+  const misplaced = (['targets', 'keep'] as const).find(
+    (it) => given[it] !== undefined && command !== 'recommend',
+  );
+  if (misplaced)
+    return { reason: `--${misplaced} belongs to the command recommend. Remove it from ${command}.` };
+  const targets = PRESET_NAMES.find((name) => name === given.targets?.toLowerCase()) ?? null;
+  if (given.targets !== undefined && targets === null)
+    return { reason: `--targets is ${given.targets}. Choose basic, standard or critical.` };
+  const words = given.keep?.join().toLowerCase().split(',');
+  if (words && words.join() !== 'nothing' && !words.every((word) => KEPT.some((it) => it === word)))
+    return { reason: `--keep is ${words.join()}. Choose storage, platform, both with a comma, or nothing.` };
+  return { targets, keep: words ? KEPT.filter((it) => words.includes(it)) : null };
+};
 
 export const readArguments = (args: readonly string[]): Read => {
   let read;
@@ -94,11 +115,8 @@ export const readArguments = (args: readonly string[]): Read => {
     return { ok: false, reason: `--format is ${format}. Choose text or ndjson.` };
   if (known === 'years' && (until !== null || state !== null))
     return { ok: false, reason: 'Years are counted with --years. Remove --until and --state.' };
-  const targets = PRESET_NAMES.find((name) => name === read.values.targets?.toLowerCase()) ?? null;
-  if (read.values.targets !== undefined && known !== 'recommend')
-    return { ok: false, reason: `--targets belongs to the command recommend. Remove it from ${known}.` };
-  if (read.values.targets !== undefined && targets === null)
-    return { ok: false, reason: `--targets is ${read.values.targets}. Choose basic, standard or critical.` };
+  const wishes = wishesIn(read.values, known);
+  if ('reason' in wishes) return { ok: false, ...wishes };
   if (
     (known === 'weak-points' || known === 'recommend') &&
     (until !== null || state !== null || years !== null)
@@ -109,10 +127,10 @@ export const readArguments = (args: readonly string[]): Read => {
     };
   if (known !== 'weak-points' && singles)
     return { ok: false, reason: `--singles belongs to the command weak-points. Remove it from ${known}.` };
-  if (known !== 'years' && known !== 'weak-points' && (years !== null || workers !== null))
+  if (!['years', 'weak-points', 'recommend'].includes(known) && (years !== null || workers !== null))
     return {
       ok: false,
-      reason: `--years belongs to the command years, and --workers to years and weak-points. Remove them from ${known}.`,
+      reason: `--years belongs to the command years, and --workers to years, weak-points and recommend. Remove them from ${known}.`,
     };
   if (known !== 'shell' && script !== null)
     return { ok: false, reason: `--command belongs to the command shell. Remove it from ${known}.` };
@@ -139,7 +157,7 @@ export const readArguments = (args: readonly string[]): Read => {
       years,
       workers,
       singles,
-      targets,
+      ...wishes,
       script,
       on,
       anyway,

@@ -17,7 +17,6 @@ import { diagnosisOf } from './diagnose-case.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type Outside } from './input.ts';
 import { readSaved, startOf } from './resume.ts';
 import { runDrill } from './run-drill.ts';
-import { runRecommend } from './run-recommend.ts';
 import { runStory } from './run-story.ts';
 import { reportsOn } from './validate-case.ts';
 
@@ -102,7 +101,6 @@ const run = (args: RunArguments, outside: Outside): number => {
 const OTHER_FILES: Partial<Record<RunArguments['command'], typeof run>> = {
   story: runStory,
   drill: runDrill,
-  recommend: (args, outside) => runRecommend(args, savedIn(args, outside), outside),
 };
 
 /** Runs a command line and returns the exit code. */

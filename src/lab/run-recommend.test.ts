@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { PRESETS } from '../domain/targets/targets.ts';
-import { lab } from './lab.ts';
+import { readArguments } from './arguments.ts';
+import { runRecommend } from './run-recommend.ts';
 import { smallCase } from './testing/outside.ts';
 
-const recommend = (options: string[], more = {}) => {
+const recommend = async (options: string[], more = {}) => {
   const [out, err]: string[][] = [[], []];
-  const code = lab(['recommend', 'small.json', ...options], {
+  const read = readArguments(['recommend', 'small.json', ...options]);
+  if (!read.ok) return { code: 2, out, err: [read.reason] };
+  const code = await runRecommend(read.value, {
     read: () => new TextEncoder().encode(JSON.stringify({ ...smallCase(), ...more })),
     write: () => {},
     out: (line) => void out.push(line),
@@ -17,8 +20,8 @@ const recommend = (options: string[], more = {}) => {
 type Line = { name: string; price: number; missed: string[]; recommended: boolean };
 
 describe('the command recommend', () => {
-  it('given a preset, then each design is a line, and the cheapest without a miss is recommended', () => {
-    const { code, out } = recommend(['--targets', 'standard', '--format', 'ndjson'], {
+  it('given a preset, then each design is a line, and the cheapest without a miss is recommended', async () => {
+    const { code, out } = await recommend(['--targets', 'standard', '--format', 'ndjson'], {
       targets: PRESETS.basic.targets,
     });
     const lines = out.map((line) => JSON.parse(line) as Line).toSorted((a, b) => a.price - b.price);
@@ -27,16 +30,34 @@ describe('the command recommend', () => {
     expect(lines.filter((it) => it.recommended)).toEqual([lines.find((it) => it.missed.length === 0)]);
   });
 
-  it('given targets in the file that no design meets, then it says so, and exits with 1', () => {
-    const { code, out } = recommend([], { targets: { ...PRESETS.standard.targets, hostMinutes: 0 } });
+  it('given targets in the file that no design meets, then it says so, and exits with 1', async () => {
+    const { code, out } = await recommend([], { targets: { ...PRESETS.standard.targets, hostMinutes: 0 } });
     expect([code, out[0]]).toEqual([1, 'No design survives a host failure without downtime.']);
+  });
+
+  it('given an owner who keeps the storage, then the cheaper host with local disks is not recommended', async () => {
+    const linesWith = async (keep: string) => {
+      const options = ['--targets', 'basic', '--keep', keep, '--format', 'ndjson'];
+      return (await recommend(options, { alreadyOwned: true })).out.map((line) => JSON.parse(line) as Line);
+    };
+    const free = (await linesWith('nothing')).find((it) => it.recommended);
+    const kept = await linesWith('storage');
+    expect(free).toMatchObject({ name: 'One host', replaces: [] });
+    expect(kept.find((it) => it.name === 'One host')).toMatchObject({
+      recommended: false,
+      replaces: ['storage'],
+    });
+    expect(kept.find((it) => it.recommended)!.price).toBeGreaterThan(free!.price);
   });
 
   it.each([
     [[], 'has no targets'],
     [['--targets', 'gold'], '--targets is gold'],
-  ])('given %j, then it is refused', (options, reason) => {
-    const { code, out, err } = recommend(options);
+    [['--targets', 'basic', '--keep', 'hosts'], '--keep is hosts'],
+    [['--targets', 'basic', '--keep', 'storage'], 'needs hardware that is owned'],
+    [['--targets', 'basic', '--workers', '0'], '--workers is 0'],
+  ])('given %j, then it is refused', async (options, reason) => {
+    const { code, out, err } = await recommend(options);
     expect([code, out]).toEqual([2, []]);
     expect(err[0]).toContain(reason);
   });

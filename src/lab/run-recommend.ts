@@ -2,26 +2,30 @@
 
 import { amountText } from '../domain/money/amount-text.ts';
 import { downtimeText, noteText, targetText } from '../domain/targets/cell-text.ts';
-import { type Column, recommend, type Recommendation } from '../domain/targets/recommend.ts';
+import type { Column, Recommendation } from '../domain/targets/recommend.ts';
 import { PRESETS, ROW_LABELS, ROWS } from '../domain/targets/targets.ts';
 import { standingText, verdictOf } from '../domain/targets/text.ts';
-import type { WeakPointsJob } from '../domain/weak-points/analysis.ts';
 import { targetsIn } from '../engine/business/money/targets.ts';
-import { tableOf } from '../runs/designs/table.ts';
+import { decide } from '../runs/designs/search.ts';
+import { Comparison } from '../runs/designs/table.ts';
 import { openSaved } from '../runs/weak-points/open.ts';
 import type { RunArguments } from './arguments.ts';
 import { BadInput, type Outside } from './input.ts';
+import { savedIn } from './lab.ts';
+import { threadsOf } from './recommend-threads.ts';
+import { workersOf } from './run-years.ts';
 
 const jsonOf = (column: Column, { recommended, closest }: Recommendation): string => {
   const { name, caption, bill, missed, cells, design } = column;
   const failures = ROWS.map((row) => {
-    const { downtimeMs, lostWorkMs, assumed } = cells[row]!;
-    return [row, { downtimeMs, lostWorkMs, assumed }] as const;
+    const { downtimeMs, lostWorkMs, assumed, cause } = cells[row]!;
+    return [row, { downtimeMs, lostWorkMs, assumed, cause: downtimeMs ? cause : undefined }] as const;
   });
   return JSON.stringify({
     name,
     price: bill.total,
     missed,
+    replaces: column.breaks,
     recommended: column === recommended,
     closest: column === closest,
     caption,
@@ -90,20 +94,44 @@ const textLines = (result: Recommendation): string[] => {
   ];
 };
 
-/** Returns the exit code: 1 if no design meets the targets. */
-export const runRecommend = (args: RunArguments, saved: WeakPointsJob['saved'], outside: Outside): number => {
-  const { targets: own, alreadyOwned } = targetsIn(openSaved(saved).world);
-  const targets = args.targets ? PRESETS[args.targets].targets : own;
-  if (targets === null)
+const decisionFor = async (args: RunArguments, outside: Outside): Promise<Recommendation> => {
+  // Each further thread loads the engine again, so one takes the least processor time.
+  const count = args.workers === null ? 1 : workersOf(args);
+  const saved = savedIn(args, outside);
+  const own = targetsIn(openSaved(saved).world);
+  const wishes = {
+    ...own,
+    ...(args.targets && { targets: PRESETS[args.targets].targets }),
+    ...(args.keep && {
+      keepsStorage: args.keep.includes('storage'),
+      keepsPlatform: args.keep.includes('platform'),
+    }),
+  };
+  if (wishes.targets === null)
     throw new BadInput(
       `${args.file} has no targets. Add --targets basic, standard or critical, or add "targets" to the file.`,
     );
-  const table = tableOf({ saved });
-  if (table === null) throw new BadInput(`${args.file} has no virtual machines to find a design for.`);
-  const result = recommend(table, { targets, alreadyOwned });
-  for (const line of args.format === 'text'
-    ? textLines(result)
-    : result.columns.map((column) => jsonOf(column, result)))
-    outside.out(line);
-  return result.recommended ? 0 : 1;
+  if (args.keep?.includes('storage') && !own.alreadyOwned)
+    throw new BadInput(
+      `--keep storage needs hardware that is owned, and ${args.file} is priced as new. Add --set alreadyOwned=true.`,
+    );
+  const comparison = Comparison.of({ saved });
+  if (comparison === null) throw new BadInput(`${args.file} has no virtual machines to find a design for.`);
+  if (count === 1) return decide(comparison, wishes);
+  const { play, close } = threadsOf(count);
+  return decide(comparison, wishes, play).finally(close);
+};
+
+/** Returns the exit code: 1 if no design meets the targets. */
+export const runRecommend = async (args: RunArguments, outside: Outside): Promise<number> => {
+  try {
+    const result = await decisionFor(args, outside);
+    const lines = args.format === 'text' ? textLines(result) : result.columns.map((it) => jsonOf(it, result));
+    for (const line of lines) outside.out(line);
+    return result.recommended ? 0 : 1;
+  } catch (error) {
+    if (!(error instanceof BadInput)) throw error;
+    for (const line of error.lines) outside.err(line);
+    return 2;
+  }
 };

@@ -48,6 +48,8 @@ export const runInTerminal = async (args: readonly string[], program = 'npm run 
   // Loaded on demand, so that an import does not wait for the engine, and only the shell for the interpreter and the API.
   if (read.ok && read.value.command === 'shell')
     return import('./run-shell.ts').then(({ runShell }) => runShell(read.value, outside, readInput));
+  if (read.ok && read.value.command === 'recommend')
+    return (await import('./run-recommend.ts')).runRecommend(read.value, outside);
   if (!read.ok || !['years', 'weak-points'].includes(read.value.command))
     return (await import('./lab.ts')).lab(args, outside);
   // These run in other threads, so this one can react to Ctrl+C.

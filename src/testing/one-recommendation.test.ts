@@ -24,7 +24,15 @@ const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;
 const table = tableIn(TWO)!;
 
 const wishing = (targets: Targets | null, alreadyOwned = false) =>
-  ({ targets, alreadyOwned, targetsAssumed: false, workingHour: 1_000, hourFrom: 'entered' }) as const;
+  ({
+    targets,
+    alreadyOwned,
+    keepsStorage: null,
+    keepsPlatform: false,
+    targetsAssumed: false,
+    workingHour: 1_000,
+    hourFrom: 'entered',
+  }) as const;
 
 const CASES = PRESET_NAMES.flatMap((name) => [false, true].map((isOwned) => [name, isOwned] as const));
 
@@ -103,7 +111,9 @@ it.each([false, true])(
   'given a second site (owned: %s), then the loss of the site is its reason',
   (isOwned) => {
     const { detail } = decisionOf(recommend(table, wishing(PRESETS.critical.targets, isOwned)), 1_000)!;
-    expect(detail).toMatch(/losing the site would stop all machines for about 10 days \(\$[\d,]+ each time/);
+    expect(detail).toMatch(
+      /losing the site would stop all machines for about 10 days, because no other site can run them \(\$[\d,]+ each time/,
+    );
   },
 );
 
@@ -149,7 +159,7 @@ it('given owned arrays whose copy lags, then they are kept and replicate synchro
   );
   expect(decisionOf(result)!.headline).toMatch(/^Keep .* two more switches and synchronous replication\.$/);
   expect(result.recommended!.bill.lines[0].label).toContain('2 additional switches');
-  expect(result.recommended!.design.caveats.join()).toContain('arrays licensed for it');
+  expect(result.recommended!.design.caveats.join()).toContain('licensed for synchronous replication');
 });
 
 it('given two owned sites and no target for their loss, then one is closed, and no host is bought', () => {
@@ -163,9 +173,9 @@ it('given two owned sites and no target for their loss, then one is closed, and 
   expect(decisionOf(result)!.detail).toContain(
     'Keeping 2 of our 4 hosts in one site with a second switch meets them too',
   );
-  // Two hosts and an array are retired, and the site is cleared and paid for three more months.
+  // Two hosts and an array are retired, and the site is cleared and paid for three more months. Its switch becomes the second one.
   expect(result.columns.find(({ key }) => key === 'fewer')!.bill.now).toBe(
-    2_000 + 2 * 250 + (3 * 4 + 24) * 65 + 3_000,
+    2 * 250 + (3 * 4 + 24) * 65 + 3_000,
   );
 });
 
@@ -196,8 +206,8 @@ it('given one fix for a switch and patching, then Risks shows its price once', (
   expect(aims[1].tile.note).toBe('Target 5 min; same fix');
 });
 
-it('given two hosts, a domain controller and four machines, then staff time is their share of a salary', () => {
-  expect(staffTimeIn(table.designs[0].bills.owned.lines)).toBeCloseTo(96_800 * (3 / 45 + 4 / 76));
+it('given two hosts and a domain controller, then staff time is their share of a salary', () => {
+  expect(staffTimeIn(table.designs[0].bills.owned.lines)).toBeCloseTo(96_800 * (3 / 45));
 });
 
 it('given owned hosts, then new spending is told apart from what is paid today', () => {
@@ -223,16 +233,14 @@ it('given an outage of all machines, then its cost follows from the printed time
   expect(percent).toBeCloseTo(Math.round(percent));
 });
 
-it('given new designs, then only a cluster buys System Center, and each kind of switch is named', () => {
+it('given new designs, then only a cluster buys System Center, and storage switches are named', () => {
   const textOf = (id: string) =>
     table.designs
       .find((it) => it.id === id)!
       .bills.bought.lines.map(({ label }) => label)
       .join();
   expect(textOf('host') + textOf('standby')).not.toContain('System Center');
-  expect(textOf('array')).toMatch(
-    /2 storage switches, 1 heartbeat switch, 1 additional switch.*System Center/,
-  );
+  expect(textOf('array')).toMatch(/2 storage switches, 2 additional switches.*System Center/);
 });
 
 it.each(CASES)(

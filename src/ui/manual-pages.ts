@@ -28,7 +28,8 @@ export const MANUAL_PAGES = {
   'console.html#search': ['Search'],
   'console.html#views': ['Jobs', 'Events', 'Outages'],
   'console.html#your-own-datacenters': ['New datacenter', 'Change datacenter', 'Open', 'Start over'],
-  'cost.html': ['Cost', 'Change all figures', 'Change the amounts'],
+  'cost.html': ['Cost'],
+  'prices.html': ['Change all figures', 'Change the amounts'],
   'customers.html': ['Change the number of customers'],
   'going-back.html#branches': ['Branches', 'Continue from here'],
   'hyper-v-replica.html': [

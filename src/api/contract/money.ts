@@ -1,5 +1,5 @@
 /** Money in the API: the figures, the cost of outages, and the comparison of designs. */
-import { alreadyOwned, MONEY_FIGURES, TARGETS } from '../../domain/actions/business.ts';
+import { alreadyOwned, MONEY_FIGURES, TARGETS, keepsPlatform } from '../../domain/actions/business.ts';
 import { DESIGN_KEYS } from '../../domain/money/designs.ts';
 import { HOUR_ORIGINS } from '../../domain/money/money.ts';
 import type { PeriodCost } from '../../domain/money/period-cost.ts';
@@ -196,7 +196,11 @@ export const moneyOperations = {
       schema: shows<PresentTargets>()({
         targets: about(z.object(shapeOf(TARGETS)).nullable(), 'null until targets are set'),
         targetsAssumed: about(z.boolean(), 'The targets are an assumption of the datacenter file'),
-        ...shapeOf({ alreadyOwned }),
+        ...shapeOf({ alreadyOwned, keepsPlatform }),
+        keepsStorage: about(
+          z.boolean().nullable(),
+          'null: an import keeps it, unless no design then meets the targets',
+        ),
         workingHour: plan.shape.workingHour,
         hourFrom: plan.shape.hourFrom,
       }),

@@ -50,8 +50,15 @@ export const carryFigures = async (
 /** The same for the targets. */
 export const carryTargets = async (
   link: Link,
-  { targets, alreadyOwned }: PresentTargets,
+  { targets, alreadyOwned, keepsStorage, keepsPlatform }: PresentTargets,
 ): Promise<string | undefined> =>
-  (await link.send('setTargets', { ...targets, alreadyOwned })).ok && targets
+  (
+    await link.send('setTargets', {
+      ...targets,
+      alreadyOwned,
+      keepsPlatform,
+      ...(keepsStorage !== null && { keepsStorage }),
+    })
+  ).ok && targets
     ? 'Your targets came along.'
     : undefined;

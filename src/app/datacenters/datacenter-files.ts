@@ -145,8 +145,16 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       // An edited import is no longer the cluster of its files.
       const edited = assumptions && !applied.at(-1)?.edited && { applied: [...applied, EDITED] };
       // Actions stay behind, but the changed design must meet the same targets.
-      const { targets, targetsAssumed, alreadyOwned } = valueOf(await link.ask('targets', {}));
-      const wished = targets && { targets, targetsAssumed, alreadyOwned };
+      const { targets, targetsAssumed, alreadyOwned, keepsStorage, keepsPlatform } = valueOf(
+        await link.ask('targets', {}),
+      );
+      const wished = targets && {
+        targets,
+        targetsAssumed,
+        alreadyOwned,
+        keepsStorage: keepsStorage ?? undefined,
+        keepsPlatform,
+      };
       return (await import('../../scenario/to-file.ts')).toFile({
         ...scenario,
         name,

@@ -79,6 +79,8 @@ export const TARGETS = mapValues(TARGET_LABELS, (label) =>
 );
 
 export const alreadyOwned = flag({ description: 'Only future spending counts' });
+export const keepsPlatform = flag({ description: 'No design that leaves VMware is recommended' });
+const keepsStorage = flag({ description: 'No design that replaces the owned shared storage is recommended' });
 
 export const BUSINESS_ACTIONS = {
   addService: {
@@ -126,7 +128,7 @@ export const BUSINESS_ACTIONS = {
     summary:
       'Targets: the downtime and lost work that a recommended design may have. A risk that never got a target is accepted',
     tag: 'Cost',
-    fields: allOptional({ ...TARGETS, alreadyOwned }),
+    fields: allOptional({ ...TARGETS, alreadyOwned, keepsStorage, keepsPlatform }),
   },
   changeCustomers: {
     on: null,

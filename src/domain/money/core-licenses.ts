@@ -1,4 +1,4 @@
-/** Licenses by core, as Microsoft has sold them since 2016 and VMware since 2024. See docs/cost.md. */
+/** Licenses by core, as Microsoft has sold them since 2016 and VMware since 2024. See docs/prices.md. */
 import { sumOf } from '../../format/numbers.ts';
 import type { HostSize, Pool } from './designs.ts';
 import type { Money } from './money.ts';

@@ -32,7 +32,7 @@ export type Price = {
 const UNITS = { server: 2, array: 3, switch: 1 };
 const WATTS = { array: 400, switch: 50 };
 const BUSY = 0.2;
-const PORTS_ON_BOARD = 2;
+export const PORTS_ON_BOARD = 2;
 const KILOWATT_HOURS_PER_WATT = 8.76;
 
 /** For a year, with cooling. */
@@ -57,7 +57,7 @@ const setupHours = ({ hosts, workloads, replicas, isCluster }: Pool, money: Mone
 
 const ARRAYS = 'Arrays';
 
-export const ITEMS = {
+const ITEMS = {
   arrays: ARRAYS,
   drives: 'Drives of the pool',
   outside: 'Domain controllers outside',
@@ -71,7 +71,7 @@ const itemOf = (name: string, prices: readonly number[]): Item => ({
   amount: Math.round(sumOf(prices, (price) => price)),
 });
 
-const arrayPrice = (array: DesignArray, list: PriceList, money: Money): number =>
+export const arrayPrice = (array: DesignArray, list: PriceList, money: Money): number =>
   list.array(array, money) * (array.controllers === 1 ? 1 - money.controllerPercent / 100 : 1);
 
 export const priceOf = (design: Design, list: PriceList, money: Money): Price => {

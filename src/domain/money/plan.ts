@@ -165,7 +165,7 @@ const restartsOf = ({ workloads, pools }: Design, { money, stakesOf }: Company) 
 };
 
 /** For a year. Servers have the contract that their repair time needs; arrays and switches keep the four-hour one. */
-const supportOf = (hardware: number, computers: number, isNextDay: boolean, money: Money): number =>
+export const supportOf = (hardware: number, computers: number, isNextDay: boolean, money: Money): number =>
   (hardware * money.supportPercent -
     (isNextDay ? computers * (money.supportPercent - money.nextDaySupportPercent) : 0)) /
   100;

@@ -318,9 +318,9 @@ export const isOfPool = (kind: ChangeKind): boolean => 'isOfPool' in CHANGES[kin
 
 /**
  * `name` is the object that is changed. Ids would not do, because a change can shift them. With `site`, a new node is like
- * the last one in that site, and a node that leaves is one of that site.
+ * the last one in that site, and a node that leaves is one of that site. With `gigabytes`, a new node has that much memory.
  */
-export type Change = { kind: ChangeKind; name?: string; site?: string };
+export type Change = { kind: ChangeKind; name?: string; site?: string; gigabytes?: number };
 
 /** "one more node in HVCLUSTER01". */
 export const changeObject = ({ kind, name = '' }: Change): string =>

@@ -5,10 +5,9 @@ import { amountText } from '../money/amount-text.ts';
 
 import { can } from '../versions.ts';
 import { ourName } from './alternatives.ts';
-import { byKind } from './bill-items.ts';
+import { less } from './bill-items.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
 import type { Bill } from './table.ts';
-import { sumOf } from '../../format/numbers.ts';
 import { supportEndOf } from './upgrade.ts';
 
 /** A license of today also covers earlier versions, so a buyer pays nothing for the newest. */
@@ -63,11 +62,11 @@ export const pricedConditions = (column: Column, result: Recommendation): string
         (text) => text !== false,
       );
 
-/** Each quantity with its unit price, so that a reader can redo the sums. */
-export const unitsText = ({ lines }: Bill, when: 'now' | 'perYear', currency: string): string =>
-  byKind(lines.flatMap((line) => (line[when] > 0 ? line.items : [])))
-    .map((alike) => {
-      const [{ label, unitPrice }] = alike;
-      return `${label}: ${Number(sumOf(alike, (it) => it.quantity).toFixed(3))}\u00a0×\u00a0${amountText(unitPrice, currency)}.`;
-    })
+/** What is due now, each quantity with its unit price, so that a reader can redo the sums. */
+export const unitsText = ({ lines }: Bill, currency: string): string =>
+  less(lines.flatMap(({ now, items }) => (now > 0 ? items : [])))
+    .map(
+      ({ label, quantity, unitPrice }) =>
+        `${label}: ${Number(quantity.toFixed(3))}\u00a0×\u00a0${amountText(unitPrice, currency)}.`,
+    )
     .join(' ');

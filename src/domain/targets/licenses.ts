@@ -1,11 +1,12 @@
 /** The licenses of a bill as they are ordered: by edition, and with every set of Standard counted. */
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { PACK_CORES, type Licensed, licensesOf } from '../money/core-licenses.ts';
+import { PACK_CORES, licensesOf, coreLicenses, type Licensed } from '../money/core-licenses.ts';
 import { asLicensed, type Design, type Pool } from '../money/designs.ts';
 import type { Money } from '../money/money.ts';
 import type { Pricing } from '../money/plan.ts';
-import { earlyLicensesOf, earlyPrice } from '../money/price-lists.ts';
+import { earlyLicensesOf, earlyPrice, PRICE_LISTS } from '../money/price-lists.ts';
+import { item } from './bill-items.ts';
 import type { BillItem } from './table.ts';
 
 const summed = (all: readonly Licensed[]): Licensed[] =>
@@ -31,9 +32,9 @@ const editionsText = (all: readonly Licensed[], { termYears }: Money): string =>
 
 type Product = keyof ReturnType<typeof licensesOf>;
 
-export const PRODUCTS: readonly Product[] = ['windows', 'systemCenter'];
+const PRODUCTS: readonly Product[] = ['windows', 'systemCenter'];
 
-export const packPrice = (product: Product, { edition }: Licensed, money: Money): number => {
+const packPrice = (product: Product, { edition }: Licensed, money: Money): number => {
   if (product === 'systemCenter')
     return edition === 'Standard' ? money.managementStandardToday : money.managementDatacenterToday;
   if (edition === 'Datacenter') return money.datacenterToday;
@@ -57,12 +58,10 @@ const CHOICES: readonly Partial<Money>[] = [
   { standardToday: TOO_DEAR, managementStandardToday: TOO_DEAR },
 ];
 
+type Needs = Record<'needed' | 'had', readonly Pool[]>;
+
 /** No vendor refunds a license, so more of the edition that is owned can cost less than the edition that a new buyer would take. */
-export const licensesToBuy = (
-  product: Product,
-  { needed, had }: Record<'needed' | 'had', readonly Pool[]>,
-  money: Money,
-): Licensed[] => {
+const licensesToBuy = (product: Product, { needed, had }: Needs, money: Money): Licensed[] => {
   const of = (pools: readonly Pool[], prices: Money) =>
     pools.flatMap((pool) => licensesOf(asLicensed(pool), prices)[product]);
   const owned = of(had, { ...money, ...PERPETUAL }).map((it) => ({ ...it, cores: -it.cores }));
@@ -83,12 +82,8 @@ export const licensesToBuy = (
 const EARLY_EDITIONS = ['Standard', 'Enterprise', 'Datacenter'] as const;
 
 /** The same with the list of 2008, where Datacenter is sold by the socket and all else by the host. */
-export const earlyLicensesToBuy = (
-  design: Design | undefined,
-  owned: Design | undefined,
-  money: Money,
-): BillItem[] => {
-  const [needed, had] = [design, owned].map((it) => it?.pools.map(asLicensed) ?? []);
+const earlyLicensesToBuy = (needs: Needs, money: Money): BillItem[] => {
+  const [needed, had] = [needs.needed, needs.had].map((pools) => pools.map(asLicensed));
   const [fresh, present] = [needed, had].map((pools) => earlyLicensesOf(pools, money));
   const count = (all: typeof fresh, less: typeof fresh = []) =>
     Object.fromEntries(
@@ -110,20 +105,7 @@ export const earlyLicensesToBuy = (
   ].filter(({ quantity }) => quantity > 0);
 };
 
-const serversText = (design: Design, owned: Design | undefined): string | false => {
-  const servers = design.outside - (owned?.outside ?? 0);
-  return servers > 0 && `Windows Standard for ${formatQuantity(servers, 'domain controller')}`;
-};
-
-const earlyParts = (design: Design, owned: Design | undefined, money: Money) =>
-  earlyLicensesToBuy(design, owned, money).map(({ label, quantity }) => `${quantity} ${label}`);
-
-const laterParts = (design: Design, owned: Design | undefined, money: Money) => {
-  const [needed, had] = [design.pools, owned?.pools ?? []].map((pools) =>
-    pools.filter(({ hosts }) => !hosts[0].isEsx),
-  );
-  return productParts((product) => licensesToBuy(product, { needed, had }, money), money);
-};
+const earlyParts = (items: readonly BillItem[]) => items.map(({ label, quantity }) => `${quantity} ${label}`);
 
 const productParts = (of: (product: Product) => Licensed[], money: Money) => {
   const [windows, center] = PRODUCTS.map((product) => editionsText(of(product), money));
@@ -134,10 +116,44 @@ const productParts = (of: (product: Product) => Licensed[], money: Money) => {
   ];
 };
 
-export const licenseText = (design: Design, owned: Design | undefined, { money, basis }: Pricing): string =>
-  [...(basis.priceYear === 2008 ? earlyParts : laterParts)(design, owned, money), serversText(design, owned)]
-    .filter(Boolean)
-    .join('; ') || 'Licenses';
+/** Guests of VMware need their own licenses, but its vSAN needs no Datacenter edition. */
+const laterOrder = (needs: Needs, money: Money) => {
+  const hasSubscription = ({ hosts }: Pool) => hosts[0].isEsx && money.vsphereToday > 0;
+  const [needed, had] = [needs.needed, needs.had].map((pools) =>
+    pools
+      .filter((it) => !hasSubscription(it))
+      .map((it) => (it.hosts[0].isEsx ? { ...it, needsDatacenter: false } : it)),
+  );
+  const [subscribed, paid] = [needs.needed, needs.had].map((pools) =>
+    sumOf(pools.filter(hasSubscription), (it) => coreLicenses(asLicensed(it), money)),
+  );
+  const bought = new Map(PRODUCTS.map((it) => [it, licensesToBuy(it, { needed, had }, money)]));
+  const items = [...bought].flatMap(([product, all]) =>
+    all.map((it): BillItem => ({
+      label: `${product === 'windows' ? 'Windows Server' : 'System Center'} ${it.edition}, ${PACK_CORES} cores`,
+      unitPrice: packPrice(product, it, money),
+      quantity: it.cores / PACK_CORES,
+      [product === 'windows' ? 'isWindows' : 'isSystemCenter']: true,
+    })),
+  );
+  return {
+    parts: [...productParts((it) => bought.get(it)!, money), subscribed > paid && 'VMware'],
+    items: [...items, item('VMware with the licenses of its guests', subscribed - paid)],
+  };
+};
+
+/** For some pools, and for so many further domain controllers. */
+export const licensesToOrder = (needs: Needs, servers: number, { money, basis }: Pricing) => {
+  const early = basis.priceYear === 2008 && earlyLicensesToBuy(needs, money);
+  const { parts, items } = early ? { parts: earlyParts(early), items: early } : laterOrder(needs, money);
+  const { windows } = PRICE_LISTS[basis.priceYear].server(money);
+  return {
+    label: [...parts, servers > 0 && `Windows Standard for ${formatQuantity(servers, 'domain controller')}`]
+      .filter(Boolean)
+      .join('; '),
+    items: [...items, item('Windows Server for a domain controller', windows, servers)],
+  };
+};
 
 /** No file tells the edition. If it followed the number of hosts, retiring some would turn Standard into Datacenter for free. */
 export const withAssumedEditions = (owned: Design): Design => ({
@@ -151,7 +167,7 @@ export const ownedLicenseText = (owned: Design, { money, basis }: Pricing): stri
   );
   const parts =
     basis.priceYear === 2008
-      ? earlyParts(owned, undefined, money)
+      ? earlyParts(earlyLicensesToBuy({ needed: owned.pools, had: [] }, money))
       : productParts((product) => summed(all.flatMap((it) => it[product])), money);
   return parts.filter(Boolean).join('; ');
 };

@@ -3,12 +3,12 @@
 import { formatCount } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { type Design, shapeOf, hasCopy } from '../money/designs.ts';
-import type { ChangeKind } from '../runs/changes.ts';
+import type { ChangeKind, Change } from '../runs/changes.ts';
 import { listed } from '../text/listed.ts';
 import type { Fix, Trial } from '../weak-points/analysis.ts';
 import { asOpening, spelled } from '../weak-points/page/words.ts';
 import { trialText } from '../weak-points/weak-point-text.ts';
-import type { Candidate, Family } from './table.ts';
+import type { Candidate, Family, Regrouping } from './table.ts';
 
 type Names = Pick<Candidate, 'name' | 'phrase' | 'isPlural' | 'caption' | 'purchase'>;
 
@@ -69,25 +69,6 @@ export const ownNames = ({ pools }: Design): Names => {
   };
 };
 
-/** For single hosts that become a cluster. */
-export const joinedNames = (design: Design, open: Design): Names => {
-  const had = new Map(open.pools.flatMap(({ hosts }) => hosts.map(({ name, ramGB }) => [name, ramGB])));
-  const parts = [
-    had.size === 1 && 'a second host',
-    design.pools[0].hosts.some(({ name, ramGB }) => ramGB > (had.get(name) ?? ramGB)) && 'memory',
-    shapeOf(design).storage === 'array' ? 'an array' : 'drives',
-    design.sites > 1 && 'a replica site',
-  ].filter((part) => part !== false);
-  const { phrase, isPlural } = ownNames(open);
-  return {
-    name: 'Yours, clustered',
-    phrase: `${phrase} in a cluster`,
-    isPlural,
-    caption: `With ${parts.at(-1)}`,
-    purchase: listed(parts),
-  };
-};
-
 const memory = () => 'memory';
 const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   secondSwitch: (count) => (count === 1 ? 'a second switch' : `${spelled(count)} more switches`),
@@ -95,6 +76,8 @@ const SHORT: Partial<Record<ChangeKind, (count: number) => string>> = {
   replicaSite: () => 'a replica site',
   frequentReplicas: () => 'faster replication',
   witness: () => 'a witness',
+  processorCompatibility: () => 'processor compatibility',
+  shorterIsolation: () => 'a shorter wait for lost nodes',
   continuousCopy: () => 'continuous replication',
   synchronousCopy: () => 'synchronous replication',
   teamedAdapters: () => 'teamed adapters',
@@ -108,10 +91,13 @@ export const needsSharedStorage = (fix: Fix): boolean =>
 
 const fixText = (fix: Fix): string => {
   if (fix.kind === 'memory') return memory();
+  if (fix.kind === 'mend' && ['one-path', 'one-uplink'].includes(fix.evidence.topic))
+    return 'second adapters';
+  if (fix.kind === 'mend' && fix.evidence.topic === 'dead-path') return 'a working second path';
   return needsSharedStorage(fix) ? 'shared storage' : 'the fixes that Risks lists';
 };
 
-export const partsOf = (trials: readonly Trial[]): Set<string> => {
+const partsOf = (trials: readonly Trial[]): Set<string> => {
   const [changes, fixes] = [trials.flatMap((it) => it.changes), trials.flatMap((it) => it.fixes ?? [])];
   // Last in the list, memory would read as part of the change before it.
   return new Set([
@@ -150,9 +136,9 @@ export const keptText = ({ hosts, of, closes }: Keeps, whose: 'our' | 'your'): s
   `${hosts < of ? `${hosts} of ` : ''}${whose} ${of} hosts${closes ? ' in one site' : ''}`;
 
 /** Follows the hosts that are kept: ", move 1 of them to a replica site, and add a second switch". */
-export const stepsText = (moved: number, added: string, closes = false): string => {
+export const stepsText = (moved: number, added: string, first: string | false = false): string => {
   const steps = [
-    closes && 'close the other site',
+    first,
     moved > 0 && `move ${moved} of them to a replica site`,
     added && `add ${added}`,
   ].filter(Boolean);
@@ -173,5 +159,33 @@ export const fewerNames = (keeps: Keeps, trials: readonly Trial[]): Names => {
     isPlural: hosts > 1,
     caption: `${hosts < of ? `${hosts} of ${of}` : `${moved} moved`}${purchase ? ', with fixes' : ' hosts'}`,
     purchase,
+  };
+};
+
+/** For single hosts that form a cluster, or hand their machines over to one. */
+export const regroupedNames = (
+  design: Design,
+  owned: Design,
+  trials: readonly Trial[],
+  steps: readonly Regrouping[],
+) => {
+  const had = new Map(owned.pools.flatMap(({ hosts }) => hosts.map(({ name, ramGB }) => [name, ramGB])));
+  const kept = design.pools.flatMap(({ hosts }) => hosts.filter(({ name }) => had.has(name)));
+  const partners = steps.flatMap(({ hosts, isNew }): Change[] =>
+    isNew && hosts.length === 1 ? [{ kind: 'oneMoreNode' }] : [],
+  );
+  const parts = partsOf([{ repairs: false, changes: partners }, ...trials]);
+  if (kept.some(({ name, ramGB }) => ramGB > had.get(name)!)) parts.add(memory());
+  parts.delete('shared storage');
+  const purchase = listed([...parts, 'drives'], Infinity);
+  const keeps = kept.length < had.size && { hosts: kept.length, of: had.size, moved: 0, besideSite: '' };
+  return {
+    name: 'Yours, clustered',
+    phrase: 'your hosts in clusters',
+    isPlural: true,
+    caption: keeps ? `${keeps.hosts} of ${keeps.of} hosts` : 'Plus clustering',
+    purchase,
+    additions: purchase,
+    ...(keeps && { keeps }),
   };
 };

@@ -5,23 +5,29 @@ import type { Column, Recommendation } from './recommend.ts';
 
 const SUFFIX = ', as planned';
 
-/** A design that is built anew always opens with Hyper-V, which comes first among those with its source. */
+/** A design that is built anew always opens with Hyper-V. */
 const dueFor = (chosen: Column, all: readonly Column[]): number => {
   const { source } = chosen.design;
-  return (source.kind === 'new' ? all.find(({ design }) => design.source === source)! : chosen).bill.now;
+  return (
+    source.kind === 'new'
+      ? all.find(({ design }) => design.source === source && !design.staysOnVmware)!
+      : chosen
+  ).bill.now;
 };
 
 /** `scenario` is that of the recommended design. */
 export const openedFile = (
   scenario: Scenario,
-  { targets, alreadyOwned, recommended, all }: Recommendation,
+  { targets, alreadyOwned, keeps, recommended, all, excluded }: Recommendation,
 ): Scenario => ({
   ...scenario,
   name: scenario.name.replace(SUFFIX, '').slice(0, 60) + SUFFIX,
   targets: targets!,
   alreadyOwned,
+  keepsStorage: keeps.storage,
+  keepsPlatform: keeps.platform,
   ...(alreadyOwned && {
-    money: { ...scenario.money, stillDue: dueFor(recommended!, all) },
+    money: { ...scenario.money, stillDue: dueFor(recommended!, [...excluded, ...all]) },
     ownedHardware: undefined,
     applied: undefined,
     evidence: evidenceAfter(recommended!, scenario),

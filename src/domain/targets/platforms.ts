@@ -4,30 +4,20 @@ import { sumOf } from '../../format/numbers.ts';
 import type { EvidenceTopic } from '../evidence.ts';
 import { amountText } from '../money/amount-text.ts';
 import type { Scenario } from '../scenario.ts';
-import { listed } from '../text/listed.ts';
 import { MINUTE } from '../units.ts';
 import { amountOf } from './bill-items.ts';
 import { keptText } from './names.ts';
 import { rebuiltHostsText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation } from './recommend.ts';
-import { isOnNewHosts, type Outcomes, replacesHosts } from './table.ts';
+import { replacesHosts, type Outcomes } from './table.ts';
 
 const stays = ({ key }: Column): boolean => key === 'stay';
-
-/** The best design of each platform on all present hosts, on fewer, and on new ones. */
-export const waysOf = ({ all }: Recommendation): Column[] => {
-  const placeOf = (one: Column) =>
-    (isOnNewHosts(one.design) ? 4 : one.design.keeps || one.design.rebuilt ? 2 : 0) + Number(!stays(one));
-  return Array.from(Map.groupBy(all, placeOf).values(), (own) => bestOf(own)!).toSorted(
-    (a, b) => placeOf(a) - placeOf(b),
-  );
-};
 
 export const otherPlatform = (best: Column, { all }: Recommendation): Column | null =>
   bestOf(all.filter((one) => stays(one) !== stays(best)));
 
 /** No export tells which licenses the company has, or whether it wants System Center. */
-export const totalWithout = (kind: 'isWindows' | 'isSystemCenter', { bill }: Column): number =>
+const totalWithout = (kind: 'isWindows' | 'isSystemCenter', { bill }: Column): number =>
   bill.total -
   sumOf(
     bill.lines.flatMap(({ items }) => items),
@@ -110,21 +100,10 @@ export const VSPHERE_REPLICATION_MS = 5 * MINUTE;
 /** Failures are played with Hyper-V Replica, whose copies are fresher. */
 export const outcomesOnVmware = (played: Partial<Outcomes>): Partial<Outcomes> =>
   Object.fromEntries(
-    Object.values(played).map((it) => [
-      it.kind,
-      { ...it, lostWorkMs: it.lostWorkMs && Math.max(it.lostWorkMs, VSPHERE_REPLICATION_MS) },
-    ]),
+    Object.values(played)
+      .map((one) => one.onVmware ?? one)
+      .map((it) => [
+        it.kind,
+        { ...it, lostWorkMs: it.lostWorkMs && Math.max(it.lostWorkMs, VSPHERE_REPLICATION_MS) },
+      ]),
   );
-
-/** The clusters that cost less on the other platform. Empty unless both designs have the same hardware, in one site. */
-export const mixedText = (best: Column, result: Recommendation): string => {
-  const other = otherPlatform(best, result);
-  if (other?.design.equipment !== best.design.equipment || best.design.shape.sites > 1) return '';
-  const cheaper = (best.bill.byCluster?.clusters ?? []).flatMap(({ name, total }, i) => {
-    const saved = total - other.bill.byCluster!.clusters[i].total;
-    return saved > 0 ? `${name} (by ${amountText(saved, result.currency)})` : [];
-  });
-  return cheaper.length > 0
-    ? `Cheaper on ${stays(other) ? 'VMware' : 'Hyper-V'}: ${listed(cheaper, 3)}. The work of running both platforms is not priced.`
-    : '';
-};

@@ -4,22 +4,27 @@ import { MINUTE } from '../units.ts';
 import { type Cells, cellsOf, missedIn } from './judge.ts';
 import { isStillDue } from './still-due.ts';
 import {
-  joinsHosts,
   replacesHosts,
+  isSmaller,
+  closesSite,
+  isOnNewHosts,
   type Bill,
   type Candidate,
   type DesignTable,
   type Family,
-  isSmaller,
-  closesSite,
-  isOnNewHosts,
 } from './table.ts';
-import { type Row, ROWS, TARGET_STEPS, type Targets } from './targets.ts';
+import { ROWS, TARGET_STEPS, KEPT, type Row, type Targets, type Kept } from './targets.ts';
 import { upgradeIn } from './upgrade.ts';
 
-export type Wishes = { targets: Targets | null; alreadyOwned: boolean };
+/** Without `keepsStorage`, an import keeps its storage unless no design then meets the targets. */
+export type Wishes = {
+  targets: Targets | null;
+  alreadyOwned: boolean;
+  keepsStorage?: boolean | null;
+  keepsPlatform?: boolean;
+};
 
-export type ColumnKey = Family | 'yours' | 'fixed' | 'fewer' | 'joined' | 'stay' | 'sameHosts' | 'newHosts';
+export type ColumnKey = Family | 'yours' | 'fixed' | 'fewer' | 'stay' | 'sameHosts' | 'newHosts';
 
 /** Show its `name` and `caption`: those of the design do not know what is owned. */
 export type Column = {
@@ -30,15 +35,20 @@ export type Column = {
   bill: Bill;
   cells: Cells;
   missed: Row[];
+  /** What it replaces although that is to be kept. */
+  breaks: Kept[];
 };
 
 /** Nothing is recommended, closest or fixed until there are targets and the table is complete. */
-export type Recommendation = Wishes &
+export type Recommendation = Pick<Wishes, 'targets' | 'alreadyOwned'> &
   Omit<DesignTable, 'designs'> & {
     /** Each shows the cheapest of its designs with the fewest misses. */
     columns: Column[];
-    /** Every design, also those that no column shows. */
+    /** Every design that may be recommended, also those that no column shows, and those that replace what is kept. */
     all: Column[];
+    excluded: Column[];
+    /** Whether each is kept. It is left out if no design replaces it. */
+    keeps: Partial<Record<Kept, boolean>>;
     /** The open datacenter, and the same with the cheapest fixes that gain the most targets, if any do. */
     yours: Column;
     fixed: Column | null;
@@ -50,7 +60,7 @@ export type Recommendation = Wishes &
 
 const LAYOUTS = {
   bought: ['host', 'standby', 'cluster', 'replica', 'yours'],
-  owned: ['yours', 'fixed', 'fewer', 'joined', 'host', 'standby', 'cluster', 'replica'],
+  owned: ['yours', 'fixed', 'fewer', 'host', 'standby', 'cluster', 'replica'],
   vmware: ['stay', 'sameHosts', 'newHosts'],
 } satisfies Record<string, ColumnKey[]>;
 type Layout = keyof typeof LAYOUTS;
@@ -66,7 +76,6 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
       ? { key: 'newHosts', name: 'Move, new hosts', caption: design.rebuilt ? caption : `${name}, ${rest}` }
       : { key: 'sameHosts', name: 'Move, same hosts', caption };
   }
-  if (joinsHosts(source)) return { key: 'joined', name, caption };
   if (layout === 'bought') return { key: source.kind === 'open' ? 'yours' : family, name, caption };
   if (
     source.kind === 'open' &&
@@ -97,7 +106,12 @@ const headOf = (design: Candidate, layout: Layout): Pick<Column, 'key' | 'name' 
 
 /** Of equal ones the first, so that nothing replaces the open datacenter without a gain. */
 export const bestOf = (columns: readonly Column[]): Column | null =>
-  columns.toSorted((a, b) => a.missed.length - b.missed.length || a.bill.total - b.bill.total).at(0) ?? null;
+  columns
+    .toSorted(
+      (a, b) =>
+        a.breaks.length - b.breaks.length || a.missed.length - b.missed.length || a.bill.total - b.bill.total,
+    )
+    .at(0) ?? null;
 
 /** A design that has not been played has no misses yet, and must not displace one that has. */
 const leadOf = (own: readonly Column[]): Column | undefined =>
@@ -125,11 +139,12 @@ const isNeedless = ({ design, bill, missed }: Column, all: readonly Column[]): b
       own.missed.every((row) => missed.includes(row)),
   );
 
-const shownOf = (all: readonly Column[], layout: Layout): Column[] => {
-  const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < all[0].missed.length);
-  const columns = LAYOUTS[layout]
-    .flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? [])
-    .filter((one) => layout === 'vmware' || !(repeats(one, all[0]) || isNeedless(one, all)));
+const shownOf = (all: readonly Column[], yours: Column, layout: Layout): Column[] => {
+  const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < yours.missed.length);
+  const leads = LAYOUTS[layout].flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? []);
+  const columns = leads.filter(
+    (one) => layout === 'vmware' || !(repeats(one, yours) || isNeedless(one, leads)),
+  );
   const dropped = (['host', 'standby', 'cluster'] as const)
     .flatMap((key) => columns.filter((one) => one.key === key && key !== bestOf(all)!.key))
     .slice(0, Math.max(0, columns.length - MOST_COLUMNS));
@@ -166,15 +181,40 @@ const longestStep = ({ cells, missed }: Column): number =>
   Math.max(...missed.map((row) => stepFor(cells[row]!.downtimeMs) ?? Number.MAX_SAFE_INTEGER));
 
 /** Present hosts that cost less than the best design, and miss only what the files leave open. That is no reason to buy others. */
-export const untestedIn = (all: readonly Column[]): Column | null => {
+export const untestedIn = (all: readonly Column[]): Column | null => bestOf(allUntestedIn(all));
+
+const allUntestedIn = (all: readonly Column[]): Column[] => {
   const best = bestOf(all)!;
   const cheaper = best.missed.length === 0 ? all.filter(({ bill }) => bill.total < best.bill.total) : [];
-  return bestOf(
-    cheaper.filter(
-      ({ design, missed, cells }) =>
-        design.clusters && !design.isProposed && missed.every((row) => cells[row]!.status === 'unknown'),
-    ),
+  return cheaper.filter(
+    ({ design, missed, cells }) =>
+      design.clusters && !design.isProposed && missed.every((row) => cells[row]!.status === 'unknown'),
   );
+};
+
+/** The designs whose further failures can still change a column. That none meets the targets takes all of them. */
+export const contendersIn = ({ all, excluded }: Recommendation): Candidate[] => {
+  const byKey = Map.groupBy([...all, ...excluded], ({ key }) => key);
+  const contenders = [
+    ...Array.from(byKey.values(), (own) => bestOf(own)!),
+    ...allUntestedIn(all),
+    // Their results decide in which column they stand.
+    ...[...all, ...excluded].filter(({ design }) => closesSite(design.source)),
+    ...(bestOf(all)!.missed.length > 0 ? all : []),
+  ];
+  return contenders.flatMap(({ design, cells }) => (ROWS.every((row) => cells[row]) ? [] : design));
+};
+
+const keepsIn = (columns: readonly Column[], wishes: Wishes): Recommendation['keeps'] => {
+  const platform = wishes.keepsPlatform ?? false;
+  const canStay = ({ design: { clusters, replaces }, missed }: Column) =>
+    clusters && missed.length === 0 && !replaces.storage && !(platform && replaces.platform);
+  const isReplaced = (kept: Kept) => columns.some(({ design }) => design.replaces[kept]);
+  return {
+    ...(wishes.alreadyOwned &&
+      isReplaced('storage') && { storage: wishes.keepsStorage ?? columns.some(canStay) }),
+    ...(isReplaced('platform') && { platform }),
+  };
 };
 
 export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): Recommendation => {
@@ -182,12 +222,13 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
   const paid = alreadyOwned ? 'owned' : 'bought';
   const layout = designs.some(({ staysOnVmware }) => staysOnVmware) ? 'vmware' : paid;
   const judgedAll = designs
-    .filter(({ source, rebuilt }) => alreadyOwned || !(joinsHosts(source) || rebuilt))
+    .filter(({ rebuilt }) => alreadyOwned || !rebuilt)
     .map((design): Column => {
       const cells = cellsOf(design.outcomes, targets);
-      return { ...headOf(design, layout), design, bill: design.bills[paid], cells, missed: missedIn(cells) };
+      const bill = design.bills[paid];
+      return { ...headOf(design, layout), design, bill, cells, missed: missedIn(cells), breaks: [] };
     });
-  const all = judgedAll.flatMap((one) => {
+  const compared = judgedAll.flatMap((one) => {
     if (isWorthComparing(one, judgedAll[0], wishes)) return one;
     // The column for one site must not buy the hosts that are there.
     const standsForOneSite =
@@ -198,17 +239,23 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
       one.design.hasCluster;
     return standsForOneSite ? { ...one, key: one.design.family } : [];
   });
-  const [yours] = all;
+  const [[yours], keeps] = [compared, keepsIn(compared, wishes)];
+  for (const one of compared) one.breaks = KEPT.filter((it) => keeps[it] && one.design.replaces[it]);
+  const [all, excluded] = [true, false].map((is) =>
+    compared.filter(({ breaks }) => (breaks.length === 0) === is),
+  );
   const best = targets && table.isComplete ? (untestedIn(all) ?? bestOf(all)) : null;
-  const columns = shownOf(all, layout).map((one) => (one.key === best?.key ? best : one));
+  const columns = shownOf(compared, yours, layout).map((one) => (one.key === best?.key ? best : one));
   const recommended = best?.missed.length === 0 ? best : null;
   const near =
-    best && !recommended ? columns.filter(({ missed }) => missed.length === best.missed.length) : [];
+    best && !recommended
+      ? columns.filter((one) => all.includes(one) && one.missed.length === best.missed.length)
+      : [];
   const closest =
     (best && untestedIn(all)) ??
     near.toSorted((a, b) => longestStep(a) - longestStep(b) || a.bill.total - b.bill.total).at(0) ??
     null;
-  const gaining = all.filter(
+  const gaining = compared.filter(
     ({ design, missed }) =>
       design.source.kind === 'fixed' &&
       !isSmaller(design.source) &&
@@ -221,6 +268,8 @@ export const recommend = ({ designs, ...table }: DesignTable, wishes: Wishes): R
     alreadyOwned,
     columns,
     all,
+    excluded,
+    keeps,
     yours,
     fixed: best && bestOf(gaining),
     recommended,

@@ -5,14 +5,13 @@ import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
 
 import { asOpening } from '../weak-points/page/words.ts';
-import { phraseOf, rivalOf, saferIn, withOneTargetLess, worstMiss } from './alternatives.ts';
+import { phraseOf, rivalOf, saferIn } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
 import { fallbackFor } from './conditions.ts';
 import { type Column, type Recommendation } from './recommend.ts';
-import { keeperOf, keepingText } from './replacing.ts';
+import { keeperOf } from './replacing.ts';
 import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
-import { harmText } from './text.ts';
 
 /** `otherwise`: what it would cost not to accept the risk; empty if no design helps. */
 export type AcceptedRisk = { title: string; harm: string; otherwise: string };
@@ -68,29 +67,21 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
 export const needsOnCall = ({ assumed }: Outcome): boolean =>
   assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes');
 
-/** Designs without a column: those that the signed page names, and the cheapest that one target alone rules out. */
+/** The prices of the designs that the signed page names, and that have no column. */
 export const alsoTested = (chosen: Column, result: Recommendation): string[] => {
-  const isHidden = (one: Column) => !result.columns.includes(one);
-  const safer = ROWS.flatMap((row) => {
+  const safer = ROWS.map((row) => {
     const { status, downtimeMs } = chosen.cells[row]!;
-    return (status === 'accepted' && downtimeMs && saferIn(row, chosen, result)) || [];
+    return status === 'accepted' && downtimeMs ? saferIn(row, chosen, result) : null;
   });
-  const cheaper = withOneTargetLess(chosen, result).filter(isHidden).slice(0, 1);
-  const rival = rivalOf(chosen, result);
-  return [
-    ...new Set(
-      [
-        ...safer,
-        ...[
-          rival,
-          fallbackFor(chosen, result) ?? (keepingText(chosen, result) ? keeperOf(chosen, result) : null),
-        ].filter((one) => one !== null),
-        ...cheaper,
-      ].filter(isHidden),
-    ),
-  ].map((one) => {
-    const standing =
-      one.missed.length === 0 ? 'and meet all targets' : `but ${harmText(worstMiss(one), result.machines)}`;
-    return `${asOpening(phraseOf(one, result))} would cost ${amountText(one.bill.total, result.currency)}, ${standing}.`;
-  });
+  const named = new Set([
+    ...safer,
+    rivalOf(chosen, result),
+    keeperOf(chosen, result),
+    fallbackFor(chosen, result),
+  ]);
+  return [...named].flatMap((one) =>
+    one && !result.columns.includes(one)
+      ? `${asOpening(phraseOf(one, result))} would cost ${amountText(one.bill.total, result.currency)}.`
+      : [],
+  );
 };

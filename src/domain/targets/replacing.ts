@@ -2,7 +2,6 @@
 
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText } from '../money/amount-text.ts';
-import { termText } from '../money/plan-text.ts';
 import { listed } from '../text/listed.ts';
 import { MINUTE } from '../units.ts';
 import { asOpening } from '../weak-points/page/words.ts';
@@ -28,37 +27,36 @@ export const swapsHosts = (column: Column): boolean => {
 };
 
 /** Hosts that still work are replaced, retired or moved to another site. */
-const givesUpHosts = (chosen: Column): boolean =>
-  isReplacement(chosen) || (isSmaller(chosen.design.source) && Boolean(chosen.bill.perYearToday));
-
-/** The best way to keep the hosts or the array that a design gives up. */
-export const keeperOf = (chosen: Column, { all, fixed, yours }: Recommendation): Column => {
-  if (!isReplacement(chosen)) return fixed ?? yours;
-  const { rebuilt, shape } = chosen.design;
-  const keepsMore = ({ design }: Column) =>
-    rebuilt
-      ? shape.storage !== 'array' &&
-        yours.design.shape.storage === 'array' &&
-        design.shape.storage === 'array' &&
-        design.rebuilt
-      : design.rebuilt?.added === 0;
-  return bestOf(all.filter((one) => one.design.source.kind !== 'new' || keepsMore(one)))!;
-};
+const givesUpHosts = ({ design }: Column, { alreadyOwned }: Recommendation): boolean =>
+  alreadyOwned &&
+  !design.isProposed &&
+  (design.source.kind === 'new' || (isSmaller(design.source) && design.keeps !== undefined));
 
 /**
- * Follows "… meets our targets." It names the best way to keep what the design gives up, because a dearer one would
- * flatter it. Empty if that is cheaper, which makes it the rival.
+ * The best way to keep the hosts or the storage that a design gives up, on the same platform: a dearer one would flatter
+ * it. Null if that is cheaper, which makes it a rival.
  */
+export const keeperOf = (chosen: Column, result: Recommendation): Column | null => {
+  const { source, replaces, staysOnVmware, keeps } = chosen.design;
+  const keepsMore = ({ design }: Column) =>
+    design.source.kind === 'new'
+      ? replaces.storage && !design.replaces.storage
+      : source.kind === 'new' || !design.keeps;
+  const kept = bestOf(
+    result.all.filter((one) => one.design.staysOnVmware === staysOnVmware && keepsMore(one)),
+  );
+  return givesUpHosts(chosen, result) && !keeps?.moved && kept && kept.bill.total >= chosen.bill.total
+    ? kept
+    : null;
+};
+
+/** Follows "… meets our targets." */
 export const keepingText = (chosen: Column, result: Recommendation): string => {
   const kept = keeperOf(chosen, result);
-  const more = kept.bill.total - chosen.bill.total;
-  if (!givesUpHosts(chosen) || chosen.design.keeps?.moved || more < 0) return '';
+  if (!kept) return '';
   const standing =
     kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
-
-  const dropsArray =
-    !kept.design.rebuilt && kept.design.shape.storage === 'array' && chosen.design.shape.storage !== 'array';
-  return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(more, result.currency)} more over ${termText(result)}${dropsArray ? ', array included' : ''}.`;
+  return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(kept.bill.total - chosen.bill.total, result.currency)} more.`;
 };
 
 /** Restarts differ by a few minutes with the placement of the machines alone. */
@@ -138,13 +136,12 @@ const TODAY: Partial<Record<BillLine['key'], string>> = {
   running: 'administration, power and racks',
   site: 'second site',
   onCall: 'on-call pay',
-  backup: 'backup',
 };
 
 /** Where the yearly difference to today comes from. Empty if all hosts stay as they are. */
-export const replacingText = (chosen: Column, { currency }: Recommendation): string => {
-  const { lines, linesToday = [] } = chosen.bill;
-  if (!givesUpHosts(chosen)) return '';
+export const replacingText = (chosen: Column, result: Recommendation): string => {
+  const [{ lines, linesToday }, { currency }] = [chosen.bill, result];
+  if (!linesToday || !givesUpHosts(chosen, result)) return '';
   const staffTime = staffTimeIn(linesToday) - staffTimeIn(lines);
   return sentences(
     `${linesToday.map(({ key, perYear }) => `${amountText(perYear, currency)} ${TODAY[key]}`).join(', ')}.`,

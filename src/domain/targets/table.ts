@@ -8,7 +8,7 @@ import type { Scenario } from '../scenario.ts';
 import type { Signal } from '../signal.ts';
 import type { SimMs } from '../units.ts';
 import type { Case, Cell, Trial, WeakPointsJob } from '../weak-points/analysis.ts';
-import type { Row } from './targets.ts';
+import type { Row, Kept } from './targets.ts';
 
 export const FAILURES = ['host', 'switch', 'storage', 'site', 'patching'] as const;
 export type FailureKind = (typeof FAILURES)[number];
@@ -30,8 +30,13 @@ export type Outcome = {
   workingHours: number;
   /** The machines restart, but need this share of the processors that are left. That counts as down until the repair. */
   overload?: number;
-  /** The cause in a few words, such as "one switch". */
+  /** For its cell, in a few words, such as "one switch". */
   note: string | null;
+  /** Completes "because …". With several clusters, `cluster` is the one that fails. */
+  cause?: string;
+  cluster?: string;
+  /** Where it is worse on VMware than in the play, which is on Hyper-V. */
+  onVmware?: Outcome;
   /** For the player of Risks, with the job of the design. Null if the design has nothing that can fail like this. */
   shown: { failure: Case; cell: Cell } | null;
 };
@@ -64,8 +69,7 @@ export type BillLine = {
     | 'support'
     | 'running'
     | 'site'
-    | 'onCall'
-    | 'backup';
+    | 'onCall';
   label: string;
   now: number;
   perYear: number;
@@ -81,7 +85,7 @@ export const staffTimeIn = (lines: readonly BillLine[]): number =>
 
 /** The total of an import with several clusters. `shared`: storage, switches, domain controllers and hosts for replicas. */
 type ByCluster = {
-  clusters: { name: string; machines: number; hosts: number; total: number; licenses?: string }[];
+  clusters: { name: string; machines: number; hosts: number; total: number }[];
   shared: number;
 };
 
@@ -121,8 +125,6 @@ export type Bill = {
   byCluster?: ByCluster;
   /** The hardware and licenses to buy, before any quote. */
   listed?: number;
-  /** For an import: the new price of the hardware whose support is counted. */
-  supported?: Partial<Record<BillLine['key'], number>>;
 };
 
 /** The machines of hosts without shared storage join a `cluster`: a new one of these hosts, or a present one. */
@@ -130,17 +132,14 @@ export type Regrouping = { hosts: string[]; vms: string[]; cluster: string; isNe
 /** The owned parts in a design that is built anew: hosts by name, and how many arrays and drives of a pool. */
 export type Reused = { hosts: string[]; arrays: number; drives: number };
 
-/** The open datacenter, the same with fixes, or one with new hardware for the same machines. `joins`: but on the present single hosts. */
+/** The open datacenter, the same with fixes, or one with new hardware for the same machines. */
 export type Source =
   | { kind: 'open' }
   // With a `scenario`, the second site is closed or single hosts are `regrouped` first, and that file is the result.
   | { kind: 'fixed'; trial: Trial; scenario?: Scenario; regrouped?: Regrouping[] }
-  | { kind: 'new'; scenario: Scenario; joins?: true; reuses?: Reused };
+  | { kind: 'new'; scenario: Scenario; reuses?: Reused };
 
-export const joinsHosts = (source: Source): boolean => source.kind === 'new' && source.joins === true;
-
-export const replacesHosts = (source: Source): boolean =>
-  source.kind === 'new' && !source.joins && !source.reuses;
+export const replacesHosts = (source: Source): boolean => source.kind === 'new' && !source.reuses;
 
 /** Most of its hosts are bought. */
 export const isOnNewHosts = ({ source, rebuilt }: Candidate): boolean =>
@@ -194,6 +193,8 @@ export type Candidate = DesignName & {
   areDisksGuessed?: true;
   /** The product on its hosts whose support has ended. */
   unsupported?: string | undefined;
+  /** Whether it gives up the shared storage or the platform of the open datacenter. */
+  replaces: Record<Kept, boolean>;
   /** It keeps running on VMware. */
   staysOnVmware?: true;
   /** The yearly price for today's hosts, and their cores as a `share` of those of this design. */

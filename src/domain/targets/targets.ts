@@ -23,6 +23,10 @@ export type TargetName = (typeof TARGET_NAMES)[number];
 /** Null accepts whatever happens. The limit for lost work holds in every row that is not accepted. */
 export type Targets = Record<TargetName, number | null>;
 
+/** What an owner can rule out replacing, whatever that would save. */
+export const KEPT = ['storage', 'platform'] as const;
+export type Kept = (typeof KEPT)[number];
+
 export const PRESET_NAMES = ['basic', 'standard', 'critical'] as const;
 export type PresetName = (typeof PRESET_NAMES)[number];
 

@@ -10,13 +10,12 @@ import { downtimeText, FAILURE_PHRASES, targetText, timeText } from './cell-text
 import type { Judged } from './judge.ts';
 import { keptText, stepsText } from './names.ts';
 import { isTie, reversalText, hostsText } from './platforms.ts';
-import { regroupingText, presentHostsText } from './proposal-text.ts';
 import { rebuildingText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
 import { isReplacement, keepingText } from './replacing.ts';
 import { isStillDue } from './still-due.ts';
-import { type Row, ROWS } from './targets.ts';
-import { joinsHosts, replacesHosts } from './table.ts';
+import { ROWS, KEPT, type Row } from './targets.ts';
+import { replacesHosts, regroupingsOf } from './table.ts';
 import { upgradingText } from './upgrade.ts';
 
 export type Verdict = { headline: string; detail: string };
@@ -31,7 +30,8 @@ export const standingText = (column: Column, result: Recommendation): string => 
   if (targets === null || playedIn(column).length < ROWS.length) return '';
   if (column === recommended)
     return column.design.filesLack || isTie(column, result) ? 'Cheapest' : 'Recommended';
-  if (column.missed.length === 0) return 'Meets all';
+  if (column.missed.length === 0)
+    return column.breaks.length > 0 ? `Other ${column.breaks.at(-1)}` : 'Meets all';
   return `${column === closest ? 'Closest. ' : ''}Misses ${column.missed.length}`;
 };
 
@@ -85,14 +85,21 @@ const unmetText = (cell: Judged, row: Row, { targets }: Recommendation): string 
     : `recovers from ${failure} within ${targetText(allowed)}`;
 };
 
-/** "a host failure would stop all machines for about 9 h". */
-export const harmText = (cell: Judged, all: number): string => {
+/** "a host failure would stop all machines for about 9 h, because they are in no cluster". */
+const harmText = (cell: Judged, all: number): string => {
   const failure = FAILURE_PHRASES[cell.kind];
   if (cell.downtimeMs === null) return `the result of ${failure} is unknown`;
   if (!cell.isTooLong) return `${failure} would cost ${timeText(cell.lostWorkMs)} of work`;
-  if (cell.overload) return `${failure} would overload the processors for ${downtimeText(cell, 'about ')}`;
-  const machines = cell.machines >= all ? 'all machines' : 'machines';
-  return `${failure} would stop ${machines} for ${downtimeText(cell, 'about ')}`;
+  const [where, time] = [cell.cluster ? ` of ${cell.cluster}` : '', downtimeText(cell, 'about ')];
+  if (cell.overload) return `${failure} would overload the processors${where} for ${time}`;
+  const machines = cell.machines >= all ? 'all machines' : `machines${where}`;
+  return `${failure} would stop ${machines} for ${time}${cell.cause ? `, because ${cell.cause}` : ''}`;
+};
+
+/** Limits a claim about all designs to those that may be recommended. */
+export const withKeptText = ({ keeps }: Recommendation, whose: 'our' | 'your'): string => {
+  const kept = KEPT.filter((it) => keeps[it]);
+  return kept.length > 0 ? ` with ${whose} ${kept.join(' and ')}` : '';
 };
 
 const noDesign = (closest: Column, result: Recommendation): Verdict => {
@@ -103,7 +110,7 @@ const noDesign = (closest: Column, result: Recommendation): Verdict => {
   const row = closest.missed.find(failsAlike);
   const cell = closest.cells[row ?? closest.missed[0]]!;
   return {
-    headline: `No design ${row ? unmetText(cell, row, result) : 'meets all your targets'}.`,
+    headline: `No design${withKeptText(result, 'your')} ${row ? unmetText(cell, row, result) : 'meets all your targets'}.`,
     detail: `With ${closest.design.phrase}, ${harmText(cell, result.machines)}.`,
   };
 };
@@ -127,13 +134,17 @@ export const easingText = ({ closest, attainable }: Recommendation): string => {
   return `“${closest.name}” would do if you allowed ${listed(eased, Infinity)}.`;
 };
 
-const platformText = (best: Column, { columns, currency }: Recommendation, isInFull = false): string => {
+const platformText = (best: Column, result: Recommendation, isInFull = false): string => {
+  const { columns, currency } = result;
   const stays = best.key === 'stay';
   const others = columns.filter(
-    ({ key, missed }) => (key === 'stay') !== stays && missed.every((row) => best.missed.includes(row)),
+    ({ key, missed, breaks }) =>
+      (key === 'stay') !== stays && breaks.length === 0 && missed.every((row) => best.missed.includes(row)),
   );
   const choice = stays ? 'Staying on VMware' : 'Moving to Hyper-V';
-  if (others.length === 0) return `${choice} is the cheapest way to meet your targets.`;
+  if (result.keeps.platform) return 'Stay on VMware.';
+  if (others.length === 0)
+    return `${choice} is the cheapest way to meet your targets${withKeptText(result, 'your')}.`;
   const [{ bill, design }] = others.toSorted((a, b) => a.bill.total - b.bill.total);
   const where =
     hostsText(design) === hostsText(best.design) && !replacesHosts(design.source)
@@ -147,7 +158,8 @@ const isAboutVmware = ({ columns }: Recommendation): boolean => columns[0].key =
 const addedText = ({ design: { source, purchase, additions, keeps } }: Column, isOwned: boolean): string => {
   if (isOwned && keeps?.moved) return stepsText(keeps.moved, keeps.besideSite);
   const added = (isOwned && additions) || (source.kind === 'fixed' && purchase);
-  return stepsText(0, added || '', keeps?.closes);
+  const forms = regroupingsOf(source).some(({ isNew }) => isNew) && 'cluster the single hosts';
+  return stepsText(0, added || '', keeps?.closes ? 'close the other site' : forms);
 };
 
 const keepText = ({ bill }: Column): string => (isStillDue(bill) ? 'Carry out the plan for' : 'Keep');
@@ -161,8 +173,6 @@ const headlineOf = (best: Column, result: Recommendation): string => {
 
   if (isAboutVmware(result)) return platformText(best, result);
   if (best.design.rebuilt) return rebuildingText(best.design.rebuilt, 'your');
-  if (joinsHosts(source)) return `Cluster ${result.yours.design.phrase}, and add ${best.design.purchase}.`;
-
   if (best.design.isProposed || (source.kind === 'fixed' && !result.alreadyOwned))
     return `Buy ${result.yours.design.purchase}${addedText(best, false)}.`;
   if (best.design.keeps && result.alreadyOwned)
@@ -229,8 +239,6 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
   if (best.design.rebuilt) return (PLATFORMS[best.key] ?? '') + rebuildingText(best.design.rebuilt, 'our');
   const ours = `our ${formatQuantity(machines, 'machine')}`;
   const kept = alreadyOwned && best.design.keeps && keptText(best.design.keeps, 'our');
-  if (joinsHosts(best.design.source))
-    return `Cluster our ${yours.design.hosts > 1 ? `${yours.design.hosts} hosts` : 'host'}${best.key === 'joined' ? '' : best.key === 'stay' ? ' on VMware' : ' on Hyper-V'}, and add ${best.design.purchase}.`;
   if (best.key === 'stay' && best.design.source.kind === 'new')
     return `Buy ${best.design.purchase}, and keep ${ours} on VMware.`;
   if (best.key === 'stay')
@@ -252,32 +260,30 @@ const orderText = (best: Column, { yours, machines, alreadyOwned }: Recommendati
 /** The saving, and the yearly price of VMware at which the other platform would win. */
 const turningText = (best: Column, result: Recommendation): string => {
   const reversal = reversalText(best, result);
-  return reversal && ` ${platformText(best, result, true)} ${reversal}`;
+  return reversal && `${platformText(best, result, true)} ${reversal}`;
 };
 
+/** The nearest cheaper design, its saving and its miss. */
 const rivalText = (chosen: Column, result: Recommendation, workingHour: number): string => {
   const rival = rivalOf(chosen, result);
-  // If our hosts stay, the first question is why anything must change.
-  const keeping =
-    chosen.design.rebuilt?.kept && rival && rival.design.source.kind !== 'new'
-      ? ''
-      : keepingText(chosen, result);
-  const kept = keeping && ` ${keeping}`;
-  // An owner asks first why the hardware should go. Other new designs are in the table.
-  if (rival === null || (keeping && rival.design.source.kind === 'new')) return kept;
+  if (rival === null) return '';
   const { currency, machines } = result;
+  const { source, rebuilt, shape } = rival.design;
   const name = rival.key === 'yours' && rival.bill.now === 0 ? 'changing nothing' : phraseOf(rival, result);
-  const isSmaller =
-    rival.design.source.kind === 'new' &&
-    !rival.design.rebuilt &&
-    rival.design.shape.sites < chosen.design.shape.sites;
-  const where = isSmaller ? ' in one site' : '';
-  const saved = amountText(chosen.bill.total - rival.bill.total, currency);
+  const where =
+    source.kind === 'new' && !rebuilt && shape.sites < chosen.design.shape.sites ? ' in one site' : '';
+  const saving = `${capital(name)}${where} would save ${amountText(chosen.bill.total - rival.bill.total, currency)} over ${termText(result)}`;
+  if (rival.missed.length === 0) return `${saving}, but replace our ${rival.breaks.join(' and ')}.`;
   const miss = worstMiss(rival);
   const cost =
     miss.isTooLong && !miss.overload && miss.kind !== 'patching' ? miss.workingHours * workingHour : 0;
-  const priced = cost >= 1 ? ` (${roughText(cost, currency)} each time)` : '';
-  return `${kept} ${capital(name)}${where} would save ${saved}${kept ? '' : ` over ${termText(result)}`}, but ${harmText(miss, machines)}${priced}.`;
+  return `${saving}, but ${harmText(miss, machines)}${cost >= 1 ? ` (${roughText(cost, currency)} each time)` : ''}.`;
+};
+
+const movedText = ({ design }: Column): string | false => {
+  const moved = regroupingsOf(design.source).filter(({ isNew }) => !isNew);
+  const [hosts, clusters] = [moved.flatMap((it) => it.hosts), moved.map((it) => it.cluster)];
+  return moved.length > 0 && `The machines of ${listed(hosts, 3)} move into ${listed(clusters)}.`;
 };
 
 const buysGuessedSpace = ({ design, bill }: Column): boolean =>
@@ -288,44 +294,35 @@ const buysGuessedSpace = ({ design, bill }: Column): boolean =>
 export const isOnlyBudget = (best: Column, result: Recommendation): boolean =>
   best.design.filesLack !== undefined || buysGuessedSpace(best) || isTie(best, result);
 
-/** The clusters of an import that are too full today, which is why something is bought. */
-const shortageText = ({ design }: Column, { yours }: Recommendation): string =>
-  (['memory', 'processors'] as const)
-    .map((part) => {
-      const short =
-        yours.design.clusters?.flatMap(({ name, margin }) => ((margin?.[part].share ?? 0) > 1 ? name : [])) ??
-        [];
-      return short.length > 0 && design.clusters!.every(({ name, margin }) => !short.includes(name) || margin)
-        ? ` Today, a host failure leaves ${listed(short, 3)} short of ${part}.`
-        : '';
-    })
-    .join('');
-
 /** What is signed, and why a cheaper design will not do. Null without a recommendation. */
 export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | null => {
   const best = result.recommended;
   if (!best) return null;
   const priced = `This budget is for ${phraseOf(best, result)}`;
-  const ofHosts = sentences(regroupingText(best, result), presentHostsText(best, result));
   const { unsupported } = best.design;
-  const reasons =
-    (unsupported ? ` ${unsupported} is out of support.` : '') +
-    shortageText(best, result) +
-    (ofHosts && ` ${ofHosts}`) +
-    rivalText(best, result, workingHour) +
-    turningText(best, result);
+  const reasons = sentences(
+    unsupported !== undefined && `${unsupported} is out of support.`,
+    movedText(best),
+    // Beside the choice of the platform, the next page has that price.
+    !isAboutVmware(result) && keepingText(best, result),
+    rivalText(best, result, workingHour),
+    turningText(best, result),
+  );
   if (best.design.filesLack)
-    return { headline: exportText(best), detail: `${priced}, the cheapest tested way.${reasons}` };
+    return { headline: exportText(best), detail: sentences(`${priced}, the cheapest tested way.`, reasons) };
   return isTie(best, result)
     ? {
         headline: 'Get VMware’s quote first: staying and moving cost about the same.',
-        detail: `${priced}.${reasons}`,
+        detail: sentences(`${priced}.`, reasons),
       }
     : {
         headline:
           orderText(best, result) +
           upgradingText(best.bill) +
           (buysGuessedSpace(best) ? ' Measure the disks before ordering.' : ''),
-        detail: `It is the cheapest tested design that meets our targets.${reasons}`,
+        detail: sentences(
+          `It is the cheapest tested design that meets our targets${withKeptText(result, 'our')}.`,
+          reasons,
+        ),
       };
 };

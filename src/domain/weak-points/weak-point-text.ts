@@ -54,9 +54,9 @@ export const weakPointEffect = (point: WeakPoint, cases: readonly Case[]): strin
 
 /** Equal changes are said once: "high availability for 12 virtual machines", "2 more nodes in CLUSTER1". */
 const alikeText = (alike: readonly Change[]): string => {
-  const [{ kind, name, site }] = alike;
+  const [{ kind, name, site, gigabytes }] = alike;
   if (kind === 'oneMoreNode')
-    return `${alike.length > 1 ? `${alike.length} more nodes` : 'one more node'} in ${name}${site ? ` at ${site}` : ''}`;
+    return `${alike.length > 1 ? `${alike.length} more nodes` : 'one more node'}${gigabytes ? ` of ${formatCount(gigabytes)} GB` : ''} in ${name}${site ? ` at ${site}` : ''}`;
   if (kind === 'oneNodeLess')
     return `${alike.length > 1 ? `${alike.length} fewer nodes` : 'one node less'} in ${name}${site ? ` at ${site}` : ''}`;
   const names = [...new Set(alike.flatMap((it) => it.name ?? []))];
@@ -77,9 +77,9 @@ const OF_SEVERAL: Partial<Record<ChangeKind, string>> = {
 
 /** Returns the summary of equal changes. That of the catalogue for a node would contradict a new witness in the same trial. */
 const summaryOf = (alike: readonly Change[]): string => {
-  const [{ kind, site }] = alike;
+  const [{ kind, site, gigabytes }] = alike;
   if (kind === 'oneMoreNode')
-    return `${alike.length > 1 ? 'Each' : 'The'} new node is like the last one${site ? ' in its site' : ''} and starts empty.`;
+    return `${alike.length > 1 ? 'Each' : 'The'} new node is like the last one${site ? ' in its site' : ''}${gigabytes ? ', but with less memory,' : ''} and starts empty.`;
   return (alike.length > 1 && OF_SEVERAL[kind]) || CHANGES[kind].summary;
 };
 

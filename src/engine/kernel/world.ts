@@ -90,6 +90,8 @@ export type World = Tables & {
   targets?: StoredTargets['targets'];
   targetsAssumed?: boolean;
   alreadyOwned?: boolean;
+  keepsStorage?: boolean;
+  keepsPlatform?: boolean;
   /** Left out: the load does not depend on customers. Replaced as a whole, never edited. */
   customers?: Customers;
   /** Left out: the defaults of VMM. */

@@ -70,7 +70,7 @@ const asInTable = ({ name, bills }: Candidate, { designs: [own] }: CostPlan): De
 /** Compares the open datacenter with the cheapest new design that has a cluster if it has none, and the other way round. */
 export function Averages({ run: { decision, money }, play }: { run: Compared; play: PlayAverages }) {
   const open = decision.yours.design;
-  const other = decision.all
+  const other = [...decision.all, ...decision.excluded]
     .map(({ design }) => design)
     .filter(
       ({ source, hasCluster }) => source.kind === 'new' && !source.reuses && hasCluster !== open.hasCluster,

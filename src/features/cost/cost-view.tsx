@@ -23,9 +23,9 @@ import { FigureTable } from './figure-table.tsx';
 import { FiguresDialog } from './figures-dialog.tsx';
 import { CostProgress, NoCost } from './no-cost.tsx';
 import { OutageLine } from './outage-line.tsx';
-import { Bills, Platforms } from './prices.tsx';
+import { Bills } from './prices.tsx';
 import { QuoteInput } from './quote-input.tsx';
-import { AlreadyOwned, Presets, TargetSelect } from './target-controls.tsx';
+import { Option, Presets, TargetSelect } from './target-controls.tsx';
 import { Verdict, type OpenDesign } from './verdict.tsx';
 import type { PlayAverages } from './with-averages.tsx';
 import './cost.css';
@@ -76,7 +76,6 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
         </FigureInputs>
         <Bills decision={decision} />
         {allFigures}
-        <Platforms play={playAverages} />
       </>,
     ),
     fold(
@@ -106,12 +105,20 @@ const controlsOf = (
 ): DesignControls => ({
   title: targetsAssumed ? 'Their targets, our reading' : 'Your targets',
   presets: <Presets targets={decision.targets} />,
+  keeps: decision.targets && (
+    <>
+      {decision.keeps.storage !== undefined && <Option name="keepsStorage" isOn={decision.keeps.storage} />}
+      {decision.keeps.platform !== undefined && (
+        <Option name="keepsPlatform" isOn={decision.keeps.platform} />
+      )}
+    </>
+  ),
   target: (name) => <TargetSelect name={name} minutes={decision.targets![name]} />,
   caption: ({ key, caption }) =>
     (key === 'yours' || key === 'sameHosts') && (
       <>
         {(key === 'sameHosts' || decision.alreadyOwned) && caption}
-        <AlreadyOwned isOwned={decision.alreadyOwned} />
+        <Option name="alreadyOwned" isOn={decision.alreadyOwned} />
       </>
     ),
   onShow: (column, row) => {

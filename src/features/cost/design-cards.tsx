@@ -53,6 +53,7 @@ export function DesignCards(props: CardsProps) {
               {TARGET_LABELS[name]} {controls.target(name)}
             </div>
           ))}
+          <div className="design-keeps">{controls.keeps}</div>
         </div>
       )}
       {columns.map((column) => column !== first && <Card key={column.key} column={column} {...props} />)}

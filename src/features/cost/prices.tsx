@@ -1,14 +1,11 @@
-/** The fold Prices: what each column costs now and in each year, and the licenses on other platforms. */
+/** The fold Prices: what each column costs now and in each year. */
 import { useAnswer } from '../../client/use-current.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
-import { termText } from '../../domain/money/plan-text.ts';
-import type { CostPlan } from '../../domain/money/plan.ts';
 import type { Recommendation } from '../../domain/targets/recommend.ts';
 import type { Bill, BillLine } from '../../domain/targets/table.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { priceLabel } from '../../widgets/design-table/design-parts.tsx';
 import { FigureTable, type FigureRow } from './figure-table.tsx';
-import { WithAverages, type PlayAverages } from './with-averages.tsx';
 
 const LINES: Record<BillLine['key'], string> = {
   planned: 'Planned change',
@@ -24,14 +21,11 @@ const LINES: Record<BillLine['key'], string> = {
   running: 'Administration, power and racks',
   site: 'Further sites',
   onCall: 'On-call pay',
-  backup: 'Offsite backup',
 };
-
-const usePriceYear = () => useAnswer('enteredMoney').data?.basis.priceYear;
 
 export function Bills({ decision }: { decision: Recommendation }) {
   const { columns, currency } = decision;
-  const year = usePriceYear();
+  const year = useAnswer('enteredMoney').data?.basis.priceYear;
   const row = (label: string, amountOf: (bill: Bill) => number, isSum = true): FigureRow => ({
     label,
     isSum,
@@ -65,29 +59,5 @@ export function Bills({ decision }: { decision: Recommendation }) {
       heads={columns.map(({ name }) => name)}
       rows={rows}
     />
-  );
-}
-
-function Licenses({ plan }: { plan: CostPlan }) {
-  const rows = plan.platforms.map(({ name, licenses, isInUse }) => ({
-    label: name,
-    cells: [amountText(licenses, plan.currency)],
-    isSum: isInUse,
-  }));
-  return (
-    <>
-      <FigureTable title="New licenses for your hosts" heads={[`In ${termText(plan)}`]} rows={rows} />
-      <p className="cost-assumed">
-        List prices without a quote, with the licenses of Windows guests. VMware’s prices may be off by a
-        third or more.
-      </p>
-    </>
-  );
-}
-
-/** Only the prices of 2025 have other platforms. */
-export function Platforms({ play }: { play: PlayAverages }) {
-  return (
-    usePriceYear() === 2025 && <WithAverages play={play}>{(plan) => <Licenses plan={plan} />}</WithAverages>
   );
 }

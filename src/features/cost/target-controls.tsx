@@ -92,12 +92,18 @@ export function TargetSelect({ name, minutes }: { name: TargetName; minutes: num
   );
 }
 
-export function AlreadyOwned({ isOwned }: { isOwned: boolean }) {
-  const [chosen, choose, state] = useChosen(isOwned, (alreadyOwned) => ({ alreadyOwned }));
+const OPTIONS = {
+  alreadyOwned: 'Already owned',
+  keepsStorage: 'Keep our storage',
+  keepsPlatform: 'Keep our platform',
+};
+
+export function Option({ name, isOn }: { name: keyof typeof OPTIONS; isOn: boolean }) {
+  const [chosen, choose, state] = useChosen(isOn, (value) => ({ [name]: value }));
   return (
     <label className="cost-owned">
       <input type="checkbox" {...state} checked={chosen} onChange={({ target }) => choose(target.checked)} />
-      Already owned
+      {OPTIONS[name]}
     </label>
   );
 }

@@ -34,7 +34,7 @@ function Played({ play, source, design, children }: WithAveragesProps & { design
     queryFn: async ({ signal }) =>
       play(await askJob({ transporter, view }, signal), source, { onProgress, signal }),
     staleTime: 'static',
-    // Two folds show the same answer, one after the other.
+    // The fold may be opened again.
     gcTime: 5 * MINUTE,
   });
   if (error) return <p role="alert">The averages could not be calculated. {error.message}</p>;

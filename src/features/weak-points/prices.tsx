@@ -29,15 +29,16 @@ const price = async (job: WeakPointsJob, keys: readonly string[], ask: AskPrices
 };
 
 /** The fixes that Cost has priced as designs. */
-const billedIn = ({ all, yours, currency, years }: Recommendation): Known =>
+const billedIn = ({ all, excluded, yours, currency, years }: Recommendation): Known =>
   Object.fromEntries(
-    all.flatMap(({ design: { source, staysOnVmware }, bill }) => {
+    [...all, ...excluded].flatMap(({ design: { source, staysOnVmware }, bill }) => {
       if (source.kind !== 'fixed' || source.scenario || staysOnVmware) return [];
       const value = {
         currency,
         years,
         price: bill.total - yours.bill.total,
-        caveats: notPricedIn(source.trial.changes),
+        // Cost tries processor compatibility only on a version that has it.
+        caveats: notPricedIn(source.trial.changes.filter(({ kind }) => kind !== 'processorCompatibility')),
       };
       return [[JSON.stringify(source.trial), value]];
     }),

@@ -67,7 +67,8 @@ export const ownDesign = (world: World, imported: Imported | undefined, owned?: 
   const others = design.arrays.filter((it) => !made.includes(it));
   // The evidence is only about running machines.
   const stopped = stoppedIn(world, imported);
-  if (Object.values(world.vms).every((vm) => local.has(vm.name) || stopped.has(vm))) {
+  const hasNoCluster = Object.keys(world.clusters).length === 0 && assumes(imported, 'local-storage');
+  if (hasNoCluster || Object.values(world.vms).every((vm) => local.has(vm.name) || stopped.has(vm))) {
     const pools = design.pools.map((pool) => ({
       ...pool,
       hosts: pool.hosts.map((host) => ({

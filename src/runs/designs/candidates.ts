@@ -1,9 +1,9 @@
 /** Names and prices a datacenter as a design of the table. For an import from VMware, each design can also run VMware. */
 
-import { type Design, shapeOf } from '../../domain/money/designs.ts';
+import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
+import { quoteWithSameDiscount } from '../../domain/money/same-discount.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import {
-  joinedNames,
   additionsText,
   besideSiteText,
   familyOf,
@@ -11,35 +11,69 @@ import {
   fixedNames,
   newNames,
   ownNames,
+  regroupedNames,
 } from '../../domain/targets/names.ts';
-import { regroupedNames } from '../../domain/targets/proposal-text.ts';
 import { rebuiltNames } from '../../domain/targets/rebuilt.ts';
 import {
-  closesSite,
-  joinsHosts,
-  replacesHosts,
   type Candidate,
+  closesSite,
   isSmaller,
-  type Source,
   regroupingsOf,
+  replacesHosts,
+  type Source,
 } from '../../domain/targets/table.ts';
 import type { Trial } from '../../domain/weak-points/analysis.ts';
+import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
-import { sumOf } from '../../format/numbers.ts';
 import { importedIn } from '../weak-points/imported.ts';
 import { assumes, type Baseline, ownDesign } from './baseline.ts';
-import { billsOf } from './bills.ts';
-import { caveatsFor } from './caveats.ts';
-import { clustersOf } from './clusters.ts';
-import { detailsOf, copiesIn } from './details.ts';
-import { retiredBy } from './fewer-hosts.ts';
-import { unsupportedIn } from './kept-hosts.ts';
-import { withDrivesFor, leavingLocalDisks } from './local-machines.ts';
-import { gapsIn } from './outcomes.ts';
+import { type Billed, billsOf, reusedBy } from './bill/bills.ts';
+import { hostsOf } from './bill/deal.ts';
+import { hostsText } from './bill/hardware-lines.ts';
+import { billedCores, furtherTiB, onVmware, renewalOf } from './bill/vmware.ts';
+import { caveatsFor, productsIn } from './caveats.ts';
+import { clustersOf, poolsByCluster } from './clusters.ts';
+import { copiesIn, detailsOf } from './details.ts';
+import { withDrivesFor } from './local-machines.ts';
 import { areDisksGuessed, lackText } from './unknowns.ts';
-import { hostsText } from '../../domain/targets/bill.ts';
-import { furtherTiB, renewalOf, vmwareCores, type Way } from './ways.ts';
+
+export type Built = { source: Source; world: World; origins: Scenario };
+
+/** A design opens with the discount of the open datacenter, and with its renewal's price for each core. */
+export const withQuotes = (file: Scenario, world: World, baseline: Baseline): Scenario => {
+  const [{ money }, design] = [baseline.pricing, openDesign(world)];
+  const [renewal, cores] = [renewalOf(baseline), billedCores(onVmware(design, baseline))];
+  const quotes = {
+    ...(money.quote > 0 && { quote: quoteWithSameDiscount(design, baseline) }),
+    ...(file.evidence &&
+      baseline.vmware.size > 0 &&
+      renewal.isQuoted && { renewalQuote: Math.round((cores / renewal.cores) * renewal.perYear) }),
+  };
+  return Object.keys(quotes).length > 0 ? { ...file, money: { ...file.money, ...quotes } } : file;
+};
+
+const trialsOf = (source: Source, { pending }: Baseline): Trial[] =>
+  source.kind === 'fixed' ? [pending, source.trial] : [pending];
+
+/** On Hyper-V, and for an import from VMware also on that. */
+export const platformsOf = ({ source, world, origins }: Built, baseline: Baseline): Billed[] => {
+  const { owned, vmware, clusterOf } = baseline;
+  const built = ownDesign(world, importedIn(world, origins), owned);
+  const changes = { trials: trialsOf(source, baseline), steps: regroupingsOf(source) };
+  const design = source.kind === 'new' ? built : withDrivesFor(changes, built, owned, world);
+  const moving = {
+    design,
+    source,
+    stays: false,
+    clusters: (it: Design) => poolsByCluster(it, world, baseline),
+  };
+  // New hosts for VMware would also move the clusters that run Hyper-V today.
+  const isMixed = source.kind === 'new' && [...clusterOf.values()].some((name) => !vmware.has(name));
+  return vmware.size === 0 || isMixed
+    ? [moving]
+    : [moving, { ...moving, design: onVmware(design, baseline, source), stays: true }];
+};
 
 /** For names only: repeats a second switch for each site that gets one, so that the headline counts as the bill does. */
 const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({
@@ -54,122 +88,113 @@ const perSite = (trial: Trial, { hosts }: Scenario): Trial => ({
   }),
 });
 
-const namesOf = (
-  design: Design,
-  { source, origins }: Pick<Built, 'source' | 'origins'>,
-  { open, owned, vmware, imported }: Baseline,
-) => {
-  if (joinsHosts(source)) return joinedNames(design, open);
-  if (source.kind === 'new')
-    return { ...newNames(design), ...(source.reuses && rebuiltNames(design, owned, source.reuses)) };
-  if (source.kind === 'fixed') {
-    const names = fixedNames(open, perSite(source.trial, origins));
-    // The names of the columns for VMware do not say that something is added.
-    return vmware.size > 0 ? { ...names, caption: `Plus ${names.caption.toLowerCase()}` } : names;
-  }
-  if (assumes(imported, 'hosts')) return { ...ownNames(open), purchase: newNames(open).purchase };
-  return { ...ownNames(open), ...(vmware.size > 0 && { caption: 'Licenses and migration' }) };
-};
-
 const keepsOf = (
-  { design, source }: { design: Design; source: Source },
-  trials: readonly Trial[],
+  design: Design,
+  source: Source,
+  trials: Trial[],
   { owned }: Baseline,
 ): Candidate['keeps'] => {
   const { length } = trials.flatMap(({ changes }) => changes).filter(({ kind }) => kind === 'oneNodeLess');
-  const [of, retired] = [sumOf(owned.pools, ({ hosts }) => hosts.length), retiredBy(design, owned)];
-  if (closesSite(source)) return { hosts: of - retired, of, moved: 0, besideSite: '', closes: true };
+  const [hosts, of] = [reusedBy(design, source, owned).hosts.length, hostsOf(owned).length];
+  if (closesSite(source)) return { hosts, of, moved: 0, besideSite: '', closes: true };
   return length > 0
-    ? { hosts: of - retired, of, moved: length - retired, besideSite: besideSiteText(trials) }
+    ? { hosts, of, moved: length - (of - hosts), besideSite: besideSiteText(trials) }
     : undefined;
 };
 
-type Built = { id: string; source: Source; world: World; origins: Scenario };
+const namesOf = (design: Design, { source, origins }: Built, baseline: Baseline) => {
+  const { open, owned, vmware, imported } = baseline;
+  if (source.kind === 'new')
+    return { ...newNames(design), ...(source.reuses && rebuiltNames(design, owned, source.reuses)) };
+  const trials = trialsOf(source, baseline).map((trial) => perSite(trial, origins));
+  const [steps, keeps] = [regroupingsOf(source), keepsOf(design, source, trials, baseline)];
+  const changed = { additions: additionsText(...trials), ...(keeps && { keeps }) };
+  if (steps.length > 0) return regroupedNames(design, owned, trials, steps);
+  if (keeps && isSmaller(source)) return { ...changed, ...fewerNames(keeps, trials) };
+  if (source.kind === 'fixed') {
+    const names = fixedNames(open, trials[1]);
+    // The names of the columns for VMware do not say that something is added.
+    return {
+      ...changed,
+      ...names,
+      ...(vmware.size > 0 && { caption: `Plus ${names.caption.toLowerCase()}` }),
+    };
+  }
+  return {
+    ...changed,
+    ...ownNames(open),
+    ...(assumes(imported, 'hosts') && { purchase: newNames(open).purchase }),
+    ...(vmware.size > 0 && { caption: 'Licenses and migration' }),
+  };
+};
 
-export const candidatesOf = ({ id, source, world, origins }: Built, baseline: Baseline): Candidate[] => {
+const hasSharedStorage = ({ arrays }: Design): boolean => arrays.some(({ holds }) => holds === 'machines');
+
+const hasEsx = (design: Design): boolean => hostsOf(design).some(({ isEsx }) => isEsx);
+
+/** What the user may want to keep, and the design gives up. */
+const replacedBy = ({ design, source }: Billed, baseline: Baseline): Candidate['replaces'] => {
+  const { owned, imported } = baseline;
+  const { arrays, drives } = reusedBy(design, source, owned);
+  const isKept =
+    hasSharedStorage(design) &&
+    (shapeOf(design).storage === 'array' || devicesOf(owned).length > 0 ? arrays : drives) > 0 &&
+    (source.kind !== 'new' || shapeOf(design).storage === shapeOf(owned).storage);
+  return {
+    storage: source.kind !== 'open' && hasSharedStorage(owned) && !assumes(imported, 'hosts') && !isKept,
+    platform: hasEsx(onVmware(owned, baseline)) && !hasEsx(design),
+  };
+};
+
+const stayingOf = (moving: Candidate, { design, source }: Billed, baseline: Baseline) => {
+  const { cores, ...renewal } = renewalOf(baseline);
+  return {
+    id: `${moving.id}-vmware`,
+    staysOnVmware: true as const,
+    renewal: { ...renewal, share: cores / (billedCores(design) + furtherTiB(design, source.kind === 'new')) },
+    phrase: `${moving.phrase} on VMware`,
+    ...(replacesHosts(source) && { caption: formatQuantity(moving.hosts, 'new host') }),
+    ...(source.kind === 'open' && { caption: `${formatCount(billedCores(design))} cores billed` }),
+  };
+};
+
+export const candidatesOf = (id: string, built: Built, baseline: Baseline): Candidate[] => {
+  const { source, world, origins } = built;
   const imported = importedIn(world, origins);
   const design = ownDesign(world, imported, baseline.owned);
-  const trials = [baseline.pending, ...(source.kind === 'fixed' ? [source.trial] : [])];
-  const isNew = source.kind === 'new';
-  const steps = regroupingsOf(source);
-  const billed = isNew ? design : withDrivesFor({ trials, steps }, design, baseline.owned, world);
-  const clusters =
-    baseline.clusterOf.size > 0 ? clustersOf(design, { world, origins, source }, baseline) : [];
-  const termsOf = (way: Way) => ({
-    bills: billsOf(billed, { world, source }, way, baseline),
-    unsupported: unsupportedIn(imported?.evidence ?? [], way === 'stay', baseline),
-    caveats: caveatsFor(
-      {
-        design,
-        clusters,
-        joins: joinsHosts(source),
-        reuses: source.kind === 'new' && source.reuses !== undefined,
-        world,
-        steps,
-        local: leavingLocalDisks(trials),
-
-        becomesSynchronous: trials.some(({ changes }) =>
-          changes.some(({ kind }) => kind === 'synchronousCopy'),
-        ),
-        evidence: imported?.evidence ?? [],
-        gaps: gapsIn(world, imported),
-      },
-      way,
-      baseline,
-    ),
-  });
-  const named = trials.map((trial) => perSite(trial, origins));
-  const keeps = source.kind === 'new' ? undefined : keepsOf({ design, source }, named, baseline);
+  const clusters = baseline.clusterOf.size > 0 ? clustersOf(design, built, baseline) : [];
   const filesLack = lackText(baseline);
+  const [moving, staying] = platformsOf(built, baseline);
+  const termsOf = (billed: Billed) => {
+    const trials = source.kind === 'new' ? [] : trialsOf(source, baseline);
+    const proposal = { ...billed, world, rows: clusters, trials, own: imported, baseline };
+    const year = String(baseline.pricing.basis.priceYear + 1);
+    return {
+      bills: billsOf(billed, baseline),
+      replaces: replacedBy(billed, baseline),
+      unsupported: productsIn(proposal).find(({ endsOn }) => endsOn < year)?.product,
+      caveats: caveatsFor(proposal),
+    };
+  };
   const candidate: Candidate = {
     id,
     source,
-    ...namesOf(design, { source, origins }, baseline),
-    ...(source.kind !== 'new' && {
-      additions: additionsText(...named),
-    }),
-    ...(keeps && { keeps }),
-    ...(keeps && isSmaller(source) && fewerNames(keeps, named)),
-    ...(steps.length > 0 && regroupedNames(design, baseline.owned, named, steps)),
+    ...namesOf(design, built, baseline),
     family: familyOf(design),
     details: detailsOf(world),
     copies: copiesIn(world),
-    equipment: hostsText(
-      design.pools.flatMap(({ hosts }) => hosts),
-      baseline.pricing,
-    ),
-    hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
+    equipment: hostsText(hostsOf(design), baseline.pricing),
+    hosts: hostsOf(design).length,
     hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
     shape: shapeOf(design),
     ...(clusters.length > 0 && { clusters }),
     ...(assumes(imported, 'hosts') && { isProposed: true }),
     ...(filesLack && { filesLack }),
     ...(areDisksGuessed(baseline) && { areDisksGuessed: true }),
-    ...termsOf(source.kind === 'new' ? 'new' : 'same'),
+    ...termsOf(moving),
     outcomes: {},
   };
-  const { vmware, clusterOf, owned, pricing } = baseline;
-  // New hosts for VMware would also move the clusters that run Hyper-V today.
-  if (vmware.size === 0 || (isNew && [...clusterOf.values()].some((name) => !vmware.has(name))))
-    return [candidate];
-  const way = isNew ? 'refresh' : 'stay';
-  const staying: Candidate = {
-    ...candidate,
-    id: `${id}-vmware`,
-    staysOnVmware: true,
-    renewal: {
-      perYear: renewalOf(baseline),
-      isQuoted: pricing.money.renewalQuote > 0,
-      share:
-        vmwareCores(owned, baseline) /
-        (vmwareCores(design, baseline, way) + furtherTiB(design, baseline, way)),
-    },
-    ...(replacesHosts(source) && { caption: formatQuantity(candidate.hosts, 'new host') }),
-    phrase: `${candidate.phrase} on VMware`,
-    ...(source.kind === 'open' && {
-      caption: `${formatCount(vmwareCores(design, baseline))} cores billed`,
-    }),
-    ...termsOf(way),
-  };
-  return [candidate, staying];
+  return staying
+    ? [candidate, { ...candidate, ...stayingOf(candidate, staying, baseline), ...termsOf(staying) }]
+    : [candidate];
 };

@@ -11,7 +11,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { sum, sumOf } from '../../format/numbers.ts';
 import { capacitiesIn } from '../weak-points/capacity.ts';
 import { importedIn } from '../weak-points/imported.ts';
-import { type Baseline, rowName } from './baseline.ts';
+import { rowName, assumes, type Baseline } from './baseline.ts';
 
 const OF_MACHINES: AssumptionTopic[] = ['memory', 'power-state', 'estimated-machines'];
 const OF_HOSTS: AssumptionTopic[] = ['host-size', 'unlisted-hosts'];
@@ -45,7 +45,7 @@ export const clustersOf = (
   const capacities = capacitiesIn(world, own?.evidence ?? [], origins);
   const poolsOf = poolsByCluster(design, world, baseline);
   const names = new Set(baseline.clusterOf.values());
-  return Array.from(names, (name) => {
+  const rows = Array.from(names, (name): ClusterRow => {
     const pools = poolsOf.get(name) ?? [];
     const isRebuilt = source.kind === 'new' && source.reuses !== undefined;
     const keeps = isRebuilt
@@ -77,7 +77,7 @@ export const clustersOf = (
     const today = keeps ? present : nodes;
     return {
       name: rowName(name),
-      ...((!name || (isAssumed('hosts') && !keeps && names.size === 1)) &&
+      ...((!name || (isAssumed('hosts') && !keeps)) &&
         margins.length > 0 && {
           label: margins.length > 1 ? `${margins.length} new clusters` : 'New cluster',
         }),
@@ -99,4 +99,6 @@ export const clustersOf = (
             },
     };
   });
+  // A cluster without listed hosts may have joined another one.
+  return rows.filter(({ hosts }) => hosts.length > 0 || !assumes(baseline.imported, 'hosts'));
 };

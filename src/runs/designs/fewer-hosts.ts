@@ -1,16 +1,11 @@
-/** Keeping only some of the owned hosts: how many each cluster needs, by the rules that size new ones, and what that costs. */
+/** Keeping only some of the owned hosts: how many each cluster needs, by the rules that size new ones. */
 
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { threadsFor } from '../../domain/hosts/proposed-processors.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
-import type { Design } from '../../domain/money/designs.ts';
-import type { Money } from '../../domain/money/money.ts';
 
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Scenario, ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
-import { workItem, amountOf, item } from '../../domain/targets/bill-items.ts';
-import { counted } from '../../domain/targets/bill.ts';
-import type { BillLine } from '../../domain/targets/table.ts';
 import { can } from '../../domain/versions.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
 
@@ -41,7 +36,7 @@ const isSized = ({ name }: ScenarioCluster, imported: Imported | undefined): boo
   );
 
 /** With room for growth, and the three copies that a pool of three or more nodes keeps. */
-export const rawMB = (machines: Parameters<typeof spaceMB>[0]): number => 3 * spaceMB(machines);
+const rawMB = (machines: Parameters<typeof spaceMB>[0]): number => 3 * spaceMB(machines);
 
 /** The raw capacity of each host, if the export tells that of vSAN. */
 export const vsanHostMB = (name: string | undefined, imported: Imported | undefined): number | undefined =>
@@ -140,51 +135,4 @@ export const fewerHosts = (
         })
       : [];
   });
-};
-
-const hostsOf = ({ pools }: Design) => pools.flatMap(({ hosts }) => hosts);
-
-/** The owned hosts that a design still uses. The others must not count toward what it buys. */
-export const keptIn = (design: Design, owned: Design): Design => {
-  const used = new Map(hostsOf(design).map((host) => [host.name, host]));
-  const pools = owned.pools.map((pool) => ({
-    ...pool,
-    hosts: pool.hosts.flatMap((host) => {
-      const now = used.get(host.name);
-      if (!now) return [];
-      return now.localMB && !host.localMB
-        ? { ...host, ports: host.ports.filter(({ use }) => use === 'office').slice(0, now.ports.length) }
-        : host;
-    }),
-  }));
-  return {
-    ...owned,
-    outside: Math.min(owned.outside, design.outside),
-    pools: pools.filter(({ hosts }) => hosts.length > 0),
-  };
-};
-
-export const retiredBy = (design: Design, owned: Design): number =>
-  hostsOf(owned).length - hostsOf(keptIn(design, owned)).length;
-
-/** Our assumption for the lease of a site and its link. */
-const NOTICE_MONTHS = 3;
-
-/** We assume that taking a node or an array out is as much work as adding a node, and clearing a site as setting up a cluster. */
-export const retiringLine = (count: number, money: Money, { arrays = 0, sites = 0 } = {}): BillLine => {
-  const items = [
-    workItem(
-      (count + arrays) * money.hoursPerNode + sites * money.hoursPerCluster,
-      money,
-      'retiring hardware',
-    ),
-    ...(sites > 0 ? [item('Month of notice for a site', money.sitePerYear / 12, sites * NOTICE_MONTHS)] : []),
-  ];
-  return {
-    key: 'retiring',
-    label: `Work to retire ${counted([count, 'host'], [arrays, 'array'], [sites, 'site'])}${sites > 0 ? `; ${NOTICE_MONTHS} months’ notice` : ''}`,
-    now: Math.round(sumOf(items, amountOf)),
-    perYear: 0,
-    items,
-  };
 };

@@ -1,18 +1,24 @@
-/** The fixes of the open datacenter that might gain a target, in all their combinations, and each also on fewer hosts. */
+/**
+ * The fixes that might gain a target. The causes of the outages choose them among those of Risks: first the settings, which
+ * cost nothing and are part of all that follows, and then the parts, in all their combinations, and each also on fewer hosts.
+ */
 
 import type { Change } from '../../domain/runs/changes.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { type Outcome, rowOf } from '../../domain/targets/table.ts';
-import { staysDown, type Trial } from '../../domain/weak-points/analysis.ts';
+import { staysDown, type Trial, type Fix } from '../../domain/weak-points/analysis.ts';
 import { named } from '../../engine/checks/names.ts';
-import { waitingIn } from '../weak-points/candidates.ts';
+import type { World } from '../../engine/kernel/world.ts';
+import { waitingIn, settingsFor } from '../weak-points/candidates.ts';
 import { revised } from '../weak-points/fixes.ts';
 import { findRemedy } from '../weak-points/remedy.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
-import type { Variants } from '../weak-points/variants.ts';
+import { Variants } from '../weak-points/variants.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
+import type { History } from '../what-if/history.ts';
 import { fewerHosts } from './fewer-hosts.ts';
 import { withOrderedMemory, memoryToShrink, withMemory } from './ordered-memory.ts';
+import { playing, singleLinksIn } from './outcomes.ts';
 
 /** Each change as often as the trial that has it most often. A replica site is like the hosts, so it comes last. */
 const joined = (trials: readonly Trial[]): Trial => {
@@ -93,11 +99,10 @@ const trialOf = (...changes: Change[]): Trial => ({ repairs: false, changes });
 /** They cost nothing, and of equal designs the first wins. So the one with the least drawback comes first. */
 const FRESHER = ['frequentReplicas', 'continuousCopy', 'synchronousCopy'] as const;
 
-/** The first has no change. */
-const combined = (parts: readonly Trial[][]): Trial[] =>
+const combined = (settings: Trial, parts: readonly Trial[][]): Trial[] =>
   parts
     .filter(({ length }) => length > 0)
-    .reduce<Trial[][]>((all, part) => [...all, ...all.map((set) => [...set, ...part])], [[]])
+    .reduce<Trial[][]>((all, part) => [...all, ...all.map((set) => [...set, ...part])], [[settings]])
     .map(joined);
 
 /** A trial on the fewest nodes as they are, and for an import also on the fewest that more memory allows. */
@@ -133,12 +138,42 @@ export const withNewReplicaHosts = (trial: Trial): Trial | false => {
   );
 };
 
-/** `each`: the outcomes of all cases of the unchanged datacenter. */
-export function* trialsFor(
-  { each, testbed }: { each: readonly Outcome[]; testbed: Testbed },
-  file: Scenario,
-  variants: Variants,
-): Generator<void, Trial[]> {
+/** Tries each change after the settings. With `repairs`, the faults of the history cannot make a fix fail. */
+class VariantsAfter extends Variants {
+  settings = trialOf();
+  repairs = false;
+
+  override testbedWith(trial: Trial, original: World) {
+    const both = joined([this.settings, trial]);
+    return super.testbedWith({ ...both, repairs: both.repairs || this.repairs }, original);
+  }
+}
+
+/** `each`: the outcomes of all cases. */
+type Played = { each: readonly Outcome[]; testbed: Testbed };
+
+/** A setting can uncover the need for another one, as when a machine that has become clustered cannot migrate. */
+function* withSettings({ each, testbed }: Played, variants: VariantsAfter): Generator<void, Played> {
+  const { world, imported = {} } = testbed;
+  const asked = each.flatMap(({ shown }) => (shown ? settingsFor(world, shown, imported) : []));
+  const before = variants.settings;
+  for (const changes of new Map(asked.map((it) => [JSON.stringify(it), it])).values()) {
+    const more = joined([variants.settings, trialOf(...changes)]);
+    if (!('reason' in variants.planWith(more))) variants.settings = more;
+  }
+  const next =
+    variants.settings.changes.length > before.changes.length && variants.testbedWith(trialOf(), world);
+  if (!next || 'reason' in next) return { each, testbed };
+  const after = each.filter(({ kind }) => kind === 'storage' || kind === 'site');
+  for (const kind of ['host', 'switch', 'patching'] as const)
+    after.push(...(yield* playing(next, kind)).each);
+  return yield* withSettings({ each: after, testbed: next }, variants);
+}
+
+/** The first has no change. */
+export function* trialsFor(played: Played, history: History, repairs: boolean): Generator<void, Trial[]> {
+  const [file, variants] = [history.scenario, Object.assign(new VariantsAfter(history), { repairs })];
+  const { each, testbed } = yield* withSettings(played, variants);
   const ofHosts = each.filter(({ kind }) => rowOf(kind) === 'host');
   const ofParts = each.filter(({ kind, shown }) => kind === 'storage' && shown?.failure.kind !== 'array');
   const ofSites = each.filter(
@@ -155,12 +190,14 @@ export function* trialsFor(
       : yield* remediesFor(ofSites, testbed, variants),
     ...FRESHER.map((kind) => ('reason' in applyChange(file, { kind }) ? [] : [trialOf({ kind })])),
   ];
-  const all = combined([forHosts, ...others]);
+  const links = singleLinksIn(testbed.imported).map((evidence): Fix => ({ kind: 'mend', evidence }));
+  if (links.length > 0) forHosts.push({ ...trialOf(), fixes: links });
+  const all = combined(variants.settings, [forHosts, ...others]);
   const smaller = (trials: readonly Trial[], spares: 0 | 1) =>
     trials.flatMap((trial) => onFewerHosts(trial, spares, { file, testbed }));
   // Without a spare node or a second site, machines wait for the repair of a host whatever else is fixed.
-  const bare = isOneSite ? combined(others) : all;
+  const bare = isOneSite ? combined(variants.settings, others) : all;
   // An import keeps its spare node: without one, it could meet its targets with hosts that are nearly full.
-  const trials = [...all, ...smaller(all, 1), ...smaller(testbed.imported ? [] : bare, 0)];
-  return [...new Map(trials.map((trial) => [JSON.stringify(trial), trial])).values()].slice(1);
+  const trials = [trialOf(), ...all, ...smaller(all, 1), ...smaller(testbed.imported ? [] : bare, 0)];
+  return [...new Map(trials.map((trial) => [JSON.stringify(trial), trial])).values()];
 }

@@ -8,6 +8,7 @@ import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
+import { assumes } from './baseline.ts';
 import { withoutRoom } from './machines.ts';
 
 /** Where the machines of a host run once some hosts are lost: in its cluster, and in its site if that has a node left. */
@@ -26,9 +27,12 @@ const isLostIn = ({ sites }: World, { kind, hosts, faults }: Case, { name, site 
 /** Returns the share at the peak after a case, of the busiest hosts that get machines; without a case, of any. */
 export const busyIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
   const waiting = withoutRoom(imported);
-  const running = openDesign(world).workloads.filter(
-    ({ id }) => isActive(world.vms[id].phase) || waiting.has(world.vms[id].name),
-  );
+  // An assumed load must not buy a host. The caveats say from which load one would be needed.
+  const isKnown = ({ load }: Vm) => load?.processors !== undefined || !assumes(imported, 'load');
+  const running = openDesign(world).workloads.filter(({ id }) => {
+    const vm = world.vms[id];
+    return (isActive(vm.phase) || waiting.has(vm.name)) && isKnown(vm);
+  });
   const hosts = Object.values(world.hosts);
   return (one?: Case): number => {
     const left = hosts.filter((host) => host.power.kind === 'on' && !(one && isLostIn(world, one, host)));

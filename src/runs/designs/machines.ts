@@ -103,7 +103,10 @@ export const stoppedIn = (world: World, imported: Imported | undefined): Set<Vm>
 
 export const estateOf = ({ cluster, hostGroup }: Host) => cluster ?? hostGroup;
 
-/** The machines that may share hosts. The clusters of an import stay apart, because the files do not say why they are. */
+/**
+ * The machines that may share hosts. The clusters of an import stay apart, because the files do not say why they are. Those
+ * whose hosts they do not list become one.
+ */
 export const machinesIn = (world: World, imported: Imported | undefined): Machine[][] => {
   const stopped = stoppedIn(world, imported);
   const machines = openDesign(world).workloads.map((workload): Machine => {
@@ -116,8 +119,13 @@ export const machinesIn = (world: World, imported: Imported | undefined): Machin
       settings: settingsOf(world, vm, runs),
     };
   });
+  const proposed = imported?.assumptions.flatMap((it) =>
+    it.topic === 'hosts' && !it.answered ? it.cluster : [],
+  );
+  const keyOf = (host: Host) =>
+    host.cluster && proposed!.includes(world.clusters[host.cluster].name) ? 'proposed' : estateOf(host);
   return [
-    ...Map.groupBy(machines, ({ id }) => imported && estateOf(world.hosts[world.vms[id].lastHost])).values(),
+    ...Map.groupBy(machines, ({ id }) => imported && keyOf(world.hosts[world.vms[id].lastHost])).values(),
   ];
 };
 

@@ -23,7 +23,6 @@ import {
 } from './hardware.ts';
 import { companyIn, machinesIn } from './machines.ts';
 import { type Group, type Market, sized, type Wanted } from './sizing.ts';
-import { canJoin, joinedGroup } from './joined-hosts.ts';
 import { isMostlyEstimated, UNSIZED } from './unknowns.ts';
 
 export type Recipe = Wanted & {
@@ -32,8 +31,6 @@ export type Recipe = Wanted & {
   needs?: Capability[];
   /** With this, another recipe does the same for less. */
   unless?: Capability;
-  /** The nodes are the single hosts of an import. */
-  joins?: true;
 };
 
 const RECIPES: Recipe[] = [
@@ -48,16 +45,8 @@ const RECIPES: Recipe[] = [
   { id: 'stretched', storage: 'array', copy: 'stretched', sites: 2 },
 ];
 
-const JOINING = RECIPES.filter(({ storage, sites, unless }) => storage !== 'local' && !sites && !unless).map(
-  (it): Recipe => ({
-    ...it,
-    id: `joined-${it.id}`,
-    joins: true,
-  }),
-);
-
-export const recipesFor = (world: World, imported?: Imported): Recipe[] =>
-  [...RECIPES, ...(canJoin(world, imported) ? JOINING : [])].filter(
+export const recipesFor = (world: World): Recipe[] =>
+  RECIPES.filter(
     ({ needs = [], unless }) =>
       !(unless && can(versionIn(world), unless)) && needs.every((it) => can(versionIn(world), it)),
   );
@@ -97,7 +86,7 @@ export type Parts = {
   hosts?: Chosen;
   copies?: Chosen;
   draft?: Partial<Draft>;
-  finish?: (file: Scenario) => void;
+  finish?: ((file: Scenario) => void) | undefined;
 };
 
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
@@ -119,9 +108,7 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
     if (isMostlyEstimated(imported, estates.flat().length)) return { reason: UNSIZED };
     const { storage, copy } = recipe;
     const file = companyIn(world, original);
-    const groups = recipe.joins
-      ? [joinedGroup(estates.flat(), world, original)]
-      : groupsFor(recipe, parts.hosts);
+    const groups = groupsFor(recipe, parts.hosts);
     const copies = () => groupsFor({ storage: 'local' }, parts.copies);
     // Beside a host that nothing takes over from, a second switch gains nothing.
     const switches = storage === 'local' && !copy ? 1 : 2;

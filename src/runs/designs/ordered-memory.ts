@@ -13,8 +13,8 @@ import { isInService } from '../what-if/changes/one-node-less.ts';
 import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 import { fewerHosts } from './fewer-hosts.ts';
 
-/** The file has the least memory already. */
-const sizeFor = (name: string, { clusters, hosts, vms }: Scenario): number | undefined => {
+/** The usual size in which each node holds its share of the machines after a failure, from `leastMB` on. */
+const sizeFor = (name: string, { clusters, hosts, vms }: Scenario, leastMB: (sizes: number[]) => number) => {
   const cluster = clusters.find((it) => it.name === name);
   if (!cluster || !can(cluster.os, 'laterHardware')) return undefined;
   const nodes = hosts.filter((it) => cluster.nodes.includes(it.name) && isInService(it));
@@ -22,7 +22,20 @@ const sizeFor = (name: string, { clusters, hosts, vms }: Scenario): number | und
     state === 'running' && cluster.nodes.includes(on) ? vmMemoryMB(ramMB) : [],
   );
   const neededMB = Math.max(sum(sizes) / MOST_FULL / (nodes.length - 1), ...sizes) + HOST_RESERVE_MB;
-  return ORDERED_GB.find((gb) => gb * 1_024 >= neededMB && nodes.some(({ ramMB }) => gb * 1_024 >= ramMB));
+  return ORDERED_GB.find((gb) => gb * 1_024 >= Math.max(neededMB, leastMB(nodes.map(({ ramMB }) => ramMB))));
+};
+
+/** A node that is added for its processors does not copy the memory of the others, if less will do. */
+const withSizedNodes = (trial: Trial, file: Scenario): Trial => {
+  const enlarged = trial.changes.some(({ kind }) => kind === 'oneMoreNode') && revised(file, trial);
+  if (!enlarged || 'reason' in enlarged) return trial;
+  const changes = trial.changes.map((change) => {
+    const gigabytes = change.kind === 'oneMoreNode' && sizeFor(change.name!, enlarged, () => 0);
+    const last = enlarged.clusters.find(({ name }) => name === change.name)?.nodes.at(-1);
+    const isLess = gigabytes && 1_024 * gigabytes < enlarged.hosts.find(({ name }) => name === last)!.ramMB;
+    return isLess ? { ...change, gigabytes } : change;
+  });
+  return { ...trial, changes };
 };
 
 export const withOrderedMemory = (trial: Trial, file: Scenario): Trial => {
@@ -30,9 +43,10 @@ export const withOrderedMemory = (trial: Trial, file: Scenario): Trial => {
   const name =
     changes.find(({ kind }) => kind in MEMORY_SHARES)?.name ??
     fixes.find((it) => it.kind === 'memory')?.cluster;
-  if (!name) return trial;
+  if (!name) return withSizedNodes(trial, file);
+  // That file has the least memory that survives.
   const enlarged = revised(file, trial);
-  const gigabytes = 'reason' in enlarged ? undefined : sizeFor(name, enlarged);
+  const gigabytes = 'reason' in enlarged ? undefined : sizeFor(name, enlarged, (sizes) => Math.min(...sizes));
   if (!gigabytes) return trial;
   return {
     ...trial,

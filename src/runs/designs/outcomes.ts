@@ -1,5 +1,6 @@
 /** What the failures of the table do to a datacenter. The engine plays each; what stays down waits for an assumed repair. */
 
+import type { Evidence } from '../../domain/evidence.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { FigureName, Money } from '../../domain/money/money.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -7,7 +8,13 @@ import { atOnce } from '../../domain/slices.ts';
 import { worstOf } from '../../domain/targets/judge.ts';
 import { type FailureKind, FAILURES, type Outcome, type Outcomes } from '../../domain/targets/table.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { type Analysis, type CaseKind, type Cell, staysDown } from '../../domain/weak-points/analysis.ts';
+import {
+  staysDown,
+  type Analysis,
+  type CaseKind,
+  type Cell,
+  type Imported,
+} from '../../domain/weak-points/analysis.ts';
 import { blindSpots, type Gap, scopeOf } from '../../domain/weak-points/gaps.ts';
 import { figuresIn } from '../../engine/business/money/figures.ts';
 import { replicatedLuns } from '../../engine/hardware/array-pair.ts';
@@ -44,6 +51,33 @@ const WITHOUT_SPARE: Partial<Record<CaseKind, string>> = {
   path: 'one path',
   controller: 'one controller',
 };
+
+/** Each completes "because …". A part without a spare comes before the reasons of the machines that it takes down. */
+const CAUSES: Partial<Record<string, string>> = {
+  switch: 'there is no second switch',
+  adapter: 'there is no second adapter',
+  path: 'there is no second storage path',
+  controller: 'there is no second controller',
+  array: 'their storage has no copy',
+  drive: 'their storage has no copy',
+  site: 'no other site can run them',
+  notClustered: 'they are in no cluster',
+  otherProcessors: 'the processors differ',
+  memory: 'the other nodes lack memory',
+  parked: 'the other nodes lack memory',
+  votes: 'the cluster loses quorum',
+  idle: 'they are not set to start',
+};
+
+const causeOf = ({ failure, cell }: Shown, waits: boolean): string => {
+  if (waits)
+    return CAUSES[failure.kind] ?? CAUSES[cell.reasons.at(0)?.kind ?? ''] ?? 'no other host can take them';
+  if (cell.failover) return 'the failover is manual';
+  return failure.kind === 'maintenance' ? 'they move by quick migration' : 'they have to restart';
+};
+
+const noteOf = ({ failure, cell }: Shown): string | undefined =>
+  cell.reasons.at(0)?.kind === 'otherProcessors' ? 'mixed processors' : WITHOUT_SPARE[failure.kind];
 
 const unharmed = (kind: FailureKind): Outcome => ({
   kind,
@@ -108,12 +142,15 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
       assumed: waits ? [repair] : cell.failover ? [reaction] : [],
       machines: down.length || cell.machines.length,
       workingHours: hoursLost(cell.machines.map((one) => ({ vm: vms.get(one.name)!.id, ms: timeOf(one) }))),
-      note: waits ? (WITHOUT_SPARE[failure.kind] ?? some) : moves > 1 && longestMs > 0 ? 'two moves' : null,
+      note: waits ? (noteOf(shown) ?? some) : moves > 1 && longestMs > 0 ? 'two moves' : null,
+      cause: causeOf(shown, waits),
+      ...(Object.keys(world.clusters).length > 1 && failure.cluster && { cluster: failure.cluster }),
       shown,
       ...(busy > 1 && {
         downtimeMs: Math.max(longestMs, repairMs),
         assumed: [repair],
         overload: busy,
+        cause: 'the other nodes lack cores',
         note: `${formatPercent(busy)} busy`,
       }),
     };
@@ -145,6 +182,44 @@ export const gapsIn = ({ clusters }: World, imported: Analysis['imported']): Gap
   return Object.values(clusters).flatMap(({ name }) => blindSpots(scopeOf(analysis, name)));
 };
 
+/**
+ * The adapters without a spare whose loss no play shows: a simulated host has one virtual switch, and Hyper-V reaches
+ * storage through another node, which VMware does not.
+ */
+export const singleLinksIn = (imported: Imported | undefined): Evidence[] => {
+  const isOnVmware = ({ cluster }: Evidence) =>
+    imported!.evidence.some((it) => it.topic === 'vmware' && it.cluster === cluster);
+  return (imported?.evidence ?? []).filter((it) =>
+    it.topic === 'one-uplink'
+      ? it.vms && it.count === 1
+      : ['one-path', 'dead-path'].includes(it.topic) && it.count === 1 && isOnVmware(it),
+  );
+};
+
+const withSingleLinks = ({ world, imported }: Testbed, played: Outcome): Outcome => {
+  const worstWith = (links: readonly Evidence[]) =>
+    worstOf([
+      played,
+      ...links.flatMap(({ topic, hosts = [], vms }) => {
+        const down = Object.values(world.vms).filter(
+          (vm) =>
+            isServing(vm) &&
+            hosts.includes(world.hosts[vm.lastHost].name) &&
+            (vms?.includes(vm.name) ?? true),
+        );
+        const part = topic === 'one-uplink' ? 'adapter' : 'path';
+        const words = { note: WITHOUT_SPARE[part]!, cause: CAUSES[part]! };
+        return down.length > 0
+          ? { ...unharmed(played.kind), ...untilRepair(world, down, 'networkPathMinutes'), ...words }
+          : [];
+      }),
+    ]);
+  const links = played.kind === 'switch' ? singleLinksIn(imported) : [];
+  return links.length === 0
+    ? played
+    : { ...worstWith(links.filter(({ topic }) => topic === 'one-uplink')), onVmware: worstWith(links) };
+};
+
 /** Where the files show more than the play can, or too little. */
 const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outcome> => {
   if (!Object.values(world.vms).some(isServing)) return { downtimeMs: null, note: 'no machine runs' };
@@ -162,11 +237,16 @@ const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outc
     return {
       ...untilRepair(world, exposed, 'localDisksMinutes'),
       lostWorkMs: figuresIn(world).backupHours * HOUR,
+      cause: 'they are on local disks',
     };
   if (kind !== 'host' || assumed.includes('serverStopsMinutes')) return {};
   const unplaced = vms.filter(({ name }) => waiting.has(name));
   if (unplaced.length > 0)
-    return { ...untilRepair(world, unplaced, 'serverStopsMinutes'), note: 'too little memory' };
+    return {
+      ...untilRepair(world, unplaced, 'serverStopsMinutes'),
+      note: 'too little memory',
+      cause: CAUSES.memory!,
+    };
   return gapsIn(world, imported).length > 0
     ? {
         downtimeMs: null,
@@ -194,7 +274,7 @@ export function* playing(
     yield;
   }
   const worst = worstOf([...each.toSorted((a, b) => b.machines - a.machines), unharmed(kind)]);
-  return { worst: { ...worst, ...beyondPlay(testbed, worst) }, each };
+  return { worst: withSingleLinks(testbed, { ...worst, ...beyondPlay(testbed, worst) }), each };
 }
 
 /** Of any datacenter as it is, on a copy. `origins`: its file, if it was imported. */

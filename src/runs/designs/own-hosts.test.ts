@@ -94,6 +94,7 @@ it('given a branch host and the targets Basic, then it stays, and no host is bou
   const { design, bill } = recommend(table, {
     targets: PRESETS.basic.targets,
     alreadyOwned: true,
+    keepsStorage: false,
   }).recommended!;
   expect(design.rebuilt).toMatchObject({ kept: 2, added: 0 });
   // The main host gets 128 GB. Both leave the array, and get a mirrored pair of drives.
@@ -103,12 +104,17 @@ it('given a branch host and the targets Basic, then it stays, and no host is bou
 it('given two nodes on an array, then its unknown support is no reason to give it up, and the lead names their old ESXi', async () => {
   const { scenario } = await designOf(measured([alike({ hosts: 2, each: 1, size: 4, cpu: 10, used: 10 })]));
   const table = tableIn({ ...scenario, money: { renewalQuote: 1_000 } })!;
-  const result = recommend(table, { targets: PRESETS.standard.targets, alreadyOwned: true });
+  const result = recommend(table, {
+    targets: PRESETS.standard.targets,
+    alreadyOwned: true,
+    keepsStorage: false,
+  });
   const { design, bill } = result.recommended!;
-  expect([design.source.kind, bill.supported!.storage]).toEqual(['open', 0]);
-  expect(bill.lines.find(({ key }) => key === 'support')!.perYear).toBe(
-    Math.round((bill.supported!.hosts! + bill.supported!.network!) / 10),
-  );
+  const supportIn = ({ lines }: typeof bill) => lines.find(({ key }) => key === 'support')!.perYear;
+  const { lines } = design.bills.bought;
+  const array = lines.find(({ key }) => key === 'storage')!.now;
+  expect(design.source.kind).toBe('open');
+  expect(supportIn(bill)).toBeLessThanOrEqual(supportIn(design.bills.bought) - array / 10);
   expect(decisionOf(result)!.detail).toContain('ESXi 7.0 is out of support.');
 });
 

@@ -2,11 +2,15 @@
 
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Host } from '../../domain/records/hardware.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { DAY, SECOND } from '../../domain/units.ts';
-import type { Case, Cell } from '../../domain/weak-points/analysis.ts';
+import type { Case, Cell, Reason } from '../../domain/weak-points/analysis.ts';
 import { accepts } from '../../engine/answers/offers/refusal.ts';
+import { offersWhatItUses } from '../../engine/hyperv/processors.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { Branch } from '../weak-points/branch.ts';
+import { withCauses } from '../weak-points/imported.ts';
 import { isHighlyAvailable } from '../weak-points/reasons.ts';
 import { clusterNameOf } from '../weak-points/single-cases.ts';
 import type { Testbed } from '../weak-points/testbed.ts';
@@ -33,8 +37,33 @@ const empty = (branch: Branch, { id, name, node, esx, vms }: Host): void => {
   runWhile(() => branch.gapsAfter(world.now).some(({ of }) => vms.some((vm) => vm === of)));
 };
 
+const REASONS = {
+  notClustered: 'They are in no cluster.',
+  otherProcessors: 'Another node lacks processor features that they use.',
+  noOwner: 'No other node can take them.',
+};
+
+/** Whether memory or an owner is lacking makes no difference here, because the loss of the host shows the same. */
+const reasonsFor = (world: World, host: Host, staying: readonly Vm[]): Reason[] => {
+  const others = Object.values(world.hosts).filter((it) => it.cluster === host.cluster && it.id !== host.id);
+  const kindOf = (vm: Vm): keyof typeof REASONS => {
+    if (!isHighlyAvailable(world, vm)) return 'notClustered';
+    return others.every((it) => offersWhatItUses(it, vm)) ? 'noOwner' : 'otherProcessors';
+  };
+  return Array.from(Map.groupBy(staying, kindOf), ([kind, vms]) => ({
+    kind,
+    label: 'Cannot move',
+    text: REASONS[kind],
+    vms: vms.map(({ name }) => name),
+    isHighlyAvailable: kind !== 'notClustered',
+  }));
+};
+
 /** The machines that cannot leave stay down in the cell, because the updates take an assumed time. */
-export const patch = ({ world: before, chance }: Testbed, host: Host): { failure: Case; cell: Cell } => {
+export const patch = (
+  { world: before, chance, imported }: Testbed,
+  host: Host,
+): { failure: Case; cell: Cell } => {
   const branch = new Branch(before, chance);
   const { world, orders, steps } = branch;
   const vms = host.vms.filter((id) => isServing(before.vms[id]));
@@ -48,18 +77,22 @@ export const patch = ({ world: before, chance }: Testbed, host: Host): { failure
       ? []
       : { name: vm.name, downtimeMs, isHighlyAvailable: isHighlyAvailable(world, vm) };
   });
-  const stays = machines.some(({ downtimeMs }) => downtimeMs === null);
+  const staying = vms
+    .map((id) => before.vms[id])
+    .filter((vm) => machines.some(({ name, downtimeMs }) => name === vm.name && downtimeMs === null));
+  const stays = staying.length > 0;
   if (stays && accepts(world, 'shutDownHost', { host: host.id }))
     branch.take({ at: world.now, do: 'shutDownHost', host: host.name });
   const moved = machines.length > 0 ? 'recovers' : 'unaffected';
+  const failure: Case = {
+    kind: 'maintenance',
+    subject: `${host.name} for updates`,
+    hosts: [host.name],
+    cluster: clusterNameOf(before, host),
+    faults: [],
+  };
   return {
-    failure: {
-      kind: 'maintenance',
-      subject: `${host.name} for updates`,
-      hosts: [host.name],
-      cluster: clusterNameOf(before, host),
-      faults: [],
-    },
+    failure,
     cell: {
       verdict: stays ? 'down' : moved,
       orders,
@@ -69,7 +102,7 @@ export const patch = ({ world: before, chance }: Testbed, host: Host): { failure
       endsAt: world.now,
       machines,
       applications: [],
-      reasons: [],
+      reasons: withCauses(reasonsFor(before, host, staying), imported?.evidence ?? [], failure),
       remark: null,
       caveats: [],
     },

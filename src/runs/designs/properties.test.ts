@@ -23,6 +23,7 @@ import { savedAtStart, savedOf } from '../weak-points/job.ts';
 import { openSaved } from '../weak-points/open.ts';
 import { jobOf } from './open.ts';
 import { outcomesIn } from './outcomes.ts';
+import { decide } from './search.ts';
 import { playDesigns } from './start.ts';
 import { Comparison, tableOf } from './table.ts';
 import { pricedIn } from './testing/tables.ts';
@@ -145,11 +146,22 @@ describe.each(SEEDS)('the designs for the random datacenter %s', (seed) => {
         const { now, perYear } = result.yours.bill;
         expect([id, targetPageOf(result).label.figure, now, perYear]).toEqual([
           id,
-          'Meets all',
+          'Targets met',
           bill.now,
           bill.perYear,
         ]);
       }
+    }
+  });
+
+  it('when only the deciding failures are played, then the columns are those of the whole table', async () => {
+    const pick = chooser(seed, 'search');
+    for (const targets of targetsOf(seed).slice(1, 1 + sampleSize(1, 6))) {
+      const wishes = { targets, alreadyOwned: pick([false, true]), keepsStorage: pick([null, true]) };
+      const [searched, whole] = [await decide(Comparison.of(job)!, wishes), recommend(table(), wishes)].map(
+        (result) => [verdictOf(result), result.columns.map(({ design, missed }) => [design.id, missed])],
+      );
+      expect(searched).toEqual(whole);
     }
   });
 

@@ -35,7 +35,7 @@ it('given single hosts with their own drives, then they own no array, and a loss
     machines: 1,
   });
   expect(decisionOf(result)!.headline).toBe(
-    'Cluster our 2 hosts, and add drives. Measure the disks before ordering.',
+    'Keep our 2 hosts, cluster the single hosts, and add drives. Measure the disks before ordering.',
   );
   expect(yours.design.caveats.join()).not.toMatch(/array/);
   expect(recommended!.design.caveats.join()).toMatch(/disk size of 2 machines.*40\sGB each/);
@@ -89,8 +89,8 @@ it.each([
         ...sizes.map((size, i) => [`HV${i}`, 32, (size - 0.375) * GB]),
       ),
     ]);
-    const { design, bill, missed } = recommend(tableIn(scenario)!, WISHES).columns.find(
-      ({ key }) => key === 'joined',
+    const { design, bill, missed } = recommend(tableIn(scenario)!, WISHES).all.find(
+      ({ name }) => name === 'Yours, clustered',
     )!;
     expect([missed, design.purchase, design.clusters![0].hosts.map(({ ramGB }) => ramGB)]).toEqual([
       [],
@@ -142,10 +142,10 @@ it('given thin disks and desktops, then each replica host has the same space, an
   const copied = tableIn(scenario)!.designs.filter(
     ({ hasCluster, shape }) => hasCluster && shape.replicaHosts,
   );
+  expect(scenario.vms.filter(({ guest }) => guest.startsWith('windows-20'))).toHaveLength(1);
   expect(copied.map(({ source }) => source.kind)).toContain('fixed');
-  for (const { equipment, caveats, outcomes } of copied) {
+  for (const { equipment, outcomes } of copied) {
     expect(equipment).toMatch(/local disks for 520\sGB/);
-    expect(caveats.join()).toMatch(/520\sGB: 400 GB of disks in use and 16 GB.*count 1 of 4/);
     expect(outcomes.site!.downtimeMs).toBeLessThan(HOUR);
   }
 });

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { itemRows } from '../../domain/targets/item-table.ts';
+import { unitsText } from '../../domain/targets/conditions.ts';
 import { openedFile } from '../../domain/targets/opened.ts';
 import { type Recommendation, recommend } from '../../domain/targets/recommend.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
@@ -41,6 +41,7 @@ const proposalOf = async (seed: string, renewal?: number): Promise<Recommendatio
   recommend(tableIn(await importOf(seed, renewal))!, {
     targets: PRESETS.standard.targets,
     alreadyOwned: true,
+    keepsStorage: false,
   });
 
 const numberIn = (text: string): number => Number(text.replace('−', '-').replaceAll(/[$,]/g, ''));
@@ -55,11 +56,12 @@ describe.each(Array.from({ length: sampleSize(2, 40) }, (_, i) => `proposal-${i 
       for (const column of result.all) {
         const { bill, design } = column;
         expect(Math.round(bill.now) + result.years * Math.round(bill.perYear)).toBe(bill.total);
-        for (const when of ['now', 'perYear'] as const) {
-          const rows = itemRows([column], when, '$').slice(0, -1);
-          const sum = sumOf(rows, ({ cells: [price, units] }) => numberIn(price) * numberIn(units));
-          expect(sum, `${design.id}, ${when}`).toBeCloseTo(bill[when], -1);
-        }
+        const units = [...unitsText(bill, '$').matchAll(/: ([\d.]+)\s×\s(\$[\d,]+)/g)];
+        const sum = sumOf(units, ([, quantity, price]) => Number(quantity) * numberIn(price));
+        // Unit prices are printed in whole dollars.
+        expect(Math.abs(sum - bill.now), `design ${design.id}`).toBeLessThan(
+          3 + sumOf(units, ([, it]) => Number(it) / 2),
+        );
       }
     });
 

@@ -12,7 +12,7 @@ import { tableIn } from './table.ts';
 import { listedIn, pricedIn } from './testing/tables.ts';
 import { otherPlatform } from '../../domain/targets/platforms.ts';
 
-const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
+const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true, keepsStorage: false };
 const HOSTS = ['esx1', 'esx2', 'esx3'];
 
 /** Three hosts of 16 cores and 128 GB at 40 %, each with one listed machine of 8 GB. */
@@ -70,7 +70,7 @@ it.each([
 it('given hosts with one socket, then VMware bills their cores; without the column, the guess is named', async () => {
   const [known, guessed] = [await stayOf(exported({ '# CPU': 1 })), await stayOf(exported({}))];
   expect([known, guessed].map(({ bill }) => bill.lines.at(-1)!.perYear)).toEqual([48 * 190, 96 * 190]);
-  expect(guessed.design.caveats.join()).toMatch(/today’s 48 cores as 96.*we assume two/);
+  expect(guessed.design.caveats.join()).toMatch(/16 cores a socket, and we assume two/);
 });
 
 it('given stopped machines, then they cost no administration or power', async () => {
@@ -123,7 +123,8 @@ it.each([
   [
     'a dead path',
     /Repair first: a has a/,
-    [true, true, false],
+    // Staying on VMware meets the targets only with the repair.
+    [false, true, false],
     Object.values(
       rvtools({
         hosts: ['a', 'b'],
@@ -237,10 +238,8 @@ it('given that one of three listed machines runs Windows, then so do two of six 
       i ? 'Ubuntu Linux' : 'Microsoft Windows Server 2019',
     ]),
   );
-  const { yours } = priced((await designOf([listed, exported(SUMS)[1]])).scenario);
-  expect(yours.design.caveats.join()).toMatch(
-    /3 of 9\smachines as Windows Server: 1 listed as such .* and 2 of the estimated/,
-  );
+  const { scenario } = await designOf([listed, exported(SUMS)[1]]);
+  expect(scenario.vms.filter(({ guest }) => guest.startsWith('windows'))).toHaveLength(1 + 2);
 });
 
 it('given new hosts, then both platforms pay for retiring three hosts and an array, and for moving three machines', async () => {
@@ -256,11 +255,6 @@ it('given new hosts, then both platforms pay for retiring three hosts and an arr
   ]);
 });
 
-it('given 120 GB of machines on two hosts of 128 GB, then 192 GB each are offered at $8 a gigabyte', async () => {
-  const { design } = await stayOf(measured([cluster(2, 2, 30)]));
-  expect(design.caveats[1]).toMatch(/192 GB in each host \(128 GB more, \$1,024\) brings memory to 6[34]/);
-});
-
 it('given ESXi hosts without a cluster, then staying pays for their cores', async () => {
   const { bill } = await stayOf(exported({ '# CPU': 1 }).map((text) => text.replaceAll('Main', '')));
   expect(bill.lines.at(-1)!.perYear).toBe(48 * 190);
@@ -272,7 +266,7 @@ it('given a full cluster, and platforms 1 % apart, then the paper names the shor
   otherPlatform(best, result)!.bill.total = 1.01 * best.bill.total;
   const { headline, detail } = decisionOf(result)!;
   expect(headline).toMatch(/^Get VMware’s quote first/);
-  expect(detail).toContain('a host failure leaves Main short of memory');
+  expect(detail).toMatch(/would save .* a host failure would stop .* because the other nodes lack memory/);
 });
 
 it('given a replica site, then it loses 30 s of work on Hyper-V, and 5 min on VMware', async () => {

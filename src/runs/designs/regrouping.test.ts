@@ -3,6 +3,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { amountOf } from '../../domain/targets/bill-items.ts';
 import { evidenceAfter } from '../../domain/targets/platforms.ts';
 import { recommend, type Column } from '../../domain/targets/recommend.ts';
+import { alsoTested } from '../../domain/targets/remaining.ts';
 import { PRESETS } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { targetPageOf } from '../../domain/weak-points/page/target-page.ts';
@@ -55,7 +56,8 @@ it.each([
     // 20 % of 40 cores, on the 16 that are left.
     expect(best.design.clusters![0].margin!.processors.share).toBeCloseTo(0.5);
     expect(best.bill.lines.find(({ key }) => key === 'storage')!.now).toBeGreaterThan(0);
-    expect(decisionOf(result)!.detail).toContain('The machines of solo move into Main. Keeping all 3 hosts');
+    expect(decisionOf(result)!.detail).toContain('The machines of solo move into Main.');
+    expect(alsoTested(best, result).join()).toContain('Clustering our hardware');
     expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
     const { scenario } = best.design.source as { scenario: Scenario };
     const opened = pricedIn(scenario).designs[best.key === 'stay' ? 1 : 0];

@@ -1,7 +1,7 @@
 /** Gives the hosts of an import that have no shared storage a failover, and leaves all other hosts as they are. */
 import { usableMB } from '../../domain/pools/layouts.ts';
-import { vmMemoryMB } from '../../domain/hosts/memory.ts';
-import { installedGB } from '../../domain/hosts/proposed-memory.ts';
+import { vmMemoryMB, HOST_RESERVE_MB } from '../../domain/hosts/memory.ts';
+import { installedGB, MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 import { LATER_GBITS } from '../../domain/new-datacenter/file.ts';
 import type { Scenario, ScenarioLun, ScenarioHost, ScenarioNic } from '../../domain/scenario.ts';
 import { allocatedMB } from '../../domain/storage/array-capacity.ts';
@@ -9,14 +9,13 @@ import type { Regrouping } from '../../domain/targets/table.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
 import { usualSettings } from '../../engine/build/clusters.ts';
 import type { World } from '../../engine/kernel/world.ts';
-import { sumOf } from '../../format/numbers.ts';
+import { sumOf, sum } from '../../format/numbers.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { asArray } from '../../scenario/pools.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { freeName } from '../what-if/changes/edit.ts';
 import { isInService, moveMachines, forget } from '../what-if/changes/one-node-less.ts';
 import type { Baseline } from './baseline.ts';
-import { upgradeGB } from './joined-hosts.ts';
 import { localClustersIn } from './local-machines.ts';
 import { type Machine, companyIn, machinesIn } from './machines.ts';
 import { marketIn } from './new-designs.ts';
@@ -92,10 +91,11 @@ const upgraded = ({ file, machines }: Draft, names: string[], { vms }: Regroupin
   const sizes = file.vms.flatMap(({ name, on }) =>
     names.includes(on) || vms.includes(name) ? machines.get(name)!.ramMB || [] : [],
   );
-  const ramGB = upgradeGB(
-    nodes.map(({ ramMB }) => ({ ramGB: installedGB(ramMB) })),
-    sumOf(sizes, (mb) => vmMemoryMB(mb)),
-  );
+  const carries = (leastGB: number) => {
+    const rooms = nodes.map(({ ramMB }) => 1_024 * Math.max(installedGB(ramMB), leastGB) - HOST_RESERVE_MB);
+    return sumOf(sizes, (mb) => vmMemoryMB(mb)) <= MOST_FULL * (sum(rooms) - Math.max(...rooms));
+  };
+  const ramGB = [0, ...ORDERED_GB].find(carries) ?? 0;
   for (const node of nodes) node.ramMB = Math.max(node.ramMB, 1_024 * ramGB);
   return nodes;
 };

@@ -1,21 +1,28 @@
-/** Builds, prices and plays the designs for a datacenter. All prices of new designs come before the first failure is played. */
+/**
+ * Lists and plays the designs for a datacenter, in an architect's order: the datacenter with other settings and with parts
+ * added, and then each recipe, from owned parts or new ones. All prices of new designs come before the first failure is played.
+ */
 
 import { isActive } from '../../domain/machines/vm-status.ts';
+import { DRIVE_MB } from '../../domain/money/designs.ts';
+import { same } from '../../domain/same.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { atOnce } from '../../domain/slices.ts';
 import { ownedLicenseText } from '../../domain/targets/licenses.ts';
 import { outcomesOnVmware } from '../../domain/targets/platforms.ts';
 import {
+  type Candidate,
   type DesignTable,
+  type FailureKind,
   FAILURES,
-  isSmaller,
   type Outcome,
   type Outcomes,
-  type Source,
+  type Regrouping,
 } from '../../domain/targets/table.ts';
 import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { buildWorld } from '../../engine/build.ts';
-import { openDesign } from '../../engine/business/money/open-design.ts';
+import { versionIn } from '../../engine/business/money/figures.ts';
+import { localDisksIn, openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { appliedWorld } from '../weak-points/applied/answer.ts';
 import { importedIn } from '../weak-points/imported.ts';
@@ -23,34 +30,36 @@ import { savedAtStart } from '../weak-points/job.ts';
 import { openSaved } from '../weak-points/open.ts';
 import { Testbed } from '../weak-points/testbed.ts';
 import { Variants } from '../weak-points/variants.ts';
+import type { History } from '../what-if/history.ts';
 import { type Baseline, baselineOf } from './baseline.ts';
-
-import { ownersBill, withQuote, withRenewal } from './bills.ts';
-import { candidatesOf } from './candidates.ts';
+import { type Built, candidatesOf, withQuotes } from './candidates.ts';
 import { trialsFor, withNewReplicaHosts } from './fixes.ts';
-import { canJoin } from './joined-hosts.ts';
+import { demandIn } from './machines.ts';
 import { builderFor, recipesFor } from './new-designs.ts';
+import { inOneSite } from './one-site.ts';
 import { needsRepair, repaired } from './open.ts';
 import { playing } from './outcomes.ts';
-import { demandIn } from './machines.ts';
-import { same } from '../../domain/same.ts';
-import { inOneSite } from './one-site.ts';
-import { versionIn } from '../../engine/business/money/figures.ts';
-import { OwnHosts, type Priced } from './own-hosts.ts';
-import { regroupingsFor, regroupedFile } from './regrouping.ts';
-import { reuserFor } from './reuse.ts';
+import { OwnParts } from './own-parts.ts';
+import { regroupedFile, regroupingsFor } from './regrouping.ts';
 
 /** One datacenter, which stands for two designs if it can stay on VMware. */
-type Entry = Priced & { outcomes: Partial<Outcomes> };
+type Entry = Built & { candidates: Candidate[]; outcomes: Partial<Outcomes>; testbed?: Testbed };
 
-function* play({ world, origins, outcomes }: Entry): Generator<void, { testbed: Testbed; each: Outcome[] }> {
-  const [testbed, each] = [new Testbed(world, { origins }), [] as Outcome[]];
-  for (const kind of FAILURES.filter((it) => !outcomes[it])) {
-    const played = yield* playing(testbed, kind);
-    outcomes[kind] = played.worst;
+/** A datacenter that fixes are tried on: the open one, or a `file` in which its hosts are arranged otherwise. */
+type Start = { id: string; file?: Scenario; regrouped?: Regrouping[] };
+
+type Played = Pick<Entry, 'world' | 'origins' | 'outcomes' | 'testbed'>;
+
+/** Returns the outcome of each case. */
+function* play(entry: Played, kinds: readonly FailureKind[] = FAILURES): Generator<void, Outcome[]> {
+  const each: Outcome[] = [];
+  for (const kind of kinds.filter((it) => !entry.outcomes[it])) {
+    entry.testbed ??= new Testbed(entry.world, { origins: entry.origins });
+    const played = yield* playing(entry.testbed, kind);
+    entry.outcomes[kind] = played.worst;
     each.push(...played.each);
   }
-  return { testbed, each };
+  return each;
 }
 
 /** A machine that the history created on a retired host would be missing, and make the design look cheap. */
@@ -59,6 +68,18 @@ const hasMachinesOf = (open: World, { vms }: World): boolean => {
   return Object.values(open.vms).every(({ name, phase }) =>
     isActive(phase) ? runs.get(name) : runs.has(name),
   );
+};
+
+/** Our assumption for the free bays of a host that was not bought for drives. */
+const MOST_ADDED_DRIVES = 8;
+
+const drivesByHost = (world: World): Map<string, number> => {
+  const pooled = Object.values(world.arrays).flatMap(({ pool }) => pool?.servers ?? []);
+  const mirrored = Array.from(localDisksIn(world), ([host, array]) => ({
+    host,
+    drives: 2 * Math.ceil(world.arrays[array].capacityMB / DRIVE_MB),
+  }));
+  return new Map([...pooled, ...mirrored].map(({ host, drives }) => [world.hosts[host].name, drives]));
 };
 
 const outlineOf = (world: World): string => {
@@ -70,19 +91,12 @@ const outlineOf = (world: World): string => {
   ]);
 };
 
-/** A fix is tried on the history, whose faults would otherwise make it fail. */
-class RepairedVariants extends Variants {
-  override testbedWith(trial: Trial, original: World) {
-    return super.testbedWith({ ...trial, repairs: true }, original);
-  }
-}
-
 export class Comparison {
-  readonly #history: ReturnType<typeof openSaved>['history'];
+  readonly #history: History;
+  readonly #open: Built;
   readonly #baseline: Baseline;
-  readonly #isRepaired: boolean;
-  readonly #licenses: string;
-  readonly #demand: DesignTable['demand'];
+  readonly #facts: Pick<DesignTable, 'demand' | 'licenses' | 'isRepaired'>;
+  readonly #build: ReturnType<typeof builderFor>;
   readonly #entries: Entry[] = [];
   readonly #leftOut = new Set<string>();
   #isListed = false;
@@ -96,44 +110,39 @@ export class Comparison {
 
   private constructor({ history, world: given }: ReturnType<typeof openSaved>) {
     const { scenario } = history;
-    this.#history = history;
-    this.#isRepaired = needsRepair(given, scenario);
+    const isRepaired = needsRepair(given, scenario);
     const world = repaired(given, scenario);
     const imported = importedIn(world, scenario);
-    this.#baseline = baselineOf(world, scenario, imported);
-    this.#demand = demandIn(world, imported);
-    this.#licenses = ownedLicenseText(this.#baseline.owned, this.#baseline.pricing);
-    this.#add('yours', { kind: 'open' }, world, scenario);
-    const build = builderFor(world, scenario, imported);
-    for (const recipe of recipesFor(world, imported)) {
-      const file = build(recipe);
-      if ('reason' in file) this.#leftOut.add(file.reason);
+    const baseline = baselineOf(world, scenario, imported);
+    [this.#history, this.#baseline] = [history, baseline];
+    this.#open = { source: { kind: 'open' }, world, origins: scenario };
+    this.#facts = {
+      demand: demandIn(world, imported),
+      licenses: ownedLicenseText(baseline.owned, baseline.pricing),
+      isRepaired,
+    };
+    this.#add('yours', this.#open);
+    this.#build = builderFor(world, scenario, imported);
+    for (const recipe of recipesFor(world)) {
+      const origins = this.#build(recipe);
+      if ('reason' in origins) this.#leftOut.add(origins.reason);
       else {
-        const built = buildWorld(file, file.seed);
-        const quoted = withQuote(file, built, this.#baseline);
-        this.#add(
-          recipe.id,
-          { kind: 'new', scenario: quoted, ...(recipe.joins && { joins: true }) },
-          built,
-          file,
-        );
+        const built = buildWorld(origins, origins.seed);
+        const source = { kind: 'new', scenario: withQuotes(origins, built, baseline) } as const;
+        this.#add(recipe.id, { source, world: built, origins });
       }
     }
   }
 
   get table(): DesignTable {
-    const {
-      open,
-      pricing: { money },
-    } = this.#baseline;
+    const { open, pricing, listPrice } = this.#baseline;
     return {
-      currency: money.currency,
-      years: money.termYears,
+      ...this.#facts,
+      currency: pricing.money.currency,
+      years: pricing.money.termYears,
       machines: open.workloads.length,
-      demand: this.#demand,
-      licenses: this.#licenses,
-      listPrice: this.#baseline.listPrice,
-      os: versionIn(this.#entries[0].world),
+      listPrice,
+      os: versionIn(this.#open.world),
       designs: this.#entries.flatMap(({ candidates, outcomes }) =>
         candidates.map((it) => ({
           ...it,
@@ -144,150 +153,127 @@ export class Comparison {
       of: this.#entries.length * FAILURES.length,
       isListed: this.#isListed,
       isComplete: this.#isComplete,
-      isRepaired: this.#isRepaired,
       leftOut: [...this.#leftOut],
     };
   }
 
+  /** Plays only the failures that choose the fixes. Unless `isOwned`, it leaves out what only an owner can do. */
+  *list(isOwned = true): Generator<void> {
+    for (const start of [{ id: 'fixed' }, ...(isOwned ? this.#otherStarts() : [])])
+      yield* this.#addFixed(start);
+    if (isOwned) yield* this.#addRebuilt();
+    this.#isListed = true;
+  }
+
   /** Yields after each failure. The cheapest designs come first, because they decide. */
   *play(): Generator<void, DesignTable> {
-    const open = yield* play(this.#entries[0]);
-    yield;
-    const variants = new (this.#isRepaired ? RepairedVariants : Variants)(this.#history);
-    for (const [i, trial] of (yield* trialsFor(open, this.#history.scenario, variants)).entries()) {
-      this.#addFixed(`fixed-${i + 1}`, trial);
-      yield;
-    }
-    yield* this.#addOneSite();
-    yield* this.#addRegrouped();
-    yield* this.#baseline.imported ? this.#addOnOwnHosts() : this.#addRebuilt();
-    this.#isListed = true;
+    yield* this.list();
     const priceOf = ({ candidates: [{ bills }] }: Entry) => bills.owned.total;
-    for (const entry of this.#entries.slice(1).sort((a, b) => priceOf(a) - priceOf(b))) yield* play(entry);
+    for (const entry of this.#entries.toSorted((a, b) => priceOf(a) - priceOf(b))) {
+      yield* play(entry);
+      delete entry.testbed;
+    }
     this.#isComplete = true;
     return this.table;
   }
 
-  #addFixed(id: string, trial: Trial): void {
-    const [own, other] = [trial, this.#baseline.imported && withNewReplicaHosts(trial)].map((it, i) => {
-      const result = it && appliedWorld(this.#history, it);
-      if (!result || 'reason' in result) return null;
-      const origins = result.made.scenario;
-      const [source, world] = [{ kind: 'fixed', trial: it } as const, repaired(result.world, origins)];
-      if (isSmaller(source) && !hasMachinesOf(this.#entries[0].world, world)) return null;
-      return {
-        candidates: candidatesOf({ id: i > 0 ? `${id}-new` : id, source, world, origins }, this.#baseline),
-        world,
-        origins,
-        outcomes: {},
-      };
+  /** The datacenter of a design, for a caller that plays only some failures and enters their outcomes itself. */
+  entryOf(id: string): Played {
+    return this.#entries.find(({ candidates }) => candidates.some((it) => it.id === id))!;
+  }
+
+  /** The first of two sites alone, and the single hosts of an import in clusters. */
+  #otherStarts(): Start[] {
+    const [{ world, origins }, { imported, owned }] = [this.#open, this.#baseline];
+    if (!imported) {
+      const file = owned.sites === 2 && inOneSite(world, origins);
+      return file ? [{ id: 'one-site', file }] : [];
+    }
+    return regroupingsFor(origins, imported).flatMap((regrouped, i) => {
+      const file = regroupedFile(world, origins, regrouped, this.#baseline);
+      return file ? { id: `regrouped-${i + 1}`, file, regrouped } : [];
     });
-    if (own) this.#entries.push(own);
-    if (
-      other?.candidates.some(
-        ({ bills }, i) => !own || bills.owned.total < own.candidates[i].bills.owned.total,
-      )
-    )
-      this.#entries.push(other);
   }
 
-  *#addOnOwnHosts(): Generator<void> {
-    const [{ world, origins }] = this.#entries;
-    const own = new OwnHosts(world, origins, this.#baseline);
-    for (const recipe of recipesFor(world)) {
-      const bought = this.#entries.find(({ candidates }) => candidates[0].id === recipe.id);
-      for (const way of bought ? own.waysFor(recipe, bought) : [])
-        this.#entries.push({ ...way, outcomes: {} });
+  *#addFixed({ id, file, regrouped }: Start): Generator<void> {
+    const { history, world } = file
+      ? openSaved(savedAtStart(file))
+      : { ...this.#open, history: this.#history };
+    const played: Played = file ? { world, origins: file, outcomes: {} } : this.#entries[0];
+    // A file knows nothing of machines that were added or resized since.
+    const [demand, wanted] = [demandIn(world, importedIn(world, played.origins)), this.#facts.demand];
+    if (regrouped ? demand.vcpus !== wanted.vcpus : !same(demand, wanted)) return;
+    const each = yield* play(played);
+    yield;
+    const repairs = !file && this.#facts.isRepaired === true;
+    const trials = yield* trialsFor({ each, testbed: played.testbed! }, history, repairs);
+    const variants = new Variants(history);
+    const builtWith = (trial: Trial | false): Built | null => {
+      const result = trial && appliedWorld(history, trial, variants);
+      if (!result || 'reason' in result) return null;
+      const after = repaired(result.world, result.made.scenario);
+      if (!hasMachinesOf(this.#open.world, after)) return null;
+      if (!file) return { source: { kind: 'fixed', trial }, world: after, origins: result.made.scenario };
+      const scenario = withQuotes(
+        { ...result.made.scenario, ownedHardware: undefined },
+        after,
+        this.#baseline,
+      );
+      return {
+        source: { kind: 'fixed', trial, scenario, ...(regrouped && { regrouped }) },
+        world: after,
+        origins: scenario,
+      };
+    };
+    const reopensSite = ({ changes }: Trial) =>
+      file && !regrouped && changes.some(({ kind }) => kind === 'replicaSite');
+    for (const [i, trial] of trials.entries()) {
+      if ((i === 0 && !file) || reopensSite(trial)) continue;
+      const own = this.#add(`${id}-${i}`, builtWith(trial));
+      if (this.#baseline.imported) this.#add(`${id}-${i}-new`, builtWith(withNewReplicaHosts(trial)), own);
       yield;
-    }
-  }
-
-  /** The first site alone, with each of its own fixes but a new second site. */
-  *#addOneSite(): Generator<void> {
-    const [{ world: open, origins }] = this.#entries;
-    const { imported, owned } = this.#baseline;
-    const file = !imported && owned.sites === 2 && inOneSite(open, origins);
-    if (!file) return;
-    const { history, world } = openSaved(savedAtStart(file));
-    // The file knows nothing of machines that were added or resized since.
-    if (!same(demandIn(world, imported), this.#demand)) return;
-    const played = yield* play({ candidates: [], world, origins: file, outcomes: {} });
-    const trials = yield* trialsFor(played, file, new Variants(history));
-    for (const [i, trial] of [{ repairs: false, changes: [] }, ...trials].entries()) {
-      if (trial.changes.some(({ kind }) => kind === 'replicaSite')) continue;
-      const result = appliedWorld(history, trial);
-      if ('reason' in result || !hasMachinesOf(open, result.world)) continue;
-      const scenario = withQuote(i === 0 ? file : result.made.scenario, result.world, this.#baseline);
-      this.#add(`one-site-${i + 1}`, { kind: 'fixed', trial, scenario }, result.world, scenario);
-    }
-  }
-
-  /** The single hosts of an import in clusters, with each of the fixes of the result. */
-  *#addRegrouped(): Generator<void> {
-    const [[{ world: open, origins }], baseline] = [this.#entries, this.#baseline];
-    if (!baseline.imported || canJoin(open, baseline.imported)) return;
-    for (const [way, regrouped] of regroupingsFor(origins, baseline.imported).entries()) {
-      const file = regroupedFile(open, origins, regrouped, baseline);
-      if (!file) continue;
-      const { history, world } = openSaved(savedAtStart(file));
-      if (demandIn(world, importedIn(world, file)).vcpus !== this.#demand.vcpus) continue;
-      const played = yield* play({ candidates: [], world, origins: file, outcomes: {} });
-      const trials = yield* trialsFor(played, file, new Variants(history));
-      for (const [i, trial] of [{ repairs: false, changes: [] }, ...trials].entries()) {
-        const result = appliedWorld(history, trial);
-        if ('reason' in result || !hasMachinesOf(open, result.world)) continue;
-        const built = { ...result.made.scenario, ownedHardware: undefined };
-        const scenario = withRenewal(withQuote(built, result.world, baseline), result.world, baseline);
-        this.#add(
-          `regrouped-${way + 1}-${i + 1}`,
-          { kind: 'fixed', trial, scenario, regrouped },
-          result.world,
-          scenario,
-        );
-      }
     }
   }
 
   /** Each recipe in the cheapest way that uses owned parts, unless fixes lead to the same. */
   *#addRebuilt(): Generator<void> {
-    const [[{ world: open, origins }], baseline] = [this.#entries, this.#baseline];
-    const waysFor = reuserFor(open, baseline.owned, builderFor(open, origins, undefined));
-    for (const recipe of recipesFor(open)) {
-      const ways = Array.from(waysFor(recipe), ({ file, reuses }) => {
-        const world = buildWorld(file, file.seed);
-        const source = { kind: 'new', scenario: withQuote(file, world, baseline), reuses } as const;
-        return { world, source, bill: ownersBill(openDesign(world), source, baseline) };
-      });
-      const best = ways.sort((a, b) => a.bill.total - b.bill.total).at(0);
-      if (best && !(yield* this.#hasFixLike(best.world)))
-        this.#add(`reused-${recipe.id}`, best.source, best.world, best.source.scenario);
+    const own = new OwnParts(this.#open.world, this.#baseline, this.#build, (it) => this.#hasBaysFor(it));
+    for (const recipe of recipesFor(this.#open.world)) {
+      for (const [i, way] of own.waysFor(recipe).entries())
+        if (!(yield* this.#hasFixLike(way.world)))
+          this.#add(`reused-${recipe.id}${i > 0 ? `-${i}` : ''}`, way);
       yield;
     }
   }
 
   /** A rebuilt design would otherwise win by a few ports, and lose the settings of the datacenter for it. */
   *#hasFixLike(world: World): Generator<void, boolean> {
-    const outline = outlineOf(world);
-    for (const entry of this.#entries) {
-      if (entry.candidates[0].source.kind === 'new' || outlineOf(entry.world) !== outline) continue;
-      yield* play(entry);
-      const { host, switch: network, patching } = entry.outcomes;
-      if (
-        !entry.candidates[0].hasCluster ||
-        [host, network, patching].every((it) => it!.assumed.length === 0)
-      )
-        return true;
+    const outline = !this.#baseline.imported && outlineOf(world);
+    for (const entry of outline ? this.#entries : []) {
+      if (entry.source.kind === 'new' || outlineOf(entry.world) !== outline) continue;
+      if (!entry.candidates[0].hasCluster) return true;
+      const kinds = ['host', 'switch', 'patching'] as const;
+      yield* play(entry, kinds);
+      if (kinds.every((kind) => entry.outcomes[kind]!.assumed.length === 0)) return true;
     }
     return false;
   }
 
-  #add(id: string, source: Source, world: World, origins: Scenario): void {
-    this.#entries.push({
-      candidates: candidatesOf({ id, source, world, origins }, this.#baseline),
-      world,
-      origins,
-      outcomes: {},
-    });
+  #hasBaysFor({ source, world }: Built): boolean {
+    const had = drivesByHost(this.#open.world);
+    const kept = new Set(source.kind === 'new' ? source.reuses?.hosts : this.#baseline.ownedHosts);
+    return [...drivesByHost(world)].every(
+      ([name, drives]) => !kept.has(name) || drives - (had.get(name) ?? 0) <= MOST_ADDED_DRIVES,
+    );
+  }
+
+  /** With a `rival`, only if it costs less than that on some platform. */
+  #add(id: string, built: Built | null, rival?: readonly Candidate[]): Candidate[] | undefined {
+    if (!built || !this.#hasBaysFor(built)) return undefined;
+    const candidates = candidatesOf(id, built, this.#baseline);
+    if (candidates.some(({ bills }, i) => bills.owned.total < (rival?.[i].bills.owned.total ?? Infinity)))
+      this.#entries.push({ ...built, candidates, outcomes: {} });
+    return candidates;
   }
 }
 

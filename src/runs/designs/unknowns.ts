@@ -3,7 +3,6 @@
 import { type AssumptionTopic, GUESSED_DISK_GB } from '../../domain/assumptions.ts';
 import type { GuestKey } from '../../domain/machines/guests.ts';
 import type { Design } from '../../domain/money/designs.ts';
-import { listed } from '../../domain/text/listed.ts';
 import type { Imported } from '../../domain/weak-points/analysis.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
@@ -11,8 +10,6 @@ import { sumOf } from '../../format/numbers.ts';
 import { assumes, type Baseline } from './baseline.ts';
 import { PLATFORMS } from '../../domain/money/core-licenses.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
-import { disksMB, peakMB } from './machines.ts';
-import { spaceMB } from './sizing.ts';
 
 const assumedAs = (wanted: AssumptionTopic, { imported }: Pick<Baseline, 'imported'>) =>
   imported?.assumptions.filter(({ topic }) => topic === wanted) ?? [];
@@ -34,7 +31,10 @@ export const lackText = (baseline: Baseline): string | false => {
   const [all, estimated] = [baseline.open.workloads.length, countOf('estimated-machines', baseline)];
   if (isMostlyEstimated(baseline.imported, all))
     return `list only ${formatCount(all - estimated)} of ${formatCount(all)} machines`;
-  return assumes(baseline.imported, 'host-size') && 'lack the size of the hosts';
+  if (assumes(baseline.imported, 'host-size')) return 'lack the size of the hosts';
+  // Either a renewal or a migration may be missing from each price.
+  const isOpen = baseline.imported?.evidence.some(({ topic }) => topic === 'other-platform');
+  return isOpen === true && !assumes(baseline.imported, 'hosts') && 'do not name the platform';
 };
 
 export const estimatedText = (baseline: Baseline): string | false => {
@@ -69,43 +69,12 @@ export const disksText = (baseline: Baseline): string | false => {
   );
 };
 
-export const windowsText = ({ workloads }: Design, { vms }: World, baseline: Baseline): string => {
-  const windows = workloads.filter(({ isWindows }) => isWindows);
-  const names = estimatedIn(baseline);
-  const estimated = windows.filter(({ id }) => names.has(vms[id].name)).length;
-  const { count } = assumedAs('boot-times', baseline).at(0) ?? {};
-  const opening = `Licenses count ${formatCount(windows.length)} of ${formatQuantity(workloads.length, 'machine')} as Windows Server`;
-  // Earlier imports did not record the count.
-  if (count === undefined || windows.length === 0) return `${opening}.`;
-  const unknown = Math.min(count, windows.length - estimated);
-  if (unknown + estimated === 0) return `${opening}, running or not, as in the files.`;
-  const parts = Object.entries({
-    'listed as such (running or not)': windows.length - estimated - unknown,
-    'whose system is “Other” or unknown': unknown,
-    'of the estimated ones': estimated,
-  }).flatMap(([text, some]) => (some > 0 ? `${formatCount(some)} ${text}` : []));
-  return unknown === workloads.length
+export const windowsText = ({ workloads }: Design, baseline: Baseline): string | false => {
+  const unknown = countOf('boot-times', baseline);
+  return unknown >= workloads.length
     ? 'The files name no operating systems, so licenses assume Windows.'
-    : `${opening}: ${listed(parts)}.`;
-};
-
-/** The sum behind new storage, in parts that can be found in the files. */
-export const spaceText = (world: World, baseline: Baseline, isForReplicas: boolean): string => {
-  const names = estimatedIn(baseline);
-  const all = Object.values(world.vms);
-  const disksOf = (isEstimated: boolean) =>
-    sumOf(all, (vm) => (names.has(vm.name) === isEstimated ? disksMB(vm) : 0));
-  // A replica starts with its startup memory.
-  const memoryMB = sumOf(all, (vm) => (isForReplicas ? vm.ramMB : peakMB(vm)));
-  const totalMB = spaceMB([{ diskMB: sumOf(all, disksMB) + memoryMB }]);
-  const parts = Object.entries({
-    [disksText(baseline) ? 'of disks' : 'of disks in use']: disksOf(false),
-    'for estimated machines': disksOf(true),
-    'of memory files': memoryMB,
-  }).flatMap(([text, mb]) => (mb > 0 ? `${formatCount(mb / 1_024)} GB ${text}` : []));
-  const provisionedMB = sumOf(all, ({ disks }) => sumOf(disks, ({ sizeMB }) => sizeMB));
-  const growth = provisionedMB > totalMB ? ` Thin disks can grow to ${formatMB(provisionedMB)}.` : '';
-  return `Storage for all machines takes ${formatMB(totalMB)}: ${listed(parts)}, plus a quarter.${growth}`;
+    : unknown > 0 &&
+        `Licenses assume Windows Server on ${formatQuantity(unknown, 'machine')} of unknown system.`;
 };
 
 const OLD_GUESTS = new Set<GuestKey>([

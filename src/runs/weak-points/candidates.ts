@@ -1,4 +1,5 @@
 /** The changes that might remove a weak point, and how large each is. Only playing them shows whether they do. */
+import { CLUSTER_RESILIENCY, isolationMs } from '../../domain/clusters/resiliency.ts';
 import { CHANGES, type Change, type ChangeKind } from '../../domain/runs/changes.ts';
 import type { Evidence } from '../../domain/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
@@ -7,8 +8,9 @@ import { isServing } from '../../domain/machines/vm-status.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { SECOND } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
-import type { Case, Fix, Imported, Reason } from '../../domain/weak-points/analysis.ts';
+import type { Case, Fix, Imported, Reason, Cell } from '../../domain/weak-points/analysis.ts';
 import { versionOn } from '../../engine/hardware/version.ts';
 import { companionsOf } from '../../engine/hyperv/own-luns.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -33,6 +35,7 @@ const SIZES = {
   allOwners: 1,
   autoStart: 1,
   nodeVotes: 1,
+  processorCompatibility: 1,
   witness: 2,
   outsideWitness: 2.5,
   secondDomainController: 3,
@@ -81,6 +84,7 @@ const BY_REASON: Partial<Record<string, Kind[]>> = {
   directory: ['secondDomainController'],
   notClustered: ['highlyAvailable'],
   idle: ['autoStart'],
+  otherProcessors: ['processorCompatibility'],
   savedState: ['sameProcessors'],
   site: ['newestVersion'],
   pool: ['oneMoreNode'],
@@ -94,18 +98,29 @@ const BY_CASE: Partial<Record<Case['kind'], Kind[]>> = {
   controller: ['secondController'],
 };
 
-const isConcerned = ({ groups, resources }: World, kind: Kind, { group, resource }: Vm): boolean => {
+const isConcerned = ({ groups, resources }: World, kind: Kind, vm: Vm): boolean => {
+  const { group, resource } = vm;
   if (group === null) return kind === 'highlyAvailable';
+  if (kind === 'processorCompatibility') return !vm.cpuCompatibility;
   const { autoStart, persistent, role } = groups[group];
   if (kind === 'autoStart') return !autoStart || !persistent || role?.priority === 'none';
   return kind === 'allOwners' && resources[resource!].possibleOwners !== null;
 };
 
-/** Virtual machines that share a plain LUN have one group, so the setting of one can keep the others down. */
-const machinesFor = (world: World, kind: Kind, down: readonly Vm[]): string[] =>
-  [...new Set(down.flatMap(({ id }) => companionsOf(world, id)))]
-    .map((id) => world.vms[id])
-    .flatMap((vm) => (isConcerned(world, kind, vm) ? vm.name : []));
+/**
+ * Virtual machines that share a plain LUN have one group, so the setting of one can keep the others down. Any machine of a
+ * cluster may start on its newest processors next time, so all need compatibility.
+ */
+const machinesFor = (world: World, kind: Kind, down: readonly Vm[]): string[] => {
+  const clusters = new Set(down.map(({ lastHost }) => world.hosts[lastHost].cluster));
+  const canHide = ({ lastHost }: Vm) =>
+    clusters.has(world.hosts[lastHost].cluster) && can(versionOn(world, lastHost), 'processorCompatibility');
+  const all =
+    kind === 'processorCompatibility'
+      ? Object.values(world.vms).filter(canHide)
+      : [...new Set(down.flatMap(({ id }) => companionsOf(world, id)))].map((id) => world.vms[id]);
+  return all.flatMap((vm) => (isConcerned(world, kind, vm) ? vm.name : []));
+};
 
 /** Virtual machines run only in the site of their disks, so that is where a node helps, unless that site is lost. */
 const siteFor = ({ hosts, sites }: World, { id }: Cluster, down: readonly Vm[], lost: unknown) => {
@@ -232,5 +247,26 @@ export const candidatesFor = (
       ),
     ),
     ...replica,
+  ];
+};
+
+/** The reasons that a setting causes. A lack of memory may also end with other owners, which only a play can tell. */
+const OF_SETTINGS = new Set(['noOwner', 'notClustered', 'idle', 'votes', 'otherProcessors']);
+
+/** The changes that cost nothing, and end a cause of the outage of a host. Each list is made as a whole or not at all. */
+export const settingsFor = (
+  world: World,
+  { failure, cell }: { failure: Case; cell: Cell },
+  imported: Partial<Imported>,
+): Change[][] => {
+  if (failure.kind !== 'host' && failure.kind !== 'maintenance') return [];
+  const cluster = named(world, 'clusters', failure.cluster ?? '');
+  const waitsLong = cluster && isolationMs(cluster) > CLUSTER_RESILIENCY.resiliencyPeriodSeconds * SECOND;
+  const reasons = cell.reasons.filter(({ kind }) => OF_SETTINGS.has(kind));
+  // Patching is played without a fault.
+  const one: Case = { ...failure, faults: [{ fault: 'nodePowerLoss' }] };
+  return [
+    ...candidatesFor(world, one, reasons, imported).flatMap((it) => (it.size === 1 ? [it.changes] : [])),
+    ...(waitsLong ? [[{ kind: 'shorterIsolation' as const, name: cluster.name }]] : []),
   ];
 };

@@ -59,6 +59,7 @@ const change = z.strictObject({
   kind: oneOf(CHANGE_KINDS as [ChangeKind, ...ChangeKind[]]),
   name: line.exactOptional(),
   site: line.exactOptional(),
+  gigabytes: whole(1, 2 ** 30, 'GB').exactOptional(),
 });
 
 const fix = z.discriminatedUnion('kind', [

@@ -29,4 +29,12 @@ export const TARGET_FIELDS = {
     .meta({ description: 'Shows the targets as an assumption, until one is changed' })
     .optional(),
   alreadyOwned,
+  keepsStorage: z
+    .boolean()
+    .meta({
+      description:
+        'Whether the owned shared storage must stay; default: for an import, if a design then meets the targets',
+    })
+    .optional(),
+  keepsPlatform: z.boolean().meta({ description: 'Whether VMware must stay' }).optional(),
 };

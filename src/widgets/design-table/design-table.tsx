@@ -9,6 +9,8 @@ import { DesignName, DesignPrice, DesignResult, priceLabel } from './design-part
 export type DesignControls = {
   title: string;
   presets: ReactNode;
+  /** What must stay, whatever replacing it would save. */
+  keeps: ReactNode;
   target: (name: TargetName) => ReactNode;
   /** Replaces the caption of a column, unless it is false. */
   caption: (column: Column) => ReactNode;
@@ -107,7 +109,10 @@ export function DesignTable({
       <tbody>{(targets || !controls) && <Results decision={decision} controls={controls} />}</tbody>
       <tfoot>
         <tr>
-          <th scope="row">{priceLabel(decision)}</th>
+          <th scope="row">
+            {priceLabel(decision)}
+            {controls && <div className="design-keeps">{controls.keeps}</div>}
+          </th>
           {columns.map((column) => (
             <td key={column.key} data-best={column === recommended || undefined}>
               <DesignPrice column={column} decision={decision} />

@@ -47,6 +47,8 @@ const WORDS: Partial<Record<ChangeKind, Words>> = {
   highlyAvailable: { name: 'high availability', heading: 'Turn on high availability' },
   allOwners: { name: 'all nodes as owners', heading: 'Allow all nodes as owners' },
   autoStart: { name: 'automatic start', heading: 'Turn on automatic start' },
+  processorCompatibility: { name: 'processor compatibility', heading: 'Turn on processor compatibility' },
+  shorterIsolation: { name: 'a shorter wait', heading: 'Shorten the wait for a lost node' },
   newestVersion: { name: 'Windows Server 2025', heading: 'Move to Windows Server 2025' },
   sameProcessors: { name: 'equal processors', heading: 'Use equal processors' },
 };

@@ -10,22 +10,24 @@ export type Offer = { trial: Trial; price: number; gained: number; after: Judged
 /** The cheapest fix that gains the target of a failure, or else brings this failure within it. It must lose no other target. */
 export const offerFor = (
   kind: FailureKind,
-  { all, yours, targets, isComplete }: Recommendation,
+  { all, excluded, yours, targets, isComplete }: Recommendation,
 ): Offer | null => {
   if (!isComplete) return null;
-  const offers = all.flatMap(({ design: { source, outcomes, staysOnVmware }, bill, missed }) => {
-    if (
-      source.kind !== 'fixed' ||
-      isSmaller(source) ||
-      staysOnVmware ||
-      missed.some((row) => !yours.missed.includes(row))
-    )
-      return [];
-    const after = judged(outcomes[kind]!, targets);
-    const [price, gained] = [bill.total - yours.bill.total, yours.missed.length - missed.length];
-    const offer = { trial: source.trial, price, gained, after };
-    return after.status === 'met' ? { offer, isPartial: missed.includes(rowOf(kind)) } : [];
-  });
+  const offers = [...all, ...excluded].flatMap(
+    ({ design: { source, outcomes, staysOnVmware }, bill, missed }) => {
+      if (
+        source.kind !== 'fixed' ||
+        isSmaller(source) ||
+        staysOnVmware ||
+        missed.some((row) => !yours.missed.includes(row))
+      )
+        return [];
+      const after = judged(outcomes[kind]!, targets);
+      const [price, gained] = [bill.total - yours.bill.total, yours.missed.length - missed.length];
+      const offer = { trial: source.trial, price, gained, after };
+      return after.status === 'met' ? { offer, isPartial: missed.includes(rowOf(kind)) } : [];
+    },
+  );
   offers.sort((a, b) => Number(a.isPartial) - Number(b.isPartial) || a.offer.price - b.offer.price);
   return offers.at(0)?.offer ?? null;
 };

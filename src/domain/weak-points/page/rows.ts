@@ -63,7 +63,9 @@ const agree = (a: VerdictInParts, b: VerdictInParts): boolean =>
 
 export const rowsOf = (analysis: Analysis, clusters: readonly Members[]): Row[] => {
   const [verdicts, margins] = [verdictsInParts(analysis), marginsOf(analysis)];
-  return clusters.flatMap((members): Row[] => {
+  // Hosts that only keep replicas, or wait as spares, have nothing to lose.
+  const shown = clusters.filter(({ cluster, machines }) => cluster !== null || machines.size > 0);
+  return (shown.length > 0 ? shown : clusters).flatMap((members): Row[] => {
     const { cluster } = members;
     const name =
       cluster === null ? 'Stand-alone hosts' : analysis.imported ? nameOf(analysis, cluster) : cluster;

@@ -33,11 +33,12 @@ const headingOf = ({ outcome: { kind, shown }, tile }: Aim): string => {
   return shown.failure.kind === 'drive' ? `If ${shown.failure.subject} fail` : titleOf(shown.failure);
 };
 
-const causeOf = ({ kind, shown, downtimeMs, overload }: Outcome): string => {
+const causeOf = ({ kind, shown, downtimeMs, overload, cause }: Outcome): string => {
   if (overload) return 'The machines restart, but overload the processors until the repair.';
-  if (!shown || !downtimeMs) return '';
+  if (!downtimeMs) return '';
+  if (!shown || kind === 'patching') return cause ? `Machines stop, because ${cause}.` : '';
   if (shown.cell.failover) return 'An administrator must fail over to the copies.';
-  return kind === 'site' || kind === 'patching' ? '' : reasonText(shown.cell.reasons);
+  return kind === 'site' ? '' : reasonText(shown.cell.reasons);
 };
 
 const figureOf = (outcome: Outcome) => ({

@@ -6,8 +6,8 @@ import { termText } from '../../money/plan-text.ts';
 import { downtimeText, targetText, timeText } from '../../targets/cell-text.ts';
 import { judged, type Judged, type Status } from '../../targets/judge.ts';
 import type { Recommendation } from '../../targets/recommend.ts';
-import { FAILURES, rowOf, type FailureKind, joinsHosts, regroupingsOf } from '../../targets/table.ts';
-import { verdictOf } from '../../targets/text.ts';
+import { FAILURES, rowOf, regroupingsOf, type FailureKind } from '../../targets/table.ts';
+import { verdictOf, withKeptText } from '../../targets/text.ts';
 import { upgradeIn } from '../../targets/upgrade.ts';
 import { isSingle, type CaseKind } from '../analysis.ts';
 import type { Lead } from './lead.ts';
@@ -77,8 +77,11 @@ const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   const { yours, fixed, currency } = result;
   const { length } = yours.missed;
   if (length === 0) return '';
-  const source = result.recommended?.design.source;
-  if (source && (joinsHosts(source) || regroupingsOf(source).length > 0))
+  const best = result.recommended?.design;
+  if (
+    best?.clusters &&
+    (regroupingsOf(best.source).length > 0 || (best.hasCluster && !yours.design.hasCluster))
+  )
     return 'Single hosts need a cluster.';
   if (!fixed) return `No tested fix meets ${length === 1 ? 'it' : 'them'}.`;
   const gained = length - fixed.missed.length;
@@ -87,8 +90,7 @@ const fixingText = (result: Recommendation, aims: readonly Aim[]): string => {
   // A further node needs a port on the second switch, too.
   const parts = [...new Set(aims.flatMap(({ offer }) => offer?.price ?? []))];
   const gap = parts.length > 1 ? price - sumOf(parts, (part) => part) : 0;
-  const isRounding = gap !== 0 && Math.abs(gap) <= 2 * result.years;
-  const why = isRounding ? ', after rounding' : gap > 0 ? ', as one fix enlarges another' : '';
+  const why = gap > 2 * result.years ? ', as one fix enlarges another' : '';
   return `Fixing ${which} adds ${price > 0 ? `${amountText(price, currency)} over ${termText(result)}${why}` : 'nothing to the price'}.`;
 };
 
@@ -97,13 +99,15 @@ const choiceText = (result: Recommendation): string => {
   const { yours, fixed, recommended, currency, columns } = result;
   if (!recommended || columns[0].key === 'stay') return `${verdictOf(result).headline} See Cost.`;
   if (recommended === yours)
-    return `No cheaper tested design does. The price is ${amountText(yours.bill.total, currency)} over ${termText(result)}.`;
-  if (recommended === fixed) return 'That is the cheapest tested way to meet your targets.';
+    return `No cheaper tested design${withKeptText(result, 'your')} does. The price is ${amountText(yours.bill.total, currency)} over ${termText(result)}.`;
+  if (recommended === fixed)
+    return `That is the cheapest tested way to meet your targets${withKeptText(result, 'your')}.`;
   const { phrase, isPlural } = recommended.design;
   // Like the price of a fix, this counts from the open datacenter.
   const more = recommended.bill.total - yours.bill.total;
   const gap = `${amountText(Math.abs(more), currency)} ${more > 0 ? 'more' : 'less'}`;
-  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap}${fixed ? ` than yours ${upgradeIn(yours.bill) > 0 ? 'upgraded' : 'unchanged'}` : ''}: see Cost.`;
+  const own = upgradeIn(yours.bill) > 0 ? 'upgraded' : result.alreadyOwned ? 'unchanged' : 'if bought new';
+  return `${asOpening(phrase)} ${isPlural ? 'meet' : 'meets'} all targets for ${gap} than yours ${own}: see Cost.`;
 };
 
 export const WAITING_PAGE: TargetPage = {
@@ -138,7 +142,7 @@ export const targetPageOf = (result: Recommendation): TargetPage => {
     ),
     label: {
       state: length > 0 ? 'weak' : 'fine',
-      figure: length > 0 ? `Misses ${length}` : 'Meets all',
+      figure: length > 0 ? `Misses ${length}` : 'Targets met',
       isOfHost: false,
     },
   };

@@ -42,3 +42,13 @@ it.each(['fuel-company', 'software-company'])(
     expect(targetsIn(engine.world).targetsAssumed).toBe(false);
   },
 );
+
+it('given targets that were stored without what stays, then they open whole, and keep a later choice', () => {
+  const engine = opened('fuel-company');
+  const reopened = () => targetsIn(reopenEngine(storedForm(engine.world), null).world);
+  expect(Object.keys(storedForm(engine.world)).filter((key) => key.startsWith('keeps'))).toEqual([]);
+  const before = reopened();
+  expect(before).toMatchObject({ targets: engine.world.targets, keepsStorage: null, keepsPlatform: false });
+  accepted(engine, 'setTargets', { keepsStorage: false, keepsPlatform: true });
+  expect(reopened()).toEqual({ ...before, keepsStorage: false, keepsPlatform: true });
+});

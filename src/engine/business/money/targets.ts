@@ -30,6 +30,8 @@ export const targetsIn = (world: ReadWorld): PresentTargets => {
     targets: world.targets ?? null,
     targetsAssumed: world.targets !== undefined && world.targetsAssumed === true,
     alreadyOwned: isOwned(world),
+    keepsStorage: world.keepsStorage ?? null,
+    keepsPlatform: world.keepsPlatform ?? false,
     workingHour,
     hourFrom: workingHour > 0 ? hourOriginIn(world) : 'assumed',
   };
@@ -39,6 +41,8 @@ const changed = (present: Targets | undefined, change: ActionArgs['setTargets'])
   TARGET_NAMES.every((name) => change[name] === undefined)
     ? present
     : forEachTarget((name) => (change[name] === undefined ? (present?.[name] ?? null) : change[name]));
+
+const OPTIONS = ['alreadyOwned', 'keepsStorage', 'keepsPlatform'] as const;
 
 export const setTargets: CommandRule<'setTargets'> = (ctx, change) => {
   const world = ctx.world as World;
@@ -50,12 +54,13 @@ export const setTargets: CommandRule<'setTargets'> = (ctx, change) => {
       needed: `from 0 to ${grouped(MOST_TARGET_MINUTES)} minutes`,
     });
   const hasOtherTargets = !same(targets, world.targets);
-  const hasOtherOwner = change.alreadyOwned === !isOwned(world);
-  if (!hasOtherTargets && !hasOtherOwner)
+  const present = targetsIn(world);
+  const options = OPTIONS.filter((name) => change[name] !== undefined && change[name] !== present[name]);
+  if (!hasOtherTargets && options.length === 0)
     return refuse('nothing-to-change', 'hostMinutes', { what: 'The datacenter' });
   // Before any change, because asking whether an action is accepted ends at the first use of the context.
   ctx.tell('ordered', {}, { data: { command: TARGETS_COMMAND, subject: 'Datacenter' } });
-  if (hasOtherOwner) world.alreadyOwned = change.alreadyOwned;
+  for (const name of options) world[name] = change[name];
   if (hasOtherTargets) {
     world.targets = targets;
     delete world.targetsAssumed;

@@ -122,7 +122,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
   );
 }
 
-/** The other pages of an import have its hosts. */
+/** The signed page of an import has its hosts. */
 function Equipment({ decision }: ComparisonProps) {
   const { recommended, demand } = decision;
   const [said] = useContext(Said);
@@ -133,35 +133,24 @@ function Equipment({ decision }: ComparisonProps) {
     bill,
   } = recommended;
   return (
-    <>
-      <p>
-        <b>The design</b> was tested with {OS_NAMES[decision.os]} on {equipment}. {details} Our running
-        machines take {formatCount(demand.ramMB / 1_024)} GB and{' '}
-        {formatQuantity(demand.vcpus, 'virtual processor')}, and keep {formatQuantity(demand.busy, 'thread')}{' '}
-        busy at the peak.
-        {bill.perYearToday !== undefined &&
-          recommended.design.source.kind === 'new' &&
-          ' Switches that become free are used again.'}
-        {rebuildsPool(recommended, decision) &&
-          ' The present pool is dissolved in a planned outage, and the machines are restored from a fresh backup.'}
-        {swapsHosts(recommended) &&
-          ' New hosts cost less than ours would with their licenses, memory and support.'}
-        {site!.assumed.length === 0 &&
-          needsOnCall(storage!) &&
-          ' It takes over a lost site automatically, but a lost array needs an administrator.'}{' '}
-        {pricedConditions(recommended, decision)
-          .filter((it) => !said.includes(it))
-          .join(' ')}
-      </p>
-      {bill.now > 0 && (
-        <p>
-          <b>Due now.</b> {unitsText(bill, 'now', decision.currency)}
-        </p>
-      )}
-      <p>
-        <b>Each year.</b> {unitsText(bill, 'perYear', decision.currency)}
-      </p>
-    </>
+    <p>
+      <b>The design</b> was tested with {OS_NAMES[decision.os]} on {equipment}. {details} Our running machines
+      take {formatCount(demand.ramMB / 1_024)} GB and {formatQuantity(demand.vcpus, 'virtual processor')}, and
+      keep {formatQuantity(demand.busy, 'thread')} busy at the peak.
+      {bill.perYearToday !== undefined &&
+        recommended.design.source.kind === 'new' &&
+        ' Switches that become free are used again.'}
+      {rebuildsPool(recommended, decision) &&
+        ' The present pool is dissolved in a planned outage, and the machines are restored from a fresh backup.'}
+      {swapsHosts(recommended) &&
+        ' New hosts cost less than ours would with their licenses, memory and support.'}
+      {site!.assumed.length === 0 &&
+        needsOnCall(storage!) &&
+        ' It takes over a lost site automatically, but a lost array needs an administrator.'}{' '}
+      {pricedConditions(recommended, decision)
+        .filter((it) => !said.includes(it))
+        .join(' ')}
+    </p>
   );
 }
 
@@ -183,6 +172,11 @@ export function ComparisonPage(props: ComparisonProps) {
         <DesignTable decision={decision} nameOf={(one) => ourName(one, decision)} />
       </div>
       <Equipment {...props} />
+      {decision.recommended && decision.recommended.bill.now > 0 && (
+        <p>
+          <b>Due now.</b> {unitsText(decision.recommended.bill, decision.currency)}
+        </p>
+      )}
       {source?.kind === 'fixed' && isTried(fixesIn(source.trial)) && (
         <p>
           <b>The fixes:</b> the recommended design was tested with {trialText(fixesIn(source.trial))}.

@@ -72,7 +72,7 @@ const BRIEF: Partial<Record<BillLine['key'], string>> = {
 const PAYMENTS = ['now', 'perYear'] as const;
 
 function Purchase({ decision: { currency }, column: { bill, design } }: Chosen) {
-  // The rows of many clusters take the words, and the page Prices has the details.
+  // The rows of many clusters take the words, and the next page has the details.
   const isBrief = (design.clusters?.length ?? 0) > 1;
   const labelOf = (line: BillLine) =>
     isBrief

@@ -1,4 +1,4 @@
-/** The section Decision of the Report: the recommendation of Cost on two pages, and for an import its sums. */
+/** The section Decision of the Report: the recommendation of Cost on two pages, and on a third for many clusters. */
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useClient } from '../../../client/client.tsx';
@@ -14,7 +14,6 @@ import { ComparisonPage } from './comparison-page.tsx';
 import { DecisionPage } from './decision-page.tsx';
 import { layoutOf } from './layout.ts';
 import { Picture } from './picture.tsx';
-import { PricesPage } from './prices-page.tsx';
 import './paper.css';
 import { Said } from './to-confirm.tsx';
 
@@ -78,9 +77,6 @@ export function Paper(props: PaperProps) {
         />
       )}
       <ComparisonPage decision={decision} money={money} designs={designs} />
-      {decision.recommended?.design.clusters && (
-        <PricesPage decision={decision} column={decision.recommended} />
-      )}
       <AllClusters decision={decision} />
     </Said>
   );

@@ -1,5 +1,6 @@
 /** Tables for the tests of bills and sizes. Playing the failures of every design would take most of their time. */
 import type { Scenario } from '../../../domain/scenario.ts';
+import { atOnce } from '../../../domain/slices.ts';
 import type { DesignTable } from '../../../domain/targets/table.ts';
 import { savedAtStart } from '../../weak-points/job.ts';
 import { Comparison } from '../table.ts';
@@ -11,6 +12,6 @@ export const pricedIn = (scenario: Scenario): DesignTable =>
 /** All designs with their prices. Only the failures that find the fixes are played. */
 export const listedIn = (scenario: Scenario): DesignTable => {
   const comparison = Comparison.of({ saved: savedAtStart(scenario) })!;
-  for (const _ of comparison.play()) if (comparison.table.isListed) break;
+  atOnce(comparison.list());
   return comparison.table;
 };

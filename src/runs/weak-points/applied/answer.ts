@@ -17,12 +17,13 @@ import { repairAll, Variants } from '../variants.ts';
 
 export type Applied = { scenario: Scenario } & Pick<Saved, 'actions' | 'at'>;
 
-/** With the state that it leads to. */
+/** With the state that it leads to. `variants` of the same history have run it already. */
 export const appliedWorld = (
   history: History,
   trial: Trial,
+  variants = new Variants(history),
 ): { made: Applied; world: World } | NotApplicable => {
-  const plan = new Variants(history).planWith(trial);
+  const plan = variants.planWith(trial);
   if ('reason' in plan) return plan;
   const { scenario } = plan;
   const engine = engineOn(buildWorld(scenario, scenario.seed), wiring, () => later);

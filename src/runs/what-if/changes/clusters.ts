@@ -15,7 +15,7 @@ const memoryTimes =
   };
 
 export const CLUSTER_EDITS: Edits<'clusters'> = {
-  oneMoreNode: (cluster, scenario, { site }) => {
+  oneMoreNode: (cluster, scenario, { site, gigabytes }) => {
     const most = VERSIONS[cluster.os ?? DEFAULT_OS].nodes;
     if (cluster.nodes.length >= most)
       return `${cluster.name} already has ${most} nodes, the most that a cluster can have.`;
@@ -23,7 +23,7 @@ export const CLUSTER_EDITS: Edits<'clusters'> = {
     if (!last) return `${cluster.name} starts without a node in ${site}.`;
     const name = freeName(last.name, scenario.hosts);
     const { paused: _, ...like } = last;
-    scenario.hosts.push({ ...like, name, power: 'on' });
+    scenario.hosts.push({ ...like, name, power: 'on', ...(gigabytes && { ramMB: 1_024 * gigabytes }) });
     cluster.nodes.push(name);
   },
   oneNodeLess,

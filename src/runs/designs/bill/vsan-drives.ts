@@ -1,11 +1,11 @@
 /** The drives that hosts lack when their vSAN, which usually keeps two copies, becomes a pool with three. */
-import { type Design, DRIVE_MB, type Pool } from '../../domain/money/designs.ts';
-import { item } from '../../domain/targets/bill-items.ts';
-import type { BillLine } from '../../domain/targets/table.ts';
-import { formatMB, formatQuantity } from '../../format/format.ts';
-import { sumOf } from '../../format/numbers.ts';
-import type { Baseline } from './baseline.ts';
-import { vsanHostMB } from './fewer-hosts.ts';
+import { type Design, DRIVE_MB, type Pool } from '../../../domain/money/designs.ts';
+import { item } from '../../../domain/targets/bill-items.ts';
+import type { BillLine } from '../../../domain/targets/table.ts';
+import { formatMB, formatQuantity } from '../../../format/format.ts';
+import { sumOf } from '../../../format/numbers.ts';
+import type { Baseline } from '../baseline.ts';
+import { vsanHostMB } from '../fewer-hosts.ts';
 
 /** A pool keeps one drive free in each of up to four nodes. No export lists the drives, so we assume at least four in a host. */
 const RESERVE = { nodes: 4, drivesEach: 4 };
@@ -31,14 +31,16 @@ export const withPoolDrives = (line: BillLine, { pools }: Design, baseline: Base
     ...line,
     label: line.now > 0 ? `${line.label}, ${label}` : label,
     now: line.now + drives * driveToday,
-    items: [...(line.items ?? []), item('Drive of 3.84 TB for the pool', driveToday, drives)],
+    items: [...line.items, item('Drive of 3.84 TB for the pool', driveToday, drives)],
   };
 };
 
-export const poolCapacityText = ({ pools }: Design, baseline: Baseline): string | false => {
-  const all = pools.flatMap((it) => capacityOf(it, baseline));
-  return (
-    all.length > 0 &&
-    `Mirrors, growth and repair reserve take ${formatMB(sumOf(all, (it) => it.neededMB))} of drives; the hosts we keep have ${formatMB(sumOf(all, (it) => it.hasMB))}${all.some(({ drives }) => drives > 0) ? ', and need free bays for the added ones' : ''}.`
-  );
+/** A node takes its drives with it. VMware keeps its vSAN, which matters only if nodes leave. */
+export const poolCapacityText = ({ pools }: Design, stays: boolean, baseline: Baseline): string | false => {
+  const shrinks = ({ name, hosts }: Pool) =>
+    baseline.owned.pools.some((it) => it.name === name && it.hosts.length > hosts.length);
+  const all = pools.filter((it) => !stays || shrinks(it)).flatMap((it) => capacityOf(it, baseline));
+  if (all.length === 0)
+    return pools.some(shrinks) && 'The drives of the hosts that we keep must hold all machines.';
+  return `Mirrors, growth and repair reserve take ${formatMB(sumOf(all, (it) => it.neededMB))} of drives; the hosts we keep have ${formatMB(sumOf(all, (it) => it.hasMB))}.`;
 };

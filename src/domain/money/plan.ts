@@ -393,7 +393,9 @@ export const planOf = (played: readonly PlayedDesign[], company: Company): CostP
   const clusters = compared.designs.filter(
     (one) => one.hasCluster && (one === own || !isSameDesign(one, own)),
   );
-  const shown = new Set([...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)]);
+  const shown = new Set(
+    played.length > 1 ? [...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)] : [],
+  );
   return {
     ...compared,
     workloads: open.workloads.length,

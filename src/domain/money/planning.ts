@@ -13,6 +13,8 @@ export type PlanProgress = { played: number; of: number; estimate?: CostPlan & P
 export type PlanWatch = {
   onProgress: (progress: PlanProgress) => void;
   signal: Signal;
+  /** Only the datacenter itself is played, without the usual designs beside it. */
+  isAlone?: boolean;
 };
 
 /** `state`: a datacenter as it is stored. After `signal`, the answer is null. */

@@ -32,7 +32,7 @@ function Played({ play, source, design, children }: WithAveragesProps & { design
   const { data, error } = useQuery({
     queryKey: [scope, 'costPlan', design, source],
     queryFn: async ({ signal }) =>
-      play(await askJob({ transporter, view }, signal), source, { onProgress, signal }),
+      play(await askJob({ transporter, view }, signal), source, { onProgress, signal, isAlone: true }),
     staleTime: 'static',
     // The fold may be opened again.
     gcTime: 5 * MINUTE,

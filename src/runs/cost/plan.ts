@@ -112,7 +112,7 @@ const told = (base: World, played: readonly PlayedDesign[], measure: Measure): N
   const circumstances = { open, money, isLater, mostHosts: MOST_HOSTS.any };
   return {
     ...plan,
-    ...planText(plan, open.sites),
+    ...(played.length > 1 ? planText(plan, open.sites) : { verdict: '', breakEven: '', reasons: [] }),
     hour: hourText('average', company.stakesOf(open.workloads), forAverageHour(money)),
     working: hourText('working', company.all, money),
     assumptions: assumptionsOf(plan, circumstances),
@@ -176,20 +176,24 @@ export const pricesAtRest = (world: World) => pricesIn(atRest(restoreEngine(copy
 
 /**
  * Yields after each failure that it has played, in a larger datacenter once with a first estimate. Returns null without
- * virtual machines. Uses up `world`.
+ * virtual machines. Uses up `world`. With `isAlone`, it plays no other design, and compares nothing.
  */
-export function* planning(world: World, part?: Part): Generator<PlanProgress, Plan> {
+export function* planning(world: World, part?: Part, isAlone = false): Generator<PlanProgress, Plan> {
   const ready = prepared(world, part);
   if (ready === null) return null;
   const { base, open, measure } = ready;
-  const all = designsBeside(base, open).map((design) => ({ design, plays: playsFor(base, design, measure) }));
+  const all = (isAlone ? [open] : designsBeside(base, open)).map((design) => ({
+    design,
+    plays: playsFor(base, design, measure),
+  }));
   // Where the standby does not take over, the harm is that of the host alone.
   const [alone, standby, replica] = ['host', 'standby', 'replica'].map((key) =>
     all.find(({ design }) => design.key === key),
   );
-  standby!.plays = standby!.plays.map((own, i) =>
-    isTakenOver(own.name, standby!.design, measure.money) ? own : alone!.plays[i],
-  );
+  if (standby)
+    standby.plays = standby.plays.map((own, i) =>
+      isTakenOver(own.name, standby.design, measure.money) ? own : alone!.plays[i],
+    );
   // A replica differs from the standby only in its site.
   if (replica) replica.plays = replica.plays.map((own, i) => (isOfSite(own.name) ? own : standby!.plays[i]));
   const plays = [...new Set(all.flatMap((one) => one.plays))];

@@ -6,7 +6,7 @@ import { copy } from '../../engine/kernel/copy.ts';
 import type { Failure } from '../../threads/workers.ts';
 import { planning } from './plan.ts';
 
-type Job = { state: { version: number } };
+type Job = { state: { version: number }; isAlone: boolean };
 
 /** First the job. */
 export type Question = Job | 'more';
@@ -14,10 +14,10 @@ export type Answer = PlanProgress | CostAnswer | Failure;
 
 const PLAYS_AT_ONCE = 16;
 
-function* answering({ state }: Job): Generator<PlanProgress, CostAnswer> {
+function* answering({ state, isAlone }: Job): Generator<PlanProgress, CostAnswer> {
   const { world } = reopenEngine(copy(state), null);
   const amounts = listedAmounts(world);
-  return { plan: yield* planning(world), amounts };
+  return { plan: yield* planning(world, undefined, isAlone), amounts };
 }
 
 export const serveCost = (): ((question: Question) => Answer) => {

@@ -6,10 +6,10 @@ import type { Answer, Question } from './serve.ts';
 
 const planCostWith =
   (start: StartWorker<Question, Answer>): PlanCost =>
-  (state, { onProgress, signal }) => {
+  (state, { onProgress, signal, isAlone = false }) => {
     let found: CostAnswer | null = null;
     return runPool(
-      { start, count: 1, job: { state }, signal },
+      { start, count: 1, job: { state, isAlone }, signal },
       {
         receive: (answer, from, send) => {
           if ('plan' in answer) found = answer;

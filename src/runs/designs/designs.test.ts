@@ -11,7 +11,7 @@ import { buildWorld } from '../../engine/build.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { parseScenario } from '../../scenario/parse.ts';
-import { planIn } from '../cost/plan.ts';
+import { planIn, planning } from '../cost/plan.ts';
 import { savedAtStart, savedOf } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured, type MeasuredCluster } from '../weak-points/testing/measured.ts';
@@ -129,3 +129,15 @@ describe('an import from VMware', () => {
     expect(designs[0].meanYear).toBeGreaterThan(0);
   });
 });
+
+it.each(['host', 'pool'])(
+  'given the design %s alone, then its averages are those beside the usual designs',
+  (id) => {
+    const { source } = pricedIn(threeHosts()).designs.find((it) => it.id === id)!;
+    const world = () => buildWorld((source as { scenario: Scenario }).scenario, 'a');
+    const steps = planning(world(), undefined, true);
+    let step = steps.next();
+    while (!step.done) step = steps.next();
+    expect(step.value!.designs).toEqual(planIn(world())!.designs.slice(0, 1));
+  },
+);

@@ -3,7 +3,9 @@ import { formatCount, formatQuantity } from '../../format/format.ts';
 import type { AssumptionTopic } from '../assumptions.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { isSingle, lossOf, playedOf, staysDown, type Analysis, type Case, type Cell } from './analysis.ts';
+import { hostVerdictOf, hostVerdictText, partlyPlayedText } from './host-verdict.ts';
 import { originOf } from './origins.ts';
+import { asOpening } from './page/words.ts';
 import { isMadeUp } from './questions.ts';
 import { lostDisksText, anyOf, machinesCount } from './text.ts';
 import { changedText, verdictsOf, verdictText } from './verdicts.ts';
@@ -28,26 +30,12 @@ const sift = (
 const isHost = ({ kind }: Case): boolean => kind === 'host';
 
 const ofHosts = (analysis: Analysis): string => {
-  const { played, lost, all } = sift(analysis, isHost);
+  const { played, all } = sift(analysis, isHost);
   if (played.length === 0) return '';
-  if (lost.length === all && all > 1)
-    return `Does not survive the loss of any one of its ${formatCount(all)} running hosts.`;
-  if (lost.length > 0)
-    return `Does not survive the loss of ${anyOf(
-      lost.map(({ subject }) => subject),
-      'hosts',
-    )}.`;
-  const apart = new Set(played.flatMap(({ cell }) => cell.machines.filter(staysDown).map(({ name }) => name)))
-    .size;
-  const which =
-    played.length === all
-      ? 'the loss of any one host'
-      : `the loss of ${formatCount(played.length)} of ${formatCount(all)} hosts, one at a time`;
-  const exception = `, except for ${machinesCount(apart)} that ${apart === 1 ? 'is' : 'are'} not highly available`;
-  return sentences(
-    `Survives ${which}${apart > 0 ? exception : ''}.`,
-    played.length < all && 'The others have not been played.',
-  );
+  const verdict = hostVerdictOf(played, all);
+  return verdict.survives && played.length < all
+    ? partlyPlayedText(played.length, all)
+    : `${asOpening(hostVerdictText(verdict))}.`;
 };
 
 /** Parts that are counted instead of named if there are more than `most`. */

@@ -91,7 +91,7 @@ describe('the headline', () => {
   it('given a machine that is not highly available, then it is said apart and does not count for the exit code', () => {
     const analysis = singlesOf(datacenter({ ...THREE, vm: (i) => ({ highlyAvailable: i > 0 }) }));
     expect(headlineOf(analysis)).toBe(
-      'Survives the loss of any one host, except for 1 virtual machine that is not highly available. Does not survive the loss of the array MD3000i or the whole site.',
+      'Survives the loss of any one host, except for 1 unprotected machine. Does not survive the loss of the array MD3000i or the whole site.',
     );
     expect(cellText(cellOf(analysis, 'NODE1'))).toBe('Not highly available: VM01 stays down.');
     expect([failsWithOneHost(analysis), kindsOf(remedyOf(analysis, 'host').found)]).toEqual([
@@ -110,9 +110,7 @@ describe('the headline', () => {
   it('given no cluster, then it survives no host', () => {
     const scenario = datacenter({ ...THREE, quorumModel: 'NM', vm: () => ({ highlyAvailable: false }) });
     const analysis = singlesOf({ ...scenario, clusters: [] });
-    expect(headlineOf(analysis)).toMatch(
-      /^Does not survive the loss of any one of its 3 running hosts\. Also does not/,
-    );
+    expect(headlineOf(analysis)).toMatch(/^Does not survive the loss of a host\. Also does not/);
     expect([failsWithOneHost(analysis), remedyOf(analysis, 'host').found]).toEqual([false, null]);
   });
 
@@ -130,8 +128,8 @@ describe('the headline', () => {
     const last = await find({ saved }, { onResult, signal: canceling.signal });
     expect(headlines).toEqual([
       'No failure has been played yet.',
-      'Survives the loss of 1 of 3 hosts, one at a time. The others have not been played.',
-      'Survives the loss of 2 of 3 hosts, one at a time. The others have not been played.',
+      'The loss of 1 of 3 hosts has been played.',
+      'The loss of 2 of 3 hosts has been played.',
       'Does not survive the loss of NODE3.',
     ]);
     expect(last).toMatchObject({ isComplete: false, weakPoints: [{ machines: ['VM03'], remedy: null }] });

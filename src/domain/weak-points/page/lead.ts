@@ -1,11 +1,12 @@
 /** The headline of Risks for one cluster, and the line below it. Both are true while the analysis runs, too. */
-import { formatCount, formatQuantity } from '../../../format/format.ts';
+import { formatQuantity } from '../../../format/format.ts';
 import { sentences } from '../../diagnosis/wording.ts';
-import { lossOf, staysDown, type Analysis } from '../analysis.ts';
+import { lossOf, type Analysis } from '../analysis.ts';
 import { scopeOf } from '../gaps.ts';
 import { alreadyText, manualText } from '../headline.ts';
+import { hostVerdictOf, hostVerdictText, partlyPlayedText, survivalOf } from '../host-verdict.ts';
 import { isOverloaded } from '../margin.ts';
-import { lostDisksText, anyOf } from '../text.ts';
+import { lostDisksText } from '../text.ts';
 import { changedText } from '../verdicts.ts';
 import { afterVsan } from '../verdicts/on-hyper-v.ts';
 import { fixWords } from './fix-text.ts';
@@ -47,35 +48,18 @@ const faultsText = ({ broken = [], imported }: Analysis): string | false =>
 /** Follows the name of the cluster. `count`: its other weak points, or 0 while that is not known. */
 const predicateOf = (told: Told, host: Risk, count: number): string => {
   const { verdict, margin, cluster } = told.row;
-  const [survives, does] = cluster === null && told.isNamed ? ['survive', 'do'] : ['survives', 'does'];
-  const cells = hostCells(told);
-  const apart = new Set(
-    cells.flatMap(({ cell }) =>
-      cell.machines.flatMap((it) => (staysDown(it) && !it.isHighlyAvailable ? it.name : [])),
-    ),
-  );
-  const hasProtected = cells.some(({ cell }) => cell.machines.some((it) => it.isHighlyAvailable));
-  const lost = cells.filter(
-    ({ cell }) =>
-      cell.failover?.missingDisks || (hasProtected ? cell.verdict === 'down' : lossOf(cell).down > 0),
-  );
   if (verdict?.isOnlyShort) return 'is short of memory after the loss of a host';
-  if (verdict ? !verdict.survives : lost.length > 0) {
-    const isSome = !verdict && lost.length < Math.min(3, host.all);
-    return `${does} not survive the loss of ${
-      isSome
-        ? anyOf(
-            lost.map(({ subject }) => subject),
-            'hosts',
-          )
-        : 'a host'
-    }`;
-  }
-  const isOneDown = outOfService(told).some(({ state }) => state === 'down');
-  const any = `${survives} the loss of ${isOneDown ? 'one more' : 'any one'} host${cells.some(({ cell }) => cell.failover) ? ' with a manual failover' : ''}`;
-  if (margin && isOverloaded(margin)) return `${any}, but with overloaded processors`;
-  if (apart.size > 0) return `${any}, except for ${formatQuantity(apart.size, 'unprotected machine')}`;
-  return count > 0 ? `${any}, but has ${pointsText(count)}` : any;
+  const cells = hostCells(told);
+  // The verdict on an import also counts what its files show.
+  const ofFiles = verdict && (verdict.survives ? survivalOf(cells) : { survives: false as const, lost: [] });
+  const own = ofFiles ?? hostVerdictOf(cells, host.all);
+  const text = hostVerdictText(own, {
+    isPlural: cluster === null && told.isNamed,
+    isOneDown: outOfService(told).some(({ state }) => state === 'down'),
+  });
+  if (!own.survives) return text;
+  if (margin && isOverloaded(margin)) return `${text}, but with overloaded processors`;
+  return count > 0 && own.unprotected === 0 ? `${text}, but has ${pointsText(count)}` : text;
 };
 
 /** Which other fix is worth its price follows from the targets. */
@@ -128,7 +112,7 @@ const answerOf = (told: Told): Lead => {
     };
   if (host.state === 'unsure' && host.played < host.all)
     return {
-      sentence: `The loss of ${formatCount(host.played)} of ${formatQuantity(host.all, 'host')} has been played.`,
+      sentence: partlyPlayedText(host.played, host.all),
       detail: always,
     };
   const both = row.platform === 'both' && 'On VMware and Hyper-V alike.';

@@ -17,6 +17,7 @@ const WITHOUT_SCREEN = [
   'inventory-columns',
   'inventory-forms',
   'performance',
+  'prices',
   'stored-formats',
   'stories',
   'tables',

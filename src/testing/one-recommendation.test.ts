@@ -122,8 +122,8 @@ it('given that one host replaces an owned cluster, then the paper says why, what
   const designs = table.designs.filter(({ keeps, rebuilt }) => !keeps && !rebuilt);
   const result = recommend({ ...table, designs }, wishing(PRESETS.basic.targets, true));
   const [chosen, today] = [result.recommended!, result.yours.bill];
-  expect(decisionOf(result)!.detail).toContain(
-    `Our present hardware meets them too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
+  expect(alsoTested(chosen, result)[0]).toContain(
+    `Our present hardware meets our targets too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
   );
   expect(setbacksOf(chosen, result).join()).toMatch(
     /^a host failure \(9 h, now \d min\).*lost work \(24 h, now none\)/,
@@ -170,8 +170,8 @@ it('given two owned sites and no target for their loss, then one is closed, and 
   expect(decisionOf(result)!.headline).toBe(
     'Use 2 of our 4 hosts as a cluster on mirrored drives, and give up 2 arrays and 1 site.',
   );
-  expect(decisionOf(result)!.detail).toContain(
-    'Keeping 2 of our 4 hosts in one site with a second switch meets them too',
+  expect(alsoTested(result.recommended!, result)[0]).toContain(
+    'Keeping 2 of our 4 hosts in one site with a second switch meets our targets too',
   );
   // Two hosts and an array are retired, and the site is cleared and paid for three more months. Its switch becomes the second one.
   expect(result.columns.find(({ key }) => key === 'fewer')!.bill.now).toBe(

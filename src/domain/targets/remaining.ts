@@ -9,7 +9,7 @@ import { phraseOf, rivalOf, saferIn } from './alternatives.ts';
 import { downtimeText, timeText } from './cell-text.ts';
 import { fallbackFor } from './conditions.ts';
 import { type Column, type Recommendation } from './recommend.ts';
-import { keeperOf } from './replacing.ts';
+import { keepingText } from './replacing.ts';
 import type { Outcome } from './table.ts';
 import { ROW_LABELS, ROWS, type Row } from './targets.ts';
 
@@ -67,21 +67,17 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
 export const needsOnCall = ({ assumed }: Outcome): boolean =>
   assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes');
 
-/** The prices of the designs that the signed page names, and that have no column. */
+/** What keeping the hardware would cost, and the prices of the designs that the signed page names and that have no column. */
 export const alsoTested = (chosen: Column, result: Recommendation): string[] => {
   const safer = ROWS.map((row) => {
     const { status, downtimeMs } = chosen.cells[row]!;
     return status === 'accepted' && downtimeMs ? saferIn(row, chosen, result) : null;
   });
-  const named = new Set([
-    ...safer,
-    rivalOf(chosen, result),
-    keeperOf(chosen, result),
-    fallbackFor(chosen, result),
-  ]);
-  return [...named].flatMap((one) =>
+  const named = new Set([...safer, rivalOf(chosen, result), fallbackFor(chosen, result)]);
+  const priced = [...named].flatMap((one) =>
     one && !result.columns.includes(one)
       ? `${asOpening(phraseOf(one, result))} would cost ${amountText(one.bill.total, result.currency)}.`
       : [],
   );
+  return [keepingText(chosen, result), ...priced].filter(Boolean);
 };

@@ -36,7 +36,7 @@ const givesUpHosts = ({ design }: Column, { alreadyOwned }: Recommendation): boo
  * The best way to keep the hosts or the storage that a design gives up, on the same platform: a dearer one would flatter
  * it. Null if that is cheaper, which makes it a rival.
  */
-export const keeperOf = (chosen: Column, result: Recommendation): Column | null => {
+const keeperOf = (chosen: Column, result: Recommendation): Column | null => {
   const { source, replaces, staysOnVmware, keeps } = chosen.design;
   const keepsMore = ({ design }: Column) =>
     design.source.kind === 'new'
@@ -50,12 +50,13 @@ export const keeperOf = (chosen: Column, result: Recommendation): Column | null 
     : null;
 };
 
-/** Follows "… meets our targets." */
 export const keepingText = (chosen: Column, result: Recommendation): string => {
   const kept = keeperOf(chosen, result);
   if (!kept) return '';
   const standing =
-    kept.missed.length === 0 ? 'meets them too, but' : `misses ${kept.missed.length} of them, and`;
+    kept.missed.length === 0
+      ? 'meets our targets too, but'
+      : `misses ${kept.missed.length} of our targets, and`;
   return `${asOpening(phraseOf(kept, result))} ${standing} costs ${amountText(kept.bill.total - chosen.bill.total, result.currency)} more.`;
 };
 

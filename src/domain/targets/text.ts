@@ -12,7 +12,7 @@ import { keptText, stepsText } from './names.ts';
 import { isTie, reversalText, hostsText } from './platforms.ts';
 import { rebuildingText } from './rebuilt.ts';
 import { bestOf, type Column, type Recommendation, untestedIn } from './recommend.ts';
-import { isReplacement, keepingText } from './replacing.ts';
+import { isReplacement } from './replacing.ts';
 import { isStillDue } from './still-due.ts';
 import { ROWS, KEPT, type Row } from './targets.ts';
 import { replacesHosts, regroupingsOf } from './table.ts';
@@ -303,8 +303,6 @@ export const decisionOf = (result: Recommendation, workingHour = 0): Verdict | n
   const reasons = sentences(
     unsupported !== undefined && `${unsupported} is out of support.`,
     movedText(best),
-    // Beside the choice of the platform, the next page has that price.
-    !isAboutVmware(result) && keepingText(best, result),
     rivalText(best, result, workingHour),
     turningText(best, result),
   );

@@ -4,7 +4,7 @@ import { typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { answered, OPENING_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { recommend } from '../../domain/targets/recommend.ts';
-import { setbacksOf } from '../../domain/targets/replacing.ts';
+import { setbacksOf, keepingText } from '../../domain/targets/replacing.ts';
 import { PRESETS, type PresetName } from '../../domain/targets/targets.ts';
 import { decisionOf } from '../../domain/targets/text.ts';
 import { upgradeIn } from '../../domain/targets/upgrade.ts';
@@ -51,14 +51,18 @@ it('when a cluster shrinks to one host, then the paper says what keeping all wou
   const designs = table.designs.filter(({ source }) => source.kind !== 'new');
   const result = recommend({ ...table, designs }, { targets: PRESETS.basic.targets, alreadyOwned: true });
   expect(decisionOf(result)!.headline).toBe('Keep 1 of our 4 hosts.');
-  expect(decisionOf(result)!.detail).toContain('Our present hardware meets them too, but costs');
+  expect(keepingText(result.recommended!, result)).toContain(
+    'Our present hardware meets our targets too, but costs',
+  );
   expect(setbacksOf(result.recommended!, result)[0]).toMatch(/^a host failure \(9 h, now/);
 });
 
 it('given basic targets, then one owned host gets two drives, keeps its licenses, and the array goes', () => {
-  const { headline, detail } = decisionOf(choice('basic'))!;
+  const { headline } = decisionOf(choice('basic'))!;
   expect(headline).toBe('Use 1 of our 4 hosts with local disks, and give up the array.');
-  expect(detail).toContain('Keeping 1 of our 4 hosts meets them too');
+  expect(keepingText(choice('basic').recommended!, choice('basic'))).toContain(
+    'Keeping 1 of our 4 hosts meets our targets too',
+  );
   // Four hours each: one host is refitted, three machines move, and three hosts and the array are retired.
   expect(choice('basic').recommended!.bill.now).toBe(2 * 1_000 + (1 + 3 + 4) * 4 * 65);
 });

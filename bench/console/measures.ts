@@ -27,6 +27,29 @@ const idleIn =
 
 const idle = idleIn('Overview', '#/overview');
 
+/** The flow of work must cost nothing while it is turned off, or while the clock stands. */
+const resting: Measure =
+  async ({ dist }) =>
+  (browser) =>
+    inView(browser, dist, '#/overview', async (page) => {
+      const rowWhile = async (how: string, kind: 'pause' | 'play') => {
+        await put(page, 'transport', { kind });
+        await sleep(5 * SECOND);
+        const ms = await mainThreadMs(page, () => sleep(IDLE_SECONDS * SECOND));
+        return told(`Overview ${how}, each second`, ms / IDLE_SECONDS, 'ms', `${IDLE_SECONDS} s`);
+      };
+      await put(page, 'transport', { kind: 'advance', ms: 120 * SECOND });
+      const paused = await rowWhile('while paused', 'pause');
+      await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
+      await page.getByRole('menuitem', { name: 'Layers' }).press('ArrowRight');
+      await page.getByRole('menuitemcheckbox', { name: 'Disks' }).waitFor();
+      // Older versions have no such layer.
+      for (const layer of await page.getByRole('menuitemcheckbox', { name: 'Flow of work' }).all())
+        await layer.click();
+      await page.mouse.click(640, 20);
+      return [paused, await rowWhile('at 1x without the flow of work', 'play')];
+    });
+
 const DASHBOARDS = [
   idleIn('Hosts', '#/hosts'),
   idleIn('Virtual Machines', '#/virtual-machines'),
@@ -66,6 +89,7 @@ export const PAGE_MEASURES: Record<string, Measure> = {
   first,
   waits,
   idle,
+  resting,
   dashboards,
   failover,
   pictures,

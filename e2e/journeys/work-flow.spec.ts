@@ -28,7 +28,7 @@ test('given a failover, then work piles up at the database, moves only with the 
   page,
 }) => {
   const lab = await Lab.open(page);
-  const services = page.locator('.map').getByRole('list', { name: 'Services and their users' });
+  const services = page.locator('.map').getByRole('list', { name: 'Who works and who waits' });
 
   await test.step('the picture and the figure say who waits', async () => {
     await lab.runFile(FAILOVER, 29_000);

@@ -81,7 +81,7 @@ export function ServiceRow({ width, measure, ...services }: RowProps) {
     <ul
       className={isIncident ? 'flow-row flow-incident' : 'flow-row'}
       data-narrow={services.isNarrow || undefined}
-      aria-label="Services and their users"
+      aria-label="Who works and who waits"
     >
       {tiles.map((tile) => (
         <Tile key={tile.key} tile={tile} width={each} measure={measure} />

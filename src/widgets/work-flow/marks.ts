@@ -24,7 +24,7 @@ export const middleOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + 
 
 export const distance = (a: Point, b: Point): number => Math.hypot(b.x - a.x, b.y - a.y);
 
-export const withoutStops = (points: readonly Point[]): Point[] =>
+const withoutStops = (points: readonly Point[]): Point[] =>
   points.filter((point, i) => i === 0 || distance(point, points[i - 1]) > 0);
 
 /** So many signs, evenly spaced. `shift` keeps those of different ways from moving in step. */

@@ -30,7 +30,7 @@ const transformOf = ({ kind }: Sign, { from, to }: { from: Point; to: Point }, p
   return `translate(${from.x + part * dx}px, ${from.y + part * dy}px) rotate(${angle}rad)`;
 };
 
-export const transformAt = (sign: Sign, at: SimMs): string => {
+const transformAt = (sign: Sign, at: SimMs): string => {
   const share = (at / sign.periodMs + sign.phase) % 1;
   const leg = legsOf(sign).find(({ ends }) => share <= ends)!;
   return transformOf(sign, leg, (share - leg.begins) / (leg.ends - leg.begins));

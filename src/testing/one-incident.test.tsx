@@ -67,8 +67,13 @@ const checkViews = async (file: Scenario, look: Look, where: string): Promise<bo
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
+  const isFigure = figures.startsWith('Machine downtime');
   expect(figures, `in ${where}`).toContain(
-    isOver ? `${planned ? 'Down as planned' : 'Machines down'} ${wait}.` : ` for ${wait}`,
+    isFigure
+      ? `Machine downtime${wait} `
+      : isOver
+        ? `${planned ? 'Down as planned' : 'Machines down'} ${wait}.`
+        : ` for ${wait}`,
   );
   expect(figures.replace('No price', '$0'), `in ${where}`).toContain(`Downtime cost${amount} `);
   // The stage leaves out an incident that has ended once its sentence is about something else.

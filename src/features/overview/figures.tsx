@@ -41,7 +41,11 @@ export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
   const work = useWork();
   return (
     <dl className="overview-figures">
-      <Stopped work={work} goTo={goTo} />
+      {work?.services.length === 0 && !work.wait ? (
+        <WithoutServices goTo={goTo} />
+      ) : (
+        <Stopped work={work} goTo={goTo} />
+      )}
       <Available>{work?.wait?.to === null && <Downtime goTo={goTo} />}</Available>
       <Cost goTo={goTo} />
       <Tolerance />
@@ -132,8 +136,8 @@ function Available({ children }: { children: ReactNode }) {
   );
 }
 
-/** The downtime of the machines in an incident that is over. */
-function Downtime({ goTo }: Pick<ViewProps, 'goTo'>) {
+/** The downtime of the machines in an incident that is over. `isBare`: its figure already has the time. */
+function Downtime({ goTo, isBare }: Pick<ViewProps, 'goTo'> & { isBare?: boolean }) {
   const incident = useIncident();
   const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
   const clock = useClockText();
@@ -141,7 +145,7 @@ function Downtime({ goTo }: Pick<ViewProps, 'goTo'>) {
   const { text, to, planned, isSum, longest } = incident;
   return (
     <span title={`The longest of one machine${isSum ? ', its outages added up' : ''}. Until ${clock(to)}`}>
-      {planned ? 'Down as planned' : 'Machines down'} {text}.{' '}
+      {!isBare && `${planned ? 'Down as planned' : 'Machines down'} ${text}. `}
       {vm && (
         <LinkButton
           label={`Why was ${vm.name} down?`}
@@ -151,6 +155,17 @@ function Downtime({ goTo }: Pick<ViewProps, 'goTo'>) {
         </LinkButton>
       )}
     </span>
+  );
+}
+
+/** Where nobody is known to work, no share of work could tell an outage. */
+function WithoutServices({ goTo }: Pick<ViewProps, 'goTo'>) {
+  const incident = useIncident();
+  const tone = !incident ? 'zero' : incident.to === null && (incident.planned ? 'busy' : 'error');
+  return (
+    <Figure name="Machine downtime" value={incident?.text ?? '0 s'} tone={tone}>
+      <Downtime goTo={goTo} isBare />
+    </Figure>
   );
 }
 

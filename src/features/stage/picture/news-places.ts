@@ -1,14 +1,26 @@
 /** Below services, memory is beside the point: quiet machines are small icons, and each with news has a row of its own. */
-import type { Rect } from './geometry.ts';
+import type { Rect, Size } from './geometry.ts';
 
 /** The room for wires left of the machines, in a host that is wide enough. */
 const GUTTER = { w: 3.8, right: 0.9, from: 24 };
 const ICON = { heights: [4.6, 3.8, 3, 2.4, 1.8, 1.2, 0.8], widest: 1.6, legible: 1.8 };
+/** In a host with room for so many beside each other, quiet machines keep their names. */
+const NAMED = { w: 22, h: 4.6, columns: 3 };
 const ROW = { least: 3.3, most: 5.6 };
 
 export const gutterOf = (tank: Rect): number => (tank.w >= GUTTER.from ? GUTTER.w : 0);
 
 const gapOf = (h: number): number => Math.min(0.7, h / 5);
+
+type Cells = Size & { columns: number; gap: number };
+
+const gridOf = (area: Rect, count: number, { columns, w, h, gap }: Cells): Rect[] =>
+  Array.from({ length: count }, (_, i) => ({
+    x: area.x + (i % columns) * (w + gap),
+    y: area.y + Math.floor(i / columns) * (h + gap),
+    w,
+    h,
+  }));
 
 /** The largest icons that leave the height `below` free; null if there are none. */
 const iconsIn = (area: Rect, count: number, below: number): Rect[] | null => {
@@ -18,29 +30,24 @@ const iconsIn = (area: Rect, count: number, below: number): Rect[] | null => {
     if (Math.ceil(count / fitting) * (h + gap) + below > area.h + gap) continue;
     const columns = Math.min(fitting, Math.max(count, 1));
     const w = Math.min(ICON.widest * h, (area.w + gap) / columns - gap);
-    return Array.from({ length: count }, (_, i) => ({
-      x: area.x + (i % columns) * (w + gap),
-      y: area.y + Math.floor(i / columns) * (h + gap),
-      w,
-      h,
-    }));
+    return gridOf(area, count, { columns, w, h, gap });
   }
   return null;
+};
+
+const namedIn = (area: Rect, count: number, below: number): Rect[] | null => {
+  const { h } = NAMED;
+  const gap = gapOf(h);
+  const columns = Math.floor((area.w + gap) / (NAMED.w + gap));
+  if (columns < NAMED.columns || Math.ceil(count / columns) * (h + gap) + below > area.h + gap) return null;
+  return gridOf(area, count, { columns, w: (area.w + gap) / columns - gap, h, gap });
 };
 
 /** Hundreds of machines are too many for any icon with a gap, and share the area out. */
 const allIn = (area: Rect, count: number): Rect[] => {
   const columns = Math.ceil(Math.sqrt((count * area.w) / area.h));
   const [w, h] = [area.w / columns, area.h / Math.ceil(count / columns)];
-  return (
-    iconsIn(area, count, 0) ??
-    Array.from({ length: count }, (_, i) => ({
-      x: area.x + (i % columns) * w,
-      y: area.y + Math.floor(i / columns) * h,
-      w,
-      h,
-    }))
-  );
+  return iconsIn(area, count, 0) ?? gridOf(area, count, { columns, w, h, gap: 0 });
 };
 
 /** Returns the places of so many quiet machines and then of those with news, which are icons too if their rows do not fit. */
@@ -48,12 +55,17 @@ export const newsPlaces = (tank: Rect, quiet: number, news: number): { rect: Rec
   const inset = gutterOf(tank);
   const area = { ...tank, x: tank.x + inset, w: tank.w - inset - (inset && GUTTER.right) };
   const gap = gapOf(ROW.least);
-  const icons = iconsIn(area, quiet, news * (ROW.least + gap));
+  const below = news * (ROW.least + gap);
+  const named = namedIn(area, quiet, below);
+  const icons = named ?? iconsIn(area, quiet, below);
   const asIcons = (rects: Rect[]) => rects.map((rect) => ({ rect, isIcon: true }));
   if (icons === null || (news > 0 && (icons.at(0)?.h ?? Infinity) < ICON.legible))
     return asIcons(allIn(area, quiet + news));
   const top = Math.max(area.y, ...icons.map(({ y, h }) => y + h + gap));
   const h = Math.min(ROW.most, (area.y + area.h - top + gap) / news - gap);
   const rows = Array.from({ length: news }, (_, i) => ({ ...area, y: top + i * (h + gap), h }));
-  return [...asIcons(icons), ...rows.map((rect) => ({ rect, isIcon: false }))];
+  return [
+    ...icons.map((rect) => ({ rect, isIcon: named === null })),
+    ...rows.map((rect) => ({ rect, isIcon: false })),
+  ];
 };

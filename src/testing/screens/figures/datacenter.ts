@@ -18,10 +18,9 @@ const lastStartMs = ({ world }: Given): number | null => {
 };
 
 const ofWork = ({ ask }: Given) => {
-  const { workStopped, wait } = ask('work', {});
+  const { workStopped } = ask('work', {});
   return {
     'work stopped': workStopped > 0 && `Work stopped|${formatPercent(workStopped)}`,
-    'whole wait': !!wait?.to && `Work stopped for|${formatDuration(wait.to - wait.from)}`,
   };
 };
 

@@ -12,7 +12,7 @@ import { leftText, recoveryOf } from '../outages/recovery.ts';
 import { wordsOf } from '../words.ts';
 import { availability, briefly } from './headline-parts.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
-import { leadOf, problemLines, stopped } from './problem-rows.ts';
+import { leadOf, problemLines } from './problem-rows.ts';
 import { isGoodNews, type Headline, type Row, type Situation } from './situation.ts';
 import { updateLines } from './update-headline.ts';
 

@@ -4,11 +4,15 @@ import type { Call, Handlers } from './handling.ts';
 import { linkProblem, refused } from './problem.ts';
 
 const history = async (
-  { link, query: { period, points }, view }: Pick<Call<'vmLoad'>, 'link' | 'query' | 'view'>,
+  { link, query: { period, points, diskTime }, view }: Pick<Call<'vmLoad'>, 'link' | 'query' | 'view'>,
   field: 'vm' | 'host' | 'lun',
   id: LoadSubject,
 ) => {
-  const found = await link.ask('loadHistory', { of: id, period, atChanges: points === 'changes' }, view);
+  const found = await link.ask(
+    'loadHistory',
+    { of: id, period, atChanges: points === 'changes', withDiskTime: diskTime === 'true' },
+    view,
+  );
   if (!found.ok) return linkProblem(found, view);
   return found.value
     ? { body: found.value }

@@ -6,7 +6,7 @@ import { useCurrent, type Ask } from './use-current.ts';
 export const askLoad = (
   ask: Ask,
   of: LoadSubject,
-  query: { period: Period; points?: 'changes' },
+  query: { period: Period; points?: 'changes'; diskTime?: 'true' },
 ): Promise<LoadHistory> => {
   if (of.startsWith('vm:')) return ask('vmLoad', { query, params: { vm: of as VmId } });
   if (of.startsWith('host:')) return ask('hostLoad', { query, params: { host: of as HostId } });
@@ -19,7 +19,10 @@ export const useLoadHistories = (subjects: readonly LoadSubject[], period: Perio
     key: ['load', subjects, period],
     load: (ask) =>
       Promise.all(
-        subjects.map(async (of) => ({ of, history: { ...(await askLoad(ask, of, { period })), period } })),
+        subjects.map(async (of) => ({
+          of,
+          history: { ...(await askLoad(ask, of, { period, diskTime: 'true' })), period },
+        })),
       ),
     isCostly: true,
     subject: subjects[0],

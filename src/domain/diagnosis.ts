@@ -208,6 +208,8 @@ export type Blocker =
   /** `resetAt`: when the cluster will restart it, if it monitors the heartbeat of the guest. */
   | { kind: 'guestHung'; isClustered: boolean; resetAt: SimMs | null; onEsx?: true }
   | { kind: 'applicationStopped' }
+  /** Whatever else is in the way, only a backup, checkpoint or recovery point from before the encryption helps. */
+  | { kind: 'encrypted'; hasCleanPoint: boolean }
   /** Stands for any other blocker while a drill is unfinished. */
   | { kind: 'hidden' }
   /** `homes` are the nodes on its own subnet that could take it now. `isInMaintenance`: all of them are in maintenance mode. */

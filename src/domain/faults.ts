@@ -7,6 +7,7 @@ import { SITE_FAULTS, type SiteFaults } from './faults/site-faults.ts';
 import { STORAGE_FAULTS, type StorageFaults } from './faults/storage-faults.ts';
 import type { Choice, FaultField, FieldFor, InfoOf } from './faults/fault-info.ts';
 import { POOL_FAULTS, type PoolFaults } from './faults/pool-faults.ts';
+import { QUIET_FAULTS, type QuietFaults } from './faults/quiet-faults.ts';
 
 export type { FaultField, TargetKind } from './faults/fault-info.ts';
 
@@ -21,7 +22,8 @@ export type FaultTargets = NodeFaults &
   CloudFaults &
   HyperVFaults &
   DirectoryFaults &
-  PoolFaults;
+  PoolFaults &
+  QuietFaults;
 
 export type FaultKind = keyof FaultTargets;
 export type FaultOf<K extends FaultKind> = { kind: K } & FaultTargets[K];
@@ -39,6 +41,7 @@ export const FAULT_CATALOGUE: { [K in FaultKind]: FaultInfo<K> } = {
   ...HYPERV_FAULTS,
   ...DIRECTORY_FAULTS,
   ...POOL_FAULTS,
+  ...QUIET_FAULTS,
 };
 
 export const FAULT_KINDS = Object.keys(FAULT_CATALOGUE) as FaultKind[];

@@ -14,7 +14,10 @@ export type PlacementQueries = {
   clusterReserve: { args: { cluster: ClusterId }; answer: { nodes: number } | null };
   clusterSlots: { args: { cluster: ClusterId }; answer: Slots | null };
   memoryReserve: { args: { cluster: ClusterId; paused?: HostId }; answer: MemoryReserve | Refusal };
-  loadHistory: { args: { of: LoadSubject; period: Period; atChanges?: boolean }; answer: LoadHistory | null };
+  loadHistory: {
+    args: { of: LoadSubject; period: Period; atChanges?: boolean; withDiskTime?: boolean };
+    answer: LoadHistory | null;
+  };
   vmStatuses: { args: Record<string, never>; answer: VmReading[] };
   /** `evident`: the status that follows from what Windows can see, which a drill shows instead. */
   hostStatuses: { args: Record<string, never>; answer: (HostReading & { evident: HostStatus })[] };

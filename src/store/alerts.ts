@@ -40,6 +40,7 @@ const nearTo = (it: Warning, tables: Tables): readonly (AnyId | undefined)[] => 
   const { arrays, luns, vms } = tables;
   switch (it.kind) {
     case 'array':
+    case 'slowArray':
       return arrays.get(it.array)?.luns ?? [];
     case 'noCopy':
       return copiedLuns(it.array, tables);

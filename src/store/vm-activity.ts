@@ -198,7 +198,7 @@ export const activityText = (activity: Activity): string => {
     case 'hung':
       return 'Guest is not responding';
     case 'applicationFailed':
-      return 'Application crashed';
+      return 'Application stopped';
   }
 };
 

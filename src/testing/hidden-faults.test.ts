@@ -60,11 +60,12 @@ const visibleIn = (state: DatacenterState) => {
 
 /** The fields that a fault may change for a learner at the instant at which it happens. */
 const OBSERVABLE: Partial<Record<Kind, string>> = {
-  hosts: 'power vms mounted nics guestLink guestNetwork pathsLost pressureMB vmms otherOs otherUpdates',
+  hosts:
+    'power vms mounted nics guestLink guestNetwork pathsLost pressureMB vmms otherOs otherUpdates speedPercent',
   nodes: 'phase',
   components: 'silences',
-  vms: 'phase connected silentSince outage lastFact memoryLost coldBootAt surge replica',
-  luns: 'access usedMB mountedOn reservedBy lost unreachableFrom frozen inPool',
+  vms: 'phase connected silentSince outage lastFact memoryLost coldBootAt surge replica checkpoint checkpoints disks',
+  luns: 'access usedMB mountedOn reservedBy lost unreachableFrom frozen inPool growth',
   arrays: 'down controllersOut stallUntil rebuildUntil dataLost replication pool disks capacityMB',
   flows: 'stalled done rate since',
 };

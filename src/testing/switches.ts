@@ -28,6 +28,7 @@ import { VOLUME_SWITCHES } from './switches/volumes.ts';
 import { LATER_MACHINE_SWITCHES } from './switches/later-machines.ts';
 import { POOL_SWITCHES } from './switches/pools.ts';
 import { REPLICA_SWITCHES } from './switches/replicas.ts';
+import { QUIET_SWITCHES } from './switches/quiet.ts';
 
 export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...MEMBER_SWITCHES,
@@ -47,6 +48,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...LUN_SWITCHES,
   ...DATA_PROTECTION_SWITCHES,
   ...CONNECT_SWITCHES,
+  ...QUIET_SWITCHES,
   ...REPLICA_SWITCHES,
   ...VOLUME_SWITCHES,
   ...POOL_SWITCHES,

@@ -25,6 +25,7 @@ import { shows, z } from './schema.ts';
 import { replicationSchema } from './replication.ts';
 import { poolSchema, poolVolumeSchema } from './pools.ts';
 import { replicaServer } from './replicas.ts';
+import { LIVE_REFUSAL_CAUSES } from '../../domain/hosts/live-refusal.ts';
 
 const purpose = z.enum(['parent', 'heartbeat', 'storage', 'guest']);
 
@@ -61,6 +62,8 @@ export const hostGroupSchema = shows<HostGroup>()({
   name: z.string(),
   parent: hostGroupId.nullable().meta({ description: 'Host group that contains it; null: All Hosts' }),
 }).meta({ id: 'HostGroup' });
+
+const speedPercent = z.int().optional().meta({ description: 'It delivers only this share of its speed' });
 
 export const hostSchema = shows<Host>()({
   replicaServer,
@@ -105,6 +108,11 @@ export const hostSchema = shows<Host>()({
   vmms: z
     .enum(['running', 'stopped'])
     .meta({ description: 'State of the Virtual Machine Management service' }),
+  speedPercent,
+  refusesLive: z
+    .enum(LIVE_REFUSAL_CAUSES)
+    .optional()
+    .meta({ description: 'Why live migrations to and from it fail' }),
   pressureMB: z
     .number()
     .meta({ description: 'Memory that the parent partition uses beyond its reserve, in MiB' }),
@@ -232,6 +240,7 @@ export const arraySchema = shows<StorageArray>()({
     .optional()
     .meta({ description: 'Every connected host sees its unused LUNs, which are blank at first' }),
   persistentReservations: z.boolean().meta({ description: 'Supports SCSI-3 persistent reservations' }),
+  speedPercent,
   pool: poolSchema,
 }).meta({ id: 'StorageArray' });
 

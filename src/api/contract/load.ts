@@ -25,6 +25,10 @@ const schema = z
     cpuPercent: averages('Utilization of its virtual or logical processors'),
     memoryMB: averages('Memory that running guests use'),
     iops: z.array(z.number()).meta({ description: 'Disk I/Os per second' }),
+    diskMs: z.array(z.number()).optional().meta({
+      description:
+        'With `diskTime`: how long an I/O takes at the end of each point, on the slowest array that it uses now',
+    }),
     networkMbps: averages('Network traffic of guests in Mbit/s'),
     stays: z.array(z.object({ from: z.number(), to: z.number(), host: hostId.nullable() })).meta({
       description:
@@ -37,6 +41,7 @@ const common = {
   method: 'GET',
   query: z.strictObject({
     period: z.enum(PERIOD_NAMES).default('hour').meta({ description: 'How far back from now' }),
+    diskTime: z.enum(['true', 'false']).optional().meta({ description: 'Whether the answer has `diskMs`' }),
     points: z.enum(['even', 'changes']).optional().meta({
       description:
         'With `changes`, a point of the last hour also begins where a virtual machine starts or stops',

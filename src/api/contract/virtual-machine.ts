@@ -182,6 +182,7 @@ export const vmSchema = shows<Omit<Vm, 'bootedAt' | 'ranMs' | 'stopErrorAt' | 'p
         at: simMs,
         files: z.array(z.number()).meta({ description: 'Size of its files on each disk, in MiB' }),
         memory: z.object({ guest, cpu, cpuUses: z.boolean(), ramMB: z.number() }).nullable(),
+        isRecovery: z.literal(true).optional().meta({ description: 'A backup took it, and left it behind' }),
         deleted: z
           .boolean()
           .meta({ description: 'Removed; its files are merged once the virtual machine is off' }),

@@ -71,7 +71,15 @@ export const NODE_ACTIONS = {
     on: 'cluster',
     path: 'nodes',
     summary: 'Add node: a host that is not in a cluster joins a running cluster',
-    fields: { host: id('host') },
+    fields: {
+      host: id('host'),
+      noStorage: flag({
+        optional: true,
+        title: 'Leave free disks out',
+        description:
+          'Otherwise the cluster also takes the formatted disks that all nodes see and nobody uses',
+      }),
+    },
   },
   evictNode: {
     on: 'host',

@@ -59,6 +59,8 @@ const missingOf = (before: string, now: string): string =>
 export const fateOf = (note: Readonly<Note> | undefined, isBack: boolean): NoteFate | null => {
   if (!note?.before) return null;
   const { text, saved } = note.before;
+  // Such a text was not typed, but encrypted (F-74).
+  if (checkNoteLength(text)) return null;
   const lost = missingOf(text, note.text);
   if (lost !== '') return { kind: 'lost', wasSaved: missingOf(saved, savedAt(note)) !== '', text: lost };
   return isBack && text !== '' && text === note.text

@@ -28,6 +28,7 @@ const LABELS: Partial<Record<Blocker['kind'], string>> = {
   notClustered: 'Not clustered',
   guestHung: 'Hung',
   applicationStopped: 'App down',
+  encrypted: 'Encrypted',
   otherSubnet: 'Wrong subnet',
   adapter: 'No network',
   noVirtualNetwork: 'No network',

@@ -112,6 +112,18 @@ const ofUnclustered = ({ host, startsWithHost }: Of<'notClustered'>, context: Co
   };
 };
 
+const ofEncryption = ({ hasCleanPoint }: Of<'encrypted'>, { subject, v }: Context): Explanation => ({
+  ...inParts(
+    `${subject} ${v.has} encrypted data.`,
+    hasCleanPoint
+      ? 'A restart or a move to another host does not help.'
+      : 'There is no backup, checkpoint or recovery point from before the encryption.',
+  ),
+  next: hasCleanPoint
+    ? 'Go back to the newest backup, checkpoint or recovery point from before the encryption.'
+    : '',
+});
+
 const ofHang = ({ isClustered, resetAt, onEsx }: Of<'guestHung'>, context: Context): Explanation => {
   const { subject, v, one, vms } = context;
   if (resetAt !== null)
@@ -257,6 +269,8 @@ const ofBlocker = (blocker: Exclude<Blocker, { kind: 'obstacle' }>, context: Con
         ),
         next: `Start the ${v.it === 'it' ? 'application' : 'applications'} again.`,
       };
+    case 'encrypted':
+      return ofEncryption(blocker, context);
     case 'hidden':
       return only('The cause is hidden until the drill is finished.');
     case 'otherSubnet':

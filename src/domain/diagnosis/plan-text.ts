@@ -29,6 +29,7 @@ const ON_MACHINES = {
   startVm: 'Start',
   resumeVm: 'Resume',
   resetVm: 'Reset',
+  deleteCheckpoint: 'Remove the backup checkpoint of',
   turnOffVm: 'Turn off',
   ejectDvd: 'Eject the ISO image of',
   reconnectVm: 'Repair the network connection of',
@@ -54,6 +55,7 @@ const idsIn = (steps: readonly AnyStep[], field: 'vm' | 'group'): AnyId[] =>
 const isAlike = (a: AnyStep, b: AnyStep): boolean =>
   a.name === b.name &&
   a.at === b.at &&
+  a.name !== 'restoreCheckpoint' &&
   ('vm' in a.args ||
     (a.fault?.kind === 'driveFailure' && same(a.fault, b.fault)) ||
     ('to' in a.args && 'to' in b.args && a.args.to === b.args.to));
@@ -75,6 +77,7 @@ export const actionText = (step: WarningAction, { nameOf }: Names): string => {
     case 'startInitialReplication':
     case 'importInitialReplica':
     case 'configureVmReplication':
+    case 'deleteCheckpoint':
     case 'reverseVmReplication':
       return `${ON_MACHINES[step.name]} ${nameOf(step.args.vm)}`;
     case 'startClusterService':
@@ -137,7 +140,9 @@ const textOf = (steps: readonly AnyStep[], words: Names, isAgain: boolean): stri
     case 'extendLun':
       return `Extend ${nameOf(step.args.lun)} to ${formatMB(step.args.sizeMB)}`;
     case 'failOverVm':
-      return `Fail over to ${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
+      return `Fail over to ${step.args.point > 0 ? 'an earlier recovery point of ' : ''}${replicaName(idsIn(steps, 'vm') as VmId[], words)}`;
+    case 'restoreCheckpoint':
+      return `Restore ${nameOf(step.args.vm)} to the checkpoint "${step.args.checkpoint}"`;
     case 'turnOffReplica':
     case 'markAsReplica':
       return `${step.name === 'markAsReplica' ? 'Give up' : 'Turn off'} the former ${steps.length > 1 ? 'primaries' : 'primary'} of ${machinesText(idsIn(steps, 'vm') as VmId[], words)}`;
@@ -158,6 +163,7 @@ const RISKS: Partial<Record<AnyStep['name'], string>> = {
   forceQuorum:
     'This risks data, but nothing else works: changes to the cluster configuration that only other nodes have are lost.',
   restoreVm: 'This loses the work since the last backup.',
+  restoreCheckpoint: 'This loses the work since the checkpoint.',
   failOverVm: 'This loses the work since the last copy that reached the replica.',
   markAsReplica: 'The work that only the former primary has is lost for good.',
   discardSavedState: 'This loses all data that was in memory, but nothing else works.',

@@ -6,7 +6,7 @@ import type { FaultKind } from '../faults.ts';
 import { UPDATE_STAGES } from '../hosts/update-stages.ts';
 import { causeOf, type Cause } from '../outages/causes.ts';
 import { NO_POWER, withDetail, type Predicate } from './predicate.ts';
-import type { Finding, Warning } from './warnings.ts';
+import { objectOf, type Finding, type Warning } from './warnings.ts';
 import {
   absentText,
   capitalized,
@@ -19,6 +19,8 @@ import {
 } from './wording.ts';
 import { poolLine } from '../pools/diagnosis-text.ts';
 import { replicaLine, replicaSubject } from '../replica/diagnosis-text.ts';
+import { speedText } from '../load/speed.ts';
+import { LIVE_REFUSALS } from '../hosts/live-refusal.ts';
 
 /** What began it is over, and only later faults of other parts remain. */
 const isOutlived = ({
@@ -74,7 +76,19 @@ const ofLuns = (
   return all[how];
 };
 
-const ofFinding = (it: Exclude<Finding, { kind: 'pool' }>, words: Words): Said => {
+type Quiet = Of<'slowHost' | 'slowArray' | 'refusesLive' | 'checkpointLeft'>;
+
+const isQuiet = (it: Finding): it is Quiet =>
+  ['slowHost', 'slowArray', 'refusesLive', 'checkpointLeft'].includes(it.kind);
+
+export const quietPredicate = (it: Quiet): Predicate => {
+  if ('percent' in it) return { text: `delivers ${speedText(it.percent)}` };
+  return it.kind === 'refusesLive'
+    ? withDetail('refuses live migrations', `it ${LIVE_REFUSALS[it.why]}`)
+    : withDetail('has a checkpoint that a backup left behind', 'its file grows until it is removed');
+};
+
+const ofFinding = (it: Exclude<Finding, { kind: 'pool' | Quiet['kind'] }>, words: Words): Said => {
   const left = ({ until }: { until: number }) => formatDuration(until - words.now);
   switch (it.kind) {
     case 'noPower':
@@ -218,11 +232,13 @@ const nameOf = (it: Finding, words: Words): string => {
   if (it.kind === 'witnessAway') return `the Cluster Group of ${words.nameOf(it.cluster)}`;
   if ('cluster' in it) return `the cluster name ${words.nameOf(it.cluster)}`;
   if ('luns' in it) return namesOf(it.luns, words);
-  return namesOf('hosts' in it ? it.hosts : ['array' in it ? it.array : it.host], words);
+  return namesOf('hosts' in it ? it.hosts : [objectOf(it)], words);
 };
 
 export const warningLine = (finding: Finding, words: Words): WarningLine => {
   if (finding.kind === 'pool') return poolLine(finding, words);
+  if (isQuiet(finding))
+    return { severity: 'warning', name: nameOf(finding, words), ...quietPredicate(finding) };
   const [severity, said] = ofFinding(finding, words);
   return { severity, name: nameOf(finding, words), ...(typeof said === 'string' ? { text: said } : said) };
 };
@@ -236,6 +252,9 @@ const OBVIOUS: Partial<Record<Finding['kind'], FaultKind[]>> = {
   poolFull: ['poolFill'],
   drivesOut: ['driveFailure'],
   noLink: ['nicFailure'],
+  slowHost: ['hostSlow'],
+  slowArray: ['arraySlow'],
+  refusesLive: ['liveMigrationRefused'],
   lunAccess: ['lunLost'],
   witnessFailed: ['witnessDiskFail', 'witnessShareDown'],
 };

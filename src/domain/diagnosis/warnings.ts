@@ -19,6 +19,7 @@ import type { QuorumModel } from '../records/failover-cluster.ts';
 import type { SimMs } from '../units.ts';
 import type { PoolFinding } from '../pools/diagnosis-text.ts';
 import type { ReplicaFinding } from '../replica/diagnosis-text.ts';
+import type { LiveRefusal } from '../hosts/live-refusal.ts';
 
 /** Why a node whose cluster service runs, or keeps restarting, is not let in. */
 export type JoinObstacle = Extract<Absent['why'], 'cutOff' | 'otherOs' | 'noDirectory' | 'noWitnessDisk'>;
@@ -59,6 +60,10 @@ export type Finding =
   | { kind: 'maintenance'; host: HostId; isStarting: boolean }
   | { kind: 'updating'; host: HostId; stage: Exclude<UpdateStage, 'returning'> }
   | { kind: 'storagePaths'; host: HostId; up: number; of: number }
+  | { kind: 'slowHost'; host: HostId; percent: number }
+  | { kind: 'slowArray'; array: ArrayId; percent: number }
+  | { kind: 'refusesLive'; host: HostId; why: LiveRefusal }
+  | { kind: 'checkpointLeft'; vm: VmId; checkpoint: string }
   | { kind: 'noLink'; network: NetworkId; hosts: HostId[] }
   /** `unreachable` stands for the first three while a drill is unfinished. */
   | {
@@ -100,6 +105,7 @@ export type WarningAction =
   | { name: 'addNode'; args: { cluster: ClusterId; host: HostId } }
   | { name: 'bringWitnessOnline'; args: { cluster: ClusterId } }
   | { name: 'configureVmReplication'; args: { vm: VmId; allDisks: true } }
+  | { name: 'deleteCheckpoint'; args: { vm: VmId; checkpoint: string } }
   | { name: 'resyncReplication'; args: { array: ArrayId } }
   | {
       name:
@@ -135,6 +141,7 @@ export type Warning = Finding & {
 /** The object to which a warning leads. */
 export const objectOf = (finding: Finding): AnyId => {
   if (finding.kind === 'replica') return finding.vms[0];
+  if ('vm' in finding) return finding.vm;
   if ('host' in finding) return finding.host;
   if ('cluster' in finding) return finding.cluster;
   return 'luns' in finding ? finding.luns[0] : 'array' in finding ? finding.array : finding.network;
@@ -154,6 +161,10 @@ const OWN_TOPICS: Partial<Record<Finding['kind'], string>> = {
   witnessAway: 'owner',
   witnessHasReplicas: 'replicas',
   noCopy: 'copy',
+  slowHost: 'speed',
+  slowArray: 'speed',
+  refusesLive: 'migration',
+  checkpointLeft: 'checkpoint',
 };
 
 /** What a warning is about, in keys that outlast its changes: a host without power boots and joins before it is back. */

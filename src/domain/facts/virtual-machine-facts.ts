@@ -283,6 +283,12 @@ export const virtualMachineFacts = {
     level: 'error',
     text: 'the application in {vm} crashed, but the guest keeps running',
   },
+  // F-74
+  dataUnreadable: {
+    area: 'vm',
+    level: 'error',
+    text: 'the application in {vm} cannot read its encrypted data, but the guest keeps running',
+  },
   // F-27
   guestHung: {
     area: 'vm',

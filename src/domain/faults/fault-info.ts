@@ -13,9 +13,10 @@ import type {
   SiteLinkId,
   VmId,
 } from '../ids.ts';
+import type { LiveRefusal } from '../hosts/live-refusal.ts';
 
 /** The values of fields that offer a choice. */
-export type Choice = ControllerKey | PathRole | AdapterKey;
+export type Choice = ControllerKey | PathRole | AdapterKey | LiveRefusal;
 type OneOf<T> = { is: 'choice'; label: string; options: readonly [T, ...T[]]; usual: T };
 
 /** What a field of a fault names, and the type of its ids. */

@@ -276,6 +276,36 @@ export const FAULT_FORM_WORDS: Record<FaultKind, FormWords> = {
     summary:
       'The application crashes, but its guest keeps running. Only a guest cluster detects this, and restarts the application or fails it over.',
   },
+  arraySlow: {
+    phrase: 'Slow down {array}',
+    synonyms: 'latency, slow storage, slow san, performance, brownout',
+    summary:
+      'The array delivers only a part of its speed. Services, boots, saves and backups on it slow down, but the cluster notices nothing.',
+  },
+  hostSlow: {
+    phrase: 'Slow down {host}',
+    synonyms: 'throttle, slow cpu, clock speed, performance, brownout',
+    summary:
+      'The host delivers only a part of its speed. Its guests are slow until they move to another host, but the cluster notices nothing.',
+  },
+  checkpointLeft: {
+    phrase: 'Leave a backup checkpoint of {vm} behind',
+    synonyms: 'recovery checkpoint, orphaned snapshot, avhdx, failed backup',
+    summary:
+      'A backup does not remove its recovery checkpoint. The file of the checkpoint grows with every write, until it is merged or its volume is full.',
+  },
+  liveMigrationRefused: {
+    phrase: 'Refuse live migrations on {host}',
+    synonyms: '21502, kerberos, delegation, port 6600, firewall',
+    summary:
+      'Live migrations to and from the host fail with event 21502, and so does a drain. Quick migrations and failovers still work.',
+  },
+  dataEncrypted: {
+    phrase: 'Encrypt the data of {vm}',
+    synonyms: 'ransomware, malware, cyberattack, crypto',
+    summary:
+      'The virtual machine keeps running, but its application is down, and copies take over the damage. Only a backup, checkpoint or recovery point from before helps. No attack is simulated, only this effect.',
+  },
   guestHang: {
     phrase: 'Hang the guest of {vm}',
     synonyms: 'hang, freeze, frozen, unresponsive',

@@ -5,6 +5,7 @@
 import { formatPercent } from '../../format/format.ts';
 import type { AppKey } from '../machines/guests.ts';
 import type { ArrayId, HostId } from '../ids.ts';
+import { speedText } from './speed.ts';
 
 /** A service that responds more than this many times slower than at rest is Degraded. */
 export const DEGRADED_ABOVE = 3;
@@ -13,9 +14,13 @@ export const DEGRADED_ABOVE = 3;
 export const PORT_PAYLOAD_MBPS = 940;
 
 /** The resource that adds most to the response time. `percent`: the demand, which can exceed the capacity. `isEmulated`: the adapter of the guest itself. */
-export type Bottleneck =
+export type Bottleneck = (
   | { kind: 'processors' | 'network'; host: HostId; percent: number; isEmulated?: true }
-  | { kind: 'storage'; array: ArrayId; percent: number; waitsForCopy?: boolean };
+  | { kind: 'storage'; array: ArrayId; percent: number; waitsForCopy?: boolean }
+) & {
+  /** The part is slow, and delivers only this share of its speed. */
+  speedPercent?: number;
+};
 
 /** `factor`: the response time as a multiple of that at rest. */
 export type Slowdown = { factor: number; by: Bottleneck | null };
@@ -96,6 +101,8 @@ export const bottleneckText = (
   nameOf: (id: HostId | ArrayId) => string,
   isOver = false,
 ): string => {
+  if (by.speedPercent)
+    return `${nameOf('array' in by ? by.array : by.host)} ${isOver ? 'delivered' : 'delivers'} ${speedText(by.speedPercent)}`;
   const level = formatPercent(by.percent / 100);
   const isAt = (limit: string) => (isOver ? 'was under heavy load' : `is at ${level} of its ${limit}`);
   if (by.kind === 'storage' && by.waitsForCopy)

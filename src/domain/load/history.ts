@@ -30,6 +30,8 @@ export type LoadHistory = {
   cpuPercent: number[] | null;
   memoryMB: number[] | null;
   iops: number[];
+  /** If asked for: how long an I/O takes at the end of each point, on the slowest array that it uses now; 0 without one. */
+  diskMs?: number[] | undefined;
   networkMbps: number[] | null;
   /** From `knownFrom` on; empty for a LUN. */
   stays: Stay[];

@@ -11,6 +11,7 @@ import type { Host } from '../records/hardware.ts';
 import type { Vm } from '../records/virtual-machines.ts';
 import { FNV_START, fold, mix } from '../text/text-hash.ts';
 import { MINUTE, type SimMs } from '../units.ts';
+import { speedOf } from './speed.ts';
 
 /** What load depends on besides the time. Without `jitter` there is no noise. */
 export type LoadClock = { startsAt: string; seed: string; timing: { readonly jitter: boolean } };
@@ -136,13 +137,13 @@ export const addLoad = (a: Load, b: Load): Load => ({
 /** What the parent partition does for itself. */
 export const PARENT_LOAD: Load = { ...NO_LOAD, processors: 0.2 };
 
-/** The load of a host with the virtual machines that use its memory. */
+/** The load of a host with the virtual machines that use its memory. The same work keeps more processors of a slow host busy. */
 export const hostLoad = (
-  { power, logicalCpus }: Readonly<Pick<Host, 'power' | 'logicalCpus'>>,
+  host: Readonly<Pick<Host, 'power' | 'logicalCpus' | 'speedPercent'>>,
   machines: readonly LoadedVm[],
   moment: Moment,
 ): Load => {
-  if (power.kind === 'off') return NO_LOAD;
+  if (host.power.kind === 'off') return NO_LOAD;
   const sum = machines.reduce((load, vm) => addLoad(load, vmLoad(vm, moment)), PARENT_LOAD);
-  return { ...sum, processors: Math.min(logicalCpus, sum.processors) };
+  return { ...sum, processors: Math.min(host.logicalCpus, sum.processors / speedOf(host)) };
 };

@@ -22,6 +22,8 @@ export type PlanAction =
   | { name: 'ejectDvd' | 'reconnectVm'; args: { vm: VmId } }
   | { name: 'turnOffVm'; args: { vm: VmId } }
   | { name: 'restoreVm'; args: { vm: VmId; lun: null; newLunMB: null } }
+  | { name: 'restoreCheckpoint'; args: { vm: VmId; checkpoint: string } }
+  | { name: 'deleteCheckpoint'; args: { vm: VmId; checkpoint: string } }
   | { name: 'failOverVm'; args: { vm: VmId; point: number } }
   | {
       name:
@@ -131,6 +133,7 @@ export const risksData = ({ name }: Pick<AnyStep, 'name'>): boolean =>
   name === 'forceQuorum' ||
   name === 'discardSavedState' ||
   name === 'restoreVm' ||
+  name === 'restoreCheckpoint' ||
   name === 'failOverVm' ||
   name === 'markAsReplica';
 

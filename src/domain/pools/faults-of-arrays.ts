@@ -7,6 +7,7 @@ export const OF_ARRAYS: ReadonlySet<Fault['kind']> = new Set([
   'lunPathLoss',
   'lunLost',
   'arrayDown',
+  'arraySlow',
   'controllerFailover',
   'diskFailure',
   'secondDiskFailure',

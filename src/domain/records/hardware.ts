@@ -27,6 +27,7 @@ import type { Timer } from './timer.ts';
 import type { Pool, PoolVolume } from '../pools/pool.ts';
 import type { ReplicaServer } from '../replica/replica.ts';
 import type { BlankStage, HostPart } from '../hosts/bare.ts';
+import type { LiveRefusal } from '../hosts/live-refusal.ts';
 
 export type Install = 'Full' | 'Core';
 
@@ -200,6 +201,10 @@ export type Host = {
   replicaServer?: ReplicaServer | undefined;
   /** What has not been set up on a host that began bare. */
   lacks?: HostPart[] | undefined;
+  /** It delivers only this share of its speed. */
+  speedPercent?: number | undefined;
+  /** Why no live migration to or from it begins. */
+  refusesLive?: LiveRefusal | undefined;
 };
 
 /** Cluster network role: 0 none, 1 cluster only, 3 cluster and clients. */
@@ -258,6 +263,8 @@ export type StorageArray = {
   pool?: Pool | undefined;
   /** Every connected host sees its unused LUNs, which are blank at first. */
   bare?: boolean | undefined;
+  /** It delivers only this share of its speed. */
+  speedPercent?: number | undefined;
 };
 
 /**

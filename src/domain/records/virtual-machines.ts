@@ -118,6 +118,8 @@ export type Checkpoint = {
   hardware?: Pick<Vm, 'ramMB' | 'usedMB' | 'dynamicMemory' | 'vcpus' | 'cpuCompatibility'>;
   /** It is no longer shown, and its files wait for their merge. */
   deleted: boolean;
+  /** A backup took it, and left it behind. */
+  isRecovery?: true | undefined;
   /** What its guest had then. Left out before version 31. */
   inside?: NoteTexts & Pick<Vm, 'bootedAt' | 'ranMs'>;
 };

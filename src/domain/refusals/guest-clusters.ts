@@ -17,6 +17,12 @@ export const guestRefusals = {
     reason: 'No application is available on {vm} at the moment.',
     next: 'Choose a virtual machine whose application is available. In a guest cluster, that is the active node.',
   },
+  'data-is-elsewhere': {
+    title: 'Data outside the virtual machine',
+    reason:
+      'The encryption of data is simulated only on virtual hard disks, but {vm} keeps data on a pass-through disk or in a guest cluster.',
+    next: 'Choose another virtual machine.',
+  },
   'guest-disk-lost': {
     title: 'The data disk is unavailable',
     reason: 'The nodes of {name} cannot reach {lun}, which holds the data of the application.',

@@ -115,6 +115,11 @@ export const BEST_PRACTICES = {
     scope: OURS,
     why: 'Without integration components, a guest uses slow emulated devices, sends no heartbeat and cannot be shut down from its host.',
   },
+  'ISO images': {
+    scope: OURS,
+    why: 'No other node can open an ISO image on the disk of a host, so its virtual machine cannot migrate or fail over.',
+    noFailure: 'To see it, insert an image from the host, and cut the power to that host.',
+  },
 } satisfies Record<string, TestInfo>;
 
 type Practices = typeof BEST_PRACTICES;

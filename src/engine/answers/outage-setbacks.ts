@@ -22,6 +22,7 @@ const BLOWS: ReadonlySet<FactName> = new Set([
   'guestStopped',
   'guestHung',
   'applicationCrashed',
+  'dataUnreadable',
 ]);
 
 /** The same, as the result of an action. */

@@ -29,6 +29,8 @@ const SENSELESS: Partial<Record<FaultKind, string>> = {
   vmmsStop: 'runs VMware ESX and has no Virtual Machine Management service',
   resourceHang: 'is a virtual machine of VMware ESX and has no cluster resource',
   vmConfigCorrupt: 'is a virtual machine of VMware ESX and has no configuration resource',
+  liveMigrationRefused: 'runs VMware ESX and moves virtual machines by VMotion',
+  checkpointLeft: 'is a virtual machine of VMware ESX, whose snapshots are not simulated',
   reservationStolen: 'is a VMFS datastore: ESX locks files, and keeps no persistent reservation',
   dirtyVolume: 'is a VMFS datastore: it has a journal, and Chkdsk never runs on it',
 };

@@ -46,6 +46,7 @@ import { savedStateCorrupt, vmConfigCorrupt } from './vm-files.ts';
 import { resourceHang } from './resource-hang.ts';
 import { vmWorkerCrash } from './vm-worker-crash.ts';
 import { cacheDriveFailure, driveFailure, drivePulled, poolFill } from './pools.ts';
+import { arraySlow, checkpointLeft, dataEncrypted, hostSlow, liveMigrationRefused } from './quiet.ts';
 
 /** Every fault of the catalogue; leave one out and it does not compile. */
 export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
@@ -106,4 +107,9 @@ export const FAULT_RULES: { [K in FaultKind]: FaultRule<K> } = {
   drivePulled,
   cacheDriveFailure,
   poolFill,
+  arraySlow,
+  hostSlow,
+  checkpointLeft,
+  liveMigrationRefused,
+  dataEncrypted,
 };

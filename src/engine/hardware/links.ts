@@ -8,6 +8,7 @@ import { setCapacity } from '../kernel/flows.ts';
 import { memoizeById } from '../kernel/memoize-by-id.ts';
 import { timingOf } from '../kernel/timing.ts';
 import type { SharedLink, Steps, World } from '../kernel/world.ts';
+import { speedOf } from '../../domain/load/speed.ts';
 
 // Names of links are put together once: a fresh string is dear to look up, and every transfer looks up eight.
 const hostLinks = memoizeById((host: HostId) => ({
@@ -46,9 +47,10 @@ export const addHostLinks = (world: World, id: HostId): void => {
 
 /** Paths were lost or came back: what is left carries what it can. */
 export const rerate = (ctx: Ctx, id: HostId): void => {
-  const rates = carried(ctx.world.hosts[id], timingOf(ctx.world).links);
-  setCapacity(ctx, storageLink(id, 'write'), rates.write / 1000);
-  setCapacity(ctx, storageLink(id, 'read'), rates.read / 1000);
+  const host = ctx.world.hosts[id];
+  const rates = carried(host, timingOf(ctx.world).links);
+  setCapacity(ctx, storageLink(id, 'write'), (speedOf(host) * rates.write) / 1000);
+  setCapacity(ctx, storageLink(id, 'read'), (speedOf(host) * rates.read) / 1000);
 };
 
 export const addArrayLinks = (world: World, id: ArrayId): void => {
@@ -75,9 +77,23 @@ export const streamRate = (world: ReadWorld, host: HostId): number =>
 
 /** Nodes of R2 move more than heartbeats between each other. */
 export const addNetworkLinks = (world: World, id: HostId): void => {
-  for (const network of new Set([null, ...world.hosts[id].nics.map((nic) => nic.network)]))
+  for (const [key, capacity] of networkLinksOf(world, id)) world.links[key] ??= link(capacity);
+};
+
+function* networkLinksOf(world: ReadWorld, id: HostId): Generator<[key: string, capacity: number]> {
+  const host = world.hosts[id];
+  for (const network of new Set([null, ...host.nics.map((nic) => nic.network)]))
     for (const direction of ['send', 'receive'] as const)
-      world.links[networkLink(id, network, direction)] ??= link(networkMBs(world, network) / 1000);
+      yield [networkLink(id, network, direction), (speedOf(host) * networkMBs(world, network)) / 1000];
+}
+
+/** Its speed has changed, and with it all that it shares out (F-71). */
+export const rerateHost = (ctx: Ctx, id: HostId): void => {
+  const { hosts, links } = ctx.world;
+  rerate(ctx, id);
+  setCapacity(ctx, processorLink(id), speedOf(hosts[id]) * hosts[id].logicalCpus);
+  for (const [key, capacity] of networkLinksOf(ctx.world, id))
+    if (key in links) setCapacity(ctx, key, capacity);
 };
 
 /** What bytes from one host to another cross. */

@@ -9,6 +9,7 @@ import { noteCapacity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 import { linkCutSince } from './sites.ts';
+import { LIVE_REFUSALS } from '../../domain/hosts/live-refusal.ts';
 
 export const isPlugged = (world: ReadWorld, host: HostId, network: NetworkId): boolean =>
   world.hosts[host].nics.some((nic) => nic.network === network);
@@ -148,4 +149,10 @@ export const mend = (ctx: Ctx, host: HostId, cuts: readonly Between[], cause: Ca
     if (at >= 0) kept.splice(at, 1);
   }
   tellPath(ctx, host, cuts, false, cause);
+};
+
+/** F-73: why two hosts cannot open the connection for a live migration. One that is open stays so. */
+export const whyRefused = (world: ReadWorld, { from, to }: { from: HostId; to: HostId }): string | null => {
+  const host = [world.hosts[from], world.hosts[to]].find(({ refusesLive }) => refusesLive);
+  return host ? `${host.name} ${LIVE_REFUSALS[host.refusesLive!]}` : null;
 };

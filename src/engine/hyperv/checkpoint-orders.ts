@@ -67,12 +67,12 @@ const restoreHardware = (ctx: Ctx, id: VmId, hardware: NonNullable<Checkpoint['h
   ctx.edit('luns', homeLun(vm)).usedMB += stateFileMB(vm) - before;
 };
 
-export type NewCheckpoint = Pick<Checkpoint, 'name' | 'description'>;
+export type NewCheckpoint = Pick<Checkpoint, 'name' | 'description' | 'isRecovery'>;
 
 export const takeCheckpoint = (ctx: Ctx, id: VmId, named: NewCheckpoint, cause: CauseId): void => {
-  warn(ctx, id, cause);
+  if (!named.isRecovery) warn(ctx, id, cause);
   const number = 1 + Math.max(0, ...ctx.world.vms[id].checkpoints.map((it) => it.number));
-  const memory = keepsMemory(ctx.world, id) ? memoryOf(ctx, id, cause) : null;
+  const memory = !named.isRecovery && keepsMemory(ctx.world, id) ? memoryOf(ctx, id, cause) : null;
   changeFiles(ctx, id, cause, (vm) => {
     const files = vm.disks.map(({ usedMB }) => usedMB);
     const { checkpoint: parent, bootedAt } = vm;

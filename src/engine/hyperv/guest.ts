@@ -13,6 +13,8 @@ import { isStalled } from '../hardware/lun-access.ts';
 import { homeLun, setPhase } from './virtual-machine.ts';
 import { isHandOver } from '../../domain/sites/failover.ts';
 import { allOf } from '../kernel/small-tables.ts';
+import { speedOf } from '../../domain/load/speed.ts';
+import { isEncrypted } from '../../domain/machines/encryption.ts';
 
 const runningOn = (ctx: Ctx, id: VmId) => {
   const { phase } = ctx.world.vms[id];
@@ -72,7 +74,7 @@ const bootOnProcessors = (ctx: Ctx, id: VmId, since: number, left: number | null
     lun: homeLun(vm),
     links: [processorLink(host)],
     total,
-    cap: vm.vcpus,
+    cap: vm.vcpus * speedOf(ctx.world.hosts[host]),
     stalled: false,
     next: 'hyperv.bootFromDisk',
     cause,
@@ -137,6 +139,7 @@ const startApplication = (ctx: Ctx, id: VmId, ms: number, cause: CauseId): void 
 /** Rule: users are served again, if they can reach the virtual machine. */
 export const applicationReady: Rule = (ctx, ids) => {
   if (hasToWait(ctx.world, ctx.world.vms[ids.vm!])) return startApplication(ctx, ids.vm!, SECOND, ctx.cause);
+  if (isEncrypted(ctx.world.vms[ids.vm!])) return failEncrypted(ctx, ids.vm!, ctx.cause);
   const says = ctx.world.vms[ids.vm!].connected ? 'applicationReady' : 'applicationUnreachable';
   const told = ctx.tell(says, { vm: ids.vm });
   setGuest(ctx, ids.vm!, { kind: 'ready', since: ctx.world.now }, told);
@@ -148,6 +151,12 @@ export const crashApplication = (ctx: Ctx, id: VmId, cause: CauseId): void => {
   if (phase.kind !== 'running') return;
   freezeGuest(ctx, phase.guest as GuestPhase);
   const told = ctx.tell('applicationCrashed', { vm: id }, { cause });
+  setGuest(ctx, id, { kind: 'applicationFailed', since: ctx.world.now }, told, false);
+};
+
+/** F-74: the application cannot read its data, however often it is started. */
+export const failEncrypted = (ctx: Ctx, id: VmId, cause: CauseId): void => {
+  const told = ctx.tell('dataUnreadable', { vm: id }, { cause });
   setGuest(ctx, id, { kind: 'applicationFailed', since: ctx.world.now }, told, false);
 };
 

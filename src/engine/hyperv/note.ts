@@ -1,4 +1,4 @@
-/** How the note of a guest follows its memory and its disk (R-1901, R-1902). No other rule reads it. */
+/** How the note of a guest follows its memory and its disk (R-1901, R-1902). Only encryption reads it (F-74). */
 import { savedAt, textsOfNote, type Note } from '../../domain/connect/note.ts';
 import { isBooted } from '../../domain/hosts/ping.ts';
 import type { VmId } from '../../domain/ids.ts';

@@ -34,6 +34,8 @@ export const noteActivity = (world: World, host: HostId, vm: VmId | null, until:
     (vm === null ? 0 : numberOf(vm)) * ACTIVITY_CODES.length + ACTIVITY_CODES.indexOf(until),
   );
 
+export const speedKey = (of: ArrayId | HostId): string => `speed|${of}`;
+
 export const capacityKey = (of: ArrayId | HostId): string => `capacity|${of}`;
 
 /** Unlike the other logs, this one has what applies from its instant on: I/Os per second, or guest ports with a link. */

@@ -3,8 +3,9 @@ import { arrayRates } from '../../domain/storage/array-rates.ts';
 import type { ArrayId, HostId } from '../../domain/ids.ts';
 import { PORT_PAYLOAD_MBPS } from '../../domain/load/contention.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
-import { capacityKey, FORGOTTEN } from '../kernel/activity-log.ts';
+import { speedKey, capacityKey, FORGOTTEN } from '../kernel/activity-log.ts';
 import type { ReadWorld } from '../kernel/context.ts';
+import { FULL_SPEED } from '../../domain/load/speed.ts';
 
 /** `changes`: the instants at which it changed. */
 export type Capacity = { at: (at: SimMs) => number; changes: SimMs[] };
@@ -24,6 +25,21 @@ const logged = (log: readonly number[] | undefined, whole: number, present: numb
 export const capacityOfArray = (world: ReadWorld, id: ArrayId): Capacity => {
   const array = world.arrays[id];
   return logged(world.series[capacityKey(id)], array.iops, Math.round(arrayRates(array).iops * SECOND));
+};
+
+/** The share of its speed that a host or an array delivers, in percent. */
+export const speedHistory = (
+  { series }: ReadWorld,
+  { id, speedPercent = FULL_SPEED }: ReadWorld['hosts' | 'arrays'][string],
+): Capacity => {
+  const log = series[speedKey(id)] ?? [];
+  return {
+    changes: log.filter((_, i) => i % 2 === 0),
+    at: (at) => {
+      const next = log.findIndex((until, i) => i % 2 === 0 && until > at);
+      return next === -1 ? speedPercent : log[next + 1] === FORGOTTEN ? FULL_SPEED : log[next + 1];
+    },
+  };
 };
 
 export const portGbits = (

@@ -9,14 +9,17 @@ import { PARENT_LOAD } from '../../domain/load/utilisation.ts';
 import { atOnce, type Sliced } from '../../domain/slices.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { mirrorOf, type Mirror } from './mirror-latency.ts';
-import { capacityOfArray, capacityOfPorts, type Capacity } from './capacity.ts';
+import { speedHistory, capacityOfArray, capacityOfPorts, type Capacity } from './capacity.ts';
 import { covers, demandAt, loadsAt, peakDemand, type Demand, type User } from './demand.ts';
 import { hasWorkload, spellsOn, surgedIn, workloadOf } from './past.ts';
 import { momentsIn } from './present.ts';
+import { FULL_SPEED } from '../../domain/load/speed.ts';
 
 export type Contention = {
   /** The slowdowns at an instant of the period. Only the hosts and arrays that are asked for are calculated. */
   at: (at: SimMs) => (vm: VmId) => Slowdown;
+  /** How many times longer than at rest an I/O of an array takes. */
+  diskFactorAt: (at: SimMs, array: ArrayId) => number;
   /** False only if the machine stays at or below this factor during the whole period, whatever the time of day. */
   canSlow: (vm: VmId, factor: number) => boolean;
 };
@@ -25,8 +28,9 @@ export type Contention = {
 type Resource = {
   users: User[];
   capacity: Capacity;
+  speed: Capacity;
   mirror?: Mirror | null;
-  waits: (demand: Demand, capacity: number, added?: number) => Wait[];
+  waits: (demand: Demand, capacity: number, speedPercent: number, added?: number) => Wait[];
 };
 /** A spell, with what the machine waits for during it. */
 type Stay = {
@@ -37,14 +41,25 @@ type Stay = {
   adapter: Resource | null;
 };
 
+/** At a slow part, a request takes longer even if nobody else is waiting. */
+const slowedTo = (speedPercent: number, wait: Wait): Wait =>
+  speedPercent === FULL_SPEED
+    ? wait
+    : { factor: (wait.factor * FULL_SPEED) / speedPercent, by: { ...wait.by, speedPercent } };
+
 const hostResource = (world: ReadWorld, host: HostId): Resource => ({
   users: [],
   capacity: capacityOfPorts(world, host),
-  waits: ({ processors, networkMbps }, mbps) => {
+  speed: speedHistory(world, world.hosts[host]),
+  waits: ({ processors, networkMbps }, mbps, speedPercent) => {
     const { logicalCpus } = world.hosts[host];
-    const [busy, sent] = [(processors + PARENT_LOAD.processors) / logicalCpus, networkMbps / mbps];
+    const delivered = logicalCpus * (speedPercent / FULL_SPEED);
+    const [busy, sent] = [(processors + PARENT_LOAD.processors) / delivered, networkMbps / mbps];
     return [
-      { factor: processorFactor(busy, logicalCpus), by: { kind: 'processors', host, percent: 100 * busy } },
+      slowedTo(speedPercent, {
+        factor: processorFactor(busy, logicalCpus),
+        by: { kind: 'processors', host, percent: 100 * busy },
+      }),
       { factor: queueFactor(sent), by: { kind: 'network', host, percent: 100 * sent } },
     ];
   },
@@ -54,12 +69,12 @@ const arrayResource = (world: ReadWorld, array: ArrayId): Resource => ({
   users: [],
   capacity: capacityOfArray(world, array),
   mirror: mirrorOf(world, array),
-  waits: ({ iops, bootIops }, limit, added = 0) => {
+  speed: speedHistory(world, world.arrays[array]),
+  waits: ({ iops, bootIops }, limit, speedPercent, added = 0) => {
     const use = Math.max(iops, Math.min(limit, iops + bootIops)) / limit;
-    const most = added > queueFactor(use) - 1 && { waitsForCopy: true };
-    return [
-      { factor: queueFactor(use) + added, by: { kind: 'storage', array, percent: 100 * use, ...most } },
-    ];
+    const own = { kind: 'storage', array, percent: 100 * use } as const;
+    const { factor, by } = slowedTo(speedPercent, { factor: queueFactor(use), by: own });
+    return [{ factor: factor + added, by: added > factor - 1 ? { ...own, waitsForCopy: true } : by }];
   },
 });
 
@@ -67,6 +82,7 @@ const arrayResource = (world: ReadWorld, array: ArrayId): Resource => ({
 const emulatedAdapter = (spell: User['spell'], host: HostId): Resource => ({
   users: [{ spell, share: 0 }],
   capacity: { at: () => EMULATED_MBPS, changes: [] },
+  speed: { at: () => FULL_SPEED, changes: [] },
   waits: ({ networkMbps }, mbps) => {
     const sent = networkMbps / mbps;
     return [
@@ -80,10 +96,13 @@ const cached = <K, V>(make: (key: K) => V, known = new Map<K, V>()) => {
 };
 
 /** The I/O of a virtual machine is divided evenly among its disks. */
-function* staysSince(world: ReadWorld, since: SimMs): Sliced<Map<VmId, Stay[]>> {
+function* staysSince(
+  world: ReadWorld,
+  since: SimMs,
+  arrayOf: (id: ArrayId) => Resource,
+): Sliced<Map<VmId, Stay[]>> {
   const stays = new Map<VmId, Stay[]>();
   const staysOf = cached((): Stay[] => [], stays);
-  const arrayOf = cached((id: ArrayId) => arrayResource(world, id));
   for (const id of Object.keys(world.hosts) as HostId[]) {
     yield;
     const host = hostResource(world, id);
@@ -125,25 +144,31 @@ const slowdown = (
 
 /** The contention from an instant until now. */
 export function* contentionSince(world: ReadWorld, since: SimMs): Sliced<Contention> {
-  const stays = yield* staysSince(world, since);
+  const arrayOf = cached((id: ArrayId) => arrayResource(world, id));
+  const stays = yield* staysSince(world, since, arrayOf);
   const [momentAt, surged] = [momentsIn(world), surgedIn(world)];
-  const worstWaits = cached(({ users, capacity, mirror, waits }: Resource) => {
-    const least = Math.min(...[since, ...capacity.changes.filter((at) => at > since)].map(capacity.at));
+  const leastOf = ({ changes, at }: Capacity) =>
+    Math.min(...[since, ...changes.filter((it) => it > since)].map(at));
+  const worstWaits = cached(({ users, capacity, speed, mirror, waits }: Resource) => {
     const peak = peakDemand(world, users, since);
     const added = mirror
       ? Math.max(...[since, ...mirror.changes].map((at) => mirror.addedAt(at, peak.iops)))
       : 0;
-    return waits(peak, least, added);
+    return waits(peak, leastOf(capacity), leastOf(speed), added);
   });
+  const waitsIn = (at: SimMs) => {
+    const loadOf = loadsAt(world, at, momentAt(at), surged);
+    return cached(({ users, capacity, speed, mirror, waits }: Resource) => {
+      const demand = demandAt(users, at, loadOf);
+      return waits(demand, capacity.at(at), speed.at(at), mirror?.addedAt(at, demand.iops));
+    });
+  };
   return {
     canSlow: (vm, factor) =>
       stays.get(vm)?.some((stay) => slowdown(stay, worstWaits).factor > factor) ?? false,
+    diskFactorAt: (at, array) => waitsIn(at)(arrayOf(array))[0].factor,
     at: (at) => {
-      const loadOf = loadsAt(world, at, momentAt(at), surged);
-      const waitsAt = cached(({ users, capacity, mirror, waits }: Resource) => {
-        const demand = demandAt(users, at, loadOf);
-        return waits(demand, capacity.at(at), mirror?.addedAt(at, demand.iops));
-      });
+      const waitsAt = waitsIn(at);
       return (vm) => {
         const stay = stays.get(vm)?.find(({ spell }) => covers(spell, at));
         return stay ? slowdown(stay, waitsAt) : AT_REST;

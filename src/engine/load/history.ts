@@ -1,6 +1,6 @@
 /** The load of a virtual machine, a host or a LUN over a period. */
 import { timeOfDay } from '../../domain/clusters/failback.ts';
-import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import { type ArrayId, type HostId, type LunId, type VmId } from '../../domain/ids.ts';
 import {
   PERIODS,
   type LoadHistory,
@@ -15,6 +15,10 @@ import type { QueryArgs } from '../../protocol/queries.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { knownFrom, spellsOn, surgeAt, surgeChanges, type Spell } from './past.ts';
 import { momentsIn } from './present.ts';
+import { speedHistory } from './capacity.ts';
+import { contentionSince } from './contention.ts';
+import { FULL_SPEED } from '../../domain/load/speed.ts';
+import { LOCAL_WRITE_MS } from '../../domain/replication/backlog.ts';
 
 /** A part of a point, with the sum of load × time in it. */
 type Slice = { from: SimMs; to: SimMs; moment: Moment; sum: Load };
@@ -138,13 +142,29 @@ const subjectOf = (world: ReadWorld, of: LoadSubject): Subject | null => {
   return { hosts, shareOf: (vm) => shares.get(vm) ?? 0 };
 };
 
+/** The arrays that its disks are on now; of a host, those of its virtual machines. */
+const arraysUnder = ({ hosts, vms, luns }: ReadWorld, of: LoadSubject): ArrayId[] => {
+  const machines = Object.hasOwn(hosts, of) ? hosts[of].vms : [of];
+  const used = Object.hasOwn(luns, of) ? [of] : machines.flatMap((vm) => vms[vm].luns);
+  return [...new Set(used.map((lun) => luns[lun].array))];
+};
+
+/** How long an I/O of the slowest of these arrays takes at each instant. */
+function* diskTimes(world: ReadWorld, arrays: readonly ArrayId[], instants: SimMs[]): Sliced<number[]> {
+  const { diskFactorAt } = yield* contentionSince(world, instants[0] ?? world.now);
+  return yield* mapInSlices(instants, (at) =>
+    Math.round(LOCAL_WRITE_MS * Math.max(0, ...arrays.map((array) => diskFactorAt(at, array)))),
+  );
+}
+
 export function* loadHistory(
   world: ReadWorld,
-  { of, period, atChanges }: QueryArgs<'loadHistory'>,
+  { of, period, atChanges, withDiskTime }: QueryArgs<'loadHistory'>,
 ): Sliced<LoadHistory | null> {
   const subject = subjectOf(world, of);
   if (subject === null) return null;
   const { hosts, shareOf, runs } = subject;
+  const arrays = arraysUnder(world, of);
   const since = knownFrom(world, hosts);
   const spells = (yield* mapInSlices(hosts, (host) =>
     spellsOn(world, host, since, (vm) => (vm === null || Object.hasOwn(world.vms, vm)) && shareOf(vm) > 0),
@@ -154,6 +174,10 @@ export function* loadHistory(
   for (const spell of spells) {
     yield;
     addSpell(world, slices, spell, shareOf(spell.vm));
+  }
+  if (runs?.who === null) {
+    const speed = speedHistory(world, world.hosts[hosts[0]]);
+    for (const { sum, from, to } of slices) sum.processors *= FULL_SPEED / speed.at((from + to) / 2);
   }
   const { samples } = PERIODS[period];
   const length = Math.ceil(slices.length / samples);
@@ -171,6 +195,13 @@ export function* loadHistory(
     cpuPercent: runs ? averages('processors', 100 / runs.processors, 100) : null,
     memoryMB: runs ? averages('memoryMB') : null,
     iops: averages('iops'),
+    diskMs: withDiskTime
+      ? yield* diskTimes(
+          world,
+          arrays,
+          points.map((some) => some.at(-1)!.to),
+        )
+      : undefined,
     networkMbps: runs ? averages('networkMbps') : null,
     stays: runs ? staysOf(own, Math.max(since, slices[0].from), world.now) : [],
   };

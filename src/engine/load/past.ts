@@ -35,7 +35,7 @@ export const workloadOf = (world: ReadWorld, id: VmId) => {
 export const hasWorkload = (world: ReadWorld, id: string): id is VmId =>
   Object.hasOwn(world.vms, id) || world.removed[id]?.served?.size !== undefined;
 
-const LOGS_OF_LOAD = /^(activity|surge|capacity|mirror)\||^growth$/;
+const LOGS_OF_LOAD = /^(activity|surge|capacity|mirror|speed)\||^growth$/;
 
 /** The instants after `since` at which a machine, a surge, a capacity or the customers changed. Between them, only the curves move. */
 export const loadChanges = ({ series }: ReadWorld, since: SimMs): SimMs[] => {

@@ -73,6 +73,8 @@ export const newHost = (
   updateLevel: given.updateLevel ?? 0,
   shutdownGraceMs: given.shutdownGraceMs,
   shutdownGraceIsSet: given.shutdownGraceIsSet ?? false,
+  speedPercent: given.speedPercent ?? undefined,
+  refusesLive: given.refusesLive ?? undefined,
   ...(given.coreSavesMemory && { coreSavesMemory: true }),
   ...(typeof given.formerCluster === 'string' && { formerCluster: given.formerCluster }),
   replicaServer: given.replicaServer ?? undefined,
@@ -134,6 +136,7 @@ export const newArray = (given: Given<StorageArray, ArrayFields>): StorageArray 
   raid: given.raid,
   replication: given.replication ?? null,
   capacityMB: given.capacityMB ?? 0,
+  speedPercent: given.speedPercent ?? undefined,
   ...(given.pool && { pool: newPool(given.pool) }),
   ...(given.bare && { bare: true }),
 });

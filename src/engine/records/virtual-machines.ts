@@ -104,6 +104,7 @@ export const newCheckpoint = (
   files: given.files,
   memory: given.memory,
   deleted: given.deleted ?? false,
+  ...(given.isRecovery && { isRecovery: true }),
   ...(given.inside && { inside: given.inside }),
   // Last, because it is set later, and the hash follows the order of the fields.
   ...(given.hardware && { hardware: given.hardware }),

@@ -18,7 +18,7 @@ import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';
 import type { World } from '../kernel/world.ts';
 import { PROVISIONING_ORDERS } from './random-provisioning.ts';
-import type { Dice } from './dice.ts';
+import { diceOf, type Dice } from './dice.ts';
 import { poolFault } from './random-pools.ts';
 import { onTip } from './random-tips.ts';
 import { INFRASTRUCTURE_ORDERS } from './random-infrastructure.ts';
@@ -36,6 +36,7 @@ import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
 import type { PoolAction } from '../../domain/pools/actions.ts';
 import { REPLICA_ORDERS } from './random-replicas.ts';
 import { SETUP_ORDERS } from './random-setup.ts';
+import { QUIET_FAULTS } from '../../domain/faults/quiet-faults.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -60,6 +61,7 @@ const ANYWHERE = FAULT_KINDS.filter(
     kind !== 'replicationError' &&
     !(kind in SITE_FAULTS) &&
     !(kind in POOL_FAULTS) &&
+    !(kind in QUIET_FAULTS) &&
     kind !== 'cloudKeyChanged',
 );
 
@@ -76,6 +78,15 @@ const anyFault = ({ world }: Engine, dice: Dice): Fault => {
     cloudFault(world, dice) ??
     poolFault(world, dice) ??
     (dice.roll() < 0.15 ? 'nodePowerLoss' : dice.pick(ANYWHERE));
+  const fault = faultOf(kind, world, dice);
+  // A die of their own leaves the other faults of a seed as they are.
+  const own = diceOf(`${world.seed}/${world.now}/${JSON.stringify(fault)}`);
+  return own.roll() < 0.08
+    ? faultOf(own.pick(FAULT_KINDS.filter((it) => it in QUIET_FAULTS)), world, own)
+    : fault;
+};
+
+const faultOf = (kind: Fault['kind'], world: World, dice: Dice): Fault => {
   const fields = faultFields(kind).map(([name, field]) => [
     name,
     isAmount(field)

@@ -33,6 +33,7 @@ import { tipGoesOn } from '../manage/pro/implement.ts';
 import { tipsChecked } from '../manage/pro/orders.ts';
 import { haRules } from '../manage/vmware/ha.ts';
 import { vmotionRules } from '../manage/vmware/vmotion.ts';
+import { takeFreeDisks } from '../manage/clusters/free-disks.ts';
 
 /** By name, like those of the wiring. None of them is pending or hears an event before the first action. */
 export const laterRules: Record<string, Rule> = {
@@ -55,6 +56,7 @@ export const laterRules: Record<string, Rule> = {
   ...vmotionRules,
   ...haRules,
   ...moveRules,
+  'vmm.takeFreeDisks': takeFreeDisks,
   ...roleRules,
   ...replicationRules,
   ...backupRules,

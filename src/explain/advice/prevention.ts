@@ -282,6 +282,13 @@ export const PREVENTION: Record<FaultKind, string | ((victim: Victim) => string 
         'Build a guest cluster with two nodes: it restarts the application, or moves it to the other node.',
     ),
   guestHang: byAvailability(ofHang),
+  arraySlow: 'Monitor the response time of the disks: a cluster notices only storage that stops responding.',
+  hostSlow: 'Monitor the clock speed of the hosts: a cluster notices only a node that stops responding.',
+  checkpointLeft:
+    'After a failed backup, look for checkpoints of the type Recovery with Get-VMCheckpoint, and remove them.',
+  liveMigrationRefused: 'Try a live migration to and from each node before you need to drain one.',
+  dataEncrypted:
+    'A cluster and a replica keep encrypted data as faithfully as any other. Keep backups or recovery points that reach back to before the damage.',
   cpuSurge: null,
   memorySurge: null,
   guestShutdown: byAvailability(ofGuestShutdown),

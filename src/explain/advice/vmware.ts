@@ -47,6 +47,7 @@ const AS_ON_HYPER_V: ReadonlySet<FaultKind> = new Set([
   'dirtyVolume',
   'savedStateCorrupt',
   'guestBugcheck',
+  'dataEncrypted',
 ]);
 
 const isAsOnHyperV = ({ fault, ids }: Cause, { tables }: Design): boolean => {

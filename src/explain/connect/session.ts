@@ -15,6 +15,7 @@ import { useDerived } from '../../store/rows.ts';
 import { stableValue } from '../../store/stable-rows.ts';
 import { vmCondition } from '../../store/vm-condition.ts';
 import { APP_WORDS, tileLook } from '../picture/tile-look.ts';
+import { isEncrypted } from '../../domain/machines/encryption.ts';
 
 /** The line at the bottom of the screen, or in the middle of one without a desktop. `app` stands for the glyph of the application. */
 type Line = {
@@ -31,6 +32,7 @@ const desktopLine = (vm: Vm, state: DatacenterState): Line => {
   const app = vm.app === 'none' ? 'Desktop' : APP_WORDS[vm.app];
   const guest = 'guest' in phase && phase.guest.kind;
   if (!hasNetwork(vm)) return { text: 'No network', icon: 'error' };
+  if (isEncrypted(vm)) return { text: 'Data encrypted', icon: 'error' };
   if (guest === 'applicationFailed') return { text: `${app} stopped`, icon: 'error' };
   if (vmCondition(vm, state) === 'frozen') return { text: 'Waiting for disk', icon: 'warning' };
   return guest === 'applicationStarting'

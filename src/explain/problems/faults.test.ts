@@ -49,7 +49,7 @@ const cases = FAULT_KINDS.flatMap((kind) =>
       ? (['cloud-witness'] as const)
       : kind in POOL_FAULTS
         ? (['hyperconverged'] as const)
-        : kind === 'replicationError'
+        : ['replicationError', 'checkpointLeft', 'liveMigrationRefused'].includes(kind)
           ? (['replica'] as const)
           : DATACENTERS
   ).map((datacenter) => [kind, datacenter] as const),

@@ -9,6 +9,8 @@ import { can } from '../../domain/versions.ts';
 import { formatMB } from '../../format/format.ts';
 import type { Effects } from './trouble.ts';
 import { withDetail } from '../../domain/diagnosis/predicate.ts';
+import type { QuietFaults } from '../../domain/faults/quiet-faults.ts';
+import { quietPredicate } from '../../domain/diagnosis/warning-text.ts';
 
 /** The cluster of 2008 R2 expects heartbeats from its guest. */
 const isWatched = (vm: Vm | undefined): boolean => vm?.checkHeartbeat === true && vm.silentSince !== null;
@@ -27,6 +29,16 @@ export const hyperVEffects: Effects<HyperVFaults> = {
     ...(isWatched(tables.vms.get(vm))
       ? withDetail('does not respond', 'the cluster notices that after a minute without a heartbeat')
       : { text: `does not respond${tables.vms.get(vm)?.group ? ', and the cluster does not notice' : ''}` }),
+  }),
+};
+
+/** In the words of their warnings. */
+export const quietEffects: Effects<QuietFaults> = {
+  arraySlow: (it) => ({ severity: 'warning', ...quietPredicate({ ...it, kind: 'slowArray' }) }),
+  hostSlow: (it) => ({ severity: 'warning', ...quietPredicate({ ...it, kind: 'slowHost' }) }),
+  liveMigrationRefused: ({ host, cause }) => ({
+    severity: 'warning',
+    ...quietPredicate({ kind: 'refusesLive', host, why: cause }),
   }),
 };
 

@@ -13,7 +13,7 @@ import { stableRows } from '../../store/stable-rows.ts';
 import { clusterTroubles } from './cluster-troubles.ts';
 import { networkEffects, nodeEffects } from './host-effects.ts';
 import { jobTroubles } from './job-troubles.ts';
-import { directoryEffects, hyperVEffects } from './machine-effects.ts';
+import { quietEffects, directoryEffects, hyperVEffects } from './machine-effects.ts';
 import { machineTroubles } from './machine-troubles.ts';
 import { reserveTroubles } from './reserve-troubles.ts';
 import { replicationTroubles, siteEffects } from './site-effects.ts';
@@ -29,6 +29,7 @@ const EFFECTS: Effects<Record<Fault['kind'], unknown>> = {
   ...storageEffects,
   ...hyperVEffects,
   ...directoryEffects,
+  ...quietEffects,
 };
 
 /** Ids of the things that a fault names. */

@@ -227,6 +227,15 @@ export const FAULT_CASES: Record<FaultKind, FaultCase> = {
       },
     },
   }),
+  arraySlow: harmless('{array} delivers only 10 % of its speed'),
+  hostSlow: harmless('{host} delivers only 15 % of its speed', 'Needs Attention'),
+  checkpointLeft: harmless('{vm} has a checkpoint that a backup left behind'),
+  liveMigrationRefused: harmless('{host} refuses live migrations', 'Needs Attention'),
+  dataEncrypted: nodeLost('encrypted', 'Keep backups or recovery points', {
+    problem: '{vm}',
+    host: 'OK',
+    next: 'no backup, checkpoint or recovery point',
+  }),
   cpuSurge: harmless('{vm} has an unusually high CPU load'),
   memorySurge: harmless('{vm} uses an unusual amount of memory'),
   guestShutdown: nodeLost(' was shut down from inside its guest', 'shut it down from the console', {

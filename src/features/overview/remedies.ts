@@ -10,6 +10,7 @@ const LABELS: Record<Exclude<Remedy['name'], 'healFault'>, string> = {
   startVm: 'Start',
   resumeVm: 'Resume',
   resetVm: 'Reset',
+  deleteCheckpoint: 'Remove the checkpoint',
   startHost: 'Start host',
   startClusterService: 'Start cluster service',
   resumeNode: 'Resume node',

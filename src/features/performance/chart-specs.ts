@@ -6,7 +6,7 @@ import type { Tables } from '../../store/datacenter-store.ts';
 import { hasDynamicMemory } from '../../store/host-memory.ts';
 import type { Line } from './chart-rows.ts';
 
-export type Unit = 'MB' | 'MB/s' | 'VMs' | '%' | 'IOPS' | 'Mbit/s';
+export type Unit = 'MB' | 'MB/s' | 'VMs' | '%' | 'IOPS' | 'Mbit/s' | 'ms';
 /** Color is never the only difference: lines have different dashes, and areas a fixed place in the stack and the table. */
 export type ChartLine = Line & { colour: string; dash?: string };
 export type ChartSpec = {

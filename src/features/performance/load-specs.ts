@@ -5,10 +5,15 @@ import type { SimMs } from '../../domain/units.ts';
 import { formatQuantity } from '../../format/format.ts';
 import type { ChartLine, ChartSpec, Unit } from './chart-specs.ts';
 
-const QUANTITIES: readonly ['cpuPercent' | 'memoryMB' | 'iops' | 'networkMbps', title: string, Unit][] = [
+const QUANTITIES: readonly [
+  'cpuPercent' | 'memoryMB' | 'iops' | 'diskMs' | 'networkMbps',
+  title: string,
+  Unit,
+][] = [
   ['cpuPercent', 'CPU', '%'],
   ['memoryMB', 'Guest memory', 'MB'],
   ['iops', 'Disk I/O', 'IOPS'],
+  ['diskMs', 'Disk response time', 'ms'],
   ['networkMbps', 'Network', 'Mbit/s'],
 ];
 

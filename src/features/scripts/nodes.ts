@@ -153,11 +153,11 @@ export const NODE_SCRIPTS = {
       : { none: 'Before Windows Server 2012 R2, Failover Lab clears a host when it is added to a cluster.' };
   },
   evacuateNode: evacuate,
-  addNode: (around, { cluster, host }) => {
+  addNode: (around, { cluster, host, noStorage }) => {
     const name = nameIn(around.tables.hosts, host);
     return inCluster(around, cluster, {
       exe: [`/addnodes:${atPrompt(name)}`],
-      cmdlets: (at) => [`Add-ClusterNode -Name ${quoted(name)} ${at}`],
+      cmdlets: (at) => [`Add-ClusterNode -Name ${quoted(name)}${noStorage ? ' -NoStorage' : ''} ${at}`],
     });
   },
   shutDownHost: shutdown('/s'),

@@ -8,6 +8,8 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { EVERYTHING, framing } from './picture/framing.ts';
 import type { Members } from '../../domain/weak-points/page/rows.ts';
 import { membersOf } from '../../widgets/risk-tiles/members.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { keepsDataElsewhere } from '../../domain/machines/encryption.ts';
 
 type Choice = { name: string; fault: Fault };
 
@@ -33,6 +35,28 @@ const WORDS = {
   drive: ['A drive', 'Fails a drive of', 'the host', 'No host is running.'],
   array: ['An array', 'Turns off', 'the array', 'No array is working.'],
   site: ['A site', 'Takes down', 'the site', 'No site is running.'],
+};
+
+/** Risks plays no such failure, so it takes the selected machine, or else the one with the most data. */
+const ransomwareIn = (
+  { tables }: DatacenterState,
+  hosts: readonly HostId[],
+  selected: string | null,
+): Request => {
+  const label = 'Ransomware';
+  const vm = hosts
+    .flatMap((host) => tables.hosts.get(host)!.vms.map((id) => tables.vms.get(id)!))
+    .filter((it) => isServing(it) && !keepsDataElsewhere(it))
+    .toSorted((a, b) => Number(b.id === selected) - Number(a.id === selected) || b.diskMB - a.diskMB)
+    .at(0);
+  if (!vm) return { label, about: 'No suitable virtual machine is running.', faults: [], choices: [] };
+  const fault: Fault = { kind: 'dataEncrypted', vm: vm.id };
+  return {
+    label,
+    about: `Encrypts the data of ${vm.name}.`,
+    faults: [fault],
+    choices: [{ name: vm.name, fault }],
+  };
 };
 
 const membersIn = (state: DatacenterState, host: HostId): Members =>
@@ -103,5 +127,6 @@ export const requestsOf = (state: DatacenterState, selected: string | null): Req
             .filter((one) => works(one) && one.hosts.length > 0)
             .map(({ id, name }) => ({ name, fault: { kind: 'siteLoss', site: id } })),
     ),
+    ransomwareIn(state, frame.hosts, selected),
   ];
 };

@@ -29,7 +29,7 @@ const LABELS: Record<Activity['kind'], string> = {
   applicationStarting: 'Starting the application',
   shuttingDown: 'Shutting down the guest',
   hung: 'The guest does not respond',
-  applicationFailed: 'The application crashed and has not been restarted',
+  applicationFailed: 'The application has stopped',
 };
 
 const progressText = (activity: Activity): string =>

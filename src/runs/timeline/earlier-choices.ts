@@ -14,6 +14,8 @@ const VERSION_WITH_RATINGS = 18;
 
 const VERSION_WITH_ROUND_ROBIN = 27;
 
+const VERSION_WITH_FREE_DISKS = 37;
+
 /** The steps to reproduce an error have version 0, and are played as they are. */
 const isBefore = (version: number, first: number): boolean => version > 0 && version < first;
 
@@ -28,11 +30,14 @@ export const scenarioWithChoices = (version: number, scenario: Scenario): Scenar
   return { ...scenario, hosts };
 };
 
-const asChosenIn = <Entry extends JournalEntry>(version: number, entry: Entry): Entry =>
-  isBefore(version, VERSION_WITH_RATINGS) &&
-  (entry.name === 'evacuateNode' || entry.name === 'startMaintenanceMode')
+const asChosenIn = <Entry extends JournalEntry>(version: number, entry: Entry): Entry => {
+  if (entry.name === 'addNode' && isBefore(version, VERSION_WITH_FREE_DISKS))
+    return { ...entry, args: { ...entry.args, noStorage: true } };
+  return isBefore(version, VERSION_WITH_RATINGS) &&
+    (entry.name === 'evacuateNode' || entry.name === 'startMaintenanceMode')
     ? { ...entry, args: { ...entry.args, byFreeMemory: true } }
     : entry;
+};
 
 export const savedWithChoices = (saved: Saved): Saved => ({
   ...saved,
@@ -48,7 +53,7 @@ export const storedWithChoices = <Stored extends Timeline & { tree?: Tree }>(sto
     ...stored.record,
     scenario: scenarioWithChoices(stored.record.version, stored.record.scenario),
   };
-  if (record.version >= VERSION_WITH_RATINGS) return { ...stored, record };
+  if (record.version >= VERSION_WITH_FREE_DISKS) return { ...stored, record };
   const all = (some: readonly StoredEntry[]) =>
     some.map((one) => ({ ...one, entry: asChosenIn(record.version, one.entry) }));
   const branches = tree?.branches.map(({ parked, ...branch }) => ({

@@ -25,9 +25,14 @@ export const pauseNode = async (c: Connection, node: NodeItem): Promise<void> =>
   if ((await stateOfNode(c, node)) !== 'Paused') await change(c, 'pauseNode', await hostOf(c, node));
 };
 
-export const addNode = async (c: Connection, of: ClusterItem, name: string): Promise<NodeItem> => {
+export const addNode = async (
+  c: Connection,
+  of: ClusterItem,
+  name: string,
+  noStorage = true,
+): Promise<NodeItem> => {
   const { id: host } = await hostNamed(c, name);
-  await c.run('addNode', { cluster: of.id, host });
+  await c.run('addNode', { cluster: of.id, host, ...(noStorage && { noStorage }) });
   return itemById(c, of, 'nodes', (await c.table('hosts')).get(host)!.node!);
 };
 
@@ -229,7 +234,7 @@ const add = cmdlet({
   example: 'Add-ClusterNode HV05',
   parameters: {
     Name: { type: 'string', list: true, position: 0, mandatory: true, completes: 'hosts' },
-    NoStorage: { type: 'switch', help: 'Always applies: no disks are added with a node.' },
+    NoStorage: { type: 'switch', help: 'Leaves out the formatted disks that all nodes see and nobody uses.' },
     Cluster,
     InputObject: piped(),
   },
@@ -239,7 +244,8 @@ const add = cmdlet({
   run: async (args, call) => {
     const of = await clusterIn(call, args);
     await forEach(call, args.Name, async (host) => {
-      if (await call.shouldProcess(host)) await call.write(NODE.of(await addNode(call.context, of, host)));
+      if (await call.shouldProcess(host))
+        await call.write(NODE.of(await addNode(call.context, of, host, Boolean(args.NoStorage))));
     });
   },
 });

@@ -97,7 +97,10 @@ export const SNAPSHOT_CMDLETS = [
     aliases: ['Get-VMCheckpoint'],
     summary: 'Lists the checkpoints of virtual machines, and the recovery points of replicas.',
     example: 'Get-VM | Get-VMSnapshot',
-    parameters: { ...SNAPSHOTS, SnapshotType: { type: 'string', values: ['Standard', 'Replica'] } },
+    parameters: {
+      ...SNAPSHOTS,
+      SnapshotType: { type: 'string', values: ['Standard', 'Recovery', 'Replica'] },
+    },
     notSimulated: ['ParentOf', 'ChildOf', 'Id'],
     outputs: [HyperV.snapshot, RecoveryPoint],
     run: (args, call) =>
@@ -105,12 +108,16 @@ export const SNAPSHOT_CMDLETS = [
         call,
         args,
         async (vm) => {
-          const all =
-            args.SnapshotType === 'Replica' ? [] : snapshotsOf(...(await withRecord(call.context, vm)));
+          const [record, machine] = await withRecord(call.context, vm);
+          const checkpoints = record.checkpoints.filter(({ isRecovery }) =>
+            [undefined, isRecovery ? 'Recovery' : 'Standard'].includes(args.SnapshotType),
+          );
+          const all = snapshotsOf({ ...record, checkpoints }, machine);
           return withName(all, args.Name).map((one) => HyperV.snapshot.of(one));
         },
         async (vm) => {
-          const all = args.SnapshotType === 'Standard' ? [] : await recoveryPointsOf(call.context, vm);
+          const all =
+            (args.SnapshotType ?? 'Replica') === 'Replica' ? await recoveryPointsOf(call.context, vm) : [];
           return withName(all, args.Name).map((one) => RecoveryPoint.of(one));
         },
       ),

@@ -10,6 +10,7 @@ import { pingExe } from './ping-exe.ts';
 import { SESSION_CMDLETS } from './sessions.ts';
 import { WMI_CMDLETS } from './wmi.ts';
 import { SERVICE_CMDLETS } from './services.ts';
+import { getCounter } from './counters.ts';
 
 export const PROGRAMS: readonly DatacenterCommand[] = [
   clusterExe,
@@ -21,5 +22,6 @@ export const PROGRAMS: readonly DatacenterCommand[] = [
   pingExe,
   ...WMI_CMDLETS,
   getWinEvent,
+  getCounter,
   moveMailboxServer,
 ];

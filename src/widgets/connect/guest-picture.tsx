@@ -7,6 +7,7 @@ import { Bar } from '../../ui/controls/bar.tsx';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { AppGlyph } from '../picture/app-glyph.tsx';
 import './guest-picture.css';
+import { UNREADABLE } from '../../domain/machines/encryption.ts';
 
 /** Without `input`, the note is only shown. */
 type GuestPictureProps = { session: GuestSession; input?: NoteInput | undefined };
@@ -62,6 +63,19 @@ function Pad({ session: { note, screen }, input }: GuestPictureProps) {
   );
 }
 
+function UnreadablePad() {
+  return (
+    <div className="guest-pad">
+      <div>
+        <b>Note</b> <span>Unreadable</span>
+      </div>
+      <p aria-hidden data-may-cut>
+        {UNREADABLE.slice(0, 16)}
+      </p>
+    </div>
+  );
+}
+
 export function GuestPicture({ session, input }: GuestPictureProps) {
   const { screen, line, app, at, clockBehindMs, name } = session;
   const clock = useTimeText();
@@ -74,7 +88,8 @@ export function GuestPicture({ session, input }: GuestPictureProps) {
       data-screen={screen}
       data-blank={!hasDesktop || undefined}
     >
-      {hasDesktop && <Pad session={session} input={input} />}
+      {hasDesktop &&
+        (session.note.saved === UNREADABLE ? <UnreadablePad /> : <Pad session={session} input={input} />)}
       <div className="guest-line" data-icon={line.icon}>
         {line.icon === 'app' ? <AppGlyph app={app} /> : <Icon name={line.icon} />}
         <span>{line.text}</span> {screen === 'desktop' && <time>{clock(at - clockBehindMs)}</time>}

@@ -83,6 +83,7 @@ export const UNLOGGED_EVENTS: Record<UnloggedFact, 'hidden' | 'shown'> = {
   memoryTaken: 'hidden',
   guestStopped: 'hidden',
   applicationCrashed: 'hidden',
+  dataUnreadable: 'hidden',
   guestHung: 'hidden',
   guestShuttingDown: 'hidden',
   vmAdapterUnusable: 'hidden',

@@ -61,10 +61,11 @@ const MASKS: { [K in Kind]: Mask<K> } = {
     cuts: [],
     jitters: [],
     cpuLacks: false,
+    refusesLive: undefined,
     pathStallUntil: null,
   }),
   nodes: () => ({ hungUntil: null }),
-  arrays: () => ({ persistentReservations: true }),
+  arrays: () => ({ persistentReservations: true, speedPercent: undefined }),
   luns: () => ({ broken: false, stolen: false, checkMs: 0, fillMB: 0 }),
   resources: () => ({ hungUntil: null }),
   vms: (vm) => ({

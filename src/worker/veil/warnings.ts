@@ -54,6 +54,10 @@ const MASKS: { [K in Finding['kind']]: Mask<K> } = {
   evicted: 'shown',
   drivesOut: 'hidden',
   poolFull: 'hidden',
+  slowHost: 'hidden',
+  slowArray: 'hidden',
+  refusesLive: 'hidden',
+  checkpointLeft: 'hidden',
 };
 
 export const veiledWarnings = (warnings: readonly Warning[]): Warning[] =>

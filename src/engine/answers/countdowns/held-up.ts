@@ -1,6 +1,7 @@
 import { vmHost } from '../../../domain/machines/vm-status.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import type { World } from '../../kernel/world.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
 
 /** In a drill, a guest that hangs or has lost its application must look like one that users cannot reach. */
 const isUnreachable = ({ phase, connected }: Vm): boolean =>
@@ -10,6 +11,7 @@ const isUnreachable = ({ phase, connected }: Vm): boolean =>
 /** Whether a virtual machine waits for the way to its disks, for the other controller of their array, or for the way to its users. */
 export const isHeldUp = (world: World, vm: Vm): boolean =>
   isUnreachable(vm) ||
+  isEncrypted(vm) ||
   vm.luns.some((id) => {
     const { access, array, controller, frozen } = world.luns[id];
     const { stallUntil, controllersOut } = world.arrays[array];

@@ -13,6 +13,8 @@ import type { World } from '../../kernel/world.ts';
 import { isHeldUp } from './held-up.ts';
 import { endsOf, restOf, type Task } from './shared-work.ts';
 import { isAboutToPause } from '../../hyperv/disk-space.ts';
+import { speedOf } from '../../../domain/load/speed.ts';
+import { processorLink } from '../../hardware/links.ts';
 
 /** The cost of a prediction grows with the square of the guests that boot from one array. */
 const MOST_BOOTS = 150;
@@ -26,7 +28,11 @@ const flowOf = (world: World, vm: Vm) => {
 
 /** The work that is left for the processors; null for a guest that is not booting or about to. */
 const processorTask = (world: World, vm: Vm): Task | null => {
-  const whole = (from: SimMs): Task => ({ from, work: bootWork(vm, 'cpu'), cap: vm.vcpus });
+  const whole = (from: SimMs): Task => ({
+    from,
+    work: bootWork(vm, 'cpu'),
+    cap: vm.vcpus * speedOf(world.hosts[vm.lastHost]),
+  });
   if (vm.phase.kind === 'starting') return whole(vm.phase.until);
   if (vm.phase.kind === 'off') {
     const node = vm.group && arrivingOn(world.groups[vm.group]);
@@ -52,7 +58,7 @@ const predictBoots = (world: World, id: ArrayId): Map<VmId, SimMs> => {
     const here = boots.filter((boot) => boot.host === host);
     const ends = endsOf(
       here.map(({ task }) => task),
-      host ? world.hosts[host].logicalCpus : Infinity,
+      host ? world.links[processorLink(host)].capacity : Infinity,
     );
     return here.map(({ vm }, i) => {
       const flow = flowOf(world, vm);

@@ -94,9 +94,10 @@ export const createDiagnoser = (): Diagnoser => {
     const hasSites = allOf(world.siteLinks).length > 0;
     if (clusters.length === 0 && hasNone(known) && !hasSites) return (last = HEALTHY);
     const isStill = !isNew && !hasNews && Object.values(changed).every(({ length }) => length === 0);
-    // Time alone decides whether a quarantine will keep a node of a stopped cluster out, and lets a server outside begin to respond.
+    // Time alone decides whether a quarantine will keep a node of a stopped cluster out, lets a server outside begin to respond, and replaces recovery points.
     const hasAged =
       last.clusters.some(({ stop }) => stop !== null) ||
+      last.machines.some(({ blocker }) => blocker.kind === 'encrypted') ||
       allOf(world.servers).some(({ reachableAt }) => since < reachableAt && reachableAt <= world.now);
     if (isStill && !hasAged) return last;
     const next = forFrames(diagnoseAll(world, known, clusters));

@@ -17,6 +17,8 @@ import { asPlayed, unplayed } from './promises.ts';
 import { keptMB } from '../../../domain/hosts/memory.ts';
 import { sumOf } from '../../../format/numbers.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { cleanPointsOf } from '../../manage/clean-point.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -41,6 +43,8 @@ const doingOf = (world: ReadWorld, { phase, migration, move, group, backupWork }
 };
 
 export const blockerOf = (world: ReadWorld, vm: Machine): Blocker => {
+  if (isEncrypted(vm) && vm.backupWork?.stage !== 'writing')
+    return { kind: 'encrypted', hasCleanPoint: cleanPointsOf(world, vm).length > 0 };
   const host = vmHost(vm.phase);
   const blocker = host === null ? stoppedBlocker(world, vm) : runningBlocker(world, vm, host);
   return blocker ?? ofMove(world, vm) ?? { kind: 'underWay', doing: doingOf(world, vm) };

@@ -8,6 +8,7 @@ import { readAll } from '../../kernel/small-tables.ts';
 import { numberOf } from '../../kernel/world.ts';
 import { lacksCopy } from './warnings/sites.ts';
 import { isImpaired } from './warnings/paths.ts';
+import { leftCheckpointOf } from './warnings/quiet.ts';
 
 type Table = 'vms' | 'luns' | 'hosts' | 'nodes' | 'clusters' | 'resources' | 'arrays';
 type Test<K extends Table> = (record: ReadWorld[K][string]) => boolean;
@@ -20,7 +21,8 @@ const TESTS: { [K in Table]: Test<K> } = {
   vms: (vm) =>
     !isServing(vm) ||
     Boolean(vm.replica?.trouble ?? vm.replica?.lastFailover?.missingDisks) ||
-    lacksDisks(vm),
+    lacksDisks(vm) ||
+    leftCheckpointOf(vm) !== undefined,
   luns: ({ frozen, lost, stolen, maintenance, unreachableFrom, access, inPool }) =>
     inPool?.state === 'lost' ||
     frozen !== null ||
@@ -29,7 +31,8 @@ const TESTS: { [K in Table]: Test<K> } = {
     maintenance !== null ||
     unreachableFrom.length > 0 ||
     access.some(({ how }) => how !== 'direct'),
-  hosts: ({ power, goingDown, maintenance, pathsLost, nics }) =>
+  hosts: ({ power, goingDown, maintenance, pathsLost, nics, speedPercent, refusesLive }) =>
+    (speedPercent ?? refusesLive) !== undefined ||
     power.kind !== 'on' ||
     goingDown !== null ||
     maintenance !== null ||
@@ -39,7 +42,8 @@ const TESTS: { [K in Table]: Test<K> } = {
     phase.kind !== 'active' || paused || hungUntil !== null || Boolean(quarantine ?? isolation ?? leaving),
   clusters: ({ updateRun }) => updateRun !== null,
   resources: ({ state, type }) => state !== 'Online' && (type === 'Network Name' || type === 'IP Address'),
-  arrays: (array) => isImpaired(array) || isWeakened(array) || lacksCopy(array),
+  arrays: (array) =>
+    isImpaired(array) || isWeakened(array) || lacksCopy(array) || array.speedPercent !== undefined,
 };
 
 const TABLES = Object.keys(TESTS) as Table[];

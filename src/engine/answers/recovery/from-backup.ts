@@ -11,6 +11,8 @@ import { machinesOn, pointsNow } from '../../manage/copy-loss.ts';
 import { isReplicated } from '../../manage/replica/ends.ts';
 import { accepts } from '../offers/refusal.ts';
 import { failoverFrom } from '../diagnosis/site-copies.ts';
+import { cleanPointsOf } from '../../manage/clean-point.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
 
 type Machine = ReadWorld['vms'][string];
 
@@ -44,7 +46,12 @@ export const awaitsFailovers = (world: ReadWorld, repair: PlanAction): boolean =
 
 /** Whether its backup is newer than its replica, or has a disk that the replica lacks. */
 export const hasBetterBackup = (world: ReadWorld, vm: Machine): boolean => {
-  const point = isReplicated(vm) && vm.outage && isRestorable(world, vm) && pointsNow(world, vm).at(0);
+  const point =
+    isReplicated(vm) &&
+    !isEncrypted(vm) &&
+    vm.outage &&
+    isRestorable(world, vm) &&
+    pointsNow(world, vm).at(0);
   return Boolean(point && (point.missingDisks ?? point.at < vm.lastBackup!.at));
 };
 
@@ -66,4 +73,12 @@ export const stepToCopy = (world: ReadWorld, vm: Machine): PlanAction | null => 
   if (waitsForStorage(vm.phase) && hasLostData(world, vm) && (hasBackup || needsTurnOff(world, vm.id)))
     return { name: 'turnOffVm', args: { vm: vm.id } };
   return hasBackup ? restore : null;
+};
+
+/** R-1960: the newest point from before the encryption that can be reached. Only a checkpoint stops the guest itself. */
+export const stepToCleanPoint = (world: ReadWorld, vm: Machine): PlanAction | null => {
+  const actions = cleanPointsOf(world, vm).map(({ action }) => action);
+  if (isActive(vm.phase) && actions.length > 0 && actions[0].name !== 'restoreCheckpoint')
+    return { name: 'turnOffVm', args: { vm: vm.id } };
+  return actions.find(({ name, args }) => accepts(world, name, args)) ?? null;
 };

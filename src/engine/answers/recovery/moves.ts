@@ -20,7 +20,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { extensionOf } from './more-space.ts';
 import { poolOfHost, serverIn } from '../../hardware/pools.ts';
-import { hasLostData, stepToCopy } from './from-backup.ts';
+import { stepToCleanPoint, hasLostData, stepToCopy } from './from-backup.ts';
 import { isUnfinished, lacks } from '../../../domain/hosts/bare.ts';
 
 type Machine = ReadWorld['vms'][string];
@@ -182,6 +182,7 @@ const forceOf = (world: ReadWorld, id: ClusterId): PlanAction | null => {
 const lastResortFor = (world: ReadWorld, vm: Machine, blocker: Blocker): PlanAction | null => {
   if (blocker.kind === 'obstacle' && isLoss(blocker.obstacle)) return stepToCopy(world, vm);
   if (blocker.kind === 'stopped' && hasLostData(world, vm)) return stepToCopy(world, vm);
+  if (blocker.kind === 'encrypted') return stepToCleanPoint(world, vm);
   if (blocker.kind === 'lunFull') return extensionOf(world, blocker.lun);
   if (blocker.kind === 'obstacle' && blocker.obstacle.kind === 'space')
     return extensionOf(world, blocker.obstacle.lun);

@@ -17,6 +17,7 @@ import { serves } from '../../hardware/lun-access.ts';
 import { returnsFromBackup } from '../../manage/backup/lost.ts';
 import { ENDS_REPLICATION } from '../../../domain/replica/diagnosis-text.ts';
 import { overwriteText } from '../../../domain/replication/text.ts';
+import { checkpointLoss } from '../../manage/clean-point.ts';
 
 /** Those on the destroyed array of a repair that no step of the plan takes to a copy. */
 const leftUnder = (world: World, step: AnyStep, all: readonly AnyStep[]) =>
@@ -64,6 +65,8 @@ const repairRisk = (world: World, step: AnyStep, all: readonly AnyStep[]): strin
 const lossOf = (world: World, steps: readonly AnyStep[]): string => {
   const losses = steps.flatMap((step) => {
     if (step.name === 'markAsReplica') return givenUpLoss(world, replicatedIn(world, step.args.vm));
+    if (step.name === 'restoreCheckpoint')
+      return checkpointLoss(world.vms[step.args.vm], step.args.checkpoint) ?? [];
     if (step.name !== 'restoreVm' && step.name !== 'failOverVm') return [];
     const vm = world.vms[step.args.vm];
     if (step.name === 'restoreVm') return vm.lastBackup && vm.outage ? backupLoss(vm) : [];

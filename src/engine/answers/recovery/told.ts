@@ -179,6 +179,7 @@ export const orderOf = ({ at, name, args, fault }: AnyStep, nameOf: NameOf): Sce
     at,
     do: name,
     ...(fault && { fault: fault.kind }),
+    ...('checkpoint' in args && { checkpoint: args.checkpoint }),
     ...('sizeMB' in args && { sizeMB: args.sizeMB }),
     ...((name === 'plannedFailover' || name === 'failOverSite' || name === 'reverseVmReplication') && args),
     ...(name === 'connectIscsi' && { multipath: args.multipath, persistent: args.persistent }),

@@ -14,6 +14,7 @@ import { clusterIsUp, isDecided } from '../../checks/cluster-checks.ts';
 import { noTrunkIsCut } from './evict.ts';
 import { accept, knownHost, refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { lacks } from '../../../domain/hosts/bare.ts';
+import { awaitNode } from './free-disks.ts';
 
 export const knownCluster = (world: ReadWorld, cluster: ClusterId): Check =>
   Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster });
@@ -102,7 +103,7 @@ export const beginToAdd = (ctx: Ctx, cluster: ClusterId, host: HostId): JobId =>
   return job;
 };
 
-export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
+export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host, noStorage }) => {
   const { world } = ctx;
   const refusal =
     knownHost(world, host, 'host') ??
@@ -118,5 +119,7 @@ export const addNode: CommandRule<'addNode'> = (ctx, { cluster, host }) => {
     isHeard(world, cluster, host) ??
     seesDisk(world, cluster, host);
   if (refusal) return refusal;
-  return { ok: true, value: { job: beginToAdd(ctx, cluster, host) } };
+  const job = beginToAdd(ctx, cluster, host);
+  if (!noStorage) awaitNode(ctx, { cluster, host }, JOINS_MS, ctx.world.jobs[job].because);
+  return { ok: true, value: { job } };
 };

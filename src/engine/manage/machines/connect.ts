@@ -6,13 +6,15 @@ import { refuse, type Check, type CommandRule } from '../../checks/order.ts';
 import { isStalled } from '../../hardware/lun-access.ts';
 import { editNote, putOnDisk } from '../../hyperv/note.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
 
 export const guestIn = (world: ReadWorld, id: VmId): GuestReading => {
   const vm = world.vms[id];
   return readGuest(vm, world.hosts[vm.lastHost], world.now);
 };
 
-const WHY_NOT: Record<Exclude<GuestScreen, 'desktop'>, [why: string, nextStep: string]> = {
+const WHY_NOT: Record<GuestScreen, [why: string, nextStep: string]> = {
+  desktop: ['its data is encrypted', 'Go back to a backup, checkpoint or recovery point from before.'],
   dimmed: ['its guest is not responding', 'Wait until it is running again, or resume, start or reset it.'],
   booting: ['its guest has not booted yet', 'Wait until the guest has booted.'],
   stopError: ['its guest has had a stop error', 'Wait until the guest has restarted, or reset it.'],
@@ -23,7 +25,7 @@ const WHY_NOT: Record<Exclude<GuestScreen, 'desktop'>, [why: string, nextStep: s
 const takesInput = (world: ReadWorld, id: VmId): Check => {
   if (!Object.hasOwn(world.vms, id)) return refuse('unknown-vm', 'vm', { id });
   const { screen } = guestIn(world, id);
-  if (screen === 'desktop') return null;
+  if (screen === 'desktop' && !isEncrypted(world.vms[id])) return null;
   const [why, nextStep] = WHY_NOT[screen];
   return refuse('guest-takes-no-input', 'vm', { vm: world.vms[id].name, why, nextStep });
 };

@@ -23,6 +23,7 @@ import { checkSan, filesMB, isSharedVolume, ownerAt, storedMB } from './storage.
 import { checkMoveTarget } from './target.ts';
 import { settleGrowth } from '../../hyperv/disk-growth.ts';
 import { assignedMB } from '../../hyperv/memory.ts';
+import { whyRefused } from '../../hardware/network.ts';
 
 /** Our assumption for unmasking the LUNs, a rescan on the target, and mounting them. */
 const SAN_MS = 30 * SECOND;
@@ -38,6 +39,8 @@ const lookAgain = (ctx: Ctx, vm: VmId): void => ctx.after(SECOND, 'vmm.moveGoesO
 export const beginTransfer = (ctx: Ctx, id: VmId, because: CauseId): void => {
   const { world } = ctx;
   const vm = world.vms[id];
+  const refused = vm.move!.live && vm.move!.from !== vm.move!.to && whyRefused(world, vm.move!);
+  if (refused) return undoMove(ctx, id, refused);
   const move = update(ctx, id, { stage: 'transferring', since: world.now });
   const { from, to, lun } = move;
   const { megabytesPerMiB, stream } = timingOf(world);

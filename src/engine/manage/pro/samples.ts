@@ -9,6 +9,7 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { memoizeById } from '../../kernel/memoize-by-id.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { momentsIn } from '../../load/present.ts';
+import { speedOf } from '../../../domain/load/speed.ts';
 
 export const SAMPLE_EVERY_MS = MINUTE;
 
@@ -26,7 +27,10 @@ export type Monitor = {
   /** Whether something is true now, and was in each of so many samples. */
   lasts: (samples: number, isTrue: (sample: Sample) => boolean) => boolean;
   /** When a fault of a kind began on a virtual machine or host; 0 without one. */
-  faultSince: (kind: 'cpuSurge' | 'memorySurge' | 'hostMemoryPressure', on: VmId | HostId) => SimMs;
+  faultSince: (
+    kind: 'cpuSurge' | 'memorySurge' | 'hostMemoryPressure' | 'hostSlow',
+    on: VmId | HostId,
+  ) => SimMs;
 };
 
 const isWorking = ({ phase }: ReadWorld['vms'][string]): boolean =>
@@ -51,7 +55,13 @@ const sampleAt = (world: ReadWorld, at: SimMs, faultSince: Monitor['faultSince']
     at,
     machinesOn: (host) => world.hosts[host].vms.filter(ranThen),
     loadOf,
-    loadOn: memoizeById((host: HostId) => world.hosts[host].vms.map(loadOf).reduce(addLoad, PARENT_LOAD)),
+    loadOn: memoizeById((id: HostId) => {
+      const host = world.hosts[id];
+      const load = host.vms.map(loadOf).reduce(addLoad, PARENT_LOAD);
+      return faultSince('hostSlow', id) <= at
+        ? { ...load, processors: load.processors / speedOf(host) }
+        : load;
+    }),
   };
 };
 

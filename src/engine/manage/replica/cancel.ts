@@ -19,6 +19,8 @@ import { holderOf, hostsOf, type Replicated } from './ends.ts';
 import { change, changeLog, replicatedIn, tell } from './record.ts';
 import { swap } from './swap.ts';
 import { dropWaitingLogs } from './waiting-logs.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { failEncrypted } from '../../hyperv/guest.ts';
 
 /** A cluster that is down takes the virtual machine back as well. One that is deciding something is waited for. */
 export const checkReturn = (world: ReadWorld, vm: Replicated): Check => {
@@ -67,6 +69,7 @@ const continueRunning = (ctx: Ctx, id: VmId, { runsSince, inside }: FormerPrimar
   if (vm.dynamicMemory === null) vm.memoryFileMB = needsMemoryFile(ctx.world, vm, on) ? null : 0;
   setPhase(ctx, id, { kind: 'running', on: on.id, since, guest: { kind: 'ready', since } }, told);
   if (vm.note) vm.note.text = note;
+  if (isEncrypted(vm)) failEncrypted(ctx, id, told);
   if (vm.resource === null) return;
   ctx.edit('resources', vm.resource).wanted = true;
   setState(ctx, vm.resource, 'Online', told);

@@ -111,7 +111,7 @@ const extendLun: CommandRule<'extendLun'> = (ctx, { lun, sizeMB }) => {
 };
 
 /** A fault on a LUN or its disk resource would have to follow it to its next owner, so it is healed first. */
-const isFreeToGo = (world: ReadWorld, id: LunId): Check => {
+export const isFreeToGo = (world: ReadWorld, id: LunId): Check => {
   const { name: lun, maintenance } = world.luns[id];
   const user = dependentOfLun(world, id);
   if (user !== null) return refuse('lun-not-empty', 'lun', { lun, user });

@@ -16,7 +16,7 @@ import {
   virtualNetworks,
 } from './host-practices.ts';
 import { clustersOfGuests } from './guest-clusters.ts';
-import { integrationComponents, vmsOf } from './machines.ts';
+import { localImages, integrationComponents, vmsOf } from './machines.ts';
 import { quorum } from './quorum.ts';
 import { names, notApplicable, note, seen, verb, warning, type Look, type Looks, type Site } from './site.ts';
 import { clusterStorage, driveLetters, fileSharing, fixedDisks, ownLuns } from './storage-practices.ts';
@@ -103,4 +103,5 @@ export const bestPractices: Looks<'Best practices'> = {
   'File and printer sharing': fileSharing,
   'Support of applications': supportedApplications,
   'Integration components': integrationComponents,
+  'ISO images': localImages,
 };

@@ -263,6 +263,11 @@ const ROWS: Record<FaultKind, Row> = {
   guestHang: { fault: { vm: 'vm:2' }, finds: [] },
   guestShutdown: { fault: { vm: 'vm:2' }, finds: [] },
   replicationError: { fault: { vm: 'vm:1' }, in: 'replica', finds: [] },
+  arraySlow: { fault: { array: 'array:1', percent: 10 }, finds: [] },
+  hostSlow: { fault: { ...one, percent: 10 }, finds: [] },
+  checkpointLeft: { fault: { vm: 'vm:1' }, in: 'replica', finds: [] },
+  liveMigrationRefused: { fault: { ...one, cause: 'port' }, finds: [] },
+  dataEncrypted: { fault: { vm: 'vm:2' }, finds: [] },
   cpuSurge: { fault: { vm: 'vm:2' }, finds: [] },
   memorySurge: { fault: { vm: 'vm:2' }, finds: [] },
   duplicateIP: {

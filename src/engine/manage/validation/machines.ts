@@ -41,3 +41,19 @@ export const integrationComponents: Look = (site) => {
         ],
   );
 };
+
+export const localImages: Look = (site) => {
+  const held = vmsOf(site).filter(({ dvd }) => dvd?.host);
+  return seen(
+    'No highly available virtual machine has an ISO image from the disk of a host.',
+    held.length === 0
+      ? []
+      : [
+          warning(
+            held,
+            `${names(held)} ${verb(held, 'has', 'have')} an ISO image from the disk of one host, and can start on no other.`,
+            'Eject the image, or share it from the library.',
+          ),
+        ],
+  );
+};

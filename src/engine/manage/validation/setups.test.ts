@@ -533,6 +533,14 @@ const ROWS: Record<Judges, Row[]> = {
       says: 'VC-ESX1 and VC-ESX2 run ESX 3.5, which is not validated by SVVP. For the applications in VC-WEB1 and VC-SQL1, Microsoft may ask you to reproduce a problem on physical hardware first.',
     },
   ],
+  'ISO images': [
+    {
+      given: 'an image from the disk of a host',
+      change: (scenario) => void (vm(scenario, 'VM-FS01').dvd = { iso: 'setup.iso', source: 'host' }),
+      result: 'Warning',
+      says: 'VM-FS01 has an ISO image from the disk of one host',
+    },
+  ],
   'Integration components': [
     {
       given: 'a guest without them',

@@ -69,8 +69,8 @@ export const ADAPTER_TABLE = ['Name', 'IsManagementOs', 'VMName', 'SwitchName', 
 
 export const hyperVSnapshot: Properties<Snapshot> = {
   Name: ({ name }) => name,
-  SnapshotType: () => 'Standard',
   ...from(checkpointOf, {
+    SnapshotType: ({ checkpoint }) => (checkpoint.isRecovery ? 'Recovery' : 'Standard'),
     CreationTime: ({ checkpoint }, c) => dateAt(c, checkpoint.at),
     ParentSnapshotName: ({ vm, checkpoint }) => checkpointFrom(vm, checkpoint.parent)?.name ?? null,
     ParentCheckpointName: ({ vm, checkpoint }) => checkpointFrom(vm, checkpoint.parent)?.name ?? null,

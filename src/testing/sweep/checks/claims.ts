@@ -24,6 +24,7 @@ import { skipped } from '../counts.ts';
 import { brokenPromises } from './promises.ts';
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import { findsOf, says } from '../phrases.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
 
 /** `counted`: the virtual machines of the sentence above it, to which "They" and "The virtual machines" refer. */
 type Said = { text: string; claim: Told; counted: readonly VmId[] };
@@ -51,7 +52,7 @@ type Overview = ReturnType<typeof overviewOf>;
 const isCritical = ({ phase }: Vm): boolean => phase.kind === 'paused' && Boolean(phase.withoutStorage);
 
 /** Whether a virtual machine is in the state that its blocker implies. */
-const fits = (blocker: Blocker, { phase, group }: Vm, { groups }: World): boolean => {
+const fits = (blocker: Blocker, { phase, group, note }: Vm, { groups }: World): boolean => {
   switch (blocker.kind) {
     case 'unmonitored':
       return Boolean(group && groups[group].unmonitored) && blocker.isPaused === (phase.kind === 'paused');
@@ -63,6 +64,8 @@ const fits = (blocker: Blocker, { phase, group }: Vm, { groups }: World): boolea
       );
     case 'applicationStopped':
       return phase.kind === 'running';
+    case 'encrypted':
+      return isEncrypted({ note });
     case 'notClustered':
       return group === null;
     case 'idle':

@@ -1,5 +1,5 @@
 /** Compares the warnings of a diagnosis with a plain reading of the records, before and after the plan is carried out. */
-import { idOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
+import { objectOf, idOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
 import { placeOf } from '../../../domain/machines/disk-places.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Cluster } from '../../../domain/records/failover-cluster.ts';
@@ -155,6 +155,14 @@ const readRecords = (world: World): string[] =>
       ({ witness, replicas = [], cluster }) => witness && replicas.length > 0 && `${cluster} replicas`,
     ),
     ...Object.values(world.luns).flatMap((lun) => ofLun(world, lun)),
+    ...Object.values(world.faults).flatMap(({ fault }) => [
+      fault.kind === 'arraySlow' && `${fault.array} slow`,
+      fault.kind === 'hostSlow' && `${fault.host} slow`,
+      fault.kind === 'liveMigrationRefused' && `${fault.host} refuses`,
+    ]),
+    ...Object.values(world.vms).map(
+      ({ id, checkpoints }) => checkpoints.some((it) => it.isRecovery && !it.deleted) && `${id} checkpoint`,
+    ),
     ...Object.values(world.vms).map(
       ({ id, replica, disks }) =>
         replica?.former === null &&
@@ -206,6 +214,10 @@ const WHAT: Record<
   witnessHasReplicas: 'replicas',
   nameFailed: 'name',
   nameOffline: 'name',
+  slowHost: 'slow',
+  slowArray: 'slow',
+  refusesLive: 'refuses',
+  checkpointLeft: 'checkpoint',
 };
 
 const linesOf = (it: Warning): string[] => {
@@ -219,7 +231,7 @@ const linesOf = (it: Warning): string[] => {
   if (it.kind === 'noCopy') return [`${it.array} copy`];
   if (it.kind === 'volumesLost') return it.luns.map((lun) => `${lun} all`);
   if (it.kind === 'noLink') return it.hosts.map((host) => `${host} link ${it.network}`);
-  if (it.kind !== 'lunAccess') return [`${'host' in it ? it.host : it.cluster} ${WHAT[it.kind]}`];
+  if (it.kind !== 'lunAccess') return [`${objectOf(it)} ${WHAT[it.kind]}`];
   const how = it.how === 'redirected' ? it.how : 'from';
   return it.luns.flatMap((lun) =>
     it.hosts.length === 0 ? `${lun} all` : it.hosts.map((host) => `${lun} ${how} ${host}`),

@@ -12,6 +12,7 @@ import { arrayWarning, isImpaired, lunWarnings, pathWarnings } from './paths.ts'
 import { poolsIn } from '../../../hardware/pools.ts';
 import { poolWarnings } from './pools.ts';
 import { replicaWarnings } from './replicas.ts';
+import { leftCheckpointWarnings, quietHostWarnings, slowArrayWarnings } from './quiet.ts';
 
 /** A node that was removed from its cluster, or is being updated, need not show that in its own record. */
 export const warningsAmong = (
@@ -34,6 +35,11 @@ export const warningsAmong = (
     ),
     ...arrays.flatMap((it) => (isImpaired(it) && !it.pool ? arrayWarning(world, it) : [])),
     ...arrays.flatMap((it) => copyWarnings(world, it)),
+    ...arrays.flatMap((it) => slowArrayWarnings(world, it)),
+    ...hosts.flatMap((id) => quietHostWarnings(world, world.hosts[id])),
+    ...inOrder([...suspects.vms].filter((id) => world.vms[id].checkpoint !== null)).flatMap((id) =>
+      leftCheckpointWarnings(world, world.vms[id]),
+    ),
     ...siteWitnessWarnings(world),
     ...poolsIn(world).flatMap((it) => poolWarnings(world, it)),
     ...pathWarnings(world, hosts),

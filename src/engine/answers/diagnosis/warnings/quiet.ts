@@ -1,0 +1,42 @@
+/** What no cluster notices: a slow part, a host that refuses live migrations, a checkpoint that a backup left behind. */
+import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
+import type { Fault } from '../../../../domain/faults.ts';
+import type { ReadWorld } from '../../../kernel/context.ts';
+import { warningOf } from './warning.ts';
+
+const dueTo = (kind: Fault['kind'], id: string) => ({
+  since: null,
+  isInTheWay: (fault: Fault) => fault.kind === kind && Object.values(fault).includes(id),
+});
+
+export const quietHostWarnings = (world: ReadWorld, it: ReadWorld['hosts'][string]): Warning[] => {
+  const { id: host, speedPercent: percent, refusesLive: why } = it;
+  return [
+    ...(percent ? [warningOf(world, { kind: 'slowHost', host, percent }, dueTo('hostSlow', host))] : []),
+    ...(why
+      ? [warningOf(world, { kind: 'refusesLive', host, why }, dueTo('liveMigrationRefused', host))]
+      : []),
+  ];
+};
+
+export const slowArrayWarnings = (
+  world: ReadWorld,
+  { id: array, speedPercent: percent }: ReadWorld['arrays'][string],
+): Warning[] =>
+  percent ? [warningOf(world, { kind: 'slowArray', array, percent }, dueTo('arraySlow', array))] : [];
+
+export const leftCheckpointOf = ({ checkpoints }: ReadWorld['vms'][string]) =>
+  checkpoints.find(({ isRecovery, deleted }) => isRecovery && !deleted);
+
+export const leftCheckpointWarnings = (world: ReadWorld, machine: ReadWorld['vms'][string]): Warning[] => {
+  const left = leftCheckpointOf(machine);
+  if (left === undefined) return [];
+  const args = { vm: machine.id, checkpoint: left.name };
+  return [
+    warningOf(
+      world,
+      { kind: 'checkpointLeft', ...args },
+      { since: left.at, action: { name: 'deleteCheckpoint', args } },
+    ),
+  ];
+};

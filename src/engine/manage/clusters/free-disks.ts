@@ -1,0 +1,39 @@
+/** A new node brings the free disks into its cluster (R-1961). */
+import type { ClusterId, HostId, LunId } from '../../../domain/ids.ts';
+import { checkOwner } from '../../checks/lun-checks.ts';
+import { ownerOfLun, presentLun } from '../../cluster/storage/presentation.ts';
+import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
+import { allOf } from '../../kernel/small-tables.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import { isFreeToGo } from '../storage/luns.ts';
+
+/** Only on a bare array do hosts see a LUN that was presented to nobody. */
+const freeDisks = (world: ReadWorld): LunId[] =>
+  allOf(world.arrays)
+    .flatMap(({ bare, luns }) => (bare ? luns : []))
+    .filter(
+      (id) => !world.luns[id].blank && ownerOfLun(world, id) === null && isFreeToGo(world, id) === null,
+    );
+
+export const awaitNode = (
+  ctx: Ctx,
+  ids: { cluster: ClusterId; host: HostId },
+  ms: number,
+  cause = ctx.cause,
+): void => {
+  if (freeDisks(ctx.world).length > 0) ctx.after(ms, 'vmm.takeFreeDisks', ids, { class: 8, cause });
+};
+
+/** Rule: the host may have become a node. */
+export const takeFreeDisks: Rule = (ctx, ids) => {
+  const { world } = ctx;
+  const [cluster, host] = [ids.cluster!, ids.host!];
+  if (!Object.hasOwn(world.hosts, host)) return;
+  const { node, jobs } = world.hosts[host];
+  if (node === null && jobs.some((job) => world.jobs[job].kind === 'addNode'))
+    return awaitNode(ctx, { cluster, host }, timingOf(world).joinPoll);
+  if (world.hosts[host].cluster !== cluster) return;
+  for (const lun of freeDisks(world))
+    if (checkOwner(world, { cluster }, world.luns[lun]) === null)
+      presentLun(ctx, lun, { cluster }, ctx.cause);
+};

@@ -1,0 +1,41 @@
+/** Troubles in which nothing dies. */
+import { always, idle, off, type SwitchedOff } from './off.ts';
+
+export const QUIET_SWITCHES: readonly SwitchedOff[] = [
+  off('F-70', 'a slow array keeps its speed', 'a-slow-array', ['hardware/links.ts', 'rerateArray'], idle),
+  off(
+    'F-71',
+    'a slow host keeps its speed',
+    'a-slow-host',
+    ['../domain/load/speed.ts', 'speedOf'],
+    always(1),
+  ),
+  off(
+    'F-72',
+    'a backup leaves nothing behind',
+    'a-backup-leaves-its-checkpoint',
+    ['hyperv/checkpoint-orders.ts', 'takeCheckpoint'],
+    idle,
+  ),
+  off(
+    'F-73',
+    'a host refuses nothing',
+    'a-host-refuses-live-migrations',
+    ['hardware/network.ts', 'whyRefused'],
+    always(null),
+  ),
+  off(
+    'F-74',
+    'a restart decrypts the data',
+    'encrypted-data-fails-over',
+    ['../domain/machines/encryption.ts', 'isEncrypted'],
+    always(false),
+  ),
+  off(
+    'R-1961',
+    'a new node brings no disks',
+    'a-new-node-brings-the-free-disks',
+    ['manage/clusters/free-disks.ts', 'awaitNode'],
+    idle,
+  ),
+];

@@ -57,4 +57,11 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
     takes: '10 minutes; the waits pass in fast forward',
   },
   { id: 'the-acceptance-test', title: 'The acceptance test', level: 2, takes: '12 minutes' },
+  {
+    id: 'everything-is-green',
+    title: 'Everything is green, and users are waiting',
+    level: 2,
+    takes: '6 minutes',
+  },
+  { id: 'the-replica-is-encrypted', title: 'The replica is encrypted, too', level: 3, takes: '6 minutes' },
 ];

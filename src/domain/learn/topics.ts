@@ -81,7 +81,7 @@ const GROUPS = {
       story: ['a-partner-that-is-running', 'host-and-guest-clustering'],
       question: ['guest-hangs'],
       lesson: ['guest-clusters'],
-      drill: ['the-active-node', 'sql-is-unreachable'],
+      drill: ['the-active-node', 'sql-is-unreachable', 'everything-is-green'],
     },
     {
       id: 'diagnosis',
@@ -116,7 +116,7 @@ const GROUPS = {
       story: ['the-last-five-minutes'],
       lesson: ['hyper-v-replica'],
       sample: ['replica'],
-      drill: ['fail-over-and-back'],
+      drill: ['fail-over-and-back', 'the-replica-is-encrypted'],
     },
     {
       id: 'vmware',

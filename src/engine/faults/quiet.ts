@@ -2,9 +2,6 @@
 import type { ArrayId, CauseId, HostId, VmId } from '../../domain/ids.ts';
 import { FULL_SPEED } from '../../domain/load/speed.ts';
 import { keepsDataElsewhere, UNREADABLE } from '../../domain/machines/encryption.ts';
-import { checkCreate } from '../checks/checkpoint-checks.ts';
-import { refuse, type Check } from '../checks/order.ts';
-import { versionHas } from '../checks/version-has.ts';
 import { rerateArray, rerateHost } from '../hardware/links.ts';
 import { versionOn } from '../hardware/version.ts';
 import { takeCheckpoint } from '../hyperv/checkpoint-orders.ts';
@@ -15,6 +12,12 @@ import type { Ctx, ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 import type { FaultRule } from './fault-rule.ts';
 import { guestRuns } from './vm-checks.ts';
+import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import { OS_NAMES } from '../../domain/cluster-os.ts';
+import { can, versionWith, type Capability } from '../../domain/versions.ts';
+import { CHECKPOINTS_MOST } from '../../domain/limits.ts';
+import { passThroughLuns } from '../../domain/machines/virtual-disks.ts';
+import { checkpointNamed } from '../hyperv/vm-files.ts';
 
 const setSpeed = (
   ctx: Ctx,
@@ -54,10 +57,31 @@ export const hostSlow: FaultRule<'hostSlow'> = {
   heal: (ctx, { host }, cause) => setHostSpeed(ctx, host, cause),
 };
 
-const versionOfHost = (world: ReadWorld, id: HostId) => ({
-  name: world.hosts[id].name,
-  os: versionOn(world, id),
+type Check = Refusal | null;
+
+const refuse = (because: RefusalCode, field: string, facts: Refusal['facts']): Refusal => ({
+  ok: false,
+  because,
+  field,
+  facts,
 });
+
+const hostHas = (
+  world: ReadWorld,
+  id: HostId,
+  capability: Capability,
+  field: string,
+  what: string,
+): Check => {
+  const os = versionOn(world, id);
+  const facts = {
+    cluster: world.hosts[id].name,
+    os: OS_NAMES[os],
+    what,
+    version: OS_NAMES[versionWith(capability)],
+  };
+  return can(os, capability) ? null : refuse('needs-later-version', field, facts);
+};
 
 const LEFT_BEHIND = {
   name: 'Backup',
@@ -65,18 +89,25 @@ const LEFT_BEHIND = {
   isRecovery: true,
 } as const;
 
-const onFaultVm = (refusal: Check): Check => refusal && { ...refusal, field: 'fault.vm' };
+const canHaveCheckpoint = (world: ReadWorld, id: VmId): Check => {
+  const machine = world.vms[id];
+  const { name: vm, checkpoints, fileWork, migration, move, backupWork, job } = machine;
+  const through = passThroughLuns(machine).at(0);
+  if (through) return refuse('checkpoint-pass-through', 'fault.vm', { vm, lun: world.luns[through].name });
+  if (checkpoints.length >= CHECKPOINTS_MOST)
+    return refuse('too-many-checkpoints', 'fault.vm', { vm, most: CHECKPOINTS_MOST });
+  if (checkpointNamed(machine, LEFT_BEHIND.name))
+    return refuse('checkpoint-name-taken', 'fault.vm', { vm, checkpoint: LEFT_BEHIND.name });
+  return (fileWork ?? migration ?? move ?? backupWork ?? job) === null
+    ? null
+    : refuse('operation-pending', 'fault.vm', { group: vm, state: 'busy' });
+};
 
 export const checkpointLeft: FaultRule<'checkpointLeft'> = {
   check: (world, { vm }) =>
-    versionHas(
-      versionOfHost(world, world.vms[vm].lastHost),
-      'backupByCheckpoint',
-      'fault.vm',
-      'a backup by checkpoint',
-    ) ??
+    hostHas(world, world.vms[vm].lastHost, 'backupByCheckpoint', 'fault.vm', 'A backup by checkpoint') ??
     guestRuns(world, vm) ??
-    onFaultVm(checkCreate(world, vm, LEFT_BEHIND.name)),
+    canHaveCheckpoint(world, vm),
   inject: (ctx, { vm }, cause) => takeCheckpoint(ctx, vm, LEFT_BEHIND, cause),
   heal: () => {},
 };
@@ -84,7 +115,7 @@ export const checkpointLeft: FaultRule<'checkpointLeft'> = {
 export const liveMigrationRefused: FaultRule<'liveMigrationRefused'> = {
   check: (world, { host }) =>
     world.hosts[host].refusesLive === undefined
-      ? versionHas(versionOfHost(world, host), 'liveMigration', 'fault.host', 'live migration')
+      ? hostHas(world, host, 'liveMigration', 'fault.host', 'Live migration')
       : refuse('fault-already-active', 'fault.host', { subject: world.hosts[host].name }),
   inject: (ctx, { host, cause }) => {
     ctx.edit('hosts', host).refusesLive = cause;

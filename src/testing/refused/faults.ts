@@ -102,6 +102,12 @@ export const REFUSED_FAULTS: RefusedOrder[] = [
     fault('appCrash', { vm: 'SQL01' }),
     'application-not-here fault.vm',
   ),
+  refused(
+    'encrypted data on a pass-through disk',
+    fault('dataEncrypted', { vm: 'SQL01' }),
+    'data-is-elsewhere fault.vm',
+    { change: PASSED_THROUGH },
+  ),
   refused('no reservation to steal', fault('reservationStolen', { lun: 'Spare' }), 'lun-not-held fault.lun'),
   refused(
     'a witness that is defended',

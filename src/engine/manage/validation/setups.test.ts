@@ -538,7 +538,7 @@ const ROWS: Record<Judges, Row[]> = {
       given: 'an image from the disk of a host',
       change: (scenario) => void (vm(scenario, 'VM-FS01').dvd = { iso: 'setup.iso', source: 'host' }),
       result: 'Warning',
-      says: 'VM-FS01 has an ISO image from the disk of one host',
+      says: 'VM-FS01 has an ISO image from the disk of one host, and can start on no other.',
     },
   ],
   'Integration components': [

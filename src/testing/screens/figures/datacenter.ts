@@ -38,21 +38,15 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
     says: (given) => {
       const { ask, world, cluster } = given;
       const text = readText();
-      const { total, perHour, currency, isGrowing, hasOthers } = ask('cost', {});
-      const isRate = perHour > 0 && (!isGrowing || hasOthers);
-      const isCounted = !text.includes('not counted while frozen');
+      const { total, perHour, currency, isGrowing } = ask('cost', {});
       const leftMs = lastStartMs(given);
       const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
       const isAlone = Object.keys(world.clusters).length === 1;
       return {
         ...ofWork(given),
-        cost:
-          isCounted &&
-          !isRate &&
-          `Downtime cost|${total === 0 && text.includes('No price') ? 'No price' : amountText(total, currency)}`,
-        'rate alone':
-          isCounted && isRate && `Downtime cost|${amountText(perHour, currency)} an hour, right now`,
-        rate: isCounted && perHour > 0 && !isRate && `now ${amountText(perHour, currency)} an hour`,
+        cost: `Downtime cost|${total === 0 && text.includes('No price') ? 'No price' : amountText(total, currency)}`,
+        rate:
+          perHour > 0 && `${isGrowing ? 'now' : 'other problems:'} ${amountText(perHour, currency)} an hour`,
         tolerance:
           isAlone &&
           /can lose\|\d+ (more )?node/.test(text) &&

@@ -27,9 +27,6 @@ import { obstacleKey, joinedObstacle } from '../../domain/diagnosis/alike-obstac
 
 const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
 
-const awaitsFailover = (state: DatacenterState, id: VmId): boolean =>
-  blockedIn(state, id)?.blocker.kind === 'siteFailover';
-
 /** Those that failed and were not stopped on purpose since, and those that are stuck in a downtime that began as planned. */
 export const downIn = (state: DatacenterState): Vm[] => {
   const stuck = state.diagnosis.machines.filter(isTrouble).flatMap(({ vms }) => vms);

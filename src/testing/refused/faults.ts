@@ -106,7 +106,7 @@ export const REFUSED_FAULTS: RefusedOrder[] = [
     'encrypted data on a pass-through disk',
     fault('dataEncrypted', { vm: 'SQL01' }),
     'data-is-elsewhere fault.vm',
-    { change: PASSED_THROUGH },
+    { changes: PASSED_THROUGH },
   ),
   refused('no reservation to steal', fault('reservationStolen', { lun: 'Spare' }), 'lun-not-held fault.lun'),
   refused(

@@ -22,7 +22,7 @@ const layers: Record<string, Layer> = {
   'runs/play': { folders: ['engine', 'protocol', 'domain'], packages: [] },
   'runs/conditions': { folders: ['runs/play', 'engine', 'scenario', 'domain'], packages: [] },
   'runs/story': {
-    folders: ['runs/cost', 'runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
+    folders: ['runs/designs', 'runs/conditions', 'runs/play', 'engine', 'scenario', 'protocol', 'domain'],
     packages: ['zod'],
   },
   'runs/drill': {
@@ -71,7 +71,6 @@ const layers: Record<string, Layer> = {
     folders: [
       'threads',
       'runs/what-if',
-      'runs/cost',
       'runs/years',
       'runs/play',
       'scenario',
@@ -83,7 +82,6 @@ const layers: Record<string, Layer> = {
   },
   shell: { folders: ['client', 'api', 'domain'], packages: ['chevrotain', 're2js', 'papaparse'] },
   'runs/years': { folders: ['threads', 'runs/play', 'engine', 'domain'], packages: [] },
-  'runs/cost': { folders: ['threads', 'runs/years', 'engine', 'domain'], packages: [] },
   'runs/designs': {
     folders: ['threads', 'runs/weak-points', 'runs/what-if', 'runs/years', 'scenario', 'engine', 'domain'],
     packages: [],
@@ -94,7 +92,7 @@ const layers: Record<string, Layer> = {
     packages: ['idb'],
   },
   'runs/what-if': {
-    folders: ['runs/cost', 'runs/play', 'scenario', 'engine', 'protocol', 'domain'],
+    folders: ['runs/play', 'scenario', 'engine', 'protocol', 'domain'],
     packages: [],
   },
   lab: {
@@ -170,7 +168,6 @@ const layers: Record<string, Layer> = {
       'runs/files',
       'runs/trainer',
       'runs/years',
-      'runs/cost',
       'import/assessment',
       'import/inventory',
       'runs/weak-points',

@@ -1,4 +1,4 @@
-import { costOfStored } from '../../src/runs/cost/start.ts';
+import { costOfStored } from '../../src/runs/designs/averages/start.ts';
 import { readFileSync } from 'node:fs';
 import type { ProblemDocument } from '../../src/api/contract/problem.ts';
 import { connectLink, type Link } from '../../src/link/link.ts';

@@ -6,7 +6,7 @@ import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../domain/r
 import type { Scenario } from '../domain/scenario.ts';
 import { MINUTE } from '../domain/units.ts';
 import { createEngine } from '../engine/engine.ts';
-import { pricesAtRest, planIn } from '../runs/cost/plan.ts';
+import { pricesAtRest, planIn } from '../runs/designs/averages/plan.ts';
 import { revised } from '../runs/weak-points/fixes.ts';
 import { applyChange } from '../runs/what-if/changes/apply.ts';
 import { poolScenario } from './pool-files.ts';

@@ -20,7 +20,7 @@ import { troubles } from '../explain/problems/troubles.ts';
 import { heartbeatText } from '../features/virtual-machines/guest-heartbeat.ts';
 import type { Answer } from '../protocol/queries.ts';
 import { readState } from '../protocol/saved.ts';
-import { costOfStored } from '../runs/cost/start.ts';
+import { costOfStored } from '../runs/designs/averages/start.ts';
 import { applyFrames, createDatacenterStore, type DatacenterState } from '../store/datacenter-store.ts';
 import { freeMemory } from '../store/host-memory.ts';
 import { hostRowsIn } from '../store/host-rows.ts';

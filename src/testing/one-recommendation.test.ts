@@ -14,7 +14,7 @@ import { layoutOf } from '../features/report/decision/layout.ts';
 import { tableIn } from '../runs/designs/table.ts';
 import { doesItPay } from '../runs/story/does-it-pay.ts';
 import { savedAtStart } from '../runs/weak-points/job.ts';
-import { pricesOf } from '../runs/weak-points/price/answer.ts';
+import { pricesOf } from '../runs/designs/fix-prices/answer.ts';
 import { onVersion } from '../scenario/move-to-version.ts';
 import { productDatacenter } from './product-datacenters.ts';
 import { ourName } from '../domain/targets/alternatives.ts';

@@ -36,7 +36,7 @@ export const startApi = async (link: Link, { base, files, store }: Around): Prom
         : link.open(scenario, seed, past);
     },
     savedFile: async (...saved) => (await import('../../runs/files/saved-file.ts')).savedFile(...saved),
-    planCost: async (state) => (await import('../../runs/cost/start.ts')).costOfStored(state),
+    planCost: async (state) => (await import('../../runs/designs/averages/start.ts')).costOfStored(state),
     openApi: async () =>
       (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,
   });

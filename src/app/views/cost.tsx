@@ -4,7 +4,7 @@ import { CostView } from '../../features/cost/cost-view.tsx';
 import type { OpenDesign } from '../../features/cost/verdict.tsx';
 import type { PlayAverages } from '../../features/cost/with-averages.tsx';
 import { YearsAhead } from '../../features/years/years-ahead.tsx';
-import { planCost } from '../../runs/cost/start.ts';
+import { planCost } from '../../runs/designs/averages/start.ts';
 import { jobOfDesign, playDesigns } from '../../runs/designs/start.ts';
 import { playYears } from '../../runs/years/start.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
@@ -14,7 +14,7 @@ import { changeDesign, type FilesLater } from '../datacenters/files-later.ts';
 
 // Without its server, the page cannot start a worker, and plays the failures itself.
 loadLater(() => import('../../runs/designs/serve.ts'));
-loadLater(() => import('../../runs/cost/serve.ts'));
+loadLater(() => import('../../runs/designs/averages/serve.ts'));
 loadLater(() => import('../../runs/years/serve.ts'));
 loadLater(async () => playDesigns.prepare());
 

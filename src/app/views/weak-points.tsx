@@ -7,7 +7,7 @@ import { RisksSection } from '../../features/weak-points/risks-section.tsx';
 import type { Watched } from '../../features/weak-points/use-watching.tsx';
 import { WeakPointsView } from '../../features/weak-points/weak-points-view.tsx';
 import { playDesigns } from '../../runs/designs/start.ts';
-import { askPrices } from '../../runs/weak-points/price/ask.ts';
+import { askPrices } from '../../runs/designs/fix-prices/ask.ts';
 import { findWeakPoints } from '../../runs/weak-points/start.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
@@ -18,7 +18,7 @@ import { changeDesign, type FilesLater } from '../datacenters/files-later.ts';
 loadLater(() => import('../../runs/weak-points/serve.ts'));
 loadLater(() => import('../../runs/weak-points/watch/serve.ts'));
 loadLater(() => import('../../runs/designs/applied/answer.ts'));
-loadLater(() => import('../../runs/weak-points/price/answer.ts'));
+loadLater(() => import('../../runs/designs/fix-prices/answer.ts'));
 loadLater(async () => findWeakPoints.prepare());
 
 const WatchedFailure = later(async () => (await import('./watched-failure.tsx')).WatchedFailure);

@@ -4,7 +4,7 @@ import type { Transporter } from '../../client/call.ts';
 import { ClientProvider } from '../../client/client.tsx';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { LIVE } from '../../protocol/frames.ts';
-import { planCost } from '../../runs/cost/start.ts';
+import { planCost } from '../../runs/designs/averages/start.ts';
 import { jobOfDesign, playDesigns } from '../../runs/designs/start.ts';
 import { savedOf } from '../../runs/weak-points/job.ts';
 import { openConsole } from '../faults/testing/console.tsx';

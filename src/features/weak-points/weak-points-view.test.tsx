@@ -6,7 +6,7 @@ import { datacenter } from '../../engine/testing/datacenters.ts';
 import { kill } from '../../engine/testing/run.ts';
 import { LIVE } from '../../protocol/frames.ts';
 import { savedAtStart, savedOf } from '../../runs/weak-points/job.ts';
-import { pricesOf } from '../../runs/weak-points/price/answer.ts';
+import { pricesOf } from '../../runs/designs/fix-prices/answer.ts';
 import { analyze } from '../../runs/weak-points/testing/analyze.ts';
 import { csvOf, tableOf } from '../../ui/grid/grid-table.ts';
 import { openConsole } from '../faults/testing/console.tsx';

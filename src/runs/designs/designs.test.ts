@@ -11,7 +11,7 @@ import { buildWorld } from '../../engine/build.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { parseScenario } from '../../scenario/parse.ts';
-import { planIn, planning } from '../cost/plan.ts';
+import { planIn, planning } from './averages/plan.ts';
 import { savedAtStart, savedOf } from '../weak-points/job.ts';
 import { designOf } from '../weak-points/testing/inventories.ts';
 import { alike, measured, type MeasuredCluster } from '../weak-points/testing/measured.ts';

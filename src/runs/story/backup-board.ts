@@ -7,7 +7,7 @@ import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { createEngine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatDuration } from '../../format/format.ts';
-import { pricesIn } from '../cost/plan.ts';
+import { pricesIn } from '../designs/averages/plan.ts';
 import { oftenText, type Argued } from './boards.ts';
 import { measured, time } from './figures.ts';
 import type { Take } from './take.ts';

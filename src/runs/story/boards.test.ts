@@ -8,7 +8,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { sumOf } from '../../format/numbers.ts';
-import { planIn } from '../cost/plan.ts';
+import { planIn } from '../designs/averages/plan.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { played } from './testing/files.ts';
 

@@ -23,7 +23,7 @@ import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { figuresIn as enteredIn, moneyIn, versionIn } from '../../engine/business/money/figures.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { Path } from '../../scenario/problems.ts';
-import { planIn, pricesIn } from '../cost/plan.ts';
+import { planIn, pricesIn } from '../designs/averages/plan.ts';
 import { partOf } from './parts.ts';
 import type { WrittenScene } from './schema.ts';
 import type { Take } from './take.ts';

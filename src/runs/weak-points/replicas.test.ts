@@ -13,7 +13,7 @@ import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { poolScenario } from '../../testing/pool-files.ts';
 import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
-import { planIn } from '../cost/plan.ts';
+import { planIn } from '../designs/averages/plan.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { atRest } from '../years/at-rest.ts';
 import { playYear } from '../years/play-year.ts';

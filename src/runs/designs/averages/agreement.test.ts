@@ -1,14 +1,14 @@
 /** Cost plays each failure once; the years draw them at random, at any hour, and let them overlap. */
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Estimate } from '../../domain/years/outlook.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { IS_THOROUGH, sampleSize } from '../../testing/sample-size.ts';
-import { productDatacenter } from '../../testing/product-datacenters.ts';
-import { atRest } from '../years/at-rest.ts';
-import { playYear } from '../years/play-year.ts';
-import { settingOf } from '../years/serve.ts';
-import { Tally } from '../years/tally.ts';
+import type { Estimate } from '../../../domain/years/outlook.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import { IS_THOROUGH, sampleSize } from '../../../testing/sample-size.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { atRest } from '../../years/at-rest.ts';
+import { playYear } from '../../years/play-year.ts';
+import { settingOf } from '../../years/serve.ts';
+import { Tally } from '../../years/tally.ts';
 import { planIn } from './plan.ts';
 
 const SAMPLES = readdirSync('public/datacenters')

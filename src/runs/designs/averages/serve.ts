@@ -1,9 +1,9 @@
 /** What the worker of Cost does: it opens a datacenter, and plays some of its failures for each question. */
-import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
-import { listedAmounts } from '../../engine/business/money/figures.ts';
-import { reopenEngine } from '../../engine/engine.ts';
-import { copy } from '../../engine/kernel/copy.ts';
-import type { Failure } from '../../threads/workers.ts';
+import type { CostAnswer, PlanProgress } from '../../../domain/money/planning.ts';
+import { listedAmounts } from '../../../engine/business/money/figures.ts';
+import { reopenEngine } from '../../../engine/engine.ts';
+import { copy } from '../../../engine/kernel/copy.ts';
+import type { Failure } from '../../../threads/workers.ts';
 import { planning } from './plan.ts';
 
 type Job = { state: { version: number }; isAlone: boolean };

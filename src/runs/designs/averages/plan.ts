@@ -1,11 +1,11 @@
 /** Compares the design of a datacenter, or of a part of it, with the usual designs for the same workloads. */
-import { assumptionsOf } from '../../domain/money/assumptions-text.ts';
-import { costOf, forAverageHour, WORKING_DAY_HOURS, workingCost } from '../../domain/money/cost.ts';
-import type { Harm } from '../../domain/money/design-downtime.ts';
-import { usualDesigns, type Design, type Workload } from '../../domain/money/designs.ts';
-import { basisOf } from '../../domain/money/figures.ts';
-import { hourText } from '../../domain/money/hour-text.ts';
-import { planText } from '../../domain/money/plan-text.ts';
+import { assumptionsOf } from '../../../domain/money/assumptions-text.ts';
+import { costOf, forAverageHour, WORKING_DAY_HOURS, workingCost } from '../../../domain/money/cost.ts';
+import type { Harm } from '../../../domain/money/design-downtime.ts';
+import { usualDesigns, type Design, type Workload } from '../../../domain/money/designs.ts';
+import { basisOf } from '../../../domain/money/figures.ts';
+import { hourText } from '../../../domain/money/hour-text.ts';
+import { planText } from '../../../domain/money/plan-text.ts';
 import {
   planOf,
   pricesOf,
@@ -13,12 +13,12 @@ import {
   type CostPlan,
   type DesignPrices,
   type PlayedDesign,
-} from '../../domain/money/plan.ts';
-import type { CostAnswer, PlanProgress } from '../../domain/money/planning.ts';
-import type { MemberId } from '../../domain/services/service.ts';
-import { USUAL_SERVICE } from '../../domain/services/settings.ts';
-import { HOUR } from '../../domain/units.ts';
-import { can } from '../../domain/versions.ts';
+} from '../../../domain/money/plan.ts';
+import type { CostAnswer, PlanProgress } from '../../../domain/money/planning.ts';
+import type { MemberId } from '../../../domain/services/service.ts';
+import { USUAL_SERVICE } from '../../../domain/services/settings.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { can } from '../../../domain/versions.ts';
 import {
   allAtStake,
   amountsIn,
@@ -26,16 +26,16 @@ import {
   hourOriginIn,
   moneyIn,
   versionIn,
-} from '../../engine/business/money/figures.ts';
-import { stakesIn } from '../../engine/business/money/if-down.ts';
-import { openDesign, sharedArrays, type Part } from '../../engine/business/money/open-design.ts';
-import { presentServices } from '../../engine/business/services/defined.ts';
-import { restoreEngine } from '../../engine/engine.ts';
-import { copy } from '../../engine/kernel/copy.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { atRest, availableIn } from '../years/at-rest.ts';
-import { thingsIn } from '../years/failures.ts';
-import { settingOf } from '../years/serve.ts';
+} from '../../../engine/business/money/figures.ts';
+import { stakesIn } from '../../../engine/business/money/if-down.ts';
+import { openDesign, sharedArrays, type Part } from '../../../engine/business/money/open-design.ts';
+import { presentServices } from '../../../engine/business/services/defined.ts';
+import { restoreEngine } from '../../../engine/engine.ts';
+import { copy } from '../../../engine/kernel/copy.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { atRest, availableIn } from '../../years/at-rest.ts';
+import { thingsIn } from '../../years/failures.ts';
+import { settingOf } from '../../years/serve.ts';
 import { built } from './built.ts';
 import {
   isOfSite,

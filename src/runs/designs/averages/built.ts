@@ -6,18 +6,18 @@ import {
   type Design,
   type Pool,
   type Workload,
-} from '../../domain/money/designs.ts';
-import { driveMB, layoutOf, REPAIR_MBS } from '../../domain/pools/layouts.ts';
-import type { Scenario, ScenarioArray, ScenarioHost, ScenarioVm } from '../../domain/scenario.ts';
-import { HOUR } from '../../domain/units.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { can } from '../../domain/versions.ts';
-import { usualSettings } from '../../engine/build/clusters.ts';
-import { amountsIn, versionIn } from '../../engine/business/money/figures.ts';
-import { presentServices } from '../../engine/business/services/defined.ts';
-import { createEngine } from '../../engine/engine.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { thingsIn, type Things } from '../years/failures.ts';
+} from '../../../domain/money/designs.ts';
+import { driveMB, layoutOf, REPAIR_MBS } from '../../../domain/pools/layouts.ts';
+import type { Scenario, ScenarioArray, ScenarioHost, ScenarioVm } from '../../../domain/scenario.ts';
+import { HOUR } from '../../../domain/units.ts';
+import { isServing } from '../../../domain/machines/vm-status.ts';
+import { can } from '../../../domain/versions.ts';
+import { usualSettings } from '../../../engine/build/clusters.ts';
+import { amountsIn, versionIn } from '../../../engine/business/money/figures.ts';
+import { presentServices } from '../../../engine/business/services/defined.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { thingsIn, type Things } from '../../years/failures.ts';
 
 /** No LUN of these designs fills up. */
 const AMPLE_MB = 64 * 1_048_576;

@@ -1,7 +1,7 @@
 /** Compares designs for a window or the API. One worker is enough: more would take longer to start than they save. */
-import type { CostAnswer, PlanCost } from '../../domain/money/planning.ts';
-import { runPool } from '../../threads/pool.ts';
-import { onAllProcessors, type StartWorker } from '../../threads/workers.ts';
+import type { CostAnswer, PlanCost } from '../../../domain/money/planning.ts';
+import { runPool } from '../../../threads/pool.ts';
+import { onAllProcessors, type StartWorker } from '../../../threads/workers.ts';
 import type { Answer, Question } from './serve.ts';
 
 const planCostWith =
@@ -26,7 +26,7 @@ const planCostWith =
 
 export const planCost: PlanCost = onAllProcessors({
   shareOut: planCostWith,
-  newWorker: () => new Worker(new URL('./cost.worker.ts', import.meta.url), { type: 'module' }),
+  newWorker: () => new Worker(new URL('./averages.worker.ts', import.meta.url), { type: 'module' }),
   serving: async () => (await import('./serve.ts')).serveCost(),
 });
 

@@ -6,9 +6,9 @@ import type { Prices, PriceQuestion } from '../../../domain/weak-points/prices.t
 import { figuresIn, versionIn } from '../../../engine/business/money/figures.ts';
 import { openDesign } from '../../../engine/business/money/open-design.ts';
 import type { World } from '../../../engine/kernel/world.ts';
-import { pricesAtRest } from '../../cost/plan.ts';
-import { appliedWorld } from '../applied/answer.ts';
-import { openSaved } from '../open.ts';
+import { pricesAtRest } from '../averages/plan.ts';
+import { appliedWorld } from '../../weak-points/applied/answer.ts';
+import { openSaved } from '../../weak-points/open.ts';
 
 const withSameDiscount = (world: World, before: World): World => {
   if (!world.money?.quote) return world;

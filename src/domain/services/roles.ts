@@ -1,6 +1,6 @@
 /**
  * The services of a datacenter that names none, from the applications of its machines. Users and shares are our own model of
- * a company with 200 employees and a web shop; docs/services.md has the sources of the times.
+ * a company with 200 employees and a web shop. Exchange tries to reach a lost global catalog again every 5 min.
  */
 import type { AppKey, GuestKey } from '../machines/guests.ts';
 import type { CurveKey } from '../load/curves.ts';
@@ -24,9 +24,10 @@ export type Candidate = {
 
 const need = (service: string, holdsMs = 0, recoversMs = 0): Need => ({ service, holdsMs, recoversMs });
 
-/** Open sessions last as long as their Kerberos tickets, and cached names as long as their records. */
+/** Open sessions last as long as their Kerberos tickets, and cached names as long as their records, by default. */
 const LOGONS = need('Directory', 10 * HOUR);
 const NAMES = need('DNS', 20 * MINUTE);
+/** A connection pool keeps returning its last error for a minute (Microsoft KB 913176). */
 const ORDERS = need('Order database', 0, MINUTE);
 const CATALOG = need('Shop database', 0, MINUTE);
 

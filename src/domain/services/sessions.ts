@@ -1,4 +1,4 @@
-/** How many people use a service, and what a gap does to their connections. docs/services.md has the sources. */
+/** How many people use a service, and what a gap does to their connections. See docs/services.md. */
 import { sumOf } from '../../format/numbers.ts';
 import { calendarAt, CURVES, localMs, multiplierAt } from '../load/curves.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
@@ -16,7 +16,7 @@ export const sessionsAt = (
   return Math.round(((users * multiplierAt(curve, time)) / peak) * (isWeekend ? weekend : 1));
 };
 
-/** Windows repeats a packet for the last time after so long. */
+/** Windows Server 2008 repeats a packet for the last time after so long. */
 const LAST_RETRY_MS = 15_500;
 
 /** The mean time between two requests of a session: our own model. A browser keeps no connection open. */

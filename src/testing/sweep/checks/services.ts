@@ -34,7 +34,7 @@ type Trace = {
   firstAvailable: Partial<Record<string, SimMs>>;
 };
 
-/** No request fails in a pause of up to 9 s (docs/services.md). */
+/** No request fails in a pause of up to 9 s: Windows tries to connect after 0, 3 and 9 s. */
 const HARMLESS_MS = 9 * SECOND;
 /** No session outlasts a pause of 20 min. */
 const EXPIRED_MS = 20 * MINUTE;

@@ -12,7 +12,7 @@ import { explainMachines, type Told } from '../../domain/diagnosis/machine-text.
 import { EVERYWHERE } from '../../domain/diagnosis/obstacle-text.ts';
 import { needsHelp } from '../../domain/diagnosis/warnings.ts';
 import { type Explanation, namesOf, verbsFor } from '../../domain/diagnosis/wording.ts';
-import type { ClusterId, VmId } from '../../domain/ids.ts';
+import type { ClusterId } from '../../domain/ids.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { needsWayHome } from '../../domain/replica/replica.ts';
 import { joinedFlaws } from '../../domain/replication/loss.ts';

@@ -132,8 +132,8 @@ export const eventsOf = ({ kind, ids, data }: Pick<Fact, 'kind' | 'ids' | 'data'
 };
 
 /**
- * The host or cluster whose log has an event that names neither. It is not among the ids, because those decide in which
- * order rules hear the event, and which host an outage is blamed on.
+ * The host or cluster whose log has an event that names neither, or another. It is not among the ids, because those
+ * decide in which order rules hear the event, and which host an outage is blamed on.
  */
 export const loggedBy = ({ data }: Pick<Fact, 'data'>): string | undefined => data?.loggedBy?.toString();
 

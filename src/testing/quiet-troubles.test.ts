@@ -4,9 +4,11 @@ import type { Fault } from '../domain/faults.ts';
 import type { VmId } from '../domain/ids.ts';
 import { isEncrypted } from '../domain/machines/encryption.ts';
 import { isServing } from '../domain/machines/vm-status.ts';
+import { atOnce } from '../domain/slices.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../domain/units.ts';
 import { diagnose } from '../engine/answers/diagnosis/diagnose.ts';
 import { answer } from '../engine/answers/queries.ts';
+import { serviceTroubles } from '../engine/business/services/outages.ts';
 import type { Engine } from '../engine/engine.ts';
 import { contentionIn } from '../engine/load/contention.ts';
 import { pointsNow } from '../engine/manage/copy-loss.ts';
@@ -15,6 +17,7 @@ import { diceOf, type Dice } from '../engine/testing/dice.ts';
 import { followPlans } from '../engine/testing/follow-plans.ts';
 import { accepted, vmNamed } from '../engine/testing/run.ts';
 import { openDatacenter } from '../explain/testing/datacenter.ts';
+import { writtenBy } from '../shell/programs/event-writers.ts';
 import { sampleSize } from './sample-size.ts';
 
 const SEEDS = Array.from({ length: sampleSize(12, 200) }, (_, n) => `${process.env.SEED ?? 'quiet'} ${n}`);
@@ -133,4 +136,52 @@ describe.each(SEEDS)('given %s', (seed) => {
     expect(times[0].factor < times[1].factor && times[1].factor < times[2].factor).toBe(true);
     expect(times.map(({ ms }) => ms)).toEqual(times.map(({ ms }) => ms).sort((a, b) => a - b));
   });
+});
+
+it('given encrypted data and a checkpoint that a backup left before, then only the plan touches it, to restore it', () => {
+  const { engine } = openDatacenter('three-nodes');
+  const { id: vm } = Object.values(engine.world.vms)[0];
+  inject(engine, { kind: 'checkpointLeft', vm });
+  wait(engine, 3 * MINUTE);
+  inject(engine, { kind: 'dataEncrypted', vm });
+  expect(diagnose(engine.world).warnings.filter(({ action }) => action !== null)).toEqual([]);
+  followPlans(engine);
+  expect(diagnose(engine.world)).toMatchObject({ machines: [], warnings: [] });
+});
+
+it('given a host on a slow array, when its machines leave, then its past disk times stay as they were', () => {
+  const { engine } = openDatacenter('three-nodes');
+  inject(engine, { kind: 'arraySlow', array: 'array:1', percent: 50 });
+  wait(engine, 10 * MINUTE);
+  const timesOf = () =>
+    answer(engine, 'loadHistory', { of: 'host:1', period: 'hour', withDiskTime: true })!.diskMs!;
+  const before = timesOf();
+  accepted(engine, 'evacuateNode', { host: 'host:1' });
+  wait(engine, 20 * MINUTE);
+  expect(engine.world.hosts['host:1'].vms).toEqual([]);
+  expect(timesOf().slice(0, -20)).toEqual(before.slice(20));
+  expect(timesOf().at(-1)).toBeLessThan(before.at(-1)!);
+});
+
+it('given a slow array, when it is mended, then users notice that within 5 s', () => {
+  const { engine } = openDatacenter('reference');
+  inject(engine, { kind: 'arraySlow', array: 'array:1', percent: 10 });
+  wait(engine, 10 * MINUTE + 17 * SECOND);
+  const troubled = () => atOnce(serviceTroubles(engine.world)).troubled;
+  expect(troubled()).not.toEqual([]);
+  accepted(engine, 'healEverything', {});
+  wait(engine, 5 * SECOND);
+  expect(troubled()).toEqual([]);
+});
+
+it('given a refused live migration, then the node that the machine was to leave logs event 21502', () => {
+  const { engine, state } = openDatacenter('three-nodes');
+  const { id: vm, lastHost: from } = Object.values(engine.world.vms)[0];
+  const hosts = Object.values(engine.world.hosts);
+  inject(engine, { kind: 'liveMigrationRefused', host: from, cause: 'kerberos' });
+  accepted(engine, 'liveMigrate', { vm, to: hosts.find(({ id }) => id !== from)!.id });
+  wait(engine, MINUTE);
+  const { facts } = state();
+  const logging = hosts.filter((host) => writtenBy(host, facts).some(({ event }) => event.id === 21502));
+  expect(logging.map(({ id }) => id)).toEqual([from]);
 });

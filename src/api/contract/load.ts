@@ -27,7 +27,7 @@ const schema = z
     iops: z.array(z.number()).meta({ description: 'Disk I/Os per second' }),
     diskMs: z.array(z.number()).optional().meta({
       description:
-        'With `diskTime`: how long an I/O takes at the end of each point, on the slowest array that it uses now',
+        'With `diskTime`: how long an I/O takes at the end of each point, on the slowest array that it uses',
     }),
     networkMbps: averages('Network traffic of guests in Mbit/s'),
     stays: z.array(z.object({ from: z.number(), to: z.number(), host: hostId.nullable() })).meta({

@@ -142,18 +142,33 @@ const subjectOf = (world: ReadWorld, of: LoadSubject): Subject | null => {
   return { hosts, shareOf: (vm) => shares.get(vm) ?? 0 };
 };
 
-/** The arrays that its disks are on now; of a host, those of its virtual machines. */
-const arraysUnder = ({ hosts, vms, luns }: ReadWorld, of: LoadSubject): ArrayId[] => {
-  const machines = Object.hasOwn(hosts, of) ? hosts[of].vms : [of];
+/** The arrays under a LUN or a virtual machine; of a host, under the virtual machines that it had at that instant. */
+const arraysUnder = (
+  { hosts, vms, luns }: ReadWorld,
+  of: LoadSubject,
+  spells: readonly Spell[],
+  at: SimMs,
+): ArrayId[] => {
+  const machines = Object.hasOwn(hosts, of)
+    ? spells.flatMap(({ vm, from, to }) => (vm !== null && from < at && at <= to ? vm : []))
+    : [of];
   const used = Object.hasOwn(luns, of) ? [of] : machines.flatMap((vm) => vms[vm].luns);
   return [...new Set(used.map((lun) => luns[lun].array))];
 };
 
-/** How long an I/O of the slowest of these arrays takes at each instant. */
-function* diskTimes(world: ReadWorld, arrays: readonly ArrayId[], instants: SimMs[]): Sliced<number[]> {
+/** How long an I/O of the slowest of its arrays takes at each instant. Without any, that is the time of a local disk. */
+function* diskTimes(
+  world: ReadWorld,
+  of: LoadSubject,
+  spells: readonly Spell[],
+  instants: SimMs[],
+): Sliced<number[]> {
   const { diskFactorAt } = yield* contentionSince(world, instants[0] ?? world.now);
   return yield* mapInSlices(instants, (at) =>
-    Math.round(LOCAL_WRITE_MS * Math.max(0, ...arrays.map((array) => diskFactorAt(at, array)))),
+    Math.round(
+      LOCAL_WRITE_MS *
+        Math.max(1, ...arraysUnder(world, of, spells, at).map((array) => diskFactorAt(at, array))),
+    ),
   );
 }
 
@@ -164,7 +179,6 @@ export function* loadHistory(
   const subject = subjectOf(world, of);
   if (subject === null) return null;
   const { hosts, shareOf, runs } = subject;
-  const arrays = arraysUnder(world, of);
   const since = knownFrom(world, hosts);
   const spells = (yield* mapInSlices(hosts, (host) =>
     spellsOn(world, host, since, (vm) => (vm === null || Object.hasOwn(world.vms, vm)) && shareOf(vm) > 0),
@@ -198,7 +212,8 @@ export function* loadHistory(
     diskMs: withDiskTime
       ? yield* diskTimes(
           world,
-          arrays,
+          of,
+          spells,
           points.map((some) => some.at(-1)!.to),
         )
       : undefined,

@@ -180,7 +180,7 @@ function About({ form }: { form: OrderForm }) {
       {heal !== undefined && (
         <p className="orders-hint">
           {heal === null
-            ? 'This fault occurs once and does not last, so there is nothing to heal.'
+            ? 'This fault occurs once. There is no fault to heal afterward, only what it has caused.'
             : `To heal this fault: ${heal}.`}
         </p>
       )}

@@ -28,7 +28,7 @@ const AFTER_OWN: Partial<Record<Fact['kind'], Standing>> = {
 const isRemoval = ({ kind }: Fact): boolean => kind === 'nodeRemoved' || kind === 'nodeRemovedThere';
 
 const hostOf = (fact: Fact): string | undefined =>
-  fact.ids.host ?? (loggedBy(fact)?.startsWith('host:') ? loggedBy(fact) : undefined);
+  loggedBy(fact)?.startsWith('host:') ? loggedBy(fact) : fact.ids.host;
 
 class Writer {
   readonly #host: Host;

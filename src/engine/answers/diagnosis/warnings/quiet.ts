@@ -1,6 +1,7 @@
 /** What no cluster notices: a slow part, a host that refuses live migrations, a checkpoint that a backup left behind. */
 import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
 import type { Fault } from '../../../../domain/faults.ts';
+import { isEncrypted } from '../../../../domain/machines/encryption.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { warningOf } from './warning.ts';
 
@@ -32,11 +33,7 @@ export const leftCheckpointWarnings = (world: ReadWorld, machine: ReadWorld['vms
   const left = leftCheckpointOf(machine);
   if (left === undefined) return [];
   const args = { vm: machine.id, checkpoint: left.name };
-  return [
-    warningOf(
-      world,
-      { kind: 'checkpointLeft', ...args },
-      { since: left.at, action: { name: 'deleteCheckpoint', args } },
-    ),
-  ];
+  // While the data is encrypted, the checkpoint may be the only copy that is not.
+  const action = isEncrypted(machine) ? null : ({ name: 'deleteCheckpoint', args } as const);
+  return [warningOf(world, { kind: 'checkpointLeft', ...args }, { since: left.at, action })];
 };

@@ -19,10 +19,12 @@ export class Stage {
     this.badge = page.locator('.stage-badge').last();
   }
 
+  /** Shows the open datacenter. While nothing has happened there, the stage begins with its menu. */
   static async open(page: Page): Promise<Stage> {
     await page.getByRole('button', { name: 'Present', exact: true }).click();
     const stage = new Stage(page);
     await stage.screen.waitFor();
+    if (await stage.menu.isVisible()) await stage.choose('Show the open datacenter');
     return stage;
   }
 
@@ -30,16 +32,25 @@ export class Stage {
     for (const key of keys) await this.page.keyboard.press(key);
   }
 
-  /** Chooses an entry of the menu with the buttons of a clicker. */
+  /** Chooses an entry of the menu with the buttons of a clicker. A story may be among all the others. */
   async choose(label: string): Promise<void> {
     if (!(await this.menu.isVisible())) await this.press('Escape');
+    if (!(await this.#select(label))) {
+      await this.#select('All stories');
+      await this.menu.getByRole('region', { name: 'All stories' }).waitFor();
+      await this.#select(label);
+    }
+    await this.menu.waitFor({ state: 'hidden' });
+  }
+
+  async #select(label: string): Promise<boolean> {
     await this.menu.locator(':focus').waitFor();
     const labels = await this.menu.getByRole('button').allInnerTexts();
-    const steps =
-      labels.findIndex((one) => one.startsWith(label)) -
-      labels.indexOf(await this.menu.locator(':focus').innerText());
+    const wanted = labels.findIndex((one) => one.startsWith(label));
+    if (wanted < 0) return false;
+    const steps = wanted - labels.indexOf(await this.menu.locator(':focus').innerText());
     await this.press(...Array<string>(Math.abs(steps)).fill(steps < 0 ? 'PageUp' : 'PageDown'), '.');
-    await this.menu.waitFor({ state: 'hidden' });
+    return true;
   }
 
   /** Presses a key and skips what it plays. Both happen in one task, because a short beat could end in between. */

@@ -234,6 +234,13 @@ picture('drill-editor', {}, async ({ lab, page }) => {
 
 picture('stage', { file: failover, at: 40 * SECOND }, async ({ page }) => (await Stage.open(page)).screen);
 
+picture('talk', {}, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('./#/overview?story=ten-minutes-for-a-board&beat=9');
+  await page.getByRole('slider').waitFor();
+  return new Stage(page).screen;
+});
+
 picture('incident', { file: twoLost, at: 12 * MINUTE }, async ({ lab }) => onPaper(await openReport(lab)));
 
 picture('decision', {}, async ({ lab, page, view }) => {

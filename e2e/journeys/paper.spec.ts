@@ -7,7 +7,6 @@ import { inTwoSites, sample, sixteenHosts } from '../datacenters.ts';
 import { send, TWO_CLUSTERS, VINFO } from '../inventories.ts';
 import { analyzed, choosePreset, expectWithinLimits } from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
-import { Stage } from '../stage.ts';
 
 const openPaper = async (page: Page) => {
   await page.getByRole('button', { name: 'Report…' }).click();
@@ -35,7 +34,7 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
   await page.getByRole('button', { name: /^Set targets/ }).click();
   await choosePreset(page, 'Standard');
   await headline.getByText(/now, then/).waitFor();
-  const [payment, now, yearly] = /(\$[\d,]+) now, then (\$[\d,]+)/.exec(await headline.innerText())!;
+  const [, now, yearly] = /(\$[\d,]+) now, then (\$[\d,]+)/.exec(await headline.innerText())!;
 
   await test.step('the paper', async () => {
     const decision = await openPaper(page);
@@ -49,22 +48,6 @@ test('given 40 machines and targets, then the paper is printed within 12 clicks,
     await readyReport(page);
     await expectPaper(page, 3);
     await page.keyboard.press('Escape');
-  });
-
-  await test.step('the story, which takes a typed figure, and keeps its beat across a reload', async () => {
-    await page.goto('./#/cost?story=does-it-pay&beat=1');
-    const stage = new Stage(page);
-    await stage.sentence.getByText(/^A working hour/).waitFor();
-    await stage.choose('Change all figures');
-    await page.getByRole('dialog').getByLabel('Cost of a working hour').fill('9.6k');
-    await stage.press('Enter');
-    await stage.sentence.getByText('$9,600').waitFor();
-    await stage.screen.getByRole('button', { name: 'Its price' }).click();
-    await expect(page).toHaveURL(/beat=4/);
-    await page.reload();
-    await stage.screen.getByText(/failures played/).waitFor();
-    await stage.sentence.getByText(payment).waitFor();
-    await stage.press('q');
   });
 
   await test.step('Risks leads with the fix that gains the target, and still points to the recommendation', async () => {

@@ -83,3 +83,52 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
     await expect(stage.screen.getByRole('button', { name: /VM traffic.*failed/i })).toBeVisible();
   });
 });
+
+test('given a board, then the talk comes first, has few words, and prints on one page with the hour that the room chose', async ({
+  page,
+}) => {
+  await Lab.open(page);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const stage = new Stage(page);
+  await page.getByRole('button', { name: 'Present', exact: true }).click();
+  const stories = stage.menu.getByRole('region', { name: 'Stories' }).getByRole('button');
+  await expect(stories).toHaveCount(8);
+  await expect(stories.first()).toBeFocused();
+  await stage.press('.');
+  await expect(stage.sentence).toHaveText('200 people work with one server.');
+  for (let beat = 1; beat < 9; beat += 1) {
+    await settled(page);
+    const words = (await stage.screen.innerText()).split(/\s+/).filter((word) => /\p{L}{2}/u.test(word));
+    expect.soft(words.length, `beat ${beat}: ${words.join(' ')}`).toBeLessThanOrEqual(40);
+    await stage.skip();
+  }
+
+  await test.step('the clicker moves the slider, and a reload keeps it', async () => {
+    await stage.press('PageDown', 'PageDown');
+    await expect(page).toHaveURL(/beat=9&hour=10000/);
+    await page.reload();
+    await expect(stage.screen.getByRole('slider')).toHaveAttribute('aria-valuetext', '$10,000');
+    await expect(stage.screen).toContainText(/once in 20\syears/);
+    expect(await stage.faults()).toEqual([]);
+  });
+
+  await test.step('the handout', async () => {
+    await page.evaluate(() => (window.print = () => document.body.setAttribute('data-printed', '')));
+    await stage.choose('Print the handout');
+    await expect(page.locator('body')).toHaveAttribute('data-printed');
+    await expect(page.getByLabel('Handout')).toContainText('$10,000 your choice');
+    expect(
+      (await page.pdf({ format: 'Letter' })).toString('latin1').match(/\/Type\s*\/Page\b/g),
+    ).toHaveLength(1);
+  });
+
+  await test.step('a former story opens the talk, which takes the figures of the presenter', async () => {
+    await page.goto('./#/cost?story=does-it-pay&beat=4');
+    await expect(page).toHaveURL(/story=ten-minutes-for-a-board&beat=1/);
+    await stage.choose('Change all figures');
+    await page.getByRole('dialog').getByLabel('Cost of a working hour').fill('9.6k');
+    await stage.press('Enter');
+    await stage.screen.getByRole('button', { name: 'The choice' }).click();
+    await expect(stage.screen).toContainText('$9,600 your figure');
+  });
+});

@@ -1,6 +1,5 @@
 import { manyMachines } from '../datacenters.ts';
 import { chooseMore, choosePreset, closeFold, compared, openFold } from '../plan.ts';
-import { Stage } from '../stage.ts';
 import { tour } from './tour.ts';
 
 tour('cost: the page, its figures and the end of a story', async ({ page, lab, look }) => {
@@ -31,13 +30,4 @@ tour('cost: the page, its figures and the end of a story', async ({ page, lab, l
   await page.getByText('How long may').waitFor();
   await choosePreset(page, 'Critical');
   await look('cost-many');
-  await page.goto('./#/cost?story=ten-workloads-on-one-server&beat=9');
-  await new Stage(page).screen.getByText('Break-even', { exact: false }).first().waitFor();
-  await page.keyboard.press('Shift');
-  await look('cost-story');
-  for (const [beat, hasText] of Object.entries({ 1: 'A working hour', 3: 'targets' })) {
-    await page.goto(`./#/cost?story=does-it-pay&beat=${beat}`);
-    await page.locator('.stage h1', { hasText }).waitFor();
-    await look(`cost-does-it-pay-${beat}`);
-  }
 });

@@ -1,6 +1,6 @@
 /** Every story in the built app, with a sheet of its beats and answers, and a talk in real time, with film strips. */
 import { expect, test } from '@playwright/test';
-import { DOES_IT_PAY, STORIES } from '../../src/runs/story/catalog.ts';
+import { STORIES } from '../../src/runs/story/catalog.ts';
 import { Lab } from '../console.ts';
 import { Stage } from '../stage.ts';
 import { contactSheet, type Picture } from './contact-sheet.ts';
@@ -11,7 +11,7 @@ const FILM_EVERY_MS = 2_000;
 const inRows = (pictures: Picture[]): Picture[][] =>
   pictures.flatMap((_, i) => (i % IN_A_ROW === 0 ? [pictures.slice(i, i + IN_A_ROW)] : []));
 
-for (const { title } of [...STORIES, DOES_IT_PAY])
+for (const { title } of STORIES)
   test(`story on the stage: ${title}`, async ({ page, browser }) => {
     await Lab.visit(page);
     const stage = await Stage.open(page);
@@ -25,7 +25,8 @@ for (const { title } of [...STORIES, DOES_IT_PAY])
     while (!(await stage.menu.isVisible())) {
       await look(`beat ${ends.length + 1}`);
       ends.push(await stage.picture());
-      await stage.skip();
+      // On the closing board, Next moves the slider.
+      await ((await page.getByRole('slider').isVisible()) ? stage.press('Escape') : stage.skip());
     }
     const keys = await stage.menu.getByRole('region', { name: 'This story' }).locator('kbd').allInnerTexts();
     await stage.press('Escape');
@@ -40,7 +41,8 @@ for (const { title } of [...STORIES, DOES_IT_PAY])
     await contactSheet(browser, `story ${title}`, inRows(sheet));
     for (const end of ends.toReversed()) {
       expect(await stage.picture()).toEqual(end);
-      await stage.press('PageUp');
+      if (!(await page.getByRole('slider').isVisible())) await stage.press('PageUp');
+      while (await page.getByRole('slider').isVisible()) await stage.press('PageUp');
     }
   });
 
@@ -65,7 +67,7 @@ test('a talk with a clicker alone', async ({ page, browser }) => {
     expect(await stage.picture()).toEqual(before);
   };
   await stage.press('F5');
-  for (const title of ['Ten workloads on one server', 'A dead node', 'Quick migration']) {
+  for (const title of ['Ten minutes for a board', 'A dead node', 'Quick migration']) {
     await stage.choose(title);
     for (let beat = 1; !(await stage.menu.isVisible()); beat += 1) {
       await watch();

@@ -1,6 +1,6 @@
 /** Every story by finger, on a phone and on a tablet. */
 import { expect, test } from '@playwright/test';
-import { DOES_IT_PAY, STORIES } from '../../src/runs/story/catalog.ts';
+import { STORIES } from '../../src/runs/story/catalog.ts';
 import { layoutFaults } from '../layout.ts';
 import { brokenWords } from '../phone.ts';
 import { Stage } from '../stage.ts';
@@ -22,9 +22,10 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
       if (viewport === PHONE) await look('phone-stage');
       await tap('Back');
       await expect(beats.nth(2)).toHaveAttribute('aria-current');
-      for (const { title } of [...STORIES, DOES_IT_PAY]) {
+      for (const { title } of STORIES) {
         await tap('Stories and menu');
         await check('menu');
+        await tap('All stories…');
         await tap(title);
         await beats.first().waitFor();
         for (let beat = 0; beat < (await beats.count()); beat += 1) {

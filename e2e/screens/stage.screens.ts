@@ -80,11 +80,11 @@ tour('stage: requests from the audience', async ({ page, lab, look }) => {
   await look('stage-requests');
 });
 
-tour('stage: time line, two writers and break-even', async ({ page, look }) => {
+tour('stage: time line, two writers and closing board', async ({ page, look }) => {
   const beats = [
     ['quorum-and-the-witness', 3, 'one disk'],
     ['the-second-site', 3, 'work is lost'],
-    ['ten-workloads-on-one-server', 9, 'breaks even'],
+    ['ten-minutes-for-a-board', 9, 'How long can we wait'],
   ] as const;
   for (const [story, beat, hasText] of beats) {
     await page.goto(`./#/overview?story=${story}&beat=${beat}`);

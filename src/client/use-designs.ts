@@ -61,8 +61,6 @@ class SharedRun {
   #played: Played | undefined;
   #last: { asked: Asked; running: AbortController } | undefined;
 
-  #ended = Promise.resolve();
-
   readonly read = () => this.#played;
 
   readonly subscribe = (listener: () => void) => {
@@ -71,9 +69,8 @@ class SharedRun {
   };
 
   /** The earlier table stays until the first prices of this one are there. */
-  start(asked: Asked, play: PlayDesigns, store: DatacenterStore): Promise<void> {
-    if (this.#last?.asked.inputs !== asked.inputs) this.#ended = this.#play(asked, play, store);
-    return this.#ended;
+  start(asked: Asked, play: PlayDesigns, store: DatacenterStore): void {
+    if (this.#last?.asked.inputs !== asked.inputs) void this.#play(asked, play, store);
   }
 
   /** The next `start` begins again. */
@@ -115,27 +112,6 @@ const runs = new WeakMap<DatacenterStore, SharedRun>();
 const runOf = (store: DatacenterStore): SharedRun =>
   runs.get(store) ?? runs.set(store, new SharedRun()).get(store)!;
 
-/** The whole table of the same run, for a caller that is no component. Null without virtual machines. */
-export const askDesigns = async (
-  { store, ...asker }: Asker & { store: DatacenterStore },
-  play: PlayDesigns,
-  onProgress: (table: DesignTable) => void,
-): Promise<DesignTable | null> => {
-  const [job, state, run] = [await askJob(asker), store.getState(), runOf(store)];
-  const asked = { job, datacenter: state.datacenter?.run, inputs: inputsOf(job, state) };
-  const unsubscribe = run.subscribe(() => {
-    const { table } = run.read()!;
-    if (table) onProgress(table);
-  });
-  await run.start(asked, play, store).finally(unsubscribe);
-  const played = run.read();
-  // The view behind the stage may show the past, and have started its own run meanwhile.
-  if (!played?.isOver || played.inputs !== asked.inputs)
-    return play(job, { onTable: onProgress, signal: new AbortController().signal });
-  if (played.error) throw played.error;
-  return played.table ?? null;
-};
-
 const usePlayed = (play: PlayDesigns, enabled: boolean) => {
   const { transporter, view, scope } = useClient();
   const store = useStoreToSubscribe();
@@ -158,7 +134,7 @@ const usePlayed = (play: PlayDesigns, enabled: boolean) => {
   });
   const run = runOf(store);
   useEffect(() => {
-    if (asked) void run.start(asked, play, store);
+    if (asked) run.start(asked, play, store);
   }, [run, asked, play, store]);
   const last = useSyncExternalStore(run.subscribe, run.read);
   const played = enabled && last?.datacenter === datacenter ? last : undefined;

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { call } from '../client/call.ts';
 import type { OwnMoney } from '../domain/money/money.ts';
+import { closingAt } from '../domain/runs/insurance.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { HOUR } from '../domain/units.ts';
 import { Talk } from '../features/stage/talk.ts';
@@ -23,15 +24,12 @@ const opened = async (scenario: Scenario, at = 0) => {
 const withMoney = (money?: OwnMoney): Scenario => ({ ...productDatacenter('reference'), money });
 
 const TEN = 'ten-workloads-on-one-server';
-const TODAY = 'one-server-or-three';
+const TALK = 'ten-minutes-for-a-board';
 
 /** The beat and the figure that price the loss of a host. The datacenter of A dead node is the reference. */
 const FAILURES = [
   { id: 'a-dead-node', beat: 4, figure: 1, host: 'HVNODE02' },
-  { id: TEN, beat: 5, figure: 0, host: 'SERVER01' },
-  { id: TEN, beat: 5, figure: 1, host: 'HVNODE02' },
-  { id: TODAY, beat: 3, figure: 0, host: 'SERVER01' },
-  { id: TODAY, beat: 3, figure: 1, host: 'HVNODE02' },
+  { id: TEN, beat: 4, figure: 1, host: 'SERVER01' },
 ];
 
 it('the stories that show money are all listed here, and none has figures of its own', () => {
@@ -51,7 +49,6 @@ it.each([
   ['the default figures', 'a-dead-node', '$', undefined],
   ['euros and 450 employees', 'a-dead-node', '€', EUROS],
   ['euros and 450 employees', TEN, '€', EUROS],
-  ['the default figures', TODAY, '$', undefined],
 ])(
   'given %s, when a host fails as in %s, then story, stage, Overview and Report show one amount',
   async (_, id, sign, money) => {
@@ -65,7 +62,6 @@ it.each([
       const live = { ...(id === 'a-dead-node' ? withMoney(money) : story.scenario), orders };
       const { figures, report } = await drawn((await opened(live, story.scenario.untilMs + HOUR / 6)).look);
       expect([value[0], talk.position.getState().figures[figure].value]).toEqual([sign, value]);
-      expect(story.beats[beat].screen).toContain(value);
       expect(figures).toContain(`Downtime cost${value} `);
       expect(report).toContain(`Cost so far: ${value};`);
     }
@@ -74,14 +70,30 @@ it.each([
 );
 
 it.each([undefined, { costOfHour: 1_000 }, { costOfWorkingHour: 500_000, dependencePercent: 80 }])(
-  'given the figures %o, then Ten workloads has the hour of Cost, and draws no verdict from it',
+  'given the figures %o, then Ten workloads has the hour of Cost',
   async (money) => {
     const { transporter } = await opened(withMoney(money));
     const plan = (await call(transporter, 'costPlan')).plan!;
-    const ten = played(TEN, { entered: await call(transporter, 'enteredMoney') }).beats.at(-2)!;
-    expect(ten.screen).toMatch(/^On average, it breaks even at \$/);
+    const { insurance } = played(TEN, { entered: await call(transporter, 'enteredMoney') }).beats.at(-1)!;
     // Its ten machines have nearly the services of the reference.
-    const hour = money && 'costOfWorkingHour' in money ? 'workingHour' : 'perHour';
-    expect(ten.plan![hour] / plan[hour]).toBeCloseTo(1, 1);
+    expect(insurance!.workingHour / plan.workingHour).toBeCloseTo(1, 1);
+  },
+);
+
+it.each([
+  [undefined, undefined],
+  [20_000, { costOfWorkingHour: 20_000 }],
+])(
+  'given the talk with the slider at %s, then each outage costs what the Overview and the Report show',
+  async (hour, money) => {
+    const { beats } = played(TALK);
+    const insurance = beats.at(-1)!.insurance!;
+    const { rows } = closingAt(insurance, hour ?? insurance.workingHour);
+    for (const [i, title] of ['The repair', 'The same failure'].entries()) {
+      const { scenario, to } = beats.find((beat) => beat.title === title)!;
+      const { figures, report } = await drawn((await opened({ ...scenario, money }, to + 1_000)).look);
+      expect(figures).toContain(`Downtime cost${rows[i].loss} `);
+      expect(report).toContain(`Cost so far: ${rows[i].loss};`);
+    }
   },
 );

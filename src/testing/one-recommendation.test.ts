@@ -1,4 +1,4 @@
-/** Risks, the paper and the story Does it pay? tell the recommendation of Cost, whatever the targets. */
+/** Risks and the paper tell the recommendation of Cost, whatever the targets. */
 import { expect, it } from 'vitest';
 import { amountText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
@@ -12,7 +12,6 @@ import { HOUR } from '../domain/units.ts';
 import { targetPageOf } from '../domain/weak-points/page/target-page.ts';
 import { layoutOf } from '../features/report/decision/layout.ts';
 import { tableIn } from '../runs/designs/table.ts';
-import { doesItPay } from '../runs/story/does-it-pay.ts';
 import { savedAtStart } from '../runs/weak-points/job.ts';
 import { pricesOf } from '../runs/designs/fix-prices/answer.ts';
 import { onVersion } from '../scenario/move-to-version.ts';
@@ -36,7 +35,7 @@ const wishing = (targets: Targets | null, alreadyOwned = false) =>
 
 const CASES = PRESET_NAMES.flatMap((name) => [false, true].map((isOwned) => [name, isOwned] as const));
 
-it.each(CASES)('given %s targets (owned: %s), then tiles and story agree with Cost', (name, isOwned) => {
+it.each(CASES)('given %s targets (owned: %s), then the tiles agree with Cost', (name, isOwned) => {
   const wishes = wishing(PRESETS[name].targets, isOwned);
   const result = recommend(table, wishes);
   const { yours, fixed, recommended } = result;
@@ -45,9 +44,6 @@ it.each(CASES)('given %s targets (owned: %s), then tiles and story agree with Co
   expect(new Set(amber.map(({ outcome }) => rowOf(outcome.kind)))).toEqual(new Set(yours.missed));
   expect(aims.slice(0, amber.length)).toEqual(amber);
   expect(detail.includes('see Cost')).toBe(recommended !== yours && recommended !== fixed);
-  const { beats } = doesItPay({ table, wishes });
-  expect(beats[2].screen).toContain(recommended!.name);
-  expect(beats[3].screen).toContain(`${amountText(recommended!.bill.perYear, '$')} a year`);
 });
 
 it('given a switch and a site that miss their targets, then the switch leads, at the price of applying its fix', () => {
@@ -64,11 +60,7 @@ it('given a target that no design meets, or none at all, then nothing is recomme
   expect(easingText(recommend(table, strict))).toMatch(
     /would do if you allowed \d+ min for a host failure\.$/,
   );
-  for (const wishes of [strict, wishing(null)]) {
-    const { beats } = doesItPay({ table, wishes });
-    expect(beats.at(-1)!.screen).toMatch(/^Your choice/);
-    expect(JSON.stringify(beats)).not.toContain('Recommended');
-  }
+  for (const wishes of [strict, wishing(null)]) expect(recommend(table, wishes).recommended).toBeNull();
 });
 
 it('given that the loss of the site is accepted, then the paper names its harm, and the price of avoiding it', () => {

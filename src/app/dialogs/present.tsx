@@ -1,6 +1,5 @@
 /** The presentation, with the stories that it can show. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import { create } from 'zustand';
 import { useClient } from '../../client/client.tsx';
 import { TOPICS } from '../../domain/learn/topics.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -8,8 +7,10 @@ import { recordWatched } from '../../features/learn/progress-store.ts';
 import { Presentation } from '../../features/stage/presentation.tsx';
 import type { PresentationProps } from '../../features/stage/use-show.ts';
 import type { Library } from '../../features/stage/use-story.ts';
-import { DOES_IT_PAY, STORIES } from '../../runs/story/catalog.ts';
-import { useStore } from '../../store/hooks.tsx';
+import { FORMER_STORIES, LEADING_STORIES, STORIES } from '../../runs/story/catalog.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
+import { useDatacenter, useStore } from '../../store/hooks.tsx';
+import { useDerived } from '../../store/rows.ts';
 import { later, loadLater } from '../../ui/loading/later.tsx';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from './dialogs.tsx';
@@ -27,16 +28,18 @@ const FiguresDialog = later(
   async () => (await import('../../features/cost/figures-dialog.tsx')).FiguresDialog,
 );
 
-/** Not a state of the component, because a story outlasts the stage that opened it. */
-const useProgress = create<string | null>(() => null);
-
 const useOpen = (): Library['open'] => {
   const { transporter } = useClient();
-  const store = useStore();
-  return async (source) => {
-    const { loadStory, openDatacenter } = await storyFiles();
-    return loadStory(source, openDatacenter(transporter, store, useProgress.setState));
-  };
+  return async (source) => (await storyFiles()).loadStory(source, () => call(transporter, 'enteredMoney'));
+};
+
+const isStoryAddress = () => /[?&]story=/.test(location.hash);
+
+/** If something has happened in the open datacenter, or an address names a story, the presenter has come to show that. */
+const useOpensMenu = (): boolean => {
+  const isIntact = useDatacenter(({ veiled, tables }) => !veiled && tables.faults.size === 0);
+  const hasNews = useDerived(currentOutage) !== null;
+  return useState(() => isIntact && !hasNews && !isStoryAddress())[0];
 };
 
 /** An audience does not wait longer for a part to break. */
@@ -64,7 +67,7 @@ const NOT_KEPT = {
 } as const;
 
 const stories = TOPICS.flatMap(({ title: topic, story = [] }) =>
-  story.map((id) => ({ ...[...STORIES, DOES_IT_PAY].find((one) => one.id === id)!, topic })),
+  story.map((id) => ({ ...STORIES.find((one) => one.id === id)!, topic })),
 );
 
 const onWatched = (id: string) => recordWatched('story', id);
@@ -76,10 +79,11 @@ type PresentProps = Omit<PresentationProps, 'library'> & {
 
 export function Present({ files, onOpen, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
-  const [open, progress, worstParts] = [useOpen(), useProgress(), useWorstParts()];
+  const [open, worstParts] = [useOpen(), useWorstParts()];
   const store = useStore();
+  const opensMenu = useOpensMenu();
   // The stage would cover the banner of an internal error. A story plays its own datacenter, and continues.
-  const onStopped = useEffectEvent(() => void (/[?&]story=/.test(location.hash) || props.onClose()));
+  const onStopped = useEffectEvent(() => void (isStoryAddress() || props.onClose()));
   useEffect(
     () =>
       store.subscribe(({ status }, before) => {
@@ -98,10 +102,12 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
   return (
     <Presentation
       {...props}
+      opensMenu={opensMenu}
       library={{
         stories,
         open,
-        progress,
+        leading: LEADING_STORIES,
+        former: FORMER_STORIES,
         worstParts,
         FiguresDialog,
         toConsole,

@@ -10,9 +10,7 @@ it.each([
   ['GIF89a', 'The file is a picture.'],
   ['a,b\n1,2', 'The file is a table (CSV).'],
 ])('given "%s" in place of a story, then a story is asked for', async (content, reason) => {
-  await expect(
-    loadStory([new File([content], 'mine'), datacenter], { entered: unused, decided: unused }),
-  ).rejects.toThrow(
+  await expect(loadStory([new File([content], 'mine'), datacenter], unused)).rejects.toThrow(
     `mine: ${reason} Select a story, a JSON file whose "format" is "failover-lab-story/1", together with its datacenter.`,
   );
 });

@@ -1,21 +1,19 @@
 /** Loads and plays a story, with the figures of the open datacenter. Errors have a message for the presenter. */
-import { call, type Transporter } from '../../client/call.ts';
-import { askDesigns } from '../../client/use-designs.ts';
-import { progressText } from '../../domain/money/plan-text.ts';
 import type { EnteredMoney } from '../../domain/money/money.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
 import { same } from '../../domain/same.ts';
-import type { DesignTable } from '../../domain/targets/table.ts';
 import type { OpenedStory } from '../../features/stage/use-story.ts';
-import { LIVE } from '../../protocol/frames.ts';
-import { playDesigns } from '../../runs/designs/start.ts';
-import { DOES_IT_PAY } from '../../runs/story/catalog.ts';
-import { doesItPay, type Decided } from '../../runs/story/does-it-pay.ts';
-import { isStory, openStory, type Opened, type PresenterMoney } from '../../runs/story/open.ts';
+import {
+  filesOf,
+  isStory,
+  openStory,
+  readStory,
+  type Opened,
+  type PresenterMoney,
+} from '../../runs/story/open.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { STORY_FORMAT, TO_A_DATACENTER } from '../../scenario/file-kind.ts';
 import { ONE_OBJECT, readJsonFile } from '../../scenario/json-file.ts';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { formatQuantity } from '../../format/format.ts';
 
 /** A story is played in the page, which a huge datacenter would freeze. */
@@ -46,76 +44,67 @@ const jsonOf = async (file: File): Promise<unknown> => {
   throw new Error(`${file.name}: ${reason} ${misleads ? BOTH_FILES : next}`);
 };
 
-const played = (story: unknown, datacenter: unknown, money: PresenterMoney): Opened => {
-  const opened = openStory(story, datacenter, money);
+/** `others` has the further datacenters of a story, by the names of their files. */
+type Files = { story: unknown; datacenter: unknown; others: ReadonlyMap<string, unknown> };
+
+const played = ({ story, datacenter, others: named }: Files, money: PresenterMoney): Opened => {
+  const opened = openStory(story, datacenter, money, named);
   if (opened.ok) return opened;
   const [{ field, reason, next }, ...others] = opened.problems;
   const more = others.length > 0 ? ` (${formatQuantity(others.length, 'more problem')})` : '';
   throw new Error(`${field === '' ? '' : `${field}: `}${reason} ${next}${more}`);
 };
 
-/** What stories ask of the open datacenter. */
-export type OpenDatacenter = {
-  entered: () => Promise<EnteredMoney>;
-  /** Null without virtual machines. */
-  decided: () => Promise<Decided | null>;
-};
+type Entered = () => Promise<EnteredMoney>;
 
-/** Asks for the present, whatever time a window shows. */
-export const openDatacenter = (
-  transporter: Transporter,
-  store: DatacenterStore,
-  tell: (progress: string | null) => void,
-): OpenDatacenter => ({
-  entered: () => call(transporter, 'enteredMoney'),
-  decided: async () => {
-    const onProgress = ({ played: count, of }: DesignTable) => tell(progressText({ played: count, of }));
-    const table = await askDesigns({ transporter, store, view: LIVE }, playDesigns, onProgress).finally(() =>
-      tell(null),
-    );
-    return table && { table, wishes: await call(transporter, 'targets') };
-  },
-});
-
-const ofOpenDatacenter = async (open: OpenDatacenter): Promise<OpenedStory> => {
-  const decided = await open.decided();
-  if (!decided)
-    throw new Error('The open datacenter has no virtual machines to compare. Create one, or open a sample.');
-  return { story: doesItPay(decided), reelOf, refreshed: () => ofOpenDatacenter(open) };
-};
-
-const ofFiles = (
-  story: unknown,
-  datacenter: unknown,
-  open: OpenDatacenter,
-  entered: EnteredMoney,
-): OpenedStory => {
-  const { story: shown, takes } = played(story, datacenter, { entered });
-  const withAmounts = (amounts: StoryAmounts) => played(story, datacenter, { amounts }).story;
+const ofFiles = (files: Files, askEntered: Entered, entered: EnteredMoney): OpenedStory => {
+  const { story, takes } = played(files, { entered });
+  const withAmounts = (amounts: StoryAmounts) => played(files, { amounts }).story;
   const refreshed = async () => {
-    const now = await open.entered();
-    return same(now, entered) ? null : ofFiles(story, datacenter, open, now);
+    const now = await askEntered();
+    return same(now, entered) ? null : ofFiles(files, askEntered, now);
   };
   return {
-    story: shown,
+    story,
     reelOf,
     ...(takes === 'amounts' && { withAmounts }),
     ...(takes === 'entered' && { refreshed }),
   };
 };
 
+/** A story that cannot be read names no file, and playing it says why. */
+const namesIn = (story: unknown): string[] => {
+  const read = readStory(story);
+  return read.ok ? filesOf(read.story) : [];
+};
+
+const ofApp = async (id: string): Promise<Files> => {
+  const story = await fetched(`./stories/${id}/story.json`);
+  const all = await Promise.all(
+    namesIn(story).map(async (name) => [name, await fetched(`./stories/${id}/${name}`)] as const),
+  );
+  return { story, datacenter: all.at(0)?.[1], others: new Map(all) };
+};
+
+/** The only datacenter of a story may have any name. */
+const ofChosen = async (chosen: readonly File[]): Promise<Files> => {
+  const all = await Promise.all(chosen.map(async (file) => [file.name, await jsonOf(file)] as const));
+  const [stories, others] = [true, false].map((is) => all.filter(([, file]) => isStory(file) === is));
+  if (stories.length !== 1 || others.length === 0)
+    throw new Error('A story has two files: the story and its datacenter. Select both of them together.');
+  const [[, story]] = stories;
+  const [named, names] = [new Map(others), namesIn(story)];
+  const isAlone = others.length === 1 && names.length < 2;
+  return { story, datacenter: isAlone ? others[0][1] : named.get(names[0]), others: named };
+};
+
+/** `askEntered` returns the figures that were entered for the open datacenter. */
 export const loadStory = async (
   source: string | readonly File[],
-  open: OpenDatacenter,
-): Promise<OpenedStory> => {
-  if (source === DOES_IT_PAY.id) return ofOpenDatacenter(open);
-  const files = await Promise.all(
-    typeof source === 'string'
-      ? ['story', 'datacenter'].map((name) => fetched(`./stories/${source}/${name}.json`))
-      : source.map(jsonOf),
+  askEntered: Entered,
+): Promise<OpenedStory> =>
+  ofFiles(
+    await (typeof source === 'string' ? ofApp(source) : ofChosen(source)),
+    askEntered,
+    await askEntered(),
   );
-  if (files.length !== 2 || files.filter(isStory).length !== 1)
-    throw new Error('A story has two files: the story and its datacenter. Select both of them together.');
-  const [story, datacenter] = [files.find(isStory), files.find((file) => !isStory(file))];
-  return ofFiles(story, datacenter, open, await open.entered());
-};

@@ -32,6 +32,10 @@ const secondsDown = (vm: string, ...run: Parameters<typeof outagesIn>): number =
 
 const figuresOf = (story: string, beat: number) =>
   played(story).beats[beat].figures.map(({ amount }) => amount);
+const lossesOf = (story: string) => {
+  const { outages, workingHour } = played(story).beats.at(-1)!.insurance!;
+  return outages.map(({ workingHours }) => Math.round(workingHours * workingHour));
+};
 const inSeconds = (ms: number) => ms / SECOND;
 
 const mayFail = (model: 'NM' | 'NDM', nodes: number): number => {
@@ -67,7 +71,7 @@ const ON_2008: Partial<Record<TopicId, () => number[]>> = {
     return [beats[3], beats[5]].map(({ figures }) => inSeconds(figures[0].amount));
   },
   vmware: () => figuresOf('vmware-beside-hyper-v', 1).map(inSeconds),
-  cost: () => figuresOf('ten-workloads-on-one-server', 5),
+  cost: () => lossesOf('ten-workloads-on-one-server'),
 };
 
 /** The first figure of the answer to a question from the room. */
@@ -104,7 +108,7 @@ const MEASURED: Record<TopicId, () => number[]> = {
     ),
   replica: () =>
     [figuresOf('the-last-five-minutes', 2)[1], whatIfOf('the-last-five-minutes', 0)].map(inSeconds),
-  cost: () => figuresOf('one-server-or-three', 3),
+  cost: () => lossesOf('ten-minutes-for-a-board'),
 };
 
 it.each(TOPICS)('given the picture of "$title", then its bars are those of the simulation', ({ id }) => {

@@ -8,7 +8,6 @@ import { NO_PROGRESS } from '../../domain/learn/progress.ts';
 import { TOPICS, type ItemKind } from '../../domain/learn/topics.ts';
 import { itemNamed, nextUp, pathThrough, standingIn } from '../../features/learn/topics/path.ts';
 import { questionFile, QUESTIONS } from '../../features/questions/questions.ts';
-import { DOES_IT_PAY } from '../../runs/story/catalog.ts';
 import { scenarioIn } from '../../testing/case-file.ts';
 import { ITEMS } from './catalog.ts';
 
@@ -16,7 +15,7 @@ const idsIn = (folder: string) => readdirSync(`public/${folder}`).map((name) => 
 const json = (path: string) => JSON.parse(readFileSync(`public/${path}.json`, 'utf8'));
 
 it.each<[ItemKind, string[]]>([
-  ['story', [...idsIn('stories'), DOES_IT_PAY.id]],
+  ['story', idsIn('stories')],
   ['question', QUESTIONS.map(({ id }) => id)],
   ['lesson', idsIn('lessons')],
   ['sample', idsIn('datacenters')],
@@ -45,9 +44,7 @@ const datacenterOf = ({ kind, id }: Item) => {
 };
 
 it('given the file of an item, then the item names the versions that its clusters run', () => {
-  const items = ITEMS.filter(
-    ({ kind, id }) => kind !== 'night' && kind !== 'practice' && id !== DOES_IT_PAY.id,
-  );
+  const items = ITEMS.filter(({ kind }) => kind !== 'night' && kind !== 'practice');
   const versionsOf = (item: Item) => {
     const { clusters, hosts } = scenarioIn(datacenterOf(item));
     const all = (clusters.length > 0 ? clusters : hosts).map(({ os }) => os ?? DEFAULT_OS);

@@ -9,7 +9,7 @@ import { TOPICS, type ItemKind } from '../../domain/learn/topics.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { playingMs } from '../../features/questions/pace.ts';
 import { QUESTIONS } from '../../features/questions/questions.ts';
-import { DOES_IT_PAY, STORIES } from '../../runs/story/catalog.ts';
+import { STORIES } from '../../runs/story/catalog.ts';
 import { DATACENTERS } from '../datacenters/datacenters.ts';
 
 /**
@@ -30,7 +30,7 @@ const VERSIONS: Partial<Record<string, ClusterOs[]>> = {
   'story-a-site-goes-dark': ['2025'],
   'story-the-last-five-minutes': ['2025'],
   'story-the-same-jobs-on-hyper-v': ['2025'],
-  'story-one-server-or-three': ['2025'],
+  'story-ten-minutes-for-a-board': ['2025'],
   'story-one-outage-read-from-its-events': ['2025'],
   'story-one-restart-too-early': ['2022'],
   'question-four-minutes': ['2022'],
@@ -59,7 +59,7 @@ type Card = Pick<Item, 'id' | 'title' | 'level'> & { length: string };
 const lengthOf = (takes: string): string => takes.replace(/ minute.*/, ' min').replace(/ second.*/, ' s');
 
 const CARDS: Record<ItemKind, readonly Card[]> = {
-  story: [...STORIES, DOES_IT_PAY].map(({ id, title, takes }) => ({ id, title, length: lengthOf(takes) })),
+  story: STORIES.map(({ id, title, takes }) => ({ id, title, length: lengthOf(takes) })),
   question: QUESTIONS.map((one) => ({
     id: one.id,
     title: one.title,
@@ -81,7 +81,6 @@ const CARDS: Record<ItemKind, readonly Card[]> = {
 const versionOf = (kind: ItemKind, id: string): string | false =>
   kind !== 'night' &&
   kind !== 'practice' &&
-  id !== DOES_IT_PAY.id &&
   `Server ${(VERSIONS[keyOf({ kind, id })] ?? [kind === 'lesson' || kind === 'drill' ? '2025' : DEFAULT_OS])
     .map((os) => OS_YEARS[os])
     .join(' and ')}`;

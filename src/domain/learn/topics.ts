@@ -129,7 +129,7 @@ const GROUPS = {
     {
       id: 'cost',
       title: 'Does a cluster pay?',
-      story: ['one-server-or-three', 'ten-workloads-on-one-server', 'does-it-pay'],
+      story: ['ten-minutes-for-a-board', 'ten-workloads-on-one-server'],
       sample: ['one-server-and-a-cluster', 'fuel-company', 'software-company'],
     },
   ],

@@ -3,6 +3,7 @@ import type { PlanText } from '../money/plan-text.ts';
 import type { CostPlan } from '../money/plan.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
+import type { Insurance } from './insurance.ts';
 
 /** `film`: slow while the cluster decides, fast while machines boot. */
 export type Pace = number | 'film';
@@ -26,17 +27,19 @@ export const BOARD_NAMES = [
   'choice',
   'licenses',
   'backup',
+  'closing',
+  'average',
 ] as const;
 export type BoardName = (typeof BOARD_NAMES)[number];
 
-/** With an `amount`, it has a bar. `isMissed`: it is beyond its target. */
-export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error' | 'good'; isMissed?: true };
+/** With an `amount`, it has a bar. */
+export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error' | 'good' };
 
 /** Figures that are shown in place of the datacenter. `note` says what they rest on. */
 export type Board = {
   heading?: string;
   columns?: string[];
-  rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true; isChosen?: boolean }[];
+  rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true }[];
   note?: string;
 };
 
@@ -51,6 +54,8 @@ export type Camera = {
   sides: Side[];
   detail: (typeof DETAILS)[number] | null;
   rooms?: StoryRoom[];
+  /** For an audience that is not technical: no memory, disks, controllers or votes, unless `detail` names them. */
+  isPlain?: boolean;
   /** The name of the virtual machine whose screen and ping stand beside the picture. */
   connect?: string | undefined;
 };
@@ -88,6 +93,8 @@ export type Scene = {
   plan?: CostPlan & PlanText;
   /** A named board, or that of the details `cost` and `plan`. */
   board?: Board;
+  /** With the boards `closing` and `average`, which follow the cost of an hour that the audience chooses. */
+  insurance?: Insurance;
   /** With the detail `timeline`: shown at its end, in place of the datacenter. */
   timeLine?: TimeLine;
 };
@@ -103,8 +110,8 @@ export type WhatIf = {
   scenario: Scenario;
 };
 
-/** `say`: notes for the presenter. `whatIfs` are on the keys 1 to 3. */
-export type Beat = Scene & { title: string; say: string; whatIfs: WhatIf[] };
+/** `say`: notes for the presenter. `whatIfs` are on the keys 1 to 3. Beats that continue each other share their `scenario`. */
+export type Beat = Scene & { title: string; say: string; whatIfs: WhatIf[]; scenario: Scenario };
 
 export type StoryAmounts = {
   currency: string;
@@ -116,5 +123,5 @@ export type StoryAmounts = {
 
 export type StoryCard = { title: string; takes: string; audience: string; shows: string };
 
-/** `scenario` has the actions of all beats as its timed actions, and the amounts as its figures. */
+/** `scenario` is that of the first beat. It has the actions of its beats as timed actions, and the amounts as its figures. */
 export type PlayedStory = StoryCard & { scenario: Scenario; money: StoryAmounts | null; beats: Beat[] };

@@ -1,7 +1,6 @@
 /** Figures in place of the datacenter. All bars of a board have one scale. */
 import type { Board, BoardCell } from '../../domain/runs/story.ts';
 import { Bar } from '../../ui/controls/bar.tsx';
-import { Icon } from '../../ui/controls/icons.tsx';
 import './board.css';
 
 /** The least part of a bar that can be seen. */
@@ -46,15 +45,14 @@ function Table({ rows, columns, most }: Pick<Board, 'rows' | 'columns'> & { most
         </thead>
       )}
       <tbody>
-        {rows.map(({ label, detail, cells, isSum, isChosen }, i) => (
-          <tr key={i} data-sum={isSum} data-chosen={isChosen}>
+        {rows.map(({ label, detail, cells, isSum }, i) => (
+          <tr key={i} data-sum={isSum}>
             <th scope="row">
               {label} {detail && <small>{detail}</small>}
             </th>
             {cells.map((cell, key) => (
               <td key={key} data-bar={cell.amount !== undefined || undefined}>
-                <div data-missed={cell.isMissed}>
-                  {cell.isMissed && <Icon name="warning" />}
+                <div>
                   <b>{cell.value}</b> <CellBar cell={cell} most={most} />
                 </div>
               </td>

@@ -5,7 +5,7 @@ import { questionsOf } from './menu.ts';
 import type { ScreenProps } from './screen.tsx';
 import { StageMenu } from './stage-menu.tsx';
 import { Stage } from './stage.tsx';
-import type { Position, Talk } from './talk.ts';
+import { isClosing, type Position, type Talk } from './talk.ts';
 import './desk.css';
 
 function Buttons({ show, commands }: Pick<ScreenProps, 'show' | 'commands'>) {
@@ -53,7 +53,9 @@ function Notes({
           ? `Back to the story: ${title}`
           : next
             ? `${next.title}: ${next.screen}`
-            : 'The story ends, and the menu opens.'}
+            : isClosing(scene)
+              ? 'Next and Back move the slider. Esc opens the menu, which prints the handout.'
+              : 'The story ends, and the menu opens.'}
       </p>
     </>
   );

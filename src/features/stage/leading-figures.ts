@@ -1,6 +1,6 @@
 /** The stage leads with people: how much of their work has stopped, and for how long. */
 import type { Work } from '../../domain/services/work.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { lengthOfWait, stoppedIn } from '../../explain/flow/work-figures.ts';
 import type { Position } from './talk.ts';
 import type { ShownFigure } from './use-caption.ts';
@@ -35,5 +35,8 @@ export const leadingFigures = (
 export const leadingInStory = ({ work, scene, at }: Position): ShownFigure[] => {
   const isOwn = scene.figures.length > 0 && work?.wait?.to !== null;
   const isEvent = scene.from < scene.to && scene.camera.sides.length === 0;
-  return isEvent && !isOwn ? leadingFigures(work, at, (work?.wait?.to ?? -1) > scene.from) : [];
+  const all = isEvent && !isOwn ? leadingFigures(work, at, (work?.wait?.to ?? -1) > scene.from) : [];
+  // One figure is enough for a plain picture: how much has stopped, and once that has lasted, for how long.
+  const hasLasted = at - (work?.wait?.from ?? at) >= MINUTE;
+  return scene.camera.isPlain ? all.slice(hasLasted ? -1 : 0).slice(0, 1) : all;
 };

@@ -1,4 +1,6 @@
 /** The menu of the stage. It is one list, so that the two buttons of a clicker reach every entry. */
+import { letOut } from '../../ui/export/let-out.ts';
+import { isClosing } from './talk.ts';
 import type { Command, Commands } from './use-commands.ts';
 import type { Show } from './use-show.ts';
 import { chooseFiles } from './windows.ts';
@@ -8,6 +10,11 @@ export type Entry = Command & { id: string; about?: string; topic?: string };
 /** Sections with the same `column` stand below each other. */
 export type Section = { title: string; entries: Entry[]; column?: string };
 export type Requests = { breaks: Entry[]; waysBack: Entry[] };
+
+export const ALL_STORIES = 'All stories';
+
+/** A story is written for an audience, so its names need no neutral form. */
+const printHandout = () => letOut({ kind: 'print', isReal: false, real: () => ({ print: (text) => text }) });
 
 /** The room asks when it likes, so all questions of the story are offered. Those of this beat come first. */
 export const questionsOf = ({ talk, position, attempt }: Show): Entry[] => {
@@ -35,11 +42,15 @@ const storyEntries = (show: Show): Entry[] => {
         run: () => attempt(story.resume),
       },
     );
-  const hasHosts = talk.story.scenario.hosts.length > 0;
   return [
     ...questionsOf(show),
     ...entriesOf(
-      hasHosts && {
+      talk.story.beats.some(isClosing) && {
+        label: 'Print the handout…',
+        about: 'The story on one page, with the cost of an hour that was chosen.',
+        run: () => attempt(printHandout),
+      },
+      {
         label: 'Play freely',
         about: 'Cut the power to any host in a copy. The story is paused.',
         run: () => attempt(() => talk.playFreely()),
@@ -55,15 +66,12 @@ const storyEntries = (show: Show): Entry[] => {
         about: 'Enter what an hour of downtime costs, and how long a repair takes.',
         run: () => show.setCover('amounts'),
       },
-      hasHosts &&
-        !show.isReadOnly && {
-          label: 'Continue in the console',
-          about: 'Opens this moment in the console. The open datacenter is kept under File, Open.',
-          run: () =>
-            attempt(() =>
-              library.toConsole(talk.soFar()).then(show.windows.second ? story.hide : show.leave),
-            ),
-        },
+      !show.isReadOnly && {
+        label: 'Continue in the console',
+        about: 'Opens this moment in the console. The open datacenter is kept under File, Open.',
+        run: () =>
+          attempt(() => library.toConsole(talk.soFar()).then(show.windows.second ? story.hide : show.leave)),
+      },
     ),
   ];
 };
@@ -77,6 +85,15 @@ export const menuOf = (show: Show, commands: Commands, requests: Requests): Sect
     about: `${shows} (${takes})`,
     run: () => attempt(() => story.open(id)),
   }));
+  if (show.section === ALL_STORIES) return [{ title: ALL_STORIES, entries: stories }];
+  const leading = [
+    ...library.leading.map((id) => ({ ...stories.find((one) => one.id === id)!, topic: undefined })),
+    ...entriesOf({
+      label: `${ALL_STORIES}…`,
+      about: `All ${stories.length} stories, by topic.`,
+      run: () => show.openMenu(null, ALL_STORIES),
+    }),
+  ];
   const closing = (command?: Command | false) => command && { ...command, run: () => attempt(command.run) };
   const stage = entriesOf(
     { label: 'Show the open datacenter', run: () => attempt(story.hide) },
@@ -92,7 +109,7 @@ export const menuOf = (show: Show, commands: Commands, requests: Requests): Sect
   );
   const all = [
     { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
-    { title: 'Stories', entries: stories },
+    { title: 'Stories', entries: leading },
     { title: 'Break', entries: requests.breaks },
     { title: BRING_BACK, entries: requests.waysBack, column: 'Break' },
     { title: 'Stage', entries: stage },

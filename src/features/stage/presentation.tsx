@@ -7,6 +7,7 @@ import { createPortal } from 'react-dom';
 import { DatacenterProvider } from '../../store/hooks.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import { AmountsDialog } from './amounts-dialog.tsx';
+import { Handout } from './closing/handout.tsx';
 import { Desk, DeskBar } from './desk.tsx';
 import { menuOf } from './menu.ts';
 import { Screen } from './screen.tsx';
@@ -61,6 +62,7 @@ export function Presentation(props: PresentationProps) {
       <DatacenterProvider store={show.store}>
         {createPortal(<Screen {...parts} />, second?.document.body ?? root)}
         {hasDesk ? createPortal(<Desk {...parts} />, root) : second && <DeskBar {...parts} />}
+        {talk && createPortal(<Handout talk={talk} hour={show.position?.hour} />, root)}
         {form === 'amounts' && talk?.story.money && (
           <AmountsDialog
             story={talk.story}

@@ -16,7 +16,8 @@ const library: Library = {
   open: unused,
   toConsole: unused,
   onWatched: () => {},
-  progress: null,
+  leading: [],
+  former: new Map(),
   FiguresDialog: () => null,
 };
 

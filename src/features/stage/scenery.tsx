@@ -6,6 +6,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { useDatacenter, useKept } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/rows.ts';
 import { StageBoard } from './board.tsx';
+import { ClosingBoard } from './closing/board.tsx';
 import { EVERYTHING } from './picture/framing.ts';
 import { Picture } from './picture/picture.tsx';
 import type { Picked } from './picture/target-buttons.tsx';
@@ -19,6 +20,7 @@ type SceneryProps = {
   work?: Work | undefined;
   selected: string | null;
   onPick: (picked: Picked) => void;
+  onHour?: (hour: number) => void;
 };
 
 const MOVES_ARE_NEWS_MS = 3 * MINUTE;
@@ -33,7 +35,7 @@ const boardAt = (board: Board, { scene, at, figures }: Position): Board => {
   return { ...board, rows };
 };
 
-export function Scenery({ position, work, selected, onPick }: SceneryProps) {
+export function Scenery({ position, work, selected, onPick, onHour }: SceneryProps) {
   const services = useKept((position ? position.work : work)?.services);
   const outage = useDerived(currentOutage);
   const now = useDatacenter(({ at }) => at);
@@ -41,6 +43,8 @@ export function Scenery({ position, work, selected, onPick }: SceneryProps) {
     ({ facts }) => facts.findLast(({ kind }) => kind === 'faultInjected')?.at ?? 0,
   );
   if (position?.scene.board) return <StageBoard board={boardAt(position.scene.board, position)} />;
+  if (position?.scene.insurance)
+    return <ClosingBoard insurance={position.scene.insurance} hour={position.hour} onHour={onHour} />;
   if (position?.scene.timeLine && position.at >= position.scene.to)
     return <TimeLineChart line={position.scene.timeLine} />;
   // In a story, the news is whatever followed from its latest action. Moves before the latest fault would read as its result.

@@ -40,7 +40,7 @@ export function Screen({ show, commands, menu }: ScreenProps) {
   const ref = useRef<HTMLElement>(null);
   const isResting = useResting(screen);
   const keepFocus = (event: MouseEvent) => {
-    if ((event.target as Element).matches('textarea')) return;
+    if ((event.target as Element).matches('textarea, input')) return;
     event.preventDefault();
     // The keys of the stage would go on into the note.
     if (screen.document.activeElement?.matches('textarea')) ref.current?.focus();

@@ -27,7 +27,9 @@ const stageOf = (talk: Talk) => {
 
 /** Plays the scene. Each claim of its first sentence must hold while that is shown, and those of its result at its end. */
 const faultsOf = (talk: Talk, { screen, result, from, to }: Scene): string[] => {
-  const [first, last] = [screen, result].map((sentence) => claimsOf(sentence, talk.story.scenario));
+  const [first, last] = [screen, result].map((sentence) =>
+    claimsOf(sentence, talk.position.getState().scenario),
+  );
   let open = first.claims;
   // Without a claim to look for on the way, only the end is drawn.
   if (open.length === 0 && talk.position.getState().at < to) talk.next();

@@ -1,5 +1,5 @@
 import { Button } from '../../ui/controls/button.tsx';
-import { entryAt, type Section } from './menu.ts';
+import { ALL_STORIES, entryAt, type Section } from './menu.ts';
 import type { Show } from './use-show.ts';
 import './stage-menu.css';
 
@@ -44,7 +44,7 @@ function Entries({ section: { title, entries }, current, onPoint }: EntriesProps
 }
 
 export function StageMenu({
-  show: { section: only, cursor, setCursor, problem, talk, setCover, leave, library },
+  show: { section: only, cursor, setCursor, problem, talk, setCover, leave },
   menu,
 }: {
   show: Show;
@@ -54,7 +54,10 @@ export function StageMenu({
   return (
     <div className="stage stage-menu">
       <div className="stage-menu-head">
-        <h1>{talk?.story.title ?? (only === null ? 'Choose a story' : 'Choose a way back')}</h1>
+        <h1>
+          {talk?.story.title ??
+            (only === null || only === ALL_STORIES ? 'Choose a story' : 'Choose a way back')}
+        </h1>
         <Button onClick={() => setCover(null)}>Close the menu</Button>
         <Button onClick={leave}>Leave</Button>
       </div>
@@ -71,7 +74,7 @@ export function StageMenu({
         )}
       </nav>
       <div className="stage-menu-foot">
-        <p id="stage-about">{library.progress ?? (current.about !== problem && current.about)}</p>
+        <p id="stage-about">{current.about !== problem && current.about}</p>
         {problem !== null && <p role="alert">{problem}</p>}
         <small className="ui-muted" hidden={(current.about?.length ?? 0) > LONG}>
           Move with Next and Back. Select with Enter or the clicker’s black-screen button.

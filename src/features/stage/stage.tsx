@@ -39,6 +39,8 @@ const storyCaption = ({ scene, at, figures }: Position): { sentence: string; fig
   figures,
 });
 
+const isBoard = ({ board, insurance }: Position['scene']): boolean => (board ?? insurance) !== undefined;
+
 /** Without a story, the cost of an incident appears beside its downtime. */
 const useCaptionWithCost = (position: Position | null) => {
   const caption = useCaption(position === null);
@@ -65,7 +67,7 @@ export function Stage({ show, commands, children }: StageProps) {
   const isTold = position !== null && position.aside?.whatIf !== null;
   const held = useHeld(live.sentence, position ? !isTold && position.isPlaying : isPlaying, epoch);
   const { sentence, figures } = isTold ? storyCaption(position) : { ...live, sentence: held };
-  const hasBoard = position?.scene.board !== undefined;
+  const hasBoard = position !== null && isBoard(position.scene);
   const work = useWork(position === null);
   const now = useNow();
   // With an incident, its downtime stands beside the count of machines.
@@ -90,7 +92,13 @@ export function Stage({ show, commands, children }: StageProps) {
         </h1>
         {!hasBoard && <Figures figures={figures} leading={leading} isLive={!isTold} />}
       </div>
-      <Scenery position={position} work={work} selected={selected} onPick={pick} />
+      <Scenery
+        position={position}
+        work={work}
+        selected={selected}
+        onPick={pick}
+        onHour={(hour) => talk?.setHour(hour)}
+      />
       {card}
       {talk && position ? (
         <StoryFoot talk={talk} position={position}>

@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { PlayedStory } from '../../domain/runs/story.ts';
+import { HOUR_RANGE } from '../../domain/runs/insurance.ts';
 import { STORIES } from '../../runs/story/catalog.ts';
 import { played as playedAnew } from '../../runs/story/testing/files.ts';
 import { reelOf } from '../../runs/story/reel.ts';
 import { amountGroups } from './amount-groups.ts';
+import { leadingInStory } from './leading-figures.ts';
 import { drawingOf, WIDE } from './picture/drawing.ts';
-import { Talk } from './talk.ts';
+import { isClosing, Talk } from './talk.ts';
 
 const TICK_MS = 250;
 
@@ -24,7 +26,10 @@ const pictureOf = (talk: Talk): string => {
     { camera: scene.camera, selected: null, isLive: false, newsSince: 0 },
     WIDE,
   );
-  const shown = [panels.map(({ servers, chips }) => [servers, chips]), figures.map(({ value }) => value)];
+  const shown = [
+    panels.map(({ servers, chips }) => [servers, chips]),
+    [...figures, ...leadingInStory(talk.position.getState())].map(({ value }) => value),
+  ];
   return JSON.stringify(shown, (key, value: unknown) => (key === 'vm' ? undefined : value));
 };
 
@@ -57,9 +62,11 @@ describe('a talk', () => {
         talk.next();
         return end;
       });
-      expect(talk.next()).toBe(false);
+      // On a closing board, both keys move its slider first.
+      while (talk.next()) expect(isClosing(talk.position.getState().scene)).toBe(true);
       for (const end of ends.toReversed()) {
         expect(pictureOf(talk)).toBe(end);
+        if (isClosing(talk.position.getState().scene)) talk.setHour(HOUR_RANGE.least);
         talk.back();
       }
     },
@@ -154,5 +161,45 @@ describe('the figures on the stage', () => {
     });
     expect(new Set(amounts).size).toBe(amounts.length);
     expect(amounts.at(-1)).toSatisfy((amount: number) => amount > 3_000 && amount < 20_000);
+  });
+});
+
+describe('given the closing board of the talk', () => {
+  const story = played('ten-minutes-for-a-board');
+  const closing = () => {
+    const talk = new Talk(story, reelOf);
+    talk.showAt(story.beats.length - 1);
+    return { talk, now: () => talk.position.getState() };
+  };
+
+  it('when Next and Back are pressed, then the hour moves in round steps, and through the assumed one', () => {
+    const { talk, now } = closing();
+    const hours = [
+      () => talk.next(),
+      () => talk.next(),
+      ...Array.from({ length: 3 }, () => () => talk.back()),
+    ].map((press) => {
+      press();
+      return now().hour;
+    });
+    expect(hours).toEqual([5_000, 10_000, 5_000, now().scene.insurance!.workingHour, 2_000]);
+  });
+
+  it('when the clicker passes either end of the slider, then it leaves the board, and has chosen nothing', () => {
+    const { talk, now } = closing();
+    talk.setHour(100_000);
+    expect([talk.next(), now().hour]).toEqual([false, undefined]);
+    talk.setHour(100);
+    talk.back();
+    expect(now()).toMatchObject({ beat: story.beats.length - 2, hour: undefined });
+  });
+
+  it('when the room asks about the average, then the answer has the chosen hour, which stays', () => {
+    const { talk, now } = closing();
+    talk.setHour(100_000);
+    talk.ask(story.beats.at(-1)!.whatIfs[0]);
+    expect(now().scene.result).toMatch(/^On average, yes/);
+    talk.next();
+    expect(now()).toMatchObject({ aside: null, hour: 100_000 });
   });
 });

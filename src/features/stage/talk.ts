@@ -3,6 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import type { Work } from '../../domain/services/work.ts';
 import { filmSpeed } from '../../explain/film/film-speed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { averageAt, steppedHour } from '../../domain/runs/insurance.ts';
 import type { PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { withStore, type ReelOf } from '../../store/reel-store.ts';
@@ -21,6 +22,8 @@ type Shown = {
   speed: number;
   /** How long the scene has played on the screen. */
   stoodMs: number;
+  /** The cost of a working hour that the audience has chosen. It lasts for the whole story. */
+  hour?: number | undefined;
 };
 
 /** `work` is null in a scene that does not show people and their services. */
@@ -33,15 +36,31 @@ const WAITING_SPEED = 20;
 const startOf = ({ playsFrom, to }: Scene, { orders }: Scenario): SimMs =>
   orders.find(({ at }) => at > playsFrom && at <= Math.min(to, playsFrom + SECOND))?.at ?? playsFrom;
 
+/** The board `average` and its sentence follow the chosen hour. */
+export const withHour = (scene: Scene, hour: number | undefined): Scene => {
+  if (!scene.insurance || !scene.board || hour === undefined) return scene;
+  const { finding, board } = averageAt(scene.insurance, hour);
+  return { ...scene, board, screen: finding, result: finding };
+};
+
+export const isClosing = ({ insurance, board }: Scene): boolean => insurance !== undefined && !board;
+
 const projected = (shown: Shown, { money }: PlayedStory): Position => {
-  const { reel, scene, scenario, at } = shown;
+  const { reel, scenario, at } = shown;
+  const scene = withHour(shown.scene, shown.hour);
   reel.show(at);
   // A story is about machines unless it prices or defines services, and designs side by side have none in common.
   const hasPeople =
-    scene.camera.sides.length < 2 && !scene.board && (money !== null || scenario.services?.length);
-  const figures = countersOf(shown, reel.measure, money !== null);
+    scene.camera.sides.length < 2 &&
+    !scene.board &&
+    !scene.insurance &&
+    (money !== null || scenario.services?.length);
+  // Beside people, a plain picture has no figures of machines unless the story names them.
+  const isBare = hasPeople && scene.camera.isPlain && scene.figures.length === 0;
+  const figures = isBare ? [] : countersOf(shown, reel.measure, money !== null);
   return {
     ...shown,
+    scene,
     figures,
     work: hasPeople ? reel.work() : null,
     isPlaying: shown.isPlaying && at < scene.to,
@@ -52,18 +71,18 @@ export class Talk {
   readonly story: PlayedStory;
   readonly position;
   readonly #reelOf: ReelOf;
-  readonly #main: Pick<Shown, 'scenario' | 'reel'>;
+  readonly #runs = new Map<Scenario, Pick<Shown, 'scenario' | 'reel'>>();
 
   constructor(story: PlayedStory, reelOf: ReelOf) {
     this.story = story;
     this.#reelOf = reelOf;
-    this.#main = this.#run(story.scenario);
-    this.position = createStore(() => projected(this.#beat(0), story));
+    this.position = createStore<Position>(() => projected(this.#beat(0), story));
   }
 
   /** Returns false at the end of the story. */
   next(): boolean {
     const { beat, scene, aside, at, isPlaying } = this.position.getState();
+    if (this.#stepHour(1)) return true;
     if (aside && (aside.whatIf === null || at >= scene.to)) this.back();
     else if (at < scene.to) this.#set(isPlaying ? { at: scene.to } : { isPlaying: true });
     else if (beat + 1 < this.story.beats.length) this.play(beat + 1);
@@ -74,6 +93,7 @@ export class Talk {
   /** Returns from an aside, or to the picture with which the beat began. */
   back(): void {
     const { beat, aside } = this.position.getState();
+    if (this.#stepHour(-1)) return;
     if (aside) this.#set({ ...this.#beat(beat), at: aside.returnAt, isPlaying: false });
     else if (beat > 0) this.showAt(beat - 1);
     else this.#set({ ...this.#beat(0), isPlaying: false });
@@ -91,6 +111,10 @@ export class Talk {
 
   setPlaying(isPlaying: boolean): void {
     this.#set({ isPlaying });
+  }
+
+  setHour(hour: number): void {
+    this.#set({ hour });
   }
 
   ask(whatIf: WhatIf): void {
@@ -113,6 +137,7 @@ export class Talk {
       figures: [],
       plan: undefined,
       board: undefined,
+      insurance: undefined,
       timeLine: undefined,
     };
     this.#set({ ...this.#run(scenario), ...this.#aside(null), scene: endless, at });
@@ -138,15 +163,27 @@ export class Talk {
     this.#set({ speed: step.speed, at: Math.min(step.at, action, last), stoodMs });
   }
 
+  /** A clicker has no other buttons for the slider of the closing board. Returns false at its ends, and in other scenes. */
+  #stepHour(by: 1 | -1): boolean {
+    const { scene, aside, hour } = this.position.getState();
+    if (aside || !isClosing(scene)) return false;
+    const next = steppedHour(scene.insurance!, hour ?? scene.insurance!.workingHour, by);
+    // A presenter who only passes through has not chosen the end of the range.
+    this.#set({ hour: next });
+    return next !== undefined;
+  }
+
   #run(scenario: Scenario) {
     return { scenario, reel: withStore(this.#reelOf(scenario, this.story.money)) };
   }
 
   #beat(beat: number): Shown {
     const scene = this.story.beats[beat];
-    const at = startOf(scene, this.story.scenario);
+    const { scenario } = scene;
+    if (!this.#runs.has(scenario)) this.#runs.set(scenario, this.#run(scenario));
+    const at = startOf(scene, scenario);
     return {
-      ...this.#main,
+      ...this.#runs.get(scenario)!,
       beat,
       scene,
       aside: null,

@@ -1,8 +1,9 @@
 /**
  * Gives each beat of a bundled story an address, such as `#/overview?story=a-dead-node&beat=3`, which a reload returns to.
- * With `&at=9000`, the beat is paused at that simulated millisecond.
+ * With `&at=9000`, the beat is paused at that simulated millisecond. `&hour=5000` is the choice on a closing board.
  */
 import { useEffect, useEffectEvent } from 'react';
+import { HOUR_RANGE } from '../../domain/runs/insurance.ts';
 import { shown } from '../../domain/text/shown.ts';
 import type { Show } from './use-show.ts';
 
@@ -12,36 +13,35 @@ const partsOfAddress = () => {
 };
 
 /** The view behind the stage keeps its part of the address. */
-const write = (position: { story: string; beat: string } | null): void => {
+const write = (position: { story: string; beat: string; hour?: string } | null): void => {
   const { path, values } = partsOfAddress();
-  for (const key of ['story', 'beat'] as const)
-    if (position) values.set(key, position[key]);
+  for (const key of ['story', 'beat', 'hour'] as const)
+    if (position?.[key]) values.set(key, position[key]);
     else values.delete(key);
   values.delete('at');
   const search = values.toString().replaceAll('%3A', ':');
   history.replaceState(null, '', `#${path}${search && `?${search}`}`);
 };
 
-export const useAddress = ({ story, position, library, attempt, cover, openMenu }: Show): void => {
+export const useAddress = ({ story, position, library, attempt }: Show): void => {
   const beat = position?.beat ?? 0;
-  // The menu shows how far a story is prepared, and closes when the story is ready.
-  const isPreparing = library.progress !== null;
-  const showProgress = useEffectEvent(() => {
-    const id = partsOfAddress().values.get('story');
-    if (id !== null && cover === null) openMenu(id);
-  });
-  useEffect(() => {
-    if (isPreparing) showProgress();
-  }, [isPreparing]);
+  const hour = position?.hour;
   const follow = useEffectEvent(() => {
     const { values } = partsOfAddress();
-    const id = values.get('story');
-    const wanted = Math.max(0, (Math.trunc(Number(values.get('beat'))) || 0) - 1);
+    const written = values.get('story');
+    const id = library.former.get(written ?? '') ?? written;
+    // The beats of a former story are not those of its successor.
+    const wanted = id === written ? Math.max(0, (Math.trunc(Number(values.get('beat'))) || 0) - 1) : 0;
+    const chosen = Number(values.get('hour'));
+    const start = {
+      beat: wanted,
+      hour: chosen >= HOUR_RANGE.least && chosen <= HOUR_RANGE.most ? chosen : undefined,
+    };
     const at = /^\d+$/.test(values.get('at') ?? '') ? Number(values.get('at')) : undefined;
-    if (id === null || (id === story.id && wanted === beat && at === undefined)) return;
+    if (id === null || (written === story.id && wanted === beat && at === undefined)) return;
     attempt(() => {
       if (id === story.id) return story.talk?.showAt(wanted, at);
-      if (library.stories.some((one) => one.id === id)) return story.open(id, wanted, at);
+      if (library.stories.some((one) => one.id === id)) return story.open(id, { ...start, at });
       write(null);
       throw new Error(`There is no story ${shown(id)}. Choose one from the list.`);
     });
@@ -54,7 +54,7 @@ export const useAddress = ({ story, position, library, attempt, cover, openMenu 
   }, []);
   useEffect(() => {
     if (story.id === null) return;
-    write({ story: story.id, beat: String(beat + 1) });
+    write({ story: story.id, beat: String(beat + 1), hour: hour?.toString() });
     return () => write(null);
-  }, [story.id, beat]);
+  }, [story.id, beat, hour]);
 };

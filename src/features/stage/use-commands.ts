@@ -71,11 +71,10 @@ const useLiveClock = ({ isFilm, setFilm, isReadOnly }: Show): Clock => {
 const storyClock = (
   talk: Talk,
   { isPlaying, at, scene }: Position,
-  { library: { stories, onEnd }, openMenu }: Show,
+  { library: { leading, onEnd }, story, openMenu }: Show,
 ): Clock => {
-  const following =
-    stories[(stories.findIndex(({ title }) => title === talk.story.title) + 1) % stories.length];
-  const next = () => talk.next() || (onEnd ? onEnd() : openMenu(following.id));
+  const following = leading[(leading.indexOf(story.id ?? '') + 1) % leading.length];
+  const next = () => talk.next() || (onEnd ? onEnd() : openMenu(following));
   return {
     back: { label: 'Back', icon: 'step-back', key: 'PageUp', run: () => talk.back() },
     pause: {

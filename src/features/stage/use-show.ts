@@ -13,6 +13,8 @@ export type PresentationProps = {
   library: Library;
   /** The selection of the console. */
   selected: string | null;
+  /** It begins with the menu, in place of the open datacenter. */
+  opensMenu?: boolean;
   onClose: () => void;
 };
 
@@ -37,7 +39,7 @@ const useSelection = (given: string | null, owner: unknown) => {
   return [own.id, (id: string | null) => setOwn({ given, owner, id })] as const;
 };
 
-export const useShow = ({ library, selected: inConsole, onClose }: PresentationProps) => {
+export const useShow = ({ library, selected: inConsole, opensMenu, onClose }: PresentationProps) => {
   const story = useStory(library);
   const { talk } = story;
   const position = useSyncExternalStore(
@@ -55,7 +57,7 @@ export const useShow = ({ library, selected: inConsole, onClose }: PresentationP
     talk ? null : inConsole,
     position?.aside?.whatIf === null ? talk : position?.scene,
   );
-  const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(null);
+  const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(opensMenu ? 'menu' : null);
   /** The id of the menu entry that a clicker would choose; null for the first one. */
   const [cursor, setCursor] = useState<string | null>(null);
   /** The title of the only section that the menu shows; null: all. */

@@ -24,8 +24,10 @@ export type Library = {
   stories: readonly (StoryCard & { id: string; topic: string })[];
   /** A story of the list by its id, or the files of another one. */
   open: (source: string | readonly File[]) => Promise<OpenedStory>;
-  /** How far the story is that is being prepared. */
-  progress: string | null;
+  /** The ids of those that the menu opens with. */
+  leading: readonly string[];
+  /** The id of the story that a former address opens. */
+  former: ReadonlyMap<string, string>;
   /** The names of the parts that a tile of Risks would tell now; none if that takes too long. */
   worstParts?: (asked: Asked) => Promise<string[]>;
   /** Changes the figures of the open datacenter. */
@@ -43,15 +45,16 @@ type Last = { talk: Talk; opened: OpenedStory; id: string | null };
 
 const useLast = create<Last | null>(() => null);
 
-type Start = { beat?: number; at?: SimMs };
+type Start = { beat?: number; at?: SimMs; hour?: number };
 
 const begin = (
   { opened, id }: Omit<Last, 'talk'>,
   amounts: StoryAmounts | null,
-  { beat, at }: Start,
+  { beat, at, hour }: Start,
 ): void => {
   const talk = new Talk((amounts && opened.withAmounts?.(amounts)) ?? opened.story, opened.reelOf);
   if (beat !== undefined) talk.showAt(beat, at);
+  if (hour !== undefined) talk.setHour(hour);
   useLast.setState({ talk, opened, id });
 };
 
@@ -74,14 +77,11 @@ export const useStory = (library: Library) => {
       setShown(true);
     },
     /** With `beat`, the story opens in that beat: at `at`, or else at its end. */
-    open: async (source: string | readonly File[], beat?: number, at?: SimMs) => {
+    open: async (source: string | readonly File[], start: Start = {}) => {
       wanted.current = source;
       const opened = await library.open(source);
       if (wanted.current !== source) return;
-      begin({ opened, id: typeof source === 'string' ? source : null }, keptAmounts(opened.story), {
-        beat,
-        at,
-      });
+      begin({ opened, id: typeof source === 'string' ? source : null }, keptAmounts(opened.story), start);
       setShown(true);
     },
     /** null: the amounts of the story file. */

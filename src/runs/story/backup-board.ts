@@ -1,7 +1,7 @@
 /** A failover to replicas that a story has played, beside what Cost assumes for a destroyed site that has only a backup. */
 import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
+import { HOUR } from '../../domain/units.ts';
 import { moneyIn } from '../../engine/business/money/figures.ts';
 import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { createEngine } from '../../engine/engine.ts';
@@ -10,7 +10,7 @@ import { formatDuration } from '../../format/format.ts';
 import { pricesIn } from '../designs/averages/plan.ts';
 import { oftenText, type Argued } from './boards.ts';
 import { measured, time } from './figures.ts';
-import type { Take } from './take.ts';
+import { rebuildMsIn, type Take } from './take.ts';
 
 /** The price of a year without the hosts and clusters that only keep replicas, and with them. */
 const pricesOf = (world: World) => {
@@ -33,7 +33,7 @@ export const backupBoard = (take: Take): Argued | null => {
   );
   if (hit.length === 0) return null;
   const money = moneyIn(world);
-  const rebuildMs = money.siteDestroyedMinutes * MINUTE;
+  const rebuildMs = rebuildMsIn(world);
   const from = Math.min(
     ...hit.map(({ outage, pastOutages }) => (outage ?? pastOutages.at(0))?.from ?? world.now),
   );

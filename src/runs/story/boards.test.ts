@@ -10,7 +10,7 @@ import { giveOrder } from '../../engine/wiring/by-name.ts';
 import { sumOf } from '../../format/numbers.ts';
 import { planIn } from '../designs/averages/plan.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
-import { played } from './testing/files.ts';
+import { played, playedAsReleased } from './testing/files.ts';
 
 /** What Cost shows after *continue in the console*, for all hosts or for some. */
 const costOf = (scenario: Scenario, hosts?: RegExp) => {
@@ -34,7 +34,7 @@ const column = ({ rows }: Board, i = 0): number[] => rows.map(({ cells }) => cel
 const expectNear = (shown: number, exact: number) => expect(Math.abs(shown - exact)).toBeLessThanOrEqual(1);
 
 const ofStory = (id: string, rival: DesignKey, hosts?: RegExp) => {
-  const { beats, scenario } = played(id);
+  const { beats, scenario } = playedAsReleased(id);
   return { beats, rival, plan: costOf(scenario, hosts) };
 };
 

@@ -1,7 +1,7 @@
 /**
  * The argument about money, as boards of the stage: the company, how often things fail, the price beside the saving, the
  * break-even, and the choice. Every amount is one of the plan of Cost, for one year, and all are about one rival.
- * These are averages, so they recommend nothing: `does-it-pay.ts` does.
+ * These are averages, so they recommend nothing.
  */
 import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import type { DesignKey } from '../../domain/money/designs.ts';
@@ -20,7 +20,7 @@ import type { Board, BoardCell, BoardName } from '../../domain/runs/story.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
 
-type Plan = CostPlan & PlanText;
+export type Plan = CostPlan & PlanText;
 
 /** `finding` is the sentence that belongs above the board. */
 export type Argued = { finding: string; board: Board };
@@ -44,7 +44,13 @@ const inPlainWords = (design: DesignCost): DesignCost => ({
 const named = (design: DesignCost, name?: string): DesignCost =>
   name === undefined
     ? design
-    : { ...design, name, phrase: name.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase()) };
+    : {
+        ...design,
+        name,
+        phrase: name
+          .replace(/^Cluster /, 'a cluster ')
+          .replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase()),
+      };
 
 /** Returns the plan with the rival and the names of a story. Beside a rival that is a cluster, a cheaper cluster is no choice. */
 export const compared = (plan: Plan, { label, rival, rivalLabel }: Comparison): Plan => {
@@ -57,7 +63,7 @@ export const compared = (plan: Plan, { label, rival, rivalLabel }: Comparison): 
 };
 
 /** Whole amounts, so that the figures of a board add up. */
-const yearly = (amount: number, { years }: Plan): number => Math.round(amount / years);
+export const yearly = (amount: number, { years }: Plan): number => Math.round(amount / years);
 
 const bar = (amount: number, { currency }: Plan, tone: BoardCell['tone']): BoardCell => ({
   value: amountText(amount, currency),
@@ -116,13 +122,25 @@ export const oftenText = (perYear: number): string => {
   return `${Math.round(years * perYear)} times in ${years} years`;
 };
 
+/** Against another cluster, the proposal is a second site. */
+const insuredFailure = (plan: Plan): RateName =>
+  rivalsIn(plan)[1].hasCluster ? 'siteDestroyed' : 'serverStops';
+
+/** How often the failure happens against which the design is bought. */
+export const oddsText = (plan: Plan): string => {
+  const [[own, rival], name] = [rivalsIn(plan), insuredFailure(plan)];
+  const perYear = rival.hasCluster
+    ? failureOf(rival, name).perYear
+    : failureOf(own, name).perYear / own.hosts;
+  return `${rival.hasCluster ? 'A site is destroyed' : 'A server fails'} ${perYear > 0 ? 'about ' : ''}${oftenText(perYear)}.`;
+};
+
 /** With the rest and the sum, more do not fit. */
 const MOST_FAILURES = 4;
 
 const failures = (plan: Plan): Argued => {
   const [own, rival] = rivalsIn(plan);
-  // Against another cluster, the proposal is a second site.
-  const lead: RateName = rival.hasCluster ? 'siteDestroyed' : 'serverStops';
+  const lead = insuredFailure(plan);
   const others = rival.failures.filter(({ name }) => name !== lead).toSorted((a, b) => b.loss - a.loss);
   const names = [lead, ...others.map(({ name }) => name)].slice(0, MOST_FAILURES);
   const lossOf = (design: DesignCost, name: RateName) => Math.round(failureOf(design, name).loss);
@@ -142,11 +160,8 @@ const failures = (plan: Plan): Argued => {
       cells: cellsOf((design) => lossOf(design, name)),
     };
   });
-  const perYear = rival.hasCluster
-    ? failureOf(rival, lead).perYear
-    : failureOf(own, lead).perYear / own.hosts;
   return {
-    finding: `${rival.hasCluster ? 'A site is destroyed' : 'A server fails'} ${perYear > 0 ? 'about ' : ''}${oftenText(perYear)}.`,
+    finding: oddsText(plan),
     board: {
       heading: 'Expected losses a year. Most failures come outside working hours, and cost less then.',
       columns: [rival.name, own.name],
@@ -302,6 +317,6 @@ const choice = (plan: Plan): Argued => {
 };
 
 export const BOARDS_OF_PLAN = { company, failures, premium, breakEven, choice } satisfies Record<
-  Exclude<BoardName, 'licenses' | 'backup'>,
+  Exclude<BoardName, 'licenses' | 'backup' | 'closing' | 'average'>,
   (plan: Plan) => Argued
 >;

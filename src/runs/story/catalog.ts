@@ -1,16 +1,33 @@
 /** The stories that come with the app. Each has `story.json` and `datacenter.json` in `public/stories/ID`. */
 import type { StoryCard } from '../../domain/runs/story.ts';
 
-/** It has no files: `does-it-pay.ts` writes it for the open datacenter. */
-export const DOES_IT_PAY = {
-  id: 'does-it-pay',
-  title: 'Does it pay?',
-  takes: '2 minutes',
-  audience: 'Those who sign the order',
-  shows: 'What an outage of the open datacenter costs, and the cheapest design within its targets',
-};
+const TALK = 'ten-minutes-for-a-board';
+
+/** *Present* opens with these. The others stand under their topics. */
+export const LEADING_STORIES = [
+  TALK,
+  'a-host-dies',
+  'live-migration',
+  'updates-during-office-hours',
+  'a-site-goes-dark',
+  'the-last-five-minutes',
+  'the-same-jobs-on-hyper-v',
+];
+
+/** Released addresses of stories, with the one that answers their question. */
+export const FORMER_STORIES = new Map([
+  ['one-server-or-three', TALK],
+  ['does-it-pay', TALK],
+]);
 
 export const STORIES: readonly (StoryCard & { id: string })[] = [
+  {
+    id: TALK,
+    title: 'Ten minutes for a board',
+    takes: '10 minutes',
+    audience: 'Those who sign the order, and are not technical',
+    shows: 'What a cluster prevents, what it does not, and what it costs',
+  },
   {
     id: 'a-dead-node',
     title: 'A dead node',
@@ -185,13 +202,5 @@ export const STORIES: readonly (StoryCard & { id: string })[] = [
     takes: '2 minutes',
     audience: 'Anyone who runs vSphere today',
     shows: 'What vMotion, maintenance mode and HA are in Windows Server 2025, and what the licenses cost',
-  },
-  {
-    id: 'one-server-or-three',
-    title: 'One server or three',
-    takes: '3 minutes',
-    audience: 'Managers who ask whether a cluster is worth its price today',
-    shows:
-      'What one failure costs with and without a cluster, and when the cluster pays, at the prices of 2025',
   },
 ];

@@ -25,7 +25,7 @@ const checkFigure = (written: string, path: Path, { names, parts, tell }: Contex
 };
 
 const checkActions = (
-  { orders, repair, until }: WrittenScene,
+  { orders, repair, rebuild, hold, until }: WrittenScene,
   path: Path,
   { names, tell }: Context,
 ): void => {
@@ -38,7 +38,7 @@ const checkActions = (
         'Choose a later time, such as "1s".',
       );
   });
-  if ((repair || orders.length > 0) && until.length === 0)
+  if ((repair || rebuild || hold || orders.length > 0) && until.length === 0)
     tell(
       [...path, 'until'],
       'A beat with actions needs a condition that ends it.',
@@ -106,22 +106,66 @@ const checkRooms = (rooms: NonNullable<StoryFile['rooms']>, { names, tell }: Con
     }
   });
 
-export const checkStory = ({ beats, money, rooms = [] }: StoryFile, index: Index): ScenarioProblem[] => {
+/** The file that each beat plays. */
+export const datacentersOfBeats = ({ beats, datacenter }: StoryFile): string[] =>
+  beats.map((_, i) => beats.slice(0, i + 1).findLast((beat) => beat.datacenter)?.datacenter ?? datacenter);
+
+const checkOutages = (
+  { board, outages }: WrittenScene,
+  path: Path,
+  earlier: readonly string[],
+  tell: Tell,
+): void => {
+  if ((board === 'closing') !== (outages !== undefined))
+    tell(
+      [...path, 'outages'],
+      'The board "closing" and "outages" belong together.',
+      'Give both, or neither.',
+    );
+  outages?.forEach(({ beat }, i) => {
+    if (!earlier.includes(beat))
+      tell(
+        [...path, 'outages', i, 'beat'],
+        `No earlier beat has the title ${shown(beat)}.`,
+        'Write the title of the beat in which the outage ends.',
+      );
+  });
+};
+
+/** Checks the beats that play the datacenter `file`, of which `index` has the names. */
+export const checkStory = (story: StoryFile, index: Index, file = story.datacenter): ScenarioProblem[] => {
+  const { beats, money, rooms = [] } = story;
   const problems: ScenarioProblem[] = [];
   const tell: Tell = (path, reason, next) => problems.push({ field: fieldOf(path), reason, next });
-  const scenes = beats.flatMap((beat) => [beat, ...beat.whatIfs]);
+  const files = datacentersOfBeats(story);
+  const all = beats.flatMap((beat, i) =>
+    [beat, ...beat.whatIfs].map((scene, place) => ({
+      scene,
+      i,
+      path: place === 0 ? ['beats', i] : ['beats', i, 'whatIfs', place - 1],
+      earlier: beats.slice(0, place === 0 ? i : i + 1).map(({ title }) => title),
+    })),
+  );
+  const own = all.filter(({ i }) => files[i] === file);
   const names = namesIn(
     index,
-    scenes.flatMap(({ orders }) => orders),
+    own.flatMap(({ scene }) => scene.orders),
   );
   const parts = new Map(['cluster', 'host', 'guestCluster', 'vm'].flatMap((kind) => [...names.of(kind)]));
   const context = { names, parts, tell };
-  for (const vm of Object.keys(money?.perHour ?? {}))
-    known(vm, names.of('vm'), 'virtual machine', ['money', 'perHour'], tell);
-  checkRooms(rooms, context);
-  beats.forEach((beat, i) => {
-    checkScene(beat, ['beats', i], context);
-    beat.whatIfs.forEach((whatIf, key) => checkScene(whatIf, ['beats', i, 'whatIfs', key], context));
-  });
+  if (file === story.datacenter) {
+    for (const vm of Object.keys(money?.perHour ?? {}))
+      known(vm, names.of('vm'), 'virtual machine', ['money', 'perHour'], tell);
+    checkRooms(rooms, context);
+  }
+  for (const { scene, path, earlier } of own) {
+    checkScene(scene, path, context);
+    checkOutages(scene, path, earlier, tell);
+  }
+  for (const { scene, path } of all)
+    scene.outages?.forEach(({ beat, of }, i) => {
+      if (of && files[beats.findIndex(({ title }) => title === beat)] === file)
+        known(of, parts, PART, [...path, 'outages', i, 'of'], tell);
+    });
   return problems;
 };

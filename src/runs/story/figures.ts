@@ -3,6 +3,8 @@ import { pingGapsOf } from '../../domain/connect/pings.ts';
 import { NO_FREEZES, shownOutagesOf } from '../../domain/outages/freezes.ts';
 import { disksText, joinedLoss, type CopyLoss } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { atOnce } from '../../domain/slices.ts';
+import { workIn } from '../../engine/answers/work.ts';
 import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { frozenIn } from '../../engine/checks/stalls.ts';
 import { sumOf } from '../../format/numbers.ts';
@@ -15,7 +17,7 @@ import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { grouped } from '../../domain/text/ranges.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { Figure, Side } from '../../domain/runs/story.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { costIn, rateIn } from '../../engine/business/money/cost.ts';
@@ -26,15 +28,16 @@ import type { Path } from '../../scenario/problems.ts';
 import { planIn, pricesIn } from '../designs/averages/plan.ts';
 import { partOf } from './parts.ts';
 import type { WrittenScene } from './schema.ts';
-import type { Take } from './take.ts';
+import { rebuildMsIn, type Take } from './take.ts';
 import { liveMigrationMs } from './today.ts';
 
 type Measured = Omit<Figure, 'label' | 'of'>;
 /** `since`: only outages that lasted beyond this time count. */
 type Scope = Take & { world: World; of: string | null; vms: Vm[]; services: Service[]; since?: SimMs };
 
-/** Rounded as a speaker would: to seconds, and from an hour on to minutes. */
+/** Rounded as a speaker would: to seconds, from an hour on to minutes, and from a week on to days. */
 export const time = (amount: SimMs): Measured => {
+  if (amount >= 7 * DAY) return { amount, value: `${Math.round(amount / DAY)} days` };
   const step = amount < SECOND ? 100 : amount < HOUR ? SECOND : MINUTE;
   const ms = Math.round(amount / step) * step;
   const parts = {
@@ -66,7 +69,7 @@ const idsOf = (vms: readonly Vm[]) => vms.map(({ id }) => id);
 
 const only = ({ of, vms }: Scope) => (of === null ? undefined : new Set(idsOf(vms)));
 
-const costSince = (scope: Scope, from: SimMs): number =>
+export const costSince = (scope: Scope, from: SimMs): number =>
   costIn(withFrozenTime(scope.world), { from, to: scope.world.now }, only(scope)).total;
 
 /** From the start of the outages that are in progress, if their machines stay down for the repair time. */
@@ -168,6 +171,17 @@ const faultLasted = (scope: Scope): SimMs => {
   return ms < MINUTE ? ms : Math.round(ms / MINUTE) * MINUTE;
 };
 
+/** The time in which people waited, as the stage tells it. For a part, that is the time of the services on its machines. */
+export const waitOf = ({ world, of, vms }: Pick<Scope, 'world' | 'of' | 'vms'>) => {
+  const { wait, services } = atOnce(workIn(withFrozenTime(world)));
+  const own = new Set(idsOf(vms));
+  const ofPart = services.flatMap((it) => (it.vms.some((id) => own.has(id)) && it.wait) || []);
+  const waits = of === null && wait ? [wait] : ofPart;
+  const from = firstOf(waits, world.now);
+  const to = Math.max(from, ...waits.map((it) => it.to ?? world.now));
+  return { from, ms: to - from, isOver: waits.every((it) => it.to !== null) };
+};
+
 const gap = (scope: Scope): SimMs => {
   const times = actionsOf(scope).map(({ at }) => at);
   return (times.at(-1) ?? 0) - (times.at(-2) ?? 0);
@@ -201,6 +215,7 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
     const ms = liveMigrationMs(scenario, of!);
     return ms === null ? { amount: 0, value: 'not possible' } : time(ms);
   },
+  wait: (scope) => time(waitOf(scope).ms),
   longest: (scope) => time(longest(scope)),
   downtime: (scope) => time(downtime(scope)),
   lostMemory: (scope) => count(sums(scope, scope.vms).lostMemory),
@@ -221,6 +236,7 @@ const FIGURES: Record<string, (scope: Scope) => Measured> = {
     return { amount, value: String(amount) };
   },
   repair: ({ money }) => time(money!.repairMs),
+  rebuild: ({ world }) => time(rebuildMsIn(world)),
   faultLasted: (scope) => time(faultLasted(scope)),
   price: (scope) => money(scope, price(scope)),
   cost: (scope) =>
@@ -242,8 +258,7 @@ export const readFigure = (written: string): { name: string; of: string | null }
 };
 
 /** A host stands for the machines that it had at the start, so that it has figures after it has failed. */
-export const measured = (written: string, take: Take, since?: SimMs): Measured => {
-  const { name, of } = readFigure(written);
+export const scopeOf = (take: Take, of: string | null, since?: SimMs): Scope => {
   const {
     scenario,
     engine: { world },
@@ -255,7 +270,12 @@ export const measured = (written: string, take: Take, since?: SimMs): Measured =
   const services = application
     ? [application]
     : vms.map((vm) => ({ id: vm.id, ...shownOutagesOf(vm, freezes) }));
-  return FIGURES[name]({ ...take, world, of, vms, since, services });
+  return { ...take, world, of, vms, since, services };
+};
+
+export const measured = (written: string, take: Take, since?: SimMs): Measured => {
+  const { name, of } = readFigure(written);
+  return FIGURES[name](scopeOf(take, of, since));
 };
 
 const IN_BRACES = /\{([^{}]*)\}/g;

@@ -1,6 +1,5 @@
 /** Plays a checked story on the engine, to find where each beat ends and which figures its texts have. */
 import { watch } from '../conditions/watch.ts';
-import type { Scenario } from '../../domain/scenario.ts';
 import type { Beat, StoryAmounts, PlayedStory, Scene, WhatIf } from '../../domain/runs/story.ts';
 import { SECOND } from '../../domain/units.ts';
 import { clamp } from '../../format/numbers.ts';
@@ -9,9 +8,11 @@ import { toCondition } from '../../scenario/parse.ts';
 import { fieldOf, type Path, type ScenarioProblem } from '../../scenario/problems.ts';
 import { amountsOf, withAmounts } from './amounts.ts';
 import { filled, measured } from './figures.ts';
+import { playedOutage, type PlayedOutage } from './insurance.ts';
 import { cameraOf, placesIn } from './parts.ts';
-import { arguedOf, barsOf } from './scene-board.ts';
-import type { StoryFile, WrittenCamera, WrittenScene } from './schema.ts';
+import type { Datacenters } from './read.ts';
+import { arguedOf, barsOf, type Staged } from './scene-board.ts';
+import type { StoryFile, WrittenCamera, WrittenOutage, WrittenScene } from './schema.ts';
 import { advance, branchOf, newTake, scenarioOf, type Take } from './take.ts';
 import { timeLineOf } from './time-line.ts';
 
@@ -28,7 +29,7 @@ const into =
 
 const playScene = (
   take: Take,
-  written: WrittenScene & Pick<StoryFile, 'rooms' | 'comparison'> & { camera: WrittenCamera },
+  written: Staged & Pick<StoryFile, 'rooms' | 'plain'> & { camera: WrittenCamera },
   path: Path,
   findings: Findings,
 ): Scene | null => {
@@ -53,7 +54,7 @@ const playScene = (
   const camera = cameraOf(written.camera, take.scenario, [...before, ...placesIn(world)]);
   const { finding = '', ...argued } = arguedOf(take, written, camera, into(findings.mistakes, path));
   const figures = written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) }));
-  const isWaitShown = written.repair && written.orders.length === 0;
+  const isWaitShown = (written.repair || written.rebuild) && written.orders.length === 0;
   const { skip } = written;
   const first = take.given.slice(firstOrder).find(({ at }) => at >= from + skip)?.at;
   const start = isWaitShown || first === undefined ? from + skip : first - SECOND;
@@ -62,7 +63,7 @@ const playScene = (
     playsFrom: clamp(start, from, world.now),
     to: world.now,
     pace: written.pace,
-    camera: { ...camera, rooms: written.rooms },
+    camera: { ...camera, rooms: written.rooms, isPlain: written.plain },
     screen: opening ?? sentence('screen', written.screen, finding),
     result:
       written.result === undefined
@@ -75,33 +76,65 @@ const playScene = (
   };
 };
 
+const EVERYTHING: WrittenCamera = { sides: [], detail: null };
+
+/** Measures the outages that boards take from a beat, which has just ended. */
+const outagesEndingIn = ({ beats }: StoryFile, i: number, take: Take, findings: Findings) =>
+  beats
+    .flatMap((beat) => [beat, ...beat.whatIfs])
+    .flatMap(({ outages = [] }) => outages.filter(({ beat }) => beat === beats[i].title))
+    .map((written) => {
+      const played = playedOutage(take, written);
+      if (!played.isOver)
+        into(findings.mistakes, ['beats', i])(
+          ['until'],
+          'The closing board takes an outage from this beat, but people still wait at its end.',
+          'Wait for the services, as in { "service": "Mail", "state": "Available" }.',
+        );
+      return [written, played] as const;
+    });
+
 /** The story has only the beats in front of the first one that does not end. */
 export const playStory = (
   file: StoryFile,
-  scenario: Scenario,
-  money: StoryAmounts | null = amountsOf(file, scenario),
+  datacenters: Datacenters,
+  money: StoryAmounts | null = amountsOf(file, datacenters[file.datacenter]),
 ): { story: PlayedStory } & Findings => {
-  const take = newTake(withAmounts(scenario, money), money);
+  const takeOf = (name: string) => newTake(withAmounts(datacenters[name], money), money);
   const findings: Findings = { mistakes: [], untrue: [] };
-  const beats: Beat[] = [];
-  const { rooms, comparison } = file;
-  let camera: WrittenCamera = { sides: [], detail: null };
+  const outages = new Map<WrittenOutage, PlayedOutage>();
+  const takes = [takeOf(file.datacenter)];
+  const told: { beat: Omit<Beat, 'scenario'>; take: number }[] = [];
+  let [camera, rooms] = [EVERYTHING, file.rooms];
+  const staged = (written: WrittenScene) => ({
+    ...written,
+    camera: written.camera ?? camera,
+    rooms,
+    plain: file.plain,
+    comparison: file.comparison,
+    played: (written.outages ?? []).map((one) => outages.get(one)!),
+  });
   for (const [i, beat] of file.beats.entries()) {
+    if (beat.datacenter) {
+      takes.push(takeOf(beat.datacenter));
+      [camera, rooms] = [EVERYTHING, beat.datacenter === file.datacenter ? file.rooms : undefined];
+    }
+    const take = takes.at(-1)!;
     camera = beat.camera ?? camera;
-    const played = playScene(take, { ...beat, camera, rooms, comparison }, ['beats', i], findings);
+    const played = playScene(take, staged(beat), ['beats', i], findings);
     if (played === null) break;
+    for (const [written, outage] of outagesEndingIn(file, i, take, findings)) outages.set(written, outage);
     const whatIfs = beat.whatIfs.flatMap(({ question, answer, ...written }, key): WhatIf[] => {
       const branch = branchOf(take);
-      const scene = playScene(
-        branch,
-        { camera, rooms, comparison, ...written },
-        ['beats', i, 'whatIfs', key],
-        findings,
-      );
+      const scene = playScene(branch, staged(written), ['beats', i, 'whatIfs', key], findings);
       return scene ? [{ question, answer: filled(answer, branch), scene, scenario: scenarioOf(branch) }] : [];
     });
-    beats.push({ title: beat.title, ...played, say: filled(beat.say ?? '', take), whatIfs });
+    const say = filled(beat.say ?? '', take);
+    told.push({ beat: { title: beat.title, ...played, say, whatIfs }, take: takes.length - 1 });
   }
-  const { title, takes = '', audience = '', shows = '' } = file;
-  return { story: { title, takes, audience, shows, scenario: scenarioOf(take), money, beats }, ...findings };
+  const scenarios = takes.map(scenarioOf);
+  const beats = told.map(({ beat, take }) => ({ ...beat, scenario: scenarios[take] }));
+  const { title, audience = '', shows = '' } = file;
+  const scenario = beats.at(0)?.scenario ?? scenarios[0];
+  return { story: { title, takes: file.takes ?? '', audience, shows, scenario, money, beats }, ...findings };
 };

@@ -7,7 +7,7 @@ import { datacenterFile } from '../../scenario/schema/file-schema.ts';
 import { MOST_PROBLEMS } from '../../scenario/limits.ts';
 import { datacenterAsMeant, parseNewScenario, type Parsed } from '../../scenario/parse.ts';
 import { needed, problemsOf, type ScenarioProblem } from '../../scenario/problems.ts';
-import { checkStory } from './check.ts';
+import { checkStory, datacentersOfBeats } from './check.ts';
 import { storyFile, type StoryFile } from './schema.ts';
 import { withPoolsAsArrays } from '../../scenario/pools.ts';
 
@@ -45,19 +45,48 @@ const ownActions = (scenario: Scenario): ScenarioProblem[] =>
       next: 'Remove this field, and add the actions to the "orders" of a beat.',
     }));
 
-/** Reads the datacenter of a story, and checks the story against it. */
-export const withDatacenter = (story: StoryFile, typed: unknown): Parsed => {
+/** Reads a datacenter of a story, and checks the beats that play it. */
+export const withDatacenter = (story: StoryFile, typed: unknown, file = story.datacenter): Parsed => {
   const datacenter = datacenterAsMeant(typed);
   const read = parseNewScenario(datacenter);
   const ofDatacenter = read.ok ? ownActions(read.scenario) : read.problems;
   if (ofDatacenter.length > 0)
     return refused(
       ofDatacenter.map(({ field, reason, next }) => ({
-        field: field === '' ? story.datacenter : `${story.datacenter}: ${field}`,
+        field: field === '' ? file : `${file}: ${field}`,
         reason,
         next,
       })),
     );
-  const problems = checkStory(story, indexOf(withPoolsAsArrays(datacenterFile.parse(datacenter))));
+  const problems = checkStory(story, indexOf(withPoolsAsArrays(datacenterFile.parse(datacenter))), file);
   return problems.length > 0 ? refused(problems) : read;
+};
+
+/** The names of all datacenter files of a story. The first is that of the story itself. */
+export const filesOf = (story: StoryFile): string[] => [
+  ...new Set([story.datacenter, ...datacentersOfBeats(story)]),
+];
+
+export type Datacenters = Record<string, Scenario>;
+
+/** `contentOf` returns the JSON of a file by its name, or undefined if there is no such file. */
+export const withDatacenters = (
+  story: StoryFile,
+  contentOf: (file: string) => unknown,
+): { ok: true; datacenters: Datacenters } | Refused => {
+  const read = filesOf(story).map((file): [string, Parsed] => {
+    const content = contentOf(file);
+    const missing = {
+      field: file,
+      reason: 'This file is missing.',
+      next: 'Select it together with the story.',
+    };
+    return [file, content === undefined ? refused([missing]) : withDatacenter(story, content, file)];
+  });
+  const problems = read.flatMap(([, one]) => (one.ok ? [] : one.problems));
+  if (problems.length > 0) return refused(problems);
+  return {
+    ok: true,
+    datacenters: Object.fromEntries(read.flatMap(([file, one]) => (one.ok ? [[file, one.scenario]] : []))),
+  };
 };

@@ -1,5 +1,6 @@
 /** The board that a scene of a story file shows in place of its datacenter. */
-import type { Camera, Figure, Scene } from '../../domain/runs/story.ts';
+import { averageAt } from '../../domain/runs/insurance.ts';
+import type { Camera, Figure, Scene, Side } from '../../domain/runs/story.ts';
 import { listedAmounts, moneyIn } from '../../engine/business/money/figures.ts';
 import { sumOf } from '../../format/numbers.ts';
 import type { Tell } from '../../scenario/checks/check.ts';
@@ -7,6 +8,7 @@ import { assumedText } from './amounts.ts';
 import { backupBoard } from './backup-board.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
 import { filled, planOfPart } from './figures.ts';
+import { insuranceOf, type PlayedOutage } from './insurance.ts';
 import type { StoryFile, WrittenScene } from './schema.ts';
 import type { Take } from './take.ts';
 import { licenses } from './today.ts';
@@ -33,16 +35,30 @@ export const barsOf = (
   return { note, ...(rows.length > 0 && { board: { heading: said(written.heading), rows, note } }) };
 };
 
+/** `played` has the outages that the scene names. */
+export type Staged = WrittenScene & Pick<StoryFile, 'comparison'> & { played: PlayedOutage[] };
+
+type Shown = Pick<Scene, 'plan' | 'board' | 'insurance'> & { finding?: string };
+
+const NO_MACHINES = { finding: 'There are no virtual machines to compare.' };
+
+/** The prices and averages are those of the datacenter as its file has it, whatever the story has broken since. */
+const insured = (take: Take, { board, comparison = {}, played, note = '' }: Staged, side?: Side): Shown => {
+  const plan = planOfPart(take.start(), side);
+  if (!plan) return NO_MACHINES;
+  const insurance = insuranceOf(compared(plan, comparison), played, filled(note, take));
+  return board === 'closing'
+    ? { insurance, finding: 'How long can we wait?' }
+    : { insurance, ...averageAt(insurance, insurance.workingHour) };
+};
+
 /** The board that a scene names, or the break-even for the detail `plan`. */
-export const arguedOf = (
-  take: Take,
-  { board, comparison = {} }: WrittenScene & Pick<StoryFile, 'comparison'>,
-  { sides, detail }: Camera,
-  tell: Tell,
-): Pick<Scene, 'plan' | 'board'> & { finding?: string } => {
+export const arguedOf = (take: Take, staged: Staged, { sides, detail }: Camera, tell: Tell): Shown => {
+  const { board, comparison = {} } = staged;
   const name = board ?? (detail === 'plan' && 'breakEven');
   if (!name) return {};
   const side = sides.at(0);
+  if (name === 'closing' || name === 'average') return insured(take, staged, side);
   if (name === 'licenses') {
     const argued = licenses(take.scenario, side);
     if (!argued) tell(['board'], 'Windows Server 2025 cannot run this datacenter.', 'Remove this board.');
@@ -59,6 +75,6 @@ export const arguedOf = (
     return argued ?? {};
   }
   const ofCost = planOfPart(take, side);
-  if (!ofCost) return { finding: 'There are no virtual machines to compare.' };
+  if (!ofCost) return NO_MACHINES;
   return { plan: ofCost, ...BOARDS_OF_PLAN[name](compared(ofCost, comparison)) };
 };

@@ -37,6 +37,16 @@ const figure = z.strictObject({
   detail: words(120, 'With the detail "cost": a line below the label').optional(),
 });
 
+const fileName = text(100).regex(/^[^/\\\p{Cc}]+$/u, {
+  error: 'the name of a file in the folder of the story is needed',
+});
+
+const outage = z.strictObject({
+  beat: words(30, 'The title of an earlier beat, at whose end everyone works again'),
+  of: name.optional().meta({ description: 'The cluster or host of one side; default: the whole datacenter' }),
+  detail: words(30, 'What this design does about the failure'),
+});
+
 const scene = z.strictObject({
   screen: words(200, 'The sentence while it plays: at most 60 characters with its figures filled in'),
   orders: list(order, 100)
@@ -47,9 +57,14 @@ const scene = z.strictObject({
     .boolean()
     .default(false)
     .meta({ description: 'Heals all faults when the repair time has passed since the last one' }),
+  rebuild: z
+    .boolean()
+    .optional()
+    .meta({ description: 'The same, after the time that it takes to rebuild a destroyed site' }),
   until: list(condition, 20)
     .default([])
     .meta({ description: 'The beat ends when all of these hold; none: a still picture' }),
+  hold: duration.optional().meta({ description: 'The beat continues for so long after its conditions hold' }),
   result: words(200, 'The sentence at the end; default: "screen"').optional(),
   pace: z
     .union([z.literal('film'), whole(1, 100)], { error: '"film" or a speed from 1 to 100 is needed' })
@@ -59,11 +74,14 @@ const scene = z.strictObject({
   heading: words(100, 'With the detail "cost": what the bars measure').optional(),
   note: words(
     300,
-    'With the detail "cost": what the bars rest on; default: repair time and company',
+    'With the detail "cost": what the bars rest on; default: repair time and company. With the board "closing": its last line',
   ).optional(),
   board: oneOf(BOARD_NAMES)
     .optional()
     .meta({ description: 'Shown in place of the datacenter, in a still picture; {finding} is its sentence' }),
+  outages: list(outage, 2, 2)
+    .optional()
+    .meta({ description: 'With the board "closing": the same failure on the rival, and on your design' }),
   expect: list(expectation.omit({ at: true }), 50)
     .default([])
     .meta({ description: 'What the texts claim; checked at the end of the beat' }),
@@ -78,6 +96,9 @@ const whatIf = z.strictObject({
 const beat = z.strictObject({
   title: words(30, 'The name of the beat in the list of beats'),
   say: words(1_000, 'Notes for the presenter').optional(),
+  datacenter: fileName
+    .optional()
+    .meta({ description: 'From this beat on, the story plays this datacenter file from its start' }),
   ...scene.shape,
   whatIfs: list(whatIf, 3).default([]).meta({ description: 'Branches on the keys 1 to 3' }),
 });
@@ -111,9 +132,11 @@ export const storyFile = z.strictObject({
   takes: words(40, 'How long it takes to tell').optional(),
   audience: words(120, 'Who it is for').optional(),
   shows: words(200, 'What the audience learns').optional(),
-  datacenter: text(100)
-    .regex(/^[^/\\\p{Cc}]+$/u, { error: 'the name of a file in the folder of the story is needed' })
-    .default('datacenter.json'),
+  datacenter: fileName.default('datacenter.json'),
+  plain: z.boolean().optional().meta({
+    description:
+      'Leaves memory, disks, controllers and votes out of the picture, unless a camera asks for them',
+  }),
   money: money
     .optional()
     .meta({ description: 'Default: the figures of the datacenter, with the repair time of a server' }),
@@ -124,4 +147,5 @@ export const storyFile = z.strictObject({
 
 export type StoryFile = z.output<typeof storyFile>;
 export type WrittenScene = z.output<typeof scene>;
+export type WrittenOutage = z.output<typeof outage>;
 export type WrittenCamera = z.output<typeof camera>;

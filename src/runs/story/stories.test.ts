@@ -12,7 +12,7 @@ import { STORIES } from './catalog.ts';
 import { openStory, type Opened } from './open.ts';
 import { storyFile, type WrittenScene } from './schema.ts';
 import { advance, branchOf, newTake, type Take } from './take.ts';
-import { fileOf, FOLDER, played } from './testing/files.ts';
+import { fileOf, FOLDER, played, playedAsReleased } from './testing/files.ts';
 
 const ignore = () => {};
 
@@ -49,9 +49,10 @@ describe.each(STORIES)('given the story $title', ({ id, ...card }) => {
 
   it('when its scenario runs to the time of a beat or branch, then the state is the one at which that ended', () => {
     const story = played(id);
-    const take = newTake(story.scenario, story.money);
-    story.beats.forEach(({ to, whatIfs }, i) => {
-      expect(replayed(story.scenario, to)).toEqual(endOf(take, beats[i]));
+    let take = newTake(story.scenario, story.money);
+    story.beats.forEach(({ to, whatIfs, scenario: own }, i) => {
+      if (beats[i].datacenter) take = newTake(own, story.money);
+      expect(replayed(own, to)).toEqual(endOf(take, beats[i]));
       for (const [key, { scenario, scene }] of whatIfs.entries())
         expect(replayed(scenario, scene.to)).toEqual(endOf(branchOf(take), beats[i].whatIfs[key]));
     });
@@ -80,14 +81,14 @@ it('given a story file with its own amounts, then they are all that counts, what
 
 it("given a presenter's own amounts, then the repair takes that long and the texts follow", () => {
   const amounts = { currency: '€', perHour: { 'HA-SQL01': 3_600 }, repairMs: 48 * HOUR };
-  const { beats, scenario } = played('ten-workloads-on-one-server', { amounts });
+  const { beats, scenario } = playedAsReleased('ten-workloads-on-one-server', { amounts });
   expect(scenario.orders.at(-1)).toEqual({ at: 48 * HOUR + 10_000, do: 'healEverything' });
   expect(beats[4].result).toBe('After 48 h 10 min, its ten machines are back.');
   expect(beats[5].screen).toBe('One server lost €0. The cluster lost €103.');
 });
 
 it('given entered figures, then a story has their currency and repair time, but not the quote for other hardware', () => {
-  const { beats } = played('ten-workloads-on-one-server', { entered: ENTERED });
+  const { beats } = playedAsReleased('ten-workloads-on-one-server', { entered: ENTERED });
   expect(beats[4].result).toBe('After 48 h 10 min, its ten machines are back.');
   expect(beats[5].note).toBe(
     'Assumed: a repair takes 2 d, and the company has 200 employees and €48,000 of online sales a day.',

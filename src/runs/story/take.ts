@@ -4,8 +4,10 @@ import { unmet } from '../conditions/unmet.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { Scenario, ScenarioOrder } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/runs/story.ts';
-import { DAY, SECOND, type SimMs } from '../../domain/units.ts';
+import { DAY, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { moneyIn } from '../../engine/business/money/figures.ts';
 import { createEngine, fork, type Engine } from '../../engine/engine.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { giveOrder } from '../../engine/wiring/by-name.ts';
 import type { Tell } from '../../scenario/checks/check.ts';
 import { toCondition, toOrder } from '../../scenario/parse.ts';
@@ -13,18 +15,21 @@ import type { Path } from '../../scenario/problems.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import type { WrittenScene } from './schema.ts';
 
-/** `given`: the actions so far, with times that count from the start of the story. */
+/** `given`: the actions so far, with times that count from the start of the datacenter. `start` is the take before any of them. */
 export type Take = {
   scenario: Scenario;
   money: StoryAmounts | null;
   engine: Engine;
   tally: Tally;
   given: ScenarioOrder[];
+  start: () => Take;
 };
 
 export const newTake = (scenario: Scenario, money: StoryAmounts | null): Take => {
   const engine = createEngine(scenario);
-  return { scenario, money, engine, tally: newTally(engine.world), given: [] };
+  let untouched: Take | undefined;
+  const start = () => (untouched ??= newTake(scenario, money));
+  return { scenario, money, engine, tally: newTally(engine.world), given: [], start };
 };
 
 export const branchOf = (take: Take): Take => ({
@@ -42,19 +47,22 @@ export const scenarioOf = ({ scenario, given, engine }: Take): Scenario => ({
   untilMs: engine.world.now,
 });
 
+export const rebuildMsIn = (world: World): SimMs => moneyIn(world).siteDestroyedMinutes * MINUTE;
+
 type Planned = { order: ScenarioOrder; path: Path };
 
-const agendaOf = ({ engine: { world }, given, money }: Take, { orders, repair }: WrittenScene) => {
+const agendaOf = ({ engine: { world }, given, money }: Take, { orders, repair, rebuild }: WrittenScene) => {
   const agenda: Planned[] = orders.map((order, i) => ({
     order: { ...toOrder(order), at: world.now + order.at },
     path: ['orders', i],
   }));
-  if (repair) {
+  if (repair || rebuild) {
+    const waitMs = rebuild ? rebuildMsIn(world) : money!.repairMs;
     const faults = [...given, ...agenda.map(({ order }) => order)].filter(
       (order) => order.do === 'injectFault',
     );
-    const at = Math.max(world.now + SECOND, ...faults.map((fault) => fault.at + money!.repairMs));
-    agenda.push({ order: { at, do: 'healEverything' }, path: ['repair'] });
+    const at = Math.max(world.now + SECOND, ...faults.map((fault) => fault.at + waitMs));
+    agenda.push({ order: { at, do: 'healEverything' }, path: [rebuild ? 'rebuild' : 'repair'] });
   }
   return agenda.toSorted((a, b) => a.order.at - b.order.at);
 };
@@ -92,7 +100,13 @@ export const advance = (take: Take, scene: WrittenScene, look: () => void, tell:
     takeIn(tally, engine);
     look();
     const left = player.taken === steps.length ? until.filter(isUnmet) : null;
-    if (left?.length === 0) return true;
+    if (left?.length === 0) {
+      if (!scene.hold) return true;
+      player.runUntil(engine.world.now + scene.hold);
+      takeIn(tally, engine);
+      look();
+      return true;
+    }
     // No event tells that a service has recovered.
     const soon = left?.every((one) => 'service' in one) ? engine.world.now + SERVICE_STEP_MS : Infinity;
     const next = Math.min(player.nextAt() ?? Infinity, soon);

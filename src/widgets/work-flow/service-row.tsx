@@ -9,8 +9,12 @@ import './service-row.css';
 
 export type Services = Room & { services: readonly UsedService[] };
 
-/** `measure` gives the width of a text. */
-type RowProps = Services & { width: number; measure: (text: string, isBold: boolean) => number };
+/** `measure` gives the width of a text. `isBrief`: a tile has only its name and one word. */
+type RowProps = Services & {
+  width: number;
+  measure: (text: string, isBold: boolean) => number;
+  isBrief?: boolean | undefined;
+};
 
 /** The height of people and tiles, and of the strip below them: for piles, for wires, or for wires with their switch. */
 export const ROW = { tiles: 4.4, piles: 1.3, wires: 1.7, withSwitch: 2.2 };
@@ -73,7 +77,13 @@ function Tile({ tile, width, measure }: Pick<RowProps, 'width' | 'measure'> & { 
   );
 }
 
-export function ServiceRow({ width, measure, ...services }: RowProps) {
+const briefly = (tile: ServiceTile): ServiceTile => ({
+  ...tile,
+  counts: [],
+  notes: tile.tone === 'error' ? ['Stopped'] : tile.notes.slice(-1),
+});
+
+export function ServiceRow({ width, measure, isBrief, ...services }: RowProps) {
   const tiles = useServiceTiles(services);
   const each = Math.min(TILE.widest, (width + TILE.gap) / tiles.length - TILE.gap);
   const isIncident = tiles.some(({ tone }) => tone === 'error');
@@ -84,7 +94,7 @@ export function ServiceRow({ width, measure, ...services }: RowProps) {
       aria-label="Who works and who waits"
     >
       {tiles.map((tile) => (
-        <Tile key={tile.key} tile={tile} width={each} measure={measure} />
+        <Tile key={tile.key} tile={isBrief ? briefly(tile) : tile} width={each} measure={measure} />
       ))}
     </ul>
   );

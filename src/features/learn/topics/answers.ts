@@ -194,7 +194,7 @@ export const ANSWERS: Record<TopicId, { text: string; picture: Picture; on2008?:
       caption: 'Cost of one host failure for 200 employees, with a repair of 9 hours, on Server 2025',
       tone: 'error',
       format: dollars,
-      bars: { 'One server': 37_058, 'Cluster of three': 208 },
+      bars: { 'One server': 38_968, 'Cluster of two': 391 },
     },
     on2008: {
       caption: 'Cost of one host failure for 200 employees, with a repair of 9 hours, in 2008',

@@ -13,7 +13,7 @@ import type { Size } from './geometry.ts';
 import { journeysOf } from './journeys.ts';
 import { chipsBeside, chipsIn, type Marks, type Wire } from './marks.ts';
 import { networkOf, trunkOf } from './network.ts';
-import { NO_ROOM, panelOf, hasPeople, type Panel, type PlacedPanel, type View } from './panel.ts';
+import { NO_ROOM, panelOf, hasPeople, isBare, type Panel, type PlacedPanel, type View } from './panel.ts';
 import { poolHeight } from './pool.ts';
 import { areReplicated, replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { serversOf, type Server } from './servers.ts';
@@ -30,7 +30,9 @@ type Instant = { state: DatacenterState; outage: Outage | null; voters: readonly
 /** The room for the picture on a 16:9 screen. */
 export const WIDE: Size = { w: 167, h: 68 };
 
-const wantedBy = ({ rooms, hosts, machines, parts, label, view, state: { tables } }: Panel): Wanted => {
+const wantedBy = (panel: Panel): Wanted => {
+  const { rooms, hosts, machines, parts, label, view } = panel;
+  const { tables } = panel.state;
   const cellOf = (id: (typeof hosts)[number]) => ({ id, ramMB: tables.hosts.get(id)!.ramMB });
   const misfits = { hasWalls: false, cells: [{ ...cellOf(hosts[0]), id: NO_ROOM }] };
   return {
@@ -39,11 +41,13 @@ const wantedBy = ({ rooms, hosts, machines, parts, label, view, state: { tables 
       ...(machines.some(({ misfit }) => misfit) ? [misfits] : []),
     ],
     hasShare: parts.witness?.isShare === true,
-    inside: poolHeight(parts),
+    inside: poolHeight(panel),
     hasPeople: hasPeople(view),
     hasLabel: label !== '',
   };
 };
+
+const NO_MARKS: ReturnType<typeof networkOf> = { wires: [], labels: [], chips: [] };
 
 const draw = (
   panel: PlacedPanel,
@@ -54,7 +58,8 @@ const draw = (
   const servers = serversOf(panel, voters.find(({ id }) => id === panel.cluster)?.voters ?? []);
   const copies = withCopies(shelvesOf(panel), panel);
   const { shelves, ...writers } = withTwoWriters(panel, copies.shelves);
-  const [network, paths, share] = [networkOf(panel), pathsOf(panel), shareMarks(panel)];
+  const [network, paths] = isBare(panel.view) ? [NO_MARKS, NO_MARKS] : [networkOf(panel), pathsOf(panel)];
+  const share = shareMarks(panel);
   const journeys = journeysOf(
     panel,
     shelves.flatMap(({ disks }) => disks),

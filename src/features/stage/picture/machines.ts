@@ -8,6 +8,7 @@ import type { GuestCluster } from '../../../domain/clusters/guest-clusters.ts';
 import type { AppKey } from '../../../domain/machines/guests.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
+import type { Camera } from '../../../domain/runs/story.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { blockedIn } from '../../../store/blocked.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
@@ -31,6 +32,8 @@ export type Machine = Look & {
   /** Set if no host has enough memory for it. */
   misfit: Extract<Obstacle, { kind: 'memory' }> | null;
   isForward: boolean;
+  /** Whether its tile may say how much memory it has. */
+  tellsMemory: boolean;
 };
 
 const SHORT_WORDS: Partial<Record<AppKey, string>> = {
@@ -91,10 +94,16 @@ const lookOf = (vm: Vm, { state, tone, word }: Look, newsSince: SimMs): Look => 
   return isNews ? { state, tone: 'good', word: 'Available' } : { state, tone: 'ok', word: '' };
 };
 
+/** The other site may own its group already. Drawn there while it is down, it would make that site look broken, too. */
+const isInLostSite = ({ lastHost }: Vm, { tables }: DatacenterState): boolean => {
+  const site = tables.hosts.get(lastHost)?.site;
+  return Boolean(site && tables.sites.get(site)?.down);
+};
+
 export const machineOf = (
   vm: Vm,
   state: DatacenterState,
-  newsSince: SimMs,
+  { newsSince, camera }: { newsSince: SimMs; camera: Camera },
   focus: readonly Vm[],
 ): Machine => {
   const tile = tileLook(vm, state);
@@ -111,7 +120,7 @@ export const machineOf = (
   return {
     ...look,
     vm,
-    host: whereIs(vm, state.tables),
+    host: look.tone === 'error' && isInLostSite(vm, state) ? vm.lastHost : whereIs(vm, state.tables),
     titles: hasTwin ? [`${words[0]}, ${partners ? 'with a' : 'no'} partner`, vm.name, ...words] : words,
     left: isUnderWay ? (tile.left ?? '') : '',
     fraction: isUnderWay ? tile.fraction : undefined,
@@ -119,5 +128,6 @@ export const machineOf = (
     transfer: transferOf(vm, state),
     misfit: blocker?.kind === 'obstacle' && blocker.obstacle.kind === 'memory' ? blocker.obstacle : null,
     isForward,
+    tellsMemory: !camera.isPlain,
   };
 };

@@ -4,11 +4,17 @@ import type { Rect, Size } from './geometry.ts';
 /** The room for wires left of the machines, in a host that is wide enough. */
 const GUTTER = { w: 3.8, right: 0.9, from: 24 };
 const ICON = { heights: [4.6, 3.8, 3, 2.4, 1.8, 1.2, 0.8], widest: 1.6, legible: 1.8 };
+const LARGE_ICONS = [8.5, 6.5];
 /** In a host with room for so many beside each other, quiet machines keep their names. */
 const NAMED = { w: 22, h: 4.6, columns: 3 };
 const ROW = { least: 3.3, most: 5.6 };
 
 export const gutterOf = (tank: Rect): number => (tank.w >= GUTTER.from ? GUTTER.w : 0);
+
+const besideGutter = (tank: Rect): Rect => {
+  const inset = gutterOf(tank);
+  return { ...tank, x: tank.x + inset, w: tank.w - inset - (inset && GUTTER.right) };
+};
 
 const gapOf = (h: number): number => Math.min(0.7, h / 5);
 
@@ -23,8 +29,8 @@ const gridOf = (area: Rect, count: number, { columns, w, h, gap }: Cells): Rect[
   }));
 
 /** The largest icons that leave the height `below` free; null if there are none. */
-const iconsIn = (area: Rect, count: number, below: number): Rect[] | null => {
-  for (const h of ICON.heights) {
+const iconsIn = (area: Rect, count: number, below: number, heights = ICON.heights): Rect[] | null => {
+  for (const h of heights) {
     const gap = gapOf(h);
     const fitting = Math.max(1, Math.floor((area.w + gap) / (h + gap)));
     if (Math.ceil(count / fitting) * (h + gap) + below > area.h + gap) continue;
@@ -52,8 +58,7 @@ const allIn = (area: Rect, count: number): Rect[] => {
 
 /** Returns the places of so many quiet machines and then of those with news, which are icons too if their rows do not fit. */
 export const newsPlaces = (tank: Rect, quiet: number, news: number): { rect: Rect; isIcon: boolean }[] => {
-  const inset = gutterOf(tank);
-  const area = { ...tank, x: tank.x + inset, w: tank.w - inset - (inset && GUTTER.right) };
+  const area = besideGutter(tank);
   const gap = gapOf(ROW.least);
   const below = news * (ROW.least + gap);
   const named = namedIn(area, quiet, below);
@@ -69,3 +74,10 @@ export const newsPlaces = (tank: Rect, quiet: number, news: number): { rect: Rec
     ...rows.map((rect) => ({ rect, isIcon: false })),
   ];
 };
+
+/** The same for an audience that knows no machine: all are icons, as large as they fit. */
+export const iconPlaces = (tank: Rect, count: number): ReturnType<typeof newsPlaces> =>
+  (iconsIn(besideGutter(tank), count, 0, LARGE_ICONS) ?? allIn(besideGutter(tank), count)).map((rect) => ({
+    rect,
+    isIcon: true,
+  }));

@@ -25,6 +25,9 @@ export type View = {
 
 export const hasPeople = ({ services = [] }: View): boolean => services.length > 0;
 
+/** People, servers and their work, without a word or a wire that only an administrator understands. */
+export const isBare = (view: View): boolean => view.camera.isPlain === true && hasPeople(view);
+
 export type Panel = Omit<Framed, 'rooms'> & {
   state: DatacenterState;
   view: View;
@@ -50,32 +53,31 @@ export const isAboutHeartbeats = ({ camera: { detail } }: View): boolean =>
 
 export const panelOf = (frame: Framed, state: DatacenterState, view: View): Panel => {
   const { tables } = state;
-  const { sides, detail } = view.camera;
+  const { sides, detail, isPlain } = view.camera;
   const names = sides.flatMap(({ of }) => of);
   const isNamed = ({ name, guestCluster }: Vm) =>
     names.includes(name) ||
     (guestCluster !== null && names.includes(tables.guestClusters.get(guestCluster)!.name));
   const vms = [...tables.vms.values()].filter((vm) => frame.hosts.includes(whereIs(vm, tables)));
   const focus = vms.filter((vm) => vm.id === view.selected || isNamed(vm));
-  const parts = partsOf(state, frame);
+  const all = partsOf(state, frame);
+  const parts = isPlain && detail !== 'votes' ? { ...all, witness: null } : all;
   const health = clusterHealthIn(state).find(({ id }) => id === frame.cluster);
   const isVoting =
     health &&
     (detail === 'votes' ||
       isAboutHeartbeats(view) ||
-      !health.up ||
-      health.deciding ||
-      parts.sides.length > 0);
+      (!isPlain && (!health.up || health.deciding || parts.sides.length > 0)));
   return {
     ...frame,
     state,
     view,
     parts,
     rooms: roomsOf(frame.hosts, frame.rooms, parts, tables),
-    machines: vms.map((vm) => machineOf(vm, state, view.newsSince, focus)),
+    machines: vms.map((vm) => machineOf(vm, state, view, focus)),
     incoming: [...tables.vms.values()]
       .filter((vm) => vm.move && frame.hosts.includes(vm.move.to) && !vms.includes(vm))
-      .map((vm) => machineOf(vm, state, view.newsSince, [])),
+      .map((vm) => machineOf(vm, state, view, [])),
     moves: movesOf(state, frame.hosts),
     newcomers: new Set(
       state.facts.filter(({ kind }) => kind === 'vmConverted' || kind === 'vmMoved').map(({ ids }) => ids.vm),

@@ -60,7 +60,12 @@ export function Picture({ view, speed, onPick }: PictureProps) {
   return (
     <div ref={ref} className="stage-picture" data-people={shown.services.length > 0 || undefined}>
       {shown.services.length > 0 && (
-        <ServiceRow {...services} width={(size.w - MARGIN) / TYPE} measure={measure} />
+        <ServiceRow
+          {...services}
+          width={(size.w - MARGIN) / TYPE}
+          measure={measure}
+          isBrief={view.camera.isPlain}
+        />
       )}
       <FlowLayer
         {...services}

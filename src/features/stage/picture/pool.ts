@@ -1,9 +1,8 @@
 /** A pool has no array: its drives, and the copies of a volume, are at the bottom of each server. */
 import { copiesOf, worstVolume, type Copy } from '../../../explain/picture/copies.ts';
-import type { Parts } from '../../../explain/picture/parts.ts';
 import type { ArrayPart, Paths } from '../../../explain/picture/storage-parts.ts';
 import { spans, type Rect } from './geometry.ts';
-import { cellOf, type PlacedPanel } from './panel.ts';
+import { cellOf, isBare, type Panel, type PlacedPanel } from './panel.ts';
 import type { Disk } from './storage.ts';
 
 /** `joins`: the lines between the copies of the same part in neighboring servers. */
@@ -14,10 +13,10 @@ const POOL = { drives: 4.4, copies: 4, gap: 0.6, margin: 0.8, line: 0.3 };
 const MOST_SERVERS = 4;
 
 /** The height that a pool takes in each server; 0 without a pool. */
-export const poolHeight = ({ arrays }: Parts): number => {
+export const poolHeight = ({ parts: { arrays }, view }: Panel): number => {
   const servers = arrays.find(({ pool }) => pool)?.pool;
   if (servers === undefined) return 0;
-  return POOL.drives + POOL.gap + (servers > MOST_SERVERS ? 0 : POOL.copies + POOL.gap);
+  return POOL.drives + POOL.gap + (servers > MOST_SERVERS || isBare(view) ? 0 : POOL.copies + POOL.gap);
 };
 
 const drivesIn = ({ x, y, w, h }: Rect): Rect => ({
@@ -29,10 +28,11 @@ const drivesIn = ({ x, y, w, h }: Rect): Rect => ({
 
 const drivesOf = (part: Paths, panel: PlacedPanel): Disk => {
   const { word, state } = part;
+  const titles = state === 'fine' ? [`${word}, up to date`, word, 'OK'] : [word, word.split(' ').at(-1)!];
   return {
     ...drivesIn(cellOf(panel, part.host)!.box),
     part,
-    titles: state === 'fine' ? [`${word}, up to date`, word, 'OK'] : [word, word.split(' ').at(-1)!],
+    titles: isBare(panel.view) && state !== 'atRisk' ? ['Data'] : titles,
     owner: '',
     level: 0,
     hasVote: null,
@@ -43,7 +43,7 @@ const drivesOf = (part: Paths, panel: PlacedPanel): Disk => {
 const copiesIn = ({ id }: ArrayPart, panel: PlacedPanel): Copies => {
   const { arrays, luns } = panel.state.tables;
   const volume = worstVolume(luns.values(), id);
-  const parts = volume ? copiesOf(arrays.get(id)!.pool!, volume) : [];
+  const parts = volume && !isBare(panel.view) ? copiesOf(arrays.get(id)!.pool!, volume) : [];
   const copies = panel.hosts.flatMap((host) => {
     const { x, y, w } = drivesIn(cellOf(panel, host)!.box);
     return spans(

@@ -144,7 +144,8 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): Server[
     ({ id, tank }) => textWidth(lookUp(tables.hosts, id)?.name ?? '') > tank.w - 0.4,
   );
   const copies = copiesByHost(tables);
-  const tellsMemory = !hasPeople(panel.view) || panel.machines.some(({ misfit }) => misfit);
+  const tellsMemory =
+    !(hasPeople(panel.view) || panel.view.camera.isPlain) || panel.machines.some(({ misfit }) => misfit);
   return plan.cells.map((cell) => {
     const host = lookUp(tables.hosts, cell.id);
     if (!host) return misfitsOf(panel, cell);

@@ -44,7 +44,7 @@ function NamedDisk({ disk, origin }: { disk: Disk; origin: Point }) {
 }
 
 export function ArrayShelf({
-  shelf: { array, rect, disks, isShared, copies = [], joins = [] },
+  shelf: { array, rect, disks, isShared, isBare, copies = [], joins = [] },
 }: {
   shelf: Shelf;
 }) {
@@ -89,18 +89,20 @@ export function ArrayShelf({
           )}
         </ul>
       )}
-      <p>
-        <Glyph kind="array" />
-        <StateShape state={array.state} />
-        <span>
-          {fitting(array.state === 'fine' ? [name] : [`${name}: ${array.word}`, array.word, name], width)}
-        </span>
-        {controllers.map(({ part, text }) => (
-          <span key={part.id} data-tone={TONES[part.state]} {...partAttributes(part)}>
-            <Glyph kind="controller" /> {text}
+      {!isBare && (
+        <p>
+          <Glyph kind="array" />
+          <StateShape state={array.state} />
+          <span>
+            {fitting(array.state === 'fine' ? [name] : [`${name}: ${array.word}`, array.word, name], width)}
           </span>
-        ))}
-      </p>
+          {controllers.map(({ part, text }) => (
+            <span key={part.id} data-tone={TONES[part.state]} {...partAttributes(part)}>
+              <Glyph kind="controller" /> {text}
+            </span>
+          ))}
+        </p>
+      )}
     </div>
   );
 }

@@ -11,7 +11,7 @@ import { keptApart, middleOf, spans, type Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import { labelOf, wireOf, type Label, type Wire } from './marks.ts';
 import { isForStorage, portOf, switchLabels } from './network.ts';
-import { cellOf, type PlacedPanel } from './panel.ts';
+import { cellOf, isBare, type PlacedPanel } from './panel.ts';
 import { inServers, type Copies } from './pool.ts';
 
 export type Disk = Rect & {
@@ -23,7 +23,13 @@ export type Disk = Rect & {
   level: number;
   hasVote: boolean | null;
 };
-export type Shelf = { array: ArrayPart; rect: Rect; disks: Disk[]; isShared: boolean } & Partial<Copies>;
+export type Shelf = {
+  array: ArrayPart;
+  rect: Rect;
+  disks: Disk[];
+  isShared: boolean;
+  isBare?: boolean;
+} & Partial<Copies>;
 
 const DISK = { named: 30, witness: 13, quiet: 2.6, least: 8, h: 5.8, gap: 0.5, margin: 0.7 };
 const GAP_BETWEEN_ARRAYS = 4;
@@ -140,12 +146,21 @@ export const shelvesOf = (panel: PlacedPanel): Shelf[] => {
     ({ id, isForward }) =>
       isForward || luns.some(({ array }) => array === id) || parts.arrays.some(({ copy }) => copy?.to === id),
   );
+  // The disks of a single server are part of it.
+  if (isBare(panel.view) && panel.hosts.length === 1) return [];
   const places = shelfPlaces(arrays, panel);
-  return arrays.map((array, i) => {
+  const { isPlain, detail } = panel.view.camera;
+  return arrays.map((whole, i) => {
     const rect = places[i];
-    if (array.pool) return { array, rect, ...inServers(array, panel), isShared: true };
+    const array = isPlain
+      ? { ...whole, controllers: whole.controllers.filter(({ state }) => state !== 'fine') }
+      : whole;
+    if (array.pool)
+      return { array, rect, ...inServers(array, panel), isShared: true, isBare: isBare(panel.view) };
     const disks = luns
-      .filter((lun) => lun.array === array.id)
+      .filter(
+        (lun) => lun.array === array.id && (!isPlain || detail === 'disks' || (lun.witness && panel.votes)),
+      )
       .map((lun) =>
         diskOf(
           lun,

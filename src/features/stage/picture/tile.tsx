@@ -18,7 +18,7 @@ const toneOf = ({ machine: { tone, users, transfer }, role }: Tile) => {
 };
 
 const detailsOf = ({
-  machine: { vm, word, left, transfer, misfit },
+  machine: { vm, word, left, transfer, misfit, tellsMemory },
   role,
   megabytes,
   isIcon,
@@ -28,7 +28,7 @@ const detailsOf = ({
   if (role === 'arriving') return vm.move?.converts ? ['Converting from ESX', 'Converting'] : [];
   const size = formatMB(megabytes);
   // Only a tile that is as large as its memory tells its size.
-  const hasSize = isIcon === undefined;
+  const hasSize = isIcon === undefined && tellsMemory;
   if (misfit || word === '') return misfit || hasSize ? [size] : [];
   if (transfer?.step === 'across' && word === 'Copying') return ['Still running', 'Running'];
   const more = left || (hasSize && size);
@@ -93,7 +93,11 @@ export function MachineTile({ tile, origin }: { tile: Tile; origin: Point }) {
         (role === 'here' || tile.isIcon) && (
           <p
             className="stage-tile-shape"
-            style={{ fontSize: inUnits(Math.min(tile.isIcon ? 3 : 2.5, rect.w - 0.7, rect.h - 0.7)) }}
+            style={{
+              fontSize: inUnits(
+                Math.min(tile.isIcon ? Math.max(3, 0.6 * rect.h) : 2.5, rect.w - 0.7, rect.h - 0.7),
+              ),
+            }}
           >
             {shape}
           </p>

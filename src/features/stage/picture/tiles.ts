@@ -7,8 +7,16 @@ import type { Rect } from './geometry.ts';
 import type { Machine } from './machines.ts';
 import { placesIn, type Change } from './memory-places.ts';
 import { withNames } from './named-tiles.ts';
-import { newsPlaces } from './news-places.ts';
-import { diedInPlace, lastMoveOf, movesOfMachine, NO_ROOM, hasPeople, type PlacedPanel } from './panel.ts';
+import { iconPlaces, newsPlaces } from './news-places.ts';
+import {
+  diedInPlace,
+  lastMoveOf,
+  movesOfMachine,
+  NO_ROOM,
+  hasPeople,
+  isBare,
+  type PlacedPanel,
+} from './panel.ts';
 
 export type Tile = {
   machine: Machine;
@@ -65,7 +73,10 @@ const changesOf = (
 
 /** Of a machine that has failed, only the group may have moved. */
 const hasLeft = (panel: PlacedPanel, machine: Machine, host: string): boolean =>
-  machine.tone !== 'error' && lastMoveOf(panel, machine)?.from === host && !diedInPlace(panel, machine);
+  !panel.view.camera.isPlain &&
+  machine.tone !== 'error' &&
+  lastMoveOf(panel, machine)?.from === host &&
+  !diedInPlace(panel, machine);
 
 const belowServices = (
   panel: PlacedPanel,
@@ -85,7 +96,9 @@ const belowServices = (
   const hasNews = ({ machine: { vm, tone, word, isForward }, role }: Omit<Tile, 'rect'>) =>
     role !== 'left' && (isForward || awaited.has(vm.id) || (word !== '' && tone !== 'stopped'));
   const [quiet, news] = [tiles.filter((tile) => !hasNews(tile)), tiles.filter(hasNews)];
-  const places = newsPlaces(tank, quiet.length, news.length);
+  const places = isBare(panel.view)
+    ? iconPlaces(tank, tiles.length)
+    : newsPlaces(tank, quiet.length, news.length);
   return [...quiet, ...news].map((tile, i) => ({ ...tile, ...places[i] }));
 };
 

@@ -1,6 +1,7 @@
 /** Finds what a sentence of a story claims about the picture, and which of the things that it names no claim covers. */
 import { APP_WORDS } from '../../../explain/picture/tile-look.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
+import { BOARD } from './phrases/board.ts';
 import { MONEY_AND_TIME, SIDES } from './phrases/comparisons.ts';
 import { EVENTS } from './phrases/events.ts';
 import { FAILOVER, PARTNERS } from './phrases/failover.ts';
@@ -18,6 +19,7 @@ type Claim = { phrase: string; holds: (seen: Seen) => boolean };
 
 /** They are tried in this order, and a phrase that has matched is taken out of the sentence. */
 const PHRASES = [
+  BOARD,
   TODAY,
   REPLICAS,
   EVENTS,

@@ -5,23 +5,6 @@ export const MONEY_AND_TIME: Phrases = [
     /the cluster cut the cost from (\S+) to (\S+)\./,
     (s, { words }) => s.says(`Without a cluster ${words[0]}`) && s.says(`With the cluster ${words[1]}`),
   ],
-  [
-    /(one server|the cluster) lost (\S+)\./,
-    (s, { words }) =>
-      s
-        .all('.stage-bars li')
-        .some(
-          ({ textContent }) =>
-            textContent.toLowerCase().includes(words[0].toLowerCase().replace('the ', '')) &&
-            textContent.includes(words[1]),
-        ),
-  ],
-  [
-    /the cluster (?:does not pay|pays|breaks even)/,
-    (s) => s.says('Cluster of three') && s.says('Break-even') && s.says('Our assumption'),
-  ],
-  [/a (?:server fails|site is destroyed) about (once in \d+ years)/, (s, { words }) => s.says(words[0])],
-  [/(\S+) more to pay, (\S+) less to lose/, (s, { words }) => words.every((amount) => s.says(amount))],
   [/users waited (\d+ s)/, (s, { words }) => s.says(words[0]) && s.back > 0 && s.waiting === 0],
   [
     /(\d[\d mins]*s) without a partner, (\d+ s) with one/,

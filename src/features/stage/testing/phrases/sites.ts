@@ -28,7 +28,7 @@ export const SITES: Phrases = [
   [/the cluster survives/, (s) => s.count('cluster', 'fine') === 1 && s.count('host', 'fine') === 2],
   [
     /its copy in Site B is not yet in use/,
-    (s) => s.has('.stage-shelf[data-state=failed] [data-kind=lun]') && s.working === 0,
+    (s) => s.has('.stage-shelf[data-state=failed]') && s.says('Copy, not updated') && s.working === 0,
   ],
   [
     /the copy is from (\S+), so (.*) of work is lost/,

@@ -1,0 +1,97 @@
+/**
+ * A design as an insurance: its price beside the outage that it prevents, and how often that happens. Losses are kept in
+ * working hours, so that an audience can choose what an hour costs without anything being played again.
+ */
+import { amountText } from '../money/amount-text.ts';
+import { WHOSE_HOUR } from '../money/hour-text.ts';
+import type { HourOrigin } from '../money/money.ts';
+import type { SimMs } from '../units.ts';
+import type { Board } from './story.ts';
+
+/** `startsAt`: the time of day. It costs as much as so many `workingHours` without any virtual machine. */
+export type InsuredOutage = {
+  detail: string;
+  startsAt: SimMs;
+  waitMs: SimMs;
+  waited: string;
+  workingHours: number;
+};
+
+export type Insurance = {
+  currency: string;
+  /** What a working hour costs unless the audience chooses, and who said so. */
+  workingHour: number;
+  hourFrom: HourOrigin;
+  /** The rival, and then the design of the story. */
+  designs: { name: string; phrase: string; perYear: number }[];
+  /** The same failure on each of them. The board `average` has none. */
+  outages: InsuredOutage[];
+  /** How often that failure happens, as a sentence. */
+  odds: string;
+  /** In an average year. Customers who stay are worth the same whatever an hour costs. */
+  avoided: { workingHours: number; customers: number };
+  /** What the design does not help against, and what the figures rest on. */
+  note: string;
+};
+
+export const HOUR_RANGE = { least: 100, most: 100_000 };
+
+const HOUR_STEPS = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000];
+
+/** Returns the next round amount above or below `hour`, or the assumed one if it is on the way; undefined at the ends. */
+export const steppedHour = ({ workingHour }: Insurance, hour: number, by: 1 | -1): number | undefined =>
+  [...HOUR_STEPS, workingHour].toSorted((a, b) => by * (a - b)).find((step) => by * (step - hour) > 0);
+
+const yearOf = ({ designs: [rival, own], avoided }: Insurance, hour: number) => ({
+  extra: own.perYear - rival.perYear,
+  saved: Math.round(avoided.workingHours * hour + avoided.customers),
+});
+
+const whoseHour = ({ workingHour, hourFrom }: Insurance, hour: number): string =>
+  hour === workingHour ? WHOSE_HOUR[hourFrom] : 'your choice';
+
+/** Everything that the closing board says, if a working hour costs `hour`. */
+export const closingAt = (insurance: Insurance, hour: number) => {
+  const { currency, designs, outages, odds, note } = insurance;
+  const amount = (value: number) => amountText(Math.abs(value), currency);
+  const { extra, saved } = yearOf(insurance, hour);
+  return {
+    rows: outages.map((outage, i) => ({
+      ...outage,
+      name: designs[i].name,
+      price: amount(designs[i].perYear),
+      extra: i === 0 ? '' : `${amount(extra)} ${extra < 0 ? 'less' : 'more'}`,
+      loss: amount(outage.workingHours * hour),
+    })),
+    hour: amount(hour),
+    whose: whoseHour(insurance, hour),
+    odds,
+    average: `In an average year, ${designs[1].phrase} would ${saved < 0 ? 'add' : 'avoid'} ${amount(saved)} of losses.`,
+    note,
+  };
+};
+
+export type Closing = ReturnType<typeof closingAt>;
+
+/** Answers whether the design pays on average, if a working hour costs `hour`. */
+export const averageAt = (insurance: Insurance, hour: number): { finding: string; board: Board } => {
+  const { extra, saved } = yearOf(insurance, hour);
+  const amount = (value: number) => amountText(value, insurance.currency);
+  const row = (label: string, value: number, tone: 'load' | 'good') => ({
+    label,
+    cells: [{ value: amount(value), amount: Math.max(0, value), tone }],
+  });
+  return {
+    finding:
+      saved >= extra
+        ? 'On average, yes. It avoids more than it costs.'
+        : 'On average, no. It is an insurance.',
+    board: {
+      rows: [
+        row('Extra price a year', extra, 'load'),
+        row('Losses avoided in an average year', saved, 'good'),
+      ],
+      note: `${insurance.odds} An hour costs ${amount(hour)}: ${whoseHour(insurance, hour)}.`,
+    },
+  };
+};

@@ -1,0 +1,42 @@
+/** A story that has a closing board, on one page of paper. It is always there for the printer, and never on the screen. */
+import { isClosing, withHour, type Talk } from '../talk.ts';
+import { ClosingBoard } from './board.tsx';
+import '../../../ui/print.css';
+import './handout.css';
+
+export function Handout({ talk: { story }, hour }: { talk: Talk; hour: number | undefined }) {
+  const closing = story.beats.findLast(isClosing);
+  if (!closing) return null;
+  const questions = story.beats.flatMap(({ whatIfs }) => whatIfs);
+  return (
+    <article className="stage-handout ui-printed" aria-label="Handout">
+      <h1>{story.title}</h1>
+      <h2>{closing.screen}</h2>
+      <div className="stage">
+        <ClosingBoard insurance={closing.insurance!} hour={hour} />
+      </div>
+      <h2>What we saw</h2>
+      <ol>
+        {story.beats
+          .filter((beat) => beat !== closing)
+          .map(({ screen, result }, i) => (
+            <li key={i}>
+              {screen} {result !== screen && <b>{result}</b>}
+            </li>
+          ))}
+      </ol>
+      {questions.length > 0 && <h2>Questions</h2>}
+      <ul>
+        {questions.map(({ question, scene }, i) => (
+          <li key={i}>
+            {question} <b>{withHour(scene, hour).result}</b>
+          </li>
+        ))}
+      </ul>
+      <p>
+        Simulated by Failover Lab. Prices are estimates before tax, with purchases spread over their term, and
+        include licenses, support and operation. Get a quote before you decide.
+      </p>
+    </article>
+  );
+}

@@ -24,7 +24,7 @@ describe('diagnose', () => {
     expect(code).toBe(0);
     expect(out.join('\n').split('\n')).toEqual([
       expect.stringMatching(
-        /^Incident since 00:20.000\. Cause: ARRAY1 went down, and NODE2 lost power\. .* been unavailable for up to 4 min 40 s\./,
+        /^Incident since 00:10.000\. Cause: ARRAY1 went down, and NODE2 lost power\. .* been unavailable for up to 4 min 50 s\./,
       ),
       'Problems at 05:00.000:',
       expect.stringMatching(

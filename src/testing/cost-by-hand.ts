@@ -31,8 +31,15 @@ const SERVICES: { name: string; vms: string[]; people?: number; sales?: number; 
 /** Slowness is not in the trace, so `isSlow` has to tell it. */
 export const costByHand = (file: Scenario, isSlow: (service: string, at: number) => boolean): number => {
   const outages = new Map(outagesInTrace(file, file.untilMs).map((one) => [one.name, one.outages]));
-  const isDown = (vm: string, at: number) =>
-    outages.get(`VM-${vm}`)?.some(({ from, to }) => from <= at && at < (to ?? Infinity)) ?? false;
+  const frozenFrom =
+    file.orders.find((it) => it.do === 'injectFault' && it.fault === 'arrayDown')?.at ?? Infinity;
+  const isDown = (vm: string, at: number) => {
+    const own = outages.get(`VM-${vm}`) ?? [];
+    // Without its array, a machine is frozen until it fails. The trace has no event for that.
+    const isFrozen =
+      vm !== 'outside' && frozenFrom <= at && !own.some(({ from }) => frozenFrom <= from && from <= at);
+    return isFrozen || own.some(({ from, to }) => from <= at && at < (to ?? Infinity));
+  };
   const start = Date.parse(`${file.startsAt}Z`);
   const last = new Map<string, { from: number; to: number }>();
   let sum = 0;

@@ -94,6 +94,14 @@ const MARKED = ['failed', 'atRisk', 'halted'];
 /** The Map shows these by what follows at once: a boot or a shutdown. */
 const RESTARTS: ReadonlySet<FaultKind> = new Set(['blueScreen', 'guestBugcheck', 'guestShutdown']);
 
+/** The samples for faults that Windows Server 2008 cannot have. */
+const NEEDS: Partial<Record<FaultKind, string>> = {
+  cloudKeyChanged: 'cloud-witness',
+  replicationError: 'replica',
+  checkpointLeft: 'three-nodes',
+  liveMigrationRefused: 'three-nodes',
+};
+
 const ON_PHONE = eachNth(3, FAULT_KINDS);
 
 describe.each([
@@ -104,13 +112,9 @@ describe.each([
     const lab = injected(
       kind in SITE_FAULTS
         ? 'two-sites'
-        : kind === 'cloudKeyChanged'
-          ? 'cloud-witness'
-          : kind in POOL_FAULTS
-            ? 'hyperconverged'
-            : kind === 'replicationError'
-              ? 'replica'
-              : datacenter,
+        : kind in POOL_FAULTS
+          ? 'hyperconverged'
+          : (NEEDS[kind] ?? datacenter),
       kind,
     );
     lab.after(100);

@@ -77,7 +77,7 @@ export const NODE_ACTIONS = {
         optional: true,
         title: 'Leave free disks out',
         description:
-          'Otherwise the cluster also takes the formatted disks that all nodes see and nobody uses',
+          'Otherwise the cluster also takes the formatted disks that all nodes see and that are not in use',
       }),
     },
   },

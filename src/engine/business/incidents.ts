@@ -100,6 +100,12 @@ const isolationIn = (world: World, outage: AnyOutage): Incident['isolation'] => 
   return undefined;
 };
 
+/** A freeze that another failure ended is an outage of its own, but its users have been waiting since it began. */
+const frozenBefore = (open: readonly AnyOutage[], outages: readonly AnyOutage[]): AnyOutage[] => {
+  const since = new Map(open.map(({ vm, from }) => [vm, from]));
+  return outages.filter(({ vm, to, frozenUntil }) => frozenUntil === to && to === since.get(vm));
+};
+
 export const incidentOf = (world: World, outages: readonly AnyOutage[]): Incident => {
   const open = outages.filter(({ to }) => to === null);
   const kept = outages.filter(({ deleted }) => !deleted);
@@ -114,7 +120,7 @@ export const incidentOf = (world: World, outages: readonly AnyOutage[]): Inciden
     deleted: machinesOf(outages.filter(({ deleted }) => deleted)),
     backAt: lastEnd(kept),
     wait: {
-      since: open.length > 0 ? firstFrom(open) : null,
+      since: open.length > 0 ? firstFrom([...open, ...frozenBefore(open, outages)]) : null,
       ms,
       backMs: longestSum(kept),
     },

@@ -24,9 +24,12 @@ const WORDS: Partial<Record<FaultKind, string>> = {
   computerObjectDeleted: 'No computer object',
 };
 
-/** Returns a few words for each such fault of a host, a virtual machine, a network or a cluster. */
+/** Returns a few words for each such fault of a host, a virtual machine, an array, a network or a cluster. */
 export const marksOn = (id: string, { tables }: Pick<DatacenterState, 'tables'>): string[] => {
-  const marks = tables.vms.get(id as VmId)?.replica?.paused === 'error' ? ['Replica error'] : [];
+  const vm = tables.vms.get(id as VmId);
+  const marks = vm?.replica?.paused === 'error' ? ['Replica error'] : [];
+  if (vm?.checkpoints.some(({ isRecovery, deleted }) => isRecovery && !deleted))
+    marks.push('Checkpoint left');
   for (const { fault } of tables.faults.values()) {
     const word = WORDS[fault.kind];
     if (word !== undefined && Object.values(fault).includes(id)) marks.push(word);

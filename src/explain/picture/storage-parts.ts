@@ -7,6 +7,7 @@ import type { Replication } from '../../domain/replication/replication.ts';
 import { KIND_LABELS } from '../../domain/replication/text.ts';
 import { arrayFailure, arrayHealth } from '../../store/array-health.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
+import { marksOn } from './marks.ts';
 import {
   atRisk,
   failed,
@@ -96,8 +97,9 @@ export const drivesPartOf = ({ id, name }: Host, { servers, gaps }: Pool): Paths
 export const arrayPartOf = (array: StorageArray, tables: Tables): ArrayPart => {
   const { id, name, controllersOut } = array;
   const { status, says } = arrayHealth(array);
+  const [mark] = status === 'ok' ? marksOn(id, { tables }) : [];
   return {
-    ...partOf(id, 'array', name, ARRAY_CONDITIONS[status](says)),
+    ...partOf(id, 'array', name, mark ? atRisk(mark) : ARRAY_CONDITIONS[status](says)),
     id,
     isNamed: arrayFailure(array) !== null,
     copy: copyOf(array, tables),

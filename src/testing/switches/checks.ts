@@ -10,6 +10,7 @@ import type { parseScenario } from '../../scenario/parse.ts';
 import { DATA_PROTECTION_CHECKS } from './data-protection.ts';
 import { LOAD_CHECKS } from './load.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
+import { QUIET_CHECKS } from './quiet.ts';
 import { REPLICA_CHECKS } from './replicas.ts';
 import { VALIDATION_CHECKS } from './validation.ts';
 
@@ -91,6 +92,7 @@ export const CHECKED_OFF: readonly Checked[] = [
   ...LOAD_CHECKS,
   ...DATA_PROTECTION_CHECKS,
   ...REPLICA_CHECKS,
+  ...QUIET_CHECKS,
   {
     ...off('R-01', 'things happen between two milliseconds', REPLAY, ['kernel/queue.ts', 'push'], halves),
     check: (lab) =>

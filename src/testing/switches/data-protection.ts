@@ -54,7 +54,7 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
     'R-1124',
     'no work is lost',
     'a-lost-lun-is-restored',
-    ['manage/copy-loss.ts', 'backupLoss'],
+    ['../domain/backup/backup.ts', 'backupLoss'],
     always({ workLostMs: 0 }),
   ),
   off(

@@ -1,4 +1,6 @@
 /** Troubles in which nothing dies. */
+import { productDatacenter } from '../product-datacenters.ts';
+import type { Checked } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const QUIET_SWITCHES: readonly SwitchedOff[] = [
@@ -32,10 +34,37 @@ export const QUIET_SWITCHES: readonly SwitchedOff[] = [
     always(false),
   ),
   off(
+    'BP-23',
+    'no validation looks at ISO images',
+    'an-image-on-one-host-is-reported',
+    ['manage/validation/machines.ts', 'localImages'],
+    always({ says: '', findings: [], applies: true }),
+  ),
+  off(
     'R-1961',
     'a new node brings no disks',
     'a-new-node-brings-the-free-disks',
     ['manage/clusters/free-disks.ts', 'awaitNode'],
     idle,
   ),
+];
+
+export const QUIET_CHECKS: readonly Checked[] = [
+  {
+    ...off(
+      'R-1960',
+      'no copy is known to be clean',
+      'src/testing/quiet-troubles.test.ts',
+      ['manage/clean-point.ts', 'cleanPointsOf'],
+      always([]),
+    ),
+    check: (lab) => {
+      const engine = lab.createEngine(productDatacenter('three-nodes'));
+      engine.order('createCheckpoint', { vm: 'vm:1', checkpoint: 'Clean', description: '' });
+      engine.runUntil(600_000);
+      engine.order('injectFault', { fault: { kind: 'dataEncrypted', vm: 'vm:1' } });
+      return lab.answer(engine, 'recoveryPlan', {}).back;
+    },
+    sees: ['vm:1'],
+  },
 ];

@@ -232,9 +232,6 @@ export const VALIDATION_CHECKS: readonly Checked[] = [
   practice('BP-20', 'Integration components', ['manage/validation/machines.ts', 'integrationComponents'], {
     change: (it) => void (it.vms[0].integrationServices = false),
   }),
-  practice('BP-23', 'ISO images', ['manage/validation/machines.ts', 'localImages'], {
-    change: (it) => void (it.vms[0].dvd = { iso: 'setup.iso', source: 'host' }),
-  }),
   practice('BP-21', 'File and printer sharing', [disks, 'fileSharing'], {
     change: (it) => void (it.clusters[0].os = '2008R2'),
     fault: { kind: 'fileSharingOff', network: 'network:1' },

@@ -45,7 +45,7 @@ const checkPlan = ({ stages, outlook }: ToldPlan, mayRiskData: boolean): void =>
   if (stages.length === 0)
     throw new Refused({
       error,
-      message: `The plan has no steps. ${outlook}`,
+      message: `The plan has no steps. ${outlook || 'No virtual machine is waiting for one.'}`,
       next: 'Check What is wrong on the Overview.',
     });
   const risky = stages.find(({ risk }) => risk !== null);

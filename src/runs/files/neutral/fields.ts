@@ -23,6 +23,7 @@ const CHOICES: Partial<Record<string, RegExp>> = {
   replication: /^(synchronous|asynchronous|scheduled)$/,
   model: /^(NM|NDM|NFSM|DO|NCM)$/,
   source: /^(library|host)$/,
+  cause: /^(kerberos|port)$/,
   nodes: /^[<>=]/,
 };
 

@@ -54,6 +54,7 @@ const EFFECTS: [Partial<State>, FactName[]][] = [
       'guestStopped',
       'guestHung',
       'applicationCrashed',
+      'dataUnreadable',
     ],
   ],
   [{ isReady: true }, ['applicationReady', 'applicationUnreachable', 'formerPrimaryContinues']],

@@ -1,4 +1,4 @@
-/** The editor of a drill and the table of results, as a trainer handles them. */
+/** The editor of a drill and the grid of results, as a trainer handles them. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import type { Lab } from './console.ts';
@@ -19,6 +19,17 @@ export const forTrainers = async (page: Page, entry: string): Promise<void> => {
 /** Returns the text of the file that a button saves. */
 export const savedBy = async (within: Locator, button: string): Promise<string> => {
   const [download] = await Promise.all([within.page().waitForEvent('download'), press(within, button)]);
+  return readFile(await download.path(), 'utf8');
+};
+
+/** Returns the text of a CSV file of Results. */
+export const csvOf = async (dialog: Locator, entry: string): Promise<string> => {
+  const page = dialog.page();
+  await dialog.getByRole('button', { name: 'Save as CSV' }).click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: entry }).click(),
+  ]);
   return readFile(await download.path(), 'utf8');
 };
 

@@ -1,6 +1,7 @@
 /** The way to each picture of the manual, in the order of its index. Most show the example of their page. */
 import { expect } from '@playwright/test';
 import { HOUR, MINUTE, SECOND } from '../../src/domain/units.ts';
+import { classFiles } from '../class.ts';
 import { compareIn } from '../compare.ts';
 import { connectInRun, typeOrders } from '../connect.ts';
 import type { Lab } from '../console.ts';
@@ -12,7 +13,7 @@ import { chooseTopic } from '../learn.ts';
 import { analyzed, choosePreset, openFold } from '../plan.ts';
 import { openReport, readyReport } from '../report.ts';
 import { Stage } from '../stage.ts';
-import { editorOf, forTrainers, healEverything, press } from '../trainer.ts';
+import { dropFiles, editorOf, forTrainers, healEverything, press } from '../trainer.ts';
 import { onPaper, picture, withMargin } from './picture.ts';
 
 /** For what scrolls in a window of the usual height. */
@@ -212,6 +213,12 @@ picture('show-me', {}, async ({ lab, page, dialog }) => {
   await lab.show('Validation');
   await press(page, 'Show me: Quorum configuration');
   await page.getByRole('slider', { name: 'Time on both sides' }).fill(String(110 * SECOND));
+  return dialog;
+});
+
+picture('class', {}, async ({ page, dialog }) => {
+  await dropFiles(page, classFiles());
+  await page.getByText('Added 8 files.').waitFor();
   return dialog;
 });
 

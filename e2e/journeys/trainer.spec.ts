@@ -1,7 +1,16 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { finishDrill } from '../drills.ts';
-import { dropFiles, edited, editorOf, forTrainers, healEverything, press, savedBy } from '../trainer.ts';
+import {
+  csvOf,
+  dropFiles,
+  edited,
+  editorOf,
+  forTrainers,
+  healEverything,
+  press,
+  savedBy,
+} from '../trainer.ts';
 
 const TITLE = '<b>SQL</b> is down';
 const STORY = '<img src=x onerror="document.title=1"> Users call.';
@@ -83,21 +92,23 @@ test('given a drill that a trainer made in the console, when it is solved in ano
       'bob.json': edited(result.replace(/"repairs": \[[^\]]*\]/, '"repairs": []'), { learner: 'Bob' }),
     });
     await expect(dialog.getByRole('alert')).toContainText('cut.json was not read');
+    await dialog.getByRole('button', { name: 'Check failed' }).click();
     await expect(dialog).toContainText('The file says 100 points, but playing the attempt again gives 0.');
     await page.reload();
     await forTrainers(page, 'Results');
-    await expect(dialog.getByRole('row')).toHaveText([
-      /Learner/,
-      /^Ada<b>.*100Yes.*Verified/,
-      /^Bob.*Failed/,
+    await expect(dialog.getByRole('table', { name: 'Learners and items' }).getByRole('row')).toHaveText([
+      `2 learners${TITLE}`,
+      'Ada100',
+      'BobCheck failed',
     ]);
-    expect(await savedBy(dialog, 'Save as CSV')).toContain(`Ada,${TITLE},100,Yes,0,`);
+    expect(await csvOf(dialog, 'All attempts')).toContain(`Ada,${TITLE},100,Yes,0,`);
   });
 
   await test.step('the trainer sees what was done, and replays it without earning its score', async () => {
     const dialog = page.getByRole('dialog', { name: 'Results' });
-    await dialog.getByRole('row', { name: /^Ada/ }).click();
-    await expect(dialog.getByRole('list', { name: 'What Ada did' })).toContainText(`Requested: ${REPAIR}`);
+    await press(dialog, 'Ada');
+    await dialog.getByText('What Ada did').click();
+    await expect(dialog.getByRole('region', { name: 'Ada' })).toContainText(`Requested: ${REPAIR}`);
     await press(dialog, 'Open in the console');
     const panel = page.getByRole('complementary', { name: TITLE });
     await expect(panel).toContainText('Result of Ada');

@@ -1,4 +1,5 @@
 import { test } from '@playwright/test';
+import { classFiles } from '../class.ts';
 import { finishDrill } from '../drills.ts';
 import { chooseTopic } from '../learn.ts';
 import { dropFiles, edited, editorOf, forTrainers, healEverything, press, savedBy } from '../trainer.ts';
@@ -69,7 +70,8 @@ const collect = async ({ page, look }: Tour, result: string, name: string) => {
     'ada (1).json': result,
     'dan.json': result.slice(0, 90),
   });
-  await page.getByText('Added 3 results.').waitFor();
+  await page.getByText('Added 3 files.').waitFor();
+  await press(page, 'Bob Miller');
   await look(name);
 };
 
@@ -112,4 +114,29 @@ tour('trainer: make, send and collect', async (given) => {
   await press(editorOf(page, 'Try out'), 'Back');
   await press(editorOf(page, 'Write the texts'), 'Back');
   await look('phone-trainer-checks');
+});
+
+tour('trainer: an agenda, and the grid of a class', async ({ page, look }) => {
+  const both = async (name: string) => {
+    await look(name);
+    const size = page.viewportSize()!;
+    await page.setViewportSize(PHONE);
+    await look(`phone-${name}`);
+    await page.setViewportSize(size);
+  };
+  await forTrainers(page, 'Agenda for a class');
+  await page.getByLabel('Title').fill('Monday afternoon');
+  for (const name of ['What a cluster is', 'Bring a host back', 'Empty a host', 'Build a cluster Drill'])
+    await page.getByRole('checkbox', { name }).check();
+  await page.getByRole('button', { name: 'Copy link' }).waitFor();
+  await both('trainer-agenda');
+  const agenda = await savedBy(page.getByRole('dialog'), 'Save to a file');
+  await press(page, 'Close');
+  await dropFiles(page, { 'agenda.json': agenda });
+  await press(page, 'Open the agenda');
+  await page.getByRole('button', { name: 'Hand in' }).waitFor();
+  await both('learn-agenda');
+  await dropFiles(page, classFiles());
+  await page.getByText('Added 8 files.').waitFor();
+  await both('trainer-class');
 });

@@ -4,11 +4,14 @@ import { gunzipSync } from 'node:zlib';
 import type { ReactNode } from 'react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { USUAL_HOSTS } from '../domain/assessment/clusters.ts';
+import { AGENDA_FORMAT } from '../domain/learn/agenda.ts';
 import { NEW_DRAFT } from '../domain/learn/draft.ts';
-import type { Result } from '../domain/learn/result.ts';
+import { resultsIn, type HandIn, type Result } from '../domain/learn/result.ts';
 import { MINUTE } from '../domain/units.ts';
 import { ServerList } from '../features/assessment/server-list.tsx';
 import { EventsView } from '../features/events/events-view.tsx';
+import { solutionOf } from '../runs/drill/judge.ts';
+import { drillFrom } from '../runs/drill/testing/drills.ts';
 import { saveFile } from '../features/powershell/save-file.ts';
 import { Script } from '../features/scripts/script-view.tsx';
 import { answer as assess } from '../import/assessment/answer.ts';
@@ -20,10 +23,11 @@ import { StepsToReproduce } from './errors/steps-to-reproduce.tsx';
 import { ShareDialog } from './datacenters/share-dialog.tsx';
 import { MARK, openMarkedConsole } from './datacenters/testing/marked-console.tsx';
 import { HelpDialog } from './dialogs/help-dialog.tsx';
+import { LearnerAgenda } from './learn/agenda/agenda.tsx';
 import { drawNight, OWN } from './learn/nights.ts';
 import { beginDrill } from './learn/trainer/begin-drill.ts';
 import { SaveResult } from './learn/trainer/save-result.tsx';
-import { SendDrill } from './learn/trainer/send.tsx';
+import { SendAgenda, SendDrill } from './learn/trainer/send.tsx';
 import { createWorkshop } from './learn/trainer/workshop.ts';
 import { Report } from './dialogs/report.tsx';
 
@@ -166,6 +170,21 @@ const finishedNight: Way = async () => {
   return () => press('Save result');
 };
 
+const sendAgenda = () => (
+  <SendAgenda file={{ format: AGENDA_FORMAT, title: 'Monday', items: ['why-quorum', drill] }} />
+);
+
+const finishedAgenda: Way = async () => {
+  const read = drillFrom(drill);
+  const { identity, title } = read;
+  const attempts = [{ item: identity, drill: { identity, title }, score: 100, attempt: solutionOf(read, 0) }];
+  const own = [{ id: 1, name: title, keptAt: '2026-03-01T10:00:00Z', identity, file: drill, draft: null }];
+  const agenda = { title: 'Monday', items: [identity], attempts };
+  await show(<LearnerAgenda agenda={agenda} own={own} files={lab.files} onClose={nothing} />);
+  fireEvent.change(await screen.findByLabelText('Your name, for a trainer'), { target: { value: 'Kim' } });
+  return () => press('Hand in');
+};
+
 /** A new kind of export does not compile without its row. The result comes last, because it opens a drill. */
 const WAYS: Record<ExportKind, Record<string, Way>> = {
   datacenter: { Save: async () => async () => void lab.files.save() },
@@ -209,6 +228,8 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
     'On call': button(() => <SendDrill file={night} />, 'Save to a file'),
   },
   drillLink: { 'a trainer': button(() => <SendDrill file={drill} />, 'Copy link') },
+  agendaFile: { 'a trainer': button(sendAgenda, 'Save to a file') },
+  agendaLink: { 'a trainer': button(sendAgenda, 'Copy link') },
   steps: {
     About: button(() => <HelpDialog open="about" apiMode={() => 'page'} onClose={nothing} />, /^Copy steps/),
     'an internal error': crashed('Copy steps to reproduce'),
@@ -217,7 +238,7 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
   errorReport: {
     'a broken part': button(() => <CopyReport error={new Error('Not found:\nzqxNODE1')} />, 'Copy report'),
   },
-  result: { 'On call': finishedNight },
+  result: { 'an agenda': finishedAgenda, 'On call': finishedNight },
 };
 
 const CASES = Object.entries(WAYS).flatMap(([kind, ways]) =>
@@ -236,6 +257,15 @@ it.each(CASES)(
     expect(await through(kind, 'real')).toMatch(MARK);
   },
 );
+
+it('given an agenda that is handed in with neutral names, then a trainer with the real drill can verify it', async () => {
+  await (
+    await finishedAgenda()
+  )();
+  const text = await through('result', 'neutral');
+  const results = resultsIn(JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as HandIn);
+  expect(await askTrainer('checkResults', results, [drill])).toMatchObject([{ outcome: 'verified' }]);
+});
 
 it('given a result with neutral names, then a trainer who has nothing else can verify it', async () => {
   await show(<SaveResult files={lab.later} />);

@@ -48,7 +48,7 @@ describe.each(releasedProfiles())('given a browser in which %s was used', (_, st
     const same = { ok: true, drill: { identity } };
     expect(draft).not.toBeNull();
     expect(await askTrainer('readDrill', new Blob([JSON.stringify(file)]))).toMatchObject(same);
-    expect(await askTrainer('readLink', stored.drillLink)).toMatchObject(same);
+    expect(await askTrainer('readDrill', stored.drillLink)).toMatchObject(same);
     const read = readProgress(stored.local['failover-lab progress /']);
     expect(read).toMatchObject({ progress: { lessons: ['what-a-failover-costs'] } });
     expect(read.ok && bestScore(read.progress, identity)).toBe(100);

@@ -2,9 +2,10 @@
 import { argumentsWith } from '../domain/actions.ts';
 import { USUAL_CROSS_SITE } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/runs/condition.ts';
+import { AGENDA_FORMAT } from '../domain/learn/agenda.ts';
 import { DRILL_FORMATS } from '../domain/learn/drill.ts';
 import { PROGRESS_FORMAT } from '../domain/learn/progress.ts';
-import { RESULT_FORMAT } from '../domain/learn/result.ts';
+import { HAND_IN_FORMAT, RESULT_FORMAT } from '../domain/learn/result.ts';
 import type { Scenario, ScenarioOrder } from '../domain/scenario.ts';
 import { shown } from '../domain/text/shown.ts';
 import { withoutUnit } from './schema/action-fields.ts';
@@ -33,6 +34,12 @@ const OWN_FIELDS = Object.keys(datacenterFile.shape).filter(
   (field) => !['$schema', 'name', 'description'].includes(field),
 );
 
+const CLASS_FILES = new Map<unknown, string>([
+  [RESULT_FORMAT, 'the result of a drill'],
+  [HAND_IN_FORMAT, 'the work that a learner handed in'],
+  [AGENDA_FORMAT, 'the agenda of a class'],
+]);
+
 /** Recognizes JSON that this version cannot read as a datacenter. Then this is the only problem worth reporting. */
 const otherFile = (file: object): ScenarioProblem | null => {
   const kind = jsonKind(file, OWN_FIELDS);
@@ -53,9 +60,10 @@ const otherFile = (file: object): ScenarioProblem | null => {
       is: 'the progress of a learner, not a datacenter',
       next: 'Load it in Learn, under Progress.',
     });
-  if (format === RESULT_FORMAT)
+  const ofClass = CLASS_FILES.get(format);
+  if (ofClass)
     return kindProblem({
-      is: 'the result of a drill, not a datacenter',
+      is: `${ofClass}, not a datacenter`,
       next: 'In the console, open it with File, Open.',
     });
   if (typeof format !== 'string' || !/^failover-lab\/([2-9]|[1-9]\d+)$/.test(format)) return null;

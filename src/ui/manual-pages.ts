@@ -3,6 +3,7 @@ export const MANUAL_PAGES = {
   'assessment.html': ['Assessment'],
   'best-practices.html': ['Validation'],
   'best-practices.html#show-me': ['Show me'],
+  'classroom.html#send-an-agenda': ['Agenda', 'Agenda for a class'],
   'classroom.html#collect-results': ['Results'],
   'comparing.html': ['Compare'],
   'connect.html': ['Connect', 'Write note', 'Save note'],

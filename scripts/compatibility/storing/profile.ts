@@ -84,7 +84,7 @@ const solveAndHandIn = async ({ page }: Lab, link: string): Promise<void> => {
   await dropFiles(page, { 'result.json': result });
   await page
     .getByRole('dialog', { name: 'Results' })
-    .getByRole('row', { name: /Verified/ })
+    .getByRole('button', { name: /100\spoints, passed$/ })
     .waitFor();
   await page.keyboard.press('Escape');
 };

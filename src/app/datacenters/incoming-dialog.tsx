@@ -14,6 +14,9 @@ import { Reading, Refused, useRead } from './reading.tsx';
 import './datacenters.css';
 
 const IncomingDrill = later(async () => (await import('../learn/trainer/incoming-drill.tsx')).IncomingDrill);
+const IncomingAgenda = later(
+  async () => (await import('../learn/agenda/incoming-agenda.tsx')).IncomingAgenda,
+);
 const Import = later(async () => (await import('./import.tsx')).Import);
 const Results = later(async () => (await import('../learn/trainer/results.tsx')).Results);
 
@@ -22,6 +25,7 @@ type Props = {
   from: Incoming;
   others?: File[];
   goTo: ViewProps['goTo'];
+  onLearn: () => void;
   onClose: () => void;
 };
 
@@ -37,7 +41,7 @@ const describe = ({ scenario, past, replayFrom }: Found): string => {
   return `Saved at ${when} in simulated time, after ${formatQuantity(past.actions.length, 'action')}. ${began} The simulation is paused when you open it.`;
 };
 
-/** What is no datacenter, drill or result may be an inventory. */
+/** What is no datacenter, drill, agenda or result may be an inventory. */
 const readAny = async (files: DatacenterFiles, from: Incoming, given: readonly File[]) => {
   const read = await files.read(from);
   if (read.ok || read.is || given.length === 0) return read;
@@ -46,7 +50,7 @@ const readAny = async (files: DatacenterFiles, from: Incoming, given: readonly F
 };
 
 /** Several files at once are the results of a class, unless the first one is a datacenter, or they are an inventory. */
-export function IncomingDialog({ files: load, from, others, goTo, onClose }: Props) {
+export function IncomingDialog({ files: load, from, others, goTo, onLearn, onClose }: Props) {
   const files = use(load());
   const given = useMemo(
     () => (from.type === 'read' && from.bytes instanceof File ? [from.bytes, ...(others ?? [])] : []),
@@ -61,6 +65,7 @@ export function IncomingDialog({ files: load, from, others, goTo, onClose }: Pro
   const is = 'is' in read ? read.is : undefined;
   if (given.length > (is === 'result' ? 0 : 1))
     return <Results files={load} dropped={given} onClose={onClose} />;
+  if (is === 'agenda') return <IncomingAgenda from={from} onLearn={onLearn} onClose={onClose} />;
   if (is === 'drill') return <IncomingDrill exercises={files.exercises} from={from} onClose={onClose} />;
   return <Refused from={from} problems={read.problems} onClose={onClose} />;
 }

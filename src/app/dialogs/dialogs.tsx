@@ -50,6 +50,7 @@ const openFileOf =
 const Import = later(async () => (await import('../datacenters/import.tsx')).Import);
 const Report = later(async () => (await import('./report.tsx')).Report);
 const OnCall = later(async () => (await import('../learn/on-call.tsx')).OnCall);
+const NewAgenda = later(async () => (await import('../learn/agenda/new-agenda.tsx')).NewAgenda);
 const Results = later(async () => (await import('../learn/trainer/results.tsx')).Results);
 const Learn = later(async () => (await import('../learn/learn.tsx')).Learn);
 const ShareDialog = later(async () => (await import('../datacenters/share-dialog.tsx')).ShareDialog);
@@ -82,8 +83,9 @@ export type Opened =
   /** `asked`: the key of an item that begins at once. */
   | { kind: 'learn'; asked?: string }
   | { kind: 'on-call' }
+  | { kind: 'agenda' }
   | { kind: 'results' }
-  /** A datacenter, a drill or a result that came in a file or in a link. `others` came with that file. */
+  /** A datacenter, a drill, an agenda or a result that came in a file or in a link. `others` came with that file. */
   | { kind: 'read'; from: Incoming; others?: File[] };
 
 const TITLES: Record<Opened['kind'], string> = {
@@ -108,6 +110,7 @@ const TITLES: Record<Opened['kind'], string> = {
   report: 'Report',
   learn: 'Learn',
   'on-call': 'On call',
+  agenda: 'Agenda for a class',
   results: 'Results',
   read: 'Open datacenter',
 };
@@ -234,9 +237,13 @@ function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: Di
       return <OnCall files={files} onClose={onClose} />;
     case 'learn':
       return <Learn key={opened.asked} asked={opened.asked} files={files} goTo={goTo} onOpen={onOpen} />;
+    case 'agenda':
+      return <NewAgenda onClose={onClose} />;
     case 'results':
       return <Results files={files} onClose={onClose} />;
     case 'read':
-      return <IncomingDialog files={files} {...opened} goTo={goTo} onClose={onClose} />;
+      return (
+        <IncomingDialog files={files} {...opened} goTo={goTo} onLearn={help.onLearn} onClose={onClose} />
+      );
   }
 }

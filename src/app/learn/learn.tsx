@@ -1,11 +1,13 @@
 /** The topics, with the means to begin their items. */
 import { use } from 'react';
 import { TopicsDialog } from '../../features/learn/topics/topics-dialog.tsx';
+import { useProgress } from '../../features/learn/progress-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from '../dialogs/dialogs.tsx';
+import { LearnerAgenda } from './agenda/agenda.tsx';
 import { ITEMS } from './catalog.ts';
 import { beginItem, unfinishedTitle } from './items.ts';
 import { watchStory } from './story-address.ts';
@@ -23,8 +25,12 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
   const openTitle = useDatacenter(({ exercise }) => exercise && unfinishedTitle(exercise));
   const isVeiled = useDatacenter(({ veiled }) => veiled);
   const { actions: forTrainers, showEditor } = useTrainerActions(files.exercises, onOpen);
-  const hasOwnDrills = Boolean(useOwnDrills().data?.length);
+  const { data: own } = useOwnDrills();
+  const hasOwnDrills = Boolean(own?.length);
+  const { agenda } = useProgress().progress;
   const onClose = () => onOpen(null);
+  // The agenda can have some of these drills, and the focus goes to its next item only once.
+  if (agenda && !own) return null;
   return (
     <TopicsDialog
       items={ITEMS}
@@ -45,6 +51,7 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
       ownDrills={
         hasOwnDrills && <OwnDrills exercises={files.exercises} onEdit={showEditor} onClose={onClose} />
       }
+      agenda={agenda && own && <LearnerAgenda agenda={agenda} own={own} files={files} onClose={onClose} />}
       onClose={onClose}
     />
   );

@@ -1,5 +1,7 @@
 /** What a learner has achieved, as the browser stores it and as it is saved to a file. */
+import type { Agenda } from './agenda.ts';
 import { FULL_SCORE } from './drill.ts';
+import type { LessonState } from './result.ts';
 
 export const PROGRESS_FORMAT = 'failover-lab-progress/1';
 
@@ -11,15 +13,22 @@ export type Progress = {
   drills: Readonly<Record<string, number>>;
   /** The keys of the stories, questions and lessons that were watched. Files may lack this field. */
   watched: readonly string[];
+  /** Only the browser stores it. Its attempts can have real names, so they leave only by being handed in. */
+  agenda?: Agenda | undefined;
 };
 
 export const NO_PROGRESS: Progress = { lessons: [], drills: {}, watched: [] };
 
-export const isBlank = ({ lessons, drills, watched }: Progress): boolean =>
-  lessons.length + watched.length + Object.keys(drills).length === 0;
+export const isBlank = ({ lessons, drills, watched, agenda }: Progress): boolean =>
+  !agenda && lessons.length + watched.length + Object.keys(drills).length === 0;
 
 export const bestScore = ({ drills }: Progress, id: string): number | null =>
   Object.hasOwn(drills, id) ? drills[id] : null;
+
+export const lessonState = ({ lessons, watched }: Progress, id: string): LessonState | undefined => {
+  if (lessons.includes(id)) return 'completed';
+  return watched.includes(id) ? 'watched' : undefined;
+};
 
 export const withLesson = (progress: Progress, id: string): Progress => ({
   ...progress,
@@ -36,21 +45,38 @@ export const withScore = (progress: Progress, id: string, score: number): Progre
   drills: { ...progress.drills, [id]: Math.max(score, bestScore(progress, id) ?? 0) },
 });
 
-export const progressText = ({ lessons, drills, watched }: Progress): string =>
-  `${JSON.stringify({ format: PROGRESS_FORMAT, lessons, drills, watched }, null, 2)}\n`;
+export const progressText = ({ lessons, drills, watched, agenda }: Progress): string =>
+  `${JSON.stringify({ format: PROGRESS_FORMAT, lessons, drills, watched, agenda }, null, 2)}\n`;
 
 export type ReadProgress = { ok: true; progress: Progress } | { ok: false; reason: string };
 
 const refused = (reason: string): ReadProgress => ({ ok: false, reason });
 
+export const ITEM_ID = /^[\w-]{1,80}$/;
+
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
-const isId = (value: unknown): value is string => typeof value === 'string' && /^[\w-]{1,80}$/.test(value);
+const isId = (value: unknown): value is string => typeof value === 'string' && ITEM_ID.test(value);
 const isScore = (value: unknown): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= FULL_SCORE;
 
+/** The attempts themselves are checked by the trainer's browser. */
+const isAgenda = (value: unknown): value is Agenda =>
+  isObject(value) &&
+  typeof value.title === 'string' &&
+  Array.isArray(value.items) &&
+  value.items.every(isId) &&
+  Array.isArray(value.attempts) &&
+  value.attempts.every((one) => isObject(one) && isScore(one.score));
+
 const progressIn = (file: unknown): ReadProgress => {
-  const { format, lessons, drills, watched = [] } = isObject(file) ? file : ({} as Record<string, unknown>);
+  const {
+    format,
+    lessons,
+    drills,
+    watched = [],
+    agenda,
+  } = isObject(file) ? file : ({} as Record<string, unknown>);
   if (typeof format !== 'string' || !format.startsWith('failover-lab-progress/'))
     return refused('The file does not contain the progress of a learner.');
   if (format !== PROGRESS_FORMAT) return refused('The file was saved by a newer version of Failover Lab.');
@@ -65,7 +91,12 @@ const progressIn = (file: unknown): ReadProgress => {
     return refused(`The file is damaged: "drills.${wrong}" must be a whole number from 0 to ${FULL_SCORE}.`);
   return {
     ok: true,
-    progress: { lessons: [...new Set(lessons)], drills: drills as Progress['drills'], watched },
+    progress: {
+      lessons: [...new Set(lessons)],
+      drills: drills as Progress['drills'],
+      watched,
+      ...(isAgenda(agenda) && { agenda }),
+    },
   };
 };
 

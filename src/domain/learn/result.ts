@@ -4,7 +4,11 @@ import type { Attempt } from './attempt.ts';
 
 export const RESULT_FORMAT = 'failover-lab-result/1';
 
+export const HAND_IN_FORMAT = 'failover-lab-result/2';
+
 export const LONGEST_NAME = 100;
+/** Of an agenda, and so of the columns that one file can add to the grid. */
+export const MOST_ITEMS = 200;
 
 export type Result = {
   format: typeof RESULT_FORMAT;
@@ -19,6 +23,31 @@ export type Result = {
   attempts?: number;
   attempt: Attempt;
 };
+
+export const LESSON_STATES = { completed: 'Completed', watched: 'Watched' };
+export type LessonState = keyof typeof LESSON_STATES;
+
+/** Only a lesson has `done`, which no replay can verify. */
+export type HandedItem = { kind: 'lesson' | 'drill'; title: string; done?: LessonState };
+
+/** The one file for a whole agenda. `items` also has those that the learner has not begun. */
+export type HandIn = Pick<Result, 'version' | 'learner' | 'savedAt'> & {
+  format: typeof HAND_IN_FORMAT;
+  items: HandedItem[];
+  results: readonly Pick<Result, 'drill' | 'score' | 'attempts' | 'attempt'>[];
+};
+
+/** What the trainer's browser keeps of that file beside its results. */
+export type KeptHandIn = Pick<HandIn, 'learner' | 'items'> & { id: number };
+
+/** Returns each attempt as if it had been saved alone, so that both formats are checked and kept alike. */
+export const resultsIn = ({
+  version,
+  learner,
+  savedAt,
+  results,
+}: Omit<HandIn, 'format' | 'items'>): Result[] =>
+  results.map((one) => ({ ...one, format: RESULT_FORMAT, version, learner, savedAt }));
 
 /** What the learner did, in words. A check that an earlier version stored lacks it. */
 export type Done = {
@@ -41,10 +70,10 @@ export type ResultCheck = {
 
 export type CheckedResult = { fileName: string; result: Result; check: ResultCheck };
 
-/** A line of the trainer's table. `sameAs` has the other learners with the same trace. */
+/** A result that the trainer has collected. `sameAs` has the other learners with the same trace. */
 export type ResultRow = CheckedResult & { id: number; sameAs: string[] };
 
-/** What became of files that were added. Each list has their names. */
+/** What became of files that were added. `added` counts files, and each list has their names. */
 export type Intake = {
   added: number;
   drills: string[];
@@ -52,16 +81,19 @@ export type Intake = {
   refused: { name: string; reason: string }[];
 };
 
+/** A learner is known only by name, and may type it differently the second time. */
+export const learnerKey = (name: string): string => name.toLowerCase().replaceAll(/\s+/g, ' ');
+
 /** The same for two files of one attempt, whenever they were saved. */
 export const resultKey = ({ learner, drill, score, attempt }: Result): string =>
-  JSON.stringify([learner.toLowerCase(), drill.identity, score, attempt]);
+  JSON.stringify([learnerKey(learner), drill.identity, score, attempt]);
 
 export const rowsOf = (results: readonly (CheckedResult & { id: number })[]): ResultRow[] => {
   const alike = Map.groupBy(results, ({ check }) => check.trace);
   return results.map((one) => {
     const others = one.check.trace === null ? [] : alike.get(one.check.trace)!;
-    const names = new Set(others.map(({ result }) => result.learner));
-    names.delete(one.result.learner);
-    return { ...one, sameAs: [...names] };
+    const names = new Map(others.map(({ result: { learner } }) => [learnerKey(learner), learner]));
+    names.delete(learnerKey(one.result.learner));
+    return { ...one, sameAs: [...names.values()] };
   });
 };

@@ -1,5 +1,6 @@
 /** The learner's progress in this browser. All windows share it; without storage, it lasts as long as the page. */
 import { useSyncExternalStore } from 'react';
+import { withAttempt, type KeptAttempt } from '../../domain/learn/agenda.ts';
 import { keyOf } from '../../domain/learn/item.ts';
 import {
   NO_PROGRESS,
@@ -63,6 +64,18 @@ export const recordWatched = (kind: 'story' | 'question', id: string): void => {
 /** Keeps the score if it is the best one for this drill. */
 export const recordScore = (id: string, score: number): void =>
   setProgress(withScore(current().progress, id, score));
+
+export const recordAgenda = (title: string, items: readonly string[]): void => {
+  const { progress } = current();
+  setProgress({ ...progress, agenda: { title, items, attempts: progress.agenda?.attempts ?? [] } });
+};
+
+export const removeAgenda = (): void => setProgress({ ...current().progress, agenda: undefined });
+
+export const recordAttempt = (attempt: KeptAttempt): void => {
+  const { progress } = current();
+  if (progress.agenda) setProgress({ ...progress, agenda: withAttempt(progress.agenda, attempt) });
+};
 
 const subscribe = (changed: () => void) => {
   listeners.add(changed);

@@ -42,12 +42,20 @@ export type FileAnswers = {
   steps: NeutralSteps;
 };
 
-/** Returns null unless the file is a drill or a learner's result, which have their own readers. */
+/** Returns null unless the file is a drill, an agenda or a learner's result, which have their own readers. */
 const otherKind = (file: unknown): ReadFile | null => {
   const format = String(Reflect.get(new Object(file), 'format'));
-  const is = (['drill', 'result'] as const).find((kind) => format.startsWith(`failover-lab-${kind}/`));
+  const is = (['drill', 'agenda', 'result'] as const).find((kind) =>
+    format.startsWith(`failover-lab-${kind}/`),
+  );
   const next = 'Open it in the console with File, Open.';
-  return is ? { ok: false, is, problems: [{ field: '', reason: `The file is a ${is}.`, next }] } : null;
+  return is
+    ? {
+        ok: false,
+        is,
+        problems: [{ field: '', reason: `The file is ${is === 'agenda' ? 'an' : 'a'} ${is}.`, next }],
+      }
+    : null;
 };
 
 const readContent = async (content: JsonFile): Promise<ReadFile> =>

@@ -3,7 +3,9 @@ export const LINK_START = '#datacenter=';
 
 export const DRILL_START = '#drill=';
 
-export const isLink = (hash: string): boolean => hash.startsWith(LINK_START) || hash.startsWith(DRILL_START);
+export const AGENDA_START = '#agenda=';
+
+export const isLink = (hash: string): boolean => /^#(datacenter|drill|agenda)=/.test(hash);
 
 /** Followed by the id of a question. */
 export const QUESTION_START = '#question=';

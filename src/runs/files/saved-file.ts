@@ -19,7 +19,7 @@ export type ReadFile =
   /** `replayFrom`: where the link of a report begins to play. */
   | { ok: true; scenario: Scenario; past: Saved | null; replayFrom?: number }
   /** `is`: the file is of this other kind. */
-  | { ok: false; problems: ScenarioProblem[]; is?: 'drill' | 'result' };
+  | { ok: false; problems: ScenarioProblem[]; is?: 'drill' | 'agenda' | 'result' };
 
 export type SavedFile = { format: string; datacenter: object } & Saved;
 

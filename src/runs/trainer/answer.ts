@@ -2,7 +2,9 @@
 import { nightFile } from '../drill/on-call/night.ts';
 import { readBlob } from '../files/file-bytes.ts';
 import { contentOfLink } from '../files/link-text.ts';
+import { neutralAgenda, readAgenda } from './agenda-file.ts';
 import { checkResults, drillOfResult } from './check-results.ts';
+import { writeHandIn } from './hand-in.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
 import { proposeChecks, proposeSigns } from './propose.ts';
 import { drillIn, receive } from './received.ts';
@@ -10,19 +12,27 @@ import { record } from './record.ts';
 import { writeResult } from './result-file.ts';
 import { tryDraft } from './try-draft.ts';
 
+/** A text is the end of a link. */
+const contentOf = (from: Blob | string) => (typeof from === 'string' ? contentOfLink(from) : readBlob(from));
+
 const JOBS = {
   record,
   proposeChecks,
   proposeSigns,
   tryDraft,
   writeResult,
-  readDrill: async (bytes: Blob) => drillIn(await readBlob(bytes)),
-  readLink: async (hash: string) => drillIn(await contentOfLink(hash)),
+  writeHandIn,
+  readDrill: async (from: Blob | string) => drillIn(await contentOf(from)),
+  readAgenda: async (from: Blob | string) => {
+    const content = await contentOf(from);
+    return content.ok ? readAgenda(content.file) : content;
+  },
   receive: (files: readonly Blob[]) => Promise.all(files.map(receive)),
   checkResults,
   drillOfResult,
   nightFile,
   neutralDrill,
+  neutralAgenda,
   neutralResult,
 };
 

@@ -11,7 +11,7 @@ import { EDITIONS } from '../drill/on-call/editions.ts';
 import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
-import { doneIn } from './done.ts';
+import { doneIn, mistakesIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
 
@@ -68,7 +68,7 @@ const replayed = (drill: Drill, result: Result): ResultCheck => {
   const impossible = impossibleIn(drill, attempt);
   if (impossible !== null) return notPlayed('failed', impossible);
   const verdict = judge(drill, attempt);
-  const { score, passed, missed = [], mistakes, rows } = verdict;
+  const { score, passed } = verdict;
   const isSame = score === result.score;
   return {
     outcome: isSame ? 'verified' : 'failed',
@@ -77,11 +77,7 @@ const replayed = (drill: Drill, result: Result): ResultCheck => {
       score,
       passed,
       timeMs: attempt.finishedAt! - drill.takeoverMs,
-      mistakes: [
-        ...mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
-        ...missed.map(({ text }) => `Missed: ${text}`),
-        ...rows.filter(({ kind }) => kind === 'repairs').map(({ text }) => text),
-      ],
+      mistakes: mistakesIn(drill, attempt, verdict),
       done: doneIn(drill, attempt, verdict),
     },
     trace: traceOf(drill, result),

@@ -1,17 +1,38 @@
 /** What a learner did, in words for a trainer. */
 import { STEP_OUTCOMES, stepText, type Attempt, type Verdict } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
+import { ESSENTIALS, type Drill } from '../../domain/learn/drill.ts';
 import type { Done } from '../../domain/learn/result.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
 
-const answersOf = ({ questions, variants }: Drill, { answers, variant }: Attempt): string[] =>
+type Answered = { how: 'Right' | 'Wrong' | 'Dangerous' | 'No'; text: string };
+
+const answersOf = ({ questions, variants }: Drill, { answers, variant }: Attempt): Answered[] =>
   questions.map((question, place) => {
     const chosen = question.answers.find((_, i) => i === answers[place]);
-    if (!chosen) return `No answer to "${question.text}"`;
+    if (!chosen) return { how: 'No', text: `No answer to "${question.text}"` };
     const isRight = answers[place] === variants[variant].answers[place];
     const how = chosen.dangerousIn?.includes(variant) ? 'Dangerous' : isRight ? 'Right' : 'Wrong';
-    return `${how} answer to "${question.text}": ${chosen.text}`;
+    return { how, text: `${how} answer to "${question.text}": ${chosen.text}` };
   });
+
+/**
+ * The same mistake has the same words in every attempt, so that a class's mistakes can be counted. Causes come before
+ * their effects. Each answer is named, instead of the condition about all answers, which would outnumber any of them.
+ */
+export const mistakesIn = (drill: Drill, attempt: Attempt, verdict: Verdict): string[] => {
+  const { mistakes, repairs, missed = [], rows } = verdict;
+  const answered = (wanted: Answered['how']) =>
+    answersOf(drill, attempt).flatMap(({ how, text }) => (how === wanted ? text : []));
+  const aboutAnswers = ESSENTIALS.answers(drill.questions.length);
+  return [
+    ...mistakes.map(({ title, dangerous }) => (dangerous ? `Dangerous: ${title}` : title)),
+    ...repairs.filter(({ outcome }) => outcome === 'useless').map(({ text }) => `Not needed: ${text}`),
+    ...answered('Wrong'),
+    ...missed.filter(({ text }) => text !== aboutAnswers).map(({ text }) => `Missed: ${text}`),
+    ...answered('No'),
+    ...rows.filter(({ kind }) => kind === 'repairs').map(({ text }) => text),
+  ].map((text) => text.replaceAll('*', '').replace(/\.$/, ''));
+};
 
 export const doneIn = (drill: Drill, attempt: Attempt, { steps, remaining = [] }: Verdict): Done => {
   const clock = (at: number) => timeText(drill.scenario.startsAt, at);
@@ -22,7 +43,7 @@ export const doneIn = (drill: Drill, attempt: Attempt, { steps, remaining = [] }
       text: `${stepText(step)}${step.outcome ? `. ${STEP_OUTCOMES[step.outcome]}` : ''}`,
     })),
     { time: clock(attempt.finishedAt!), text: 'Finished' },
-    ...[...answersOf(drill, attempt), ...hints].map((text) => ({ time: '', text })),
+    ...[...answersOf(drill, attempt).map(({ text }) => text), ...hints].map((text) => ({ time: '', text })),
   ];
   // Stars mark the labels of the console.
   return { steps: lines.map(({ time, text }) => ({ time, text: text.replaceAll('*', '') })), remaining };

@@ -36,7 +36,10 @@ it('given a learner who passes with a useless repair, then the mistakes of the r
     scenario,
   });
   expect(checkResults([result], [file])).toMatchObject([
-    { outcome: 'verified', played: { mistakes: ['1 useless repair'] } },
+    {
+      outcome: 'verified',
+      played: { mistakes: [expect.stringMatching(/^Not needed: /), '1 useless repair'] },
+    },
   ]);
 });
 

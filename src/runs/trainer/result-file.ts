@@ -1,8 +1,15 @@
-/** Writes and reads the file of a learner's result. */
+/** Writes the file of one result, and reads both that and the file of a whole agenda. */
 import { z } from 'zod';
 import { nightNumber, FULL_SCORE } from '../../domain/learn/drill.ts';
 import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
-import { LONGEST_NAME, RESULT_FORMAT, type Result } from '../../domain/learn/result.ts';
+import {
+  HAND_IN_FORMAT,
+  LONGEST_NAME,
+  MOST_ITEMS,
+  RESULT_FORMAT,
+  type HandIn,
+  type Result,
+} from '../../domain/learn/result.ts';
 import { cleanLine, isReadable } from '../../domain/names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
@@ -39,7 +46,7 @@ export const writeResult = ({
 const count = z.int().min(0);
 const anyObject = z.record(z.string(), z.unknown());
 
-/** It accepts attempts that are impossible, because the trainer should see those in the table. */
+/** It accepts attempts that are impossible, because the trainer should see those in the grid. */
 const resultFile = z.object({
   format: z.literal(RESULT_FORMAT),
   version: count,
@@ -69,21 +76,38 @@ const resultFile = z.object({
   }),
 });
 
-export type ReadResult = { ok: true; result: Result } | { ok: false; reason: string };
+const handInFile = resultFile.pick({ version: true, learner: true, savedAt: true }).extend({
+  format: z.literal(HAND_IN_FORMAT),
+  items: z
+    .array(
+      z.object({
+        kind: z.enum(['lesson', 'drill']),
+        title: z.string().max(200),
+        done: z.enum(['completed', 'watched']).exactOptional(),
+      }),
+    )
+    .max(MOST_ITEMS),
+  results: z
+    .array(resultFile.pick({ drill: true, score: true, attempts: true, attempt: true }))
+    .max(2 * MOST_ITEMS),
+});
+
+export type ReadResult = { ok: true; result: Result | HandIn } | { ok: false; reason: string };
 
 export const readResult = (file: unknown): ReadResult => {
   const format: unknown = Reflect.get(new Object(file), 'format');
   if (typeof format !== 'string' || !format.startsWith('failover-lab-result/'))
     return {
       ok: false,
-      reason: 'The file is neither a result nor a drill. Ask for the file that Save result writes.',
+      reason:
+        'The file is neither a result nor a drill. Ask for the file that Hand in or Save result writes.',
     };
-  if (format !== RESULT_FORMAT)
+  if (format !== RESULT_FORMAT && format !== HAND_IN_FORMAT)
     return {
       ok: false,
       reason: 'The result was saved by a newer version of Failover Lab. Update Failover Lab.',
     };
-  const read = resultFile.safeParse(file);
+  const read = (format === RESULT_FORMAT ? resultFile : handInFile).safeParse(file);
   if (read.success) return { ok: true, result: read.data };
   const field = fieldOf(read.error.issues[0].path as (string | number)[]);
   return {

@@ -217,6 +217,12 @@ export const BAD_ORDERS: BadFile[] = [
     says: 'The file is the result of a drill, not a datacenter. In the console, open it with File, Open.',
   },
   {
+    given: 'the results of a whole agenda',
+    changes: [['format', 'failover-lab-result/2']],
+    field: '',
+    says: 'The file is the work that a learner handed in, not a datacenter. In the console, open it with File, Open.',
+  },
+  {
     given: 'an expectation of two things',
     changes: [['expect[0]', { at: '1m', vm: 'SQL01', host: 'NODE1' }]],
     field: 'expect[0]',

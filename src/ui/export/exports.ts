@@ -50,6 +50,11 @@ export const EXPORTS = {
     title: 'Copy link',
     contains: `The link contains ${DRILL}`,
   },
+  agendaFile: {
+    title: 'Save the agenda',
+    contains: `For each of your own drills, the file contains ${DRILL}`,
+  },
+  agendaLink: { title: 'Copy link', contains: `For each of your own drills, the link contains ${DRILL}` },
   result: {
     title: 'Save result',
     contains:

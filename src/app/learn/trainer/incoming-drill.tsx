@@ -18,10 +18,7 @@ type IncomingDrillProps = { exercises: Exercises; from: Incoming; onClose: () =>
 
 export function IncomingDrill({ exercises, from, onClose }: IncomingDrillProps) {
   const read = useRead(
-    useCallback(
-      () => (from.type === 'link' ? askTrainer('readLink', from.hash) : askTrainer('readDrill', from.bytes)),
-      [from],
-    ),
+    useCallback(() => askTrainer('readDrill', from.type === 'link' ? from.hash : from.bytes), [from]),
   );
   if (read === null) return <Reading from={from} onClose={onClose} />;
   if (!read.ok) return <Refused from={from} problems={read.problems} onClose={onClose} />;

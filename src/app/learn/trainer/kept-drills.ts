@@ -25,3 +25,10 @@ export const keepDrill = async (
 
 export const jsonBlob = (file: object): Blob =>
   new Blob([`${JSON.stringify(file, null, 2)}\n`], { type: 'application/json' });
+
+/** Names the file of a learner's results. `about` is the title of the drill or of the agenda. */
+export const resultGoods = (file: { learner: string }, about: string) => ({
+  title: `${file.learner} - ${about}`,
+  file: jsonBlob(file),
+  extension: 'result.json',
+});

@@ -1,4 +1,4 @@
-/** The trainer's check, from the bytes of files to the lines of the table. */
+/** The trainer's check, from the bytes of files to the lines of the CSV file. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -6,7 +6,7 @@ import type { Attempt } from '../../../domain/learn/attempt.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { scenarioOf } from '../../../domain/learn/drill.ts';
 import type { CheckedResult } from '../../../domain/learn/result.ts';
-import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.tsx';
+import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.ts';
 import { solutionOf } from '../../../runs/drill/judge.ts';
 import { SECOND_EDITION } from '../../../runs/drill/on-call/editions.ts';
 import { FIRST_EDITION } from '../../../runs/drill/on-call/first-edition.ts';
@@ -94,7 +94,7 @@ it('given damaged files and a duplicate among results, when all are added, then 
     new File([JSON.stringify(good).slice(0, 80)], 'cut.json'),
     fileOf(good),
     fileOf({ ...good, attempt: null }, 'emptied.json'),
-    fileOf({ ...good, format: 'failover-lab-result/2' }, 'newer.json'),
+    fileOf({ ...good, format: 'failover-lab-result/3' }, 'newer.json'),
     fileOf({ ...good, savedAt: '2026-03-02T10:00:00.000Z' }, 'again.json'),
     fileOf(resultOf({ learner: 'Bob' })),
   ]);
@@ -168,8 +168,8 @@ it('given a name that is a formula and an edited score, when the table is export
 it('given a browser that stores nothing, when a result is added, then it is listed as not stored until it is removed', async () => {
   vi.stubGlobal('indexedDB', undefined);
   await resultsDesk.add([fileOf(resultOf())]);
-  const { rows: listed, isStored } = await resultsDesk.list();
-  await resultsDesk.remove(listed.map(({ id }) => id));
+  const { rows: listed, grid, isStored } = await resultsDesk.list();
+  await resultsDesk.remove(grid.learners);
 
   expect([listed.length, isStored, await rows()]).toEqual([1, false, []]);
 });

@@ -1,17 +1,21 @@
 /** The results that a trainer has collected: takes files in, has them checked, and keeps them. */
+import { gridOf } from '../../../domain/learn/class-grid.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
 import { EARLIER_DRILLS, fileOfEarlier, pathOfEarlier } from '../../../domain/learn/earlier-drills.ts';
 import {
+  learnerKey,
   resultKey,
   rowsOf,
   type CheckedResult,
   type Intake,
+  type KeptHandIn,
   type Result,
 } from '../../../domain/learn/result.ts';
 import { resultSitting } from '../../../domain/learn/sitting.ts';
 import { drillHasRealNames } from '../../../domain/real-names.ts';
-import type { ResultsDesk } from '../../../features/learn/trainer/use-results.ts';
+import type { Checking, ResultsDesk } from '../../../features/learn/trainer/use-results.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
+import { compareTexts } from '../../../ui/text/natural-order.ts';
 import type { Begun, Exercises } from '../exercises.ts';
 import { keepDrill, keptDrills } from './kept-drills.ts';
 import { createKeptList, isUnstored } from './kept-list.ts';
@@ -19,7 +23,16 @@ import { createKeptList, isUnstored } from './kept-list.ts';
 /** `id` is that of its entry, if it has one. */
 type Unchecked = Omit<CheckedResult, 'check'> & { id?: number };
 
+type HandIn = Omit<KeptHandIn, 'id'>;
+
+/** What is new in one file. */
+type News = { name: string; fresh: Unchecked[]; handIn: HandIn | undefined };
+
+/** Each batch starts a worker and reads its drills, so smaller ones would show progress more often, but take longer. */
+const RESULTS_IN_BATCH = 30;
+
 const results = createKeptList<CheckedResult>('results');
+const handIns = createKeptList<HandIn>('hand-ins');
 
 const bundledFile = async (path: string): Promise<unknown> => {
   const response = await fetch(`./${path}.json`);
@@ -82,27 +95,53 @@ const completeEarlier = async (): Promise<void> => {
   }
 };
 
-const takeIn = async (files: readonly File[]): Promise<Intake> => {
+const handInKey = ({ learner, items }: HandIn): string => JSON.stringify([learnerKey(learner), items]);
+
+/** Keeps the drills among the files, and returns what the other files add to the grid. */
+const sortOut = async (files: readonly File[]): Promise<{ intake: Intake; news: News[] }> => {
   const received = files.length === 0 ? [] : await askTrainer('receive', files);
-  const keys = new Set((await results.list()).map(({ result }) => resultKey(result)));
+  const keys = new Set([
+    ...(await results.list()).map(({ result }) => resultKey(result)),
+    ...(await handIns.list()).map(handInKey),
+  ]);
+  const isNew = (key: string) => !keys.has(key) && Boolean(keys.add(key));
   const intake: Intake = { added: 0, drills: [], duplicates: [], refused: [] };
-  const fresh: Unchecked[] = [];
+  const news: News[] = [];
   for (const [place, one] of received.entries()) {
     const { name } = files[place];
     if (one.kind === 'refused') intake.refused.push({ name, reason: one.reason });
-    else if (one.kind === 'drill') {
-      await keepDrill(one);
-      intake.drills.push(name);
-    } else if (keys.has(resultKey(one.result))) intake.duplicates.push(name);
-    else {
-      keys.add(resultKey(one.result));
-      fresh.push({ fileName: name, result: one.result });
+    else if (one.kind === 'drills') {
+      for (const drill of one.drills) await keepDrill(drill);
+      intake.drills.push(...one.drills.map(({ drill }) => drill.title));
+    } else {
+      const fresh = one.results.flatMap((result) =>
+        isNew(resultKey(result)) ? { fileName: name, result } : [],
+      );
+      const handIn = one.handIn && isNew(handInKey(one.handIn)) ? one.handIn : undefined;
+      if (fresh.length > 0 || handIn) news.push({ name, fresh, handIn });
+      else intake.duplicates.push(name);
     }
   }
-  await checkAndKeep([...(await playableNow()), ...fresh]);
+  return { intake: { ...intake, added: news.length }, news };
+};
+
+/** A batch has whole files, so that a row of the grid is complete once it is shown. */
+const takeIn = async (files: readonly File[], onProgress: (checking: Checking) => void): Promise<Intake> => {
+  const { intake, news } = await sortOut(files);
+  await checkAndKeep(await playableNow());
+  let batch: News[] = [];
+  for (const [place, one] of news.entries()) {
+    if (batch.length === 0) onProgress({ done: place, total: news.length });
+    batch.push(one);
+    const unchecked = batch.flatMap(({ fresh }) => fresh);
+    if (unchecked.length < RESULTS_IN_BATCH && place < news.length - 1) continue;
+    await checkAndKeep(unchecked);
+    for (const { name, handIn } of batch) if (handIn) await handIns.add(name, handIn);
+    batch = [];
+  }
   // Without its drill, an earlier check is still shown.
   await completeEarlier().catch(() => {});
-  return { ...intake, added: fresh.length };
+  return intake;
 };
 
 let last: Promise<unknown> = Promise.resolve();
@@ -115,14 +154,20 @@ const inTurn = <T>(act: () => Promise<T>): Promise<T> => {
 };
 
 export const resultsDesk: ResultsDesk = {
-  add: (files) => inTurn(() => takeIn(files)),
+  add: (files, onProgress = () => {}) => inTurn(() => takeIn(files, onProgress)),
   list: async () => {
-    const all = await results.list();
-    return { rows: rowsOf(all), isStored: !all.some(isUnstored) };
+    const [all, handed] = await Promise.all([results.list(), handIns.list()]);
+    const rows = rowsOf(all);
+    const grid = gridOf(rows, handed.toReversed());
+    grid.learners.sort((a, b) => compareTexts(a.name, b.name));
+    return { rows, grid, isStored: ![...all, ...handed].some(isUnstored) };
   },
-  remove: (ids) =>
+  remove: (learners) =>
     inTurn(async () => {
-      for (const id of ids) await results.remove(id);
+      for (const learner of learners) {
+        for (const { id } of learner.results) await results.remove(id);
+        for (const { id } of learner.handIns) await handIns.remove(id);
+      }
     }),
 };
 

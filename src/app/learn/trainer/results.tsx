@@ -7,7 +7,7 @@ const choose = (take: (files: File[]) => void) => chooseFile((...files) => take(
 
 type ResultsProps = { files: FilesLater; dropped?: readonly File[]; onClose: () => void };
 
-/** The table of results. `dropped` are added to it at once. */
+/** The grid of results. `dropped` are added to it at once. */
 export function Results({ files, dropped = [], onClose }: ResultsProps) {
   return (
     <ResultsDialog

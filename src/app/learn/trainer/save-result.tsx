@@ -2,19 +2,16 @@ import { use } from 'react';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { Result } from '../../../domain/learn/result.ts';
 import { hasRealNames } from '../../../domain/real-names.ts';
+import { useProgress } from '../../../features/learn/progress-store.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { letOut } from '../../../ui/export/let-out.ts';
 import type { FilesLater } from '../../datacenters/files-later.ts';
 import { valueOf } from '../../datacenters/my-datacenters.ts';
-import { jsonBlob, keptDrills } from './kept-drills.ts';
+import { keptDrills, resultGoods } from './kept-drills.ts';
 
-const asFile = (result: Result) => ({
-  title: `${result.learner} - ${result.drill.title}`,
-  file: jsonBlob(result),
-  extension: 'result.json',
-});
+const asFile = (result: Result) => resultGoods(result, result.drill.title);
 
 const neutralFile = async (original: Result) => {
   const kept = (await keptDrills.list()).find(({ identity }) => identity === original.drill.identity);
@@ -26,6 +23,7 @@ const neutralFile = async (original: Result) => {
 export function SaveResult({ files }: { files: FilesLater }) {
   const { link } = use(files()).exercises;
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
+  const { agenda } = useProgress().progress;
   const save = async ({ identity, title, turn, debrief }: ShownDrill, learner: string) => {
     const { scenario } = valueOf(await link.ask('saved', { withState: false }));
     const result = await askTrainer('writeResult', {
@@ -44,5 +42,10 @@ export function SaveResult({ files }: { files: FilesLater }) {
     };
     return (await letOut({ kind: 'result', ...parcel })) === 'sent';
   };
-  return drill?.debrief && !drill.isRetry && <ResultForm save={(learner) => save(drill, learner)} />;
+  if (!drill?.debrief || drill.isRetry) return null;
+  if (agenda?.items.includes(drill.id ?? drill.identity))
+    return (
+      <p>This drill is on your agenda. When you have finished the agenda, open Learn and choose Hand in.</p>
+    );
+  return <ResultForm label="Save result" save={(learner) => save(drill, learner)} />;
 }

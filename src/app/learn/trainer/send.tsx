@@ -1,10 +1,11 @@
-/** Sends a drill as a link or as a file. */
+/** Sends a drill or an agenda as a link or as a file. */
 import { useQuery } from '@tanstack/react-query';
+import type { AgendaFile } from '../../../domain/learn/agenda.ts';
 import { drillHasRealNames } from '../../../domain/real-names.ts';
 import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import { formatCount } from '../../../format/format.ts';
 import { writeBytes } from '../../../runs/files/file-bytes.ts';
-import { DRILL_START } from '../../../runs/files/link-start.ts';
+import { AGENDA_START, DRILL_START } from '../../../runs/files/link-start.ts';
 import { linkText, MOST_LETTERS } from '../../../runs/files/link-text.ts';
 import { askTrainer } from '../../../runs/trainer/ask.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -15,59 +16,78 @@ import '../../../features/learn/trainer/trainer.css';
 
 const LOCAL = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
+const KINDS = {
+  drill: { start: DRILL_START, neutralJob: 'neutralDrill' },
+  agenda: { start: AGENDA_START, neutralJob: 'neutralAgenda' },
+} as const;
+
+type Kind = keyof typeof KINDS;
+
 /** Returns null if the link would be too long. */
-const linkOf = async (file: object): Promise<string | null> => {
-  const hash = await linkText(await writeBytes(file), DRILL_START);
+const linkOf = async (kind: Kind, file: object): Promise<string | null> => {
+  const hash = await linkText(await writeBytes(file), KINDS[kind].start);
   return hash && new URL(hash, document.baseURI).href;
 };
 
-const aboutLink = (link: string | null): string => {
+const aboutLink = (kind: Kind, link: string | null): string => {
   if (link === null)
-    return `This drill is too large for a link, which can have ${formatCount(MOST_LETTERS)} characters. Send it as a file.`;
+    return `This ${kind} is too large for a link, which can have ${formatCount(MOST_LETTERS)} characters. Send it as a file.`;
   const reach = LOCAL.test(location.hostname)
     ? 'It opens Failover Lab on the same computer only. For other computers, send the file.'
     : `Learners must be able to reach ${location.host}.`;
-  return `The link contains the whole drill in ${formatCount(link.length)} characters. ${reach}`;
+  return `The link contains the whole ${kind} in ${formatCount(link.length)} characters. ${reach}`;
 };
 
-const asFile = (file: object) => ({
-  title: String(Reflect.get(file, 'title')),
+const asFile = (kind: Kind, file: object) => ({
+  title: String(Reflect.get(file, 'title')) || kind,
   file: jsonBlob(file),
-  extension: 'drill.json',
+  extension: `${kind}.json`,
 });
 
-const neutralFile = async (original: object) => {
-  const { file, names } = await askTrainer('neutralDrill', original);
-  return { ...asFile(file), names };
+const neutralFile = async (kind: Kind, original: object) => {
+  const { file, names } = await askTrainer(KINDS[kind].neutralJob, original);
+  return { ...asFile(kind, file), names };
 };
 
-const neutralLink = async (original: object) => {
-  const { file, names } = await askTrainer('neutralDrill', original);
-  const text = await linkOf(file);
-  return { ...(text === null ? { ...asFile(file), warning: aboutLink(null) } : { text }), names };
+const neutralLink = async (kind: Kind, original: object) => {
+  const { file, names } = await askTrainer(KINDS[kind].neutralJob, original);
+  const text = await linkOf(kind, file);
+  return { ...(text === null ? { ...asFile(kind, file), warning: aboutLink(kind, null) } : { text }), names };
 };
 
 export function SendDrill({ file }: { file: object }) {
+  return <Send kind="drill" file={file} isReal={drillHasRealNames(file)} />;
+}
+
+export function SendAgenda({ file }: { file: AgendaFile }) {
+  return <Send kind="agenda" file={file} isReal={file.items.some(drillHasRealNames)} />;
+}
+
+function Send({ kind, file, isReal }: { kind: Kind; file: object; isReal: boolean }) {
   const { data: link } = useQuery({
-    queryKey: ['drill link', file],
-    queryFn: () => linkOf(file),
+    queryKey: ['link', file],
+    queryFn: () => linkOf(kind, file),
     ...OWN_QUERY,
   });
   const letOut = useLetOut();
-  const isReal = drillHasRealNames(file);
   const save = () =>
-    letOut({ kind: 'drillFile', isReal, real: () => asFile(file), neutral: () => neutralFile(file) });
+    letOut({
+      kind: `${kind}File`,
+      isReal,
+      real: () => asFile(kind, file),
+      neutral: () => neutralFile(kind, file),
+    });
   return (
     <div className="trainer-stack">
       <div className="trainer-buttons">
         <Button onClick={save}>Save to a file</Button>
         {link && (
-          <CopyOut kind="drillLink" text={link} isReal={isReal} neutral={() => neutralLink(file)}>
+          <CopyOut kind={`${kind}Link`} text={link} isReal={isReal} neutral={() => neutralLink(kind, file)}>
             Copy link
           </CopyOut>
         )}
       </div>
-      {link !== undefined && <p className="ui-muted">{aboutLink(link)}</p>}
+      {link !== undefined && <p className="ui-muted">{aboutLink(kind, link)}</p>}
     </div>
   );
 }

@@ -16,6 +16,7 @@ export const useTrainerActions = (exercises: Exercises, onOpen: (dialog: Opened 
   };
   const unfinished = draft?.step === 'send' ? null : draft;
   const actions: Action[] = [
+    { id: 'agenda', label: 'Agenda for a class…', run: () => onOpen({ kind: 'agenda' }) },
     {
       id: 'new-drill',
       label: unfinished ? 'Continue my draft' : 'New drill',

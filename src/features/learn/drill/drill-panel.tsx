@@ -1,5 +1,5 @@
 /** A drill beside the console, from the briefing to the debrief. */
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useEffectEvent, useState, type ReactNode } from 'react';
 import { useStartAgain } from '../../../client/commands.ts';
 import { useExerciseOrder } from '../../../client/exercise.ts';
 import type { DrillPhase, ShownDrill } from '../../../domain/learn/exercise.ts';
@@ -7,7 +7,7 @@ import type { SimMs } from '../../../domain/units.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useNotify } from '../../../ui/layout/notices.tsx';
 import { LearnPanel } from '../panel.tsx';
-import { recordScore } from '../progress-store.ts';
+import { recordAttempt, recordScore } from '../progress-store.ts';
 import { Briefing } from './briefing.tsx';
 import { Confirm, type Asked } from './confirm.tsx';
 import { Debrief } from './debrief.tsx';
@@ -43,9 +43,19 @@ export function DrillPanel({ drill, onShow, next, onLeave, children }: DrillPane
   const restart = useStartAgain();
   const [asked, setAsked] = useState<Asked | null>(null);
   const score = learner === undefined ? debrief?.verdict.score : undefined;
-  useEffect(() => {
-    if (score !== undefined && !isRetry) recordScore(id, score);
-  }, [id, score, isRetry]);
+  const record = useEffectEvent(() => {
+    if (!debrief || score === undefined || isRetry) return;
+    const { identity, title, turn } = drill;
+    recordScore(id, score);
+    recordAttempt({
+      item: id,
+      drill: { identity, title },
+      score,
+      attempts: turn + 1,
+      attempt: debrief.attempt,
+    });
+  });
+  useEffect(() => record(), [id, score, isRetry]);
 
   const confirmed: Record<Asked, () => void> = {
     finish: () => void order({ kind: 'finish' }),

@@ -27,13 +27,15 @@ const readFile = async (file: File): Promise<ReadProgress> => {
 export const useProgressTools = (progress: Progress, chooseFile: (take: (file: File) => void) => void) => {
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   const [hasHistory, setHasHistory] = useState(() => readHistory().length > 0);
+  const { agenda, ...saved } = progress;
+  const alsoAgenda = agenda ? ' The agenda was removed, with its attempts.' : '';
   const undo = () => {
     setProgress(progress);
     setOutcome({ text: 'The earlier progress was restored.' });
   };
   const replace = (next: Progress, text: string) => {
     setProgress(next);
-    setOutcome({ text, undo: isBlank(progress) ? undefined : undo });
+    setOutcome({ text: text + alsoAgenda, undo: isBlank(progress) ? undefined : undo });
   };
   const reset = () => {
     const restoreHistory = clearHistory();
@@ -44,7 +46,10 @@ export const useProgressTools = (progress: Progress, chooseFile: (take: (file: F
       undo();
     };
     setHasHistory(false);
-    setOutcome({ text: 'Progress was reset, and the PowerShell history was cleared.', undo: undoBoth });
+    setOutcome({
+      text: `Progress was reset, and the PowerShell history was cleared.${alsoAgenda}`,
+      undo: undoBoth,
+    });
   };
   const load = async (file: File) => {
     const read = await readFile(file);
@@ -52,12 +57,11 @@ export const useProgressTools = (progress: Progress, chooseFile: (take: (file: F
     const next = 'Choose a file that was made with Save to a file.';
     setOutcome({ text: `${file.name} was not loaded. ${read.reason} ${next}`, isProblem: true });
   };
-  const save = () =>
-    download(
-      'Failover Lab progress',
-      new Blob([progressText(progress)], { type: 'application/json' }),
-      'json',
-    );
+  const save = () => {
+    download('Failover Lab progress', new Blob([progressText(saved)], { type: 'application/json' }), 'json');
+    if (agenda)
+      setOutcome({ text: 'The file lacks the attempts for your agenda. To save those, choose Hand in.' });
+  };
   const disabled = isBlank(progress) ? 'Nothing has been watched or completed yet.' : undefined;
   const actions: Action[] = [
     { id: 'save', label: 'Save to a file', disabled, run: save },

@@ -27,8 +27,11 @@ type TopicsDialogProps = Doors & {
   chooseFile: (take: (file: File) => void) => void;
   /** The list of the user's own drills, if there are any. */
   ownDrills: ReactNode;
+  /** The page of a trainer's agenda, if there is one. Learn then opens there. */
+  agenda?: ReactNode;
 };
 
+const AGENDA: Choice = { id: 'agenda', group: 'Your class', title: 'Agenda' };
 const OWN: Choice = { id: 'own', group: 'Made or received', title: 'My drills' };
 
 const KEPT =
@@ -73,7 +76,7 @@ const focusNext = (page: HTMLElement | null) =>
   page?.closest('[role=dialog]')?.querySelector<HTMLElement>('.ui-primary')?.focus({ preventScroll: true });
 
 export function TopicsDialog(props: TopicsDialogProps) {
-  const { items, asked, openTitle, forTrainers, chooseFile, ownDrills, onCall, onClose } = props;
+  const { items, asked, openTitle, forTrainers, chooseFile, ownDrills, agenda, onCall, onClose } = props;
   const { progress, trouble } = useProgress();
   const { actions, outcome } = useProgressTools(progress, chooseFile);
   const wanted = asked === undefined ? undefined : itemNamed(items, asked);
@@ -81,8 +84,10 @@ export function TopicsDialog(props: TopicsDialogProps) {
   const path = pathThrough(items);
   const [picked, pick] = useState<string | null>(null);
   const proposed = wanted ?? items.find(({ kind, title }) => kind !== 'story' && title === openTitle);
-  const shown = picked ?? (proposed ?? nextUp(path, progress) ?? items[0]).topic;
-  const topic = TOPICS.find(({ id }) => id === shown) ?? (ownDrills ? undefined : TOPICS[0]);
+  const pages = { [AGENDA.id]: agenda, [OWN.id]: ownDrills };
+  const first = agenda && !wanted ? AGENDA.id : (proposed ?? nextUp(path, progress) ?? items[0]).topic;
+  const shown = picked ?? first;
+  const topic = TOPICS.find(({ id }) => id === shown) ?? (pages[shown] ? undefined : TOPICS[0]);
 
   if (wanted && problem === null)
     return (
@@ -117,8 +122,10 @@ export function TopicsDialog(props: TopicsDialogProps) {
       }
     >
       <TopicList
-        choices={[...choicesOf(path, progress), ...(ownDrills ? [OWN] : [])]}
-        chosen={topic?.id ?? OWN.id}
+        choices={[AGENDA, ...choicesOf(path, progress), OWN].filter(({ id, number }) =>
+          Boolean(number ?? pages[id]),
+        )}
+        chosen={topic?.id ?? shown}
         onChoose={pick}
       />
       <div className="topics" ref={focusNext}>
@@ -136,7 +143,7 @@ export function TopicsDialog(props: TopicsDialogProps) {
               onBegin={onBegin}
             />
           ) : (
-            ownDrills
+            pages[shown]
           )}
         </article>
       </div>

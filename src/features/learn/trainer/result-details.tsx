@@ -1,47 +1,70 @@
-/** One result below the table: its check, and what the learner did. */
-import { useOpening, type OpenOther } from '../../../client/opening.ts';
+/** The attempts of one learner below the grid: their checks, and what the learner did. */
+import type { Learner } from '../../../domain/learn/class-grid.ts';
 import type { Result, ResultRow } from '../../../domain/learn/result.ts';
 import { Button } from '../../../ui/controls/button.tsx';
-import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { localTime } from './local-time.ts';
-import { remarkOf } from './result-columns.tsx';
+import { badgeOf, remarkOf } from './result-columns.ts';
 
-type Props = { row: ResultRow; open: OpenOther<Result>; onOpened: () => void };
+type Replay = { onReplay: (result: Result) => void };
 
-export function ResultDetails({ row, open, onOpened }: Props) {
+function Attempt({ row, onReplay }: Replay & { row: ResultRow }) {
   const { result, check, fileName } = row;
   const { mistakes = [], done } = check.played ?? {};
-  const opening = useOpening(open, onOpened);
   return (
-    <div className="trainer-stack trainer-wrap">
+    <li>
       <div className="trainer-own">
-        <p role="status">
+        <p>
           <strong>
-            {result.learner}, {result.drill.title}:
+            {result.drill.title}
+            {result.attempts && `, attempt ${result.attempts}`}:
           </strong>{' '}
-          {remarkOf(row) || 'Playing the attempt again gives the same score.'}{' '}
-          {mistakes.length > 0 && `Mistakes: ${mistakes.join('; ')}. `}
+          {badgeOf([row]).says}. {remarkOf(row)} {mistakes.length > 0 && `Mistakes: ${mistakes.join('; ')}. `}
           {done && done.remaining.length > 0 && `Not repaired: ${done.remaining.join(' ')} `}
           <span className="ui-muted">
             Saved {localTime(result.savedAt)} as {fileName}
           </span>
         </p>
-        {check.played && (
-          <Button onClick={() => !opening.isPending && void opening.start(result)}>
-            Open in the console{opening.isLost && ' anyway'}
-          </Button>
-        )}
+        {check.played && <Button onClick={() => onReplay(result)}>Open in the console</Button>}
       </div>
-      {opening.problem && <FormProblem>{opening.problem}</FormProblem>}
       {done && (
-        <ol className="trainer-done" aria-label={`What ${result.learner} did`}>
-          {done.steps.map(({ time, text }, place) => (
-            <li key={place}>
-              <span className="ui-muted">{time}</span> <span>{text}</span>
-            </li>
-          ))}
-        </ol>
+        <details>
+          <summary>What {result.learner} did</summary>
+          <ol className="trainer-done">
+            {done.steps.map(({ time, text }, place) => (
+              <li key={place}>
+                <span className="ui-muted">{time}</span> <span>{text}</span>
+              </li>
+            ))}
+          </ol>
+        </details>
       )}
-    </div>
+    </li>
+  );
+}
+
+const reveal = (section: HTMLElement | null) => section?.scrollIntoView?.({ block: 'nearest' });
+
+export function ResultDetails({
+  learner,
+  onReplay,
+  onRemove,
+}: Replay & { learner: Learner; onRemove: () => void }) {
+  const withRemark = (row: ResultRow) => Number(remarkOf(row) !== '');
+  return (
+    <section aria-label={learner.name} className="trainer-stack trainer-wrap">
+      <div className="trainer-own" ref={reveal}>
+        <p role="status">
+          <strong>Attempts of {learner.name}</strong>
+        </p>
+        <Button onClick={onRemove}>Remove this learner</Button>
+      </div>
+      <ul className="trainer-items">
+        {learner.results
+          .toSorted((a, b) => withRemark(b) - withRemark(a) || a.id - b.id)
+          .map((row) => (
+            <Attempt key={row.id} row={row} onReplay={onReplay} />
+          ))}
+      </ul>
+    </section>
   );
 }

@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { LONGEST_NAME } from '../../../domain/learn/result.ts';
 import { cleanLine, isReadable } from '../../../domain/names.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -7,9 +7,12 @@ import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { TextField } from './fields.tsx';
 import './trainer.css';
 
+type ResultFormProps = { label: string; save: (learner: string) => Promise<boolean> };
+
 /** Asks for the learner's name, and saves the result. The name is not kept, because classrooms share computers. */
-export function ResultForm({ save }: { save: (learner: string) => Promise<boolean> }) {
+export function ResultForm({ label, save }: ResultFormProps) {
   const [name, setName] = useState('');
+  const button = useRef<HTMLButtonElement>(null);
   const {
     mutate,
     error,
@@ -18,6 +21,7 @@ export function ResultForm({ save }: { save: (learner: string) => Promise<boolea
     mutationFn: async () => {
       if (!isReadable(cleanLine(name)))
         throw new Error('Enter your name, so that your trainer knows whose result it is.');
+      button.current?.focus();
       return save(name);
     },
   });
@@ -30,8 +34,17 @@ export function ResultForm({ save }: { save: (learner: string) => Promise<boolea
       }}
     >
       <div className="trainer-save">
-        <TextField label="Your name, for a trainer" most={LONGEST_NAME} value={name} onChange={setName} />
-        <Button submit>Save result</Button>
+        {/* A new field after saving tells the dialog around it that nothing entered would be lost. */}
+        <TextField
+          key={String(isSaved)}
+          label="Your name, for a trainer"
+          most={LONGEST_NAME}
+          value={name}
+          onChange={setName}
+        />
+        <Button submit ref={button}>
+          {label}
+        </Button>
       </div>
       {error && <FormProblem>{error.message}</FormProblem>}
       {isSaved && <p role="status">The result is among your downloads. Send that file to your trainer.</p>}

@@ -1,18 +1,18 @@
-/** The trainer's table of results. */
+/** The results of a class, and the files that they come from. */
 import { useState } from 'react';
-import type { OpenOther } from '../../../client/opening.ts';
-import type { Intake, Result, ResultRow } from '../../../domain/learn/result.ts';
+import { useOpening, type OpenOther } from '../../../client/opening.ts';
+import type { Intake, Result } from '../../../domain/learn/result.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { formatQuantity } from '../../../format/format.ts';
 import { Button } from '../../../ui/controls/button.tsx';
-import { useIsColumn } from '../../../ui/layout/column.ts';
 import { Dialog } from '../../../ui/layout/dialog.tsx';
 import { FormProblem } from '../../../ui/controls/form-row.tsx';
-import { DataGrid } from '../../../ui/grid/data-grid.tsx';
+import { ProgressBar } from '../../../ui/controls/progress-bar.tsx';
 import { NO_DATACENTER } from '../../../ui/export/open-source.ts';
 import { useListExport } from '../../../ui/grid/export-button.tsx';
-import type { GridSort } from '../../../ui/grid/grid-types.ts';
-import { COLUMNS, EXPORTED_COLUMNS, remarkOf } from './result-columns.tsx';
+import { MenuButton } from '../../../ui/menus/menu.tsx';
+import { ClassTable, Mistakes } from './class-table.tsx';
+import { EXPORTED_COLUMNS, gridColumns } from './result-columns.ts';
 import { ResultDetails } from './result-details.tsx';
 import { useResults, type ResultsDesk } from './use-results.ts';
 import './trainer.css';
@@ -27,18 +27,16 @@ type ResultsDialogProps = {
 };
 
 const ABOUT =
-  'Drop the result files of your learners here. Each attempt is played again, which reveals an edited score. This is practice, not a secure exam: a drill contains its solution, and a learner can enter any name.';
+  'Drop the files of your learners here. Each attempt is played again, which reveals an edited score, but this is practice, not a secure exam. Choose a score for its replay, or a name for all attempts.';
 const NOT_STORED = 'This browser cannot store the results. Choose Save as CSV before you close this page.';
 
-const HIDDEN_ON_PHONE = ['drill', 'passed'];
-
-const idOf = ({ id }: ResultRow): string => String(id);
+const BY_NAME = { source: NO_DATACENTER, sort: { column: 'learner', descending: false } };
 
 const intakeText = ({ added, drills, duplicates }: Intake): string =>
   [
-    added > 0 && `Added ${formatQuantity(added, 'result')}.`,
+    added > 0 && `Added ${formatQuantity(added, 'file')}.`,
     drills.length > 0 && `Added to My drills: ${listed(drills)}.`,
-    duplicates.length > 0 && `Already in the table: ${listed(duplicates)}.`,
+    duplicates.length > 0 && `Already in the grid: ${listed(duplicates)}.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -59,18 +57,36 @@ function RefusedFiles({ refused }: Pick<Intake, 'refused'>) {
   );
 }
 
-export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: ResultsDialogProps) {
-  const { rows, isStored, adding, removing } = useResults(desk, dropped);
-  const [selection, select] = useState<ReadonlySet<string>>(new Set());
-  const [sort, setSort] = useState<GridSort | null>({ column: 'learner', descending: false });
-  const [isClearing, setClearing] = useState(false);
-  const isColumn = useIsColumn();
+function SaveAsCsv({ rows, grid }: Omit<Awaited<ReturnType<ResultsDesk['list']>>, 'isStored'>) {
   const { save } = useListExport();
-  const selected = rows.filter((row) => selection.has(idOf(row)));
-  const shown = selected.at(0) ?? rows.find((row) => remarkOf(row) !== '') ?? rows.at(0);
-  const remove = (gone: readonly ResultRow[]) => removing.mutate(gone.map(({ id }) => id));
+  const disabled = grid.learners.length === 0 ? 'There are no results yet.' : undefined;
+  const saveGrid = () =>
+    save({
+      ...BY_NAME,
+      label: 'Class',
+      rows: grid.learners,
+      columns: gridColumns(grid.columns),
+      getRowId: ({ key }) => key,
+    });
+  const saveAttempts = () =>
+    save({ ...BY_NAME, label: 'Results', rows, columns: EXPORTED_COLUMNS, getRowId: ({ id }) => String(id) });
+  const actions = [
+    { id: 'grid', label: 'The grid', disabled, run: saveGrid },
+    { id: 'attempts', label: 'All attempts', disabled, run: saveAttempts },
+  ];
+  return <MenuButton label="Save as CSV" actions={actions} />;
+}
+
+export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: ResultsDialogProps) {
+  const { rows, grid, isStored, checking, adding, removing } = useResults(desk, dropped);
+  const { learners } = grid;
+  const [chosenKey, choose] = useState<string | null>(null);
+  const chosen = learners.find(({ key }) => key === chosenKey);
+  const [isClearing, setClearing] = useState(false);
+  const opening = useOpening(open, onClose);
+  const onReplay = (result: Result) => !opening.isPending && void opening.start(result);
   const clear = () => {
-    if (isClearing) remove(rows);
+    if (isClearing) removing.mutate(learners);
     setClearing(!isClearing);
   };
   const error = adding.error ?? removing.error;
@@ -83,32 +99,17 @@ export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: Res
       description={ABOUT}
       buttons={
         <>
-          <Button disabled={selected.length === 0} onClick={() => remove(selected)}>
-            Remove selected
-          </Button>
           <Button
             look={isClearing ? 'danger' : 'plain'}
-            disabled={rows.length === 0}
+            disabled={learners.length === 0}
             onClick={clear}
             onBlur={() => setClearing(false)}
           >
-            {isClearing ? `Remove ${formatQuantity(rows.length, 'result')} permanently` : 'Clear the table'}
+            {isClearing
+              ? `Remove ${formatQuantity(learners.length, 'learner')} permanently`
+              : 'Clear the grid'}
           </Button>
-          <Button
-            disabled={rows.length === 0}
-            onClick={() =>
-              save({
-                label: 'Results',
-                rows,
-                columns: EXPORTED_COLUMNS,
-                getRowId: idOf,
-                sort,
-                source: NO_DATACENTER,
-              })
-            }
-          >
-            Save as CSV
-          </Button>
+          <SaveAsCsv rows={rows} grid={grid} />
           <Button onClick={onClose}>Close</Button>
           {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter adds more results */}
           <Button look="primary" autoFocus onClick={() => chooseFiles(adding.mutate)}>
@@ -118,32 +119,49 @@ export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: Res
       }
     >
       <p role="status" className="trainer-wrap">
-        {adding.isPending ? 'Playing the results again…' : adding.data && intakeText(adding.data)}
+        {adding.isPending ? 'Playing the attempts again…' : adding.data && intakeText(adding.data)}
       </p>
+      {checking && (
+        <ProgressBar
+          label="Files checked"
+          fraction={checking.done / checking.total}
+          text={`${checking.done} of ${formatQuantity(checking.total, 'file')} checked`}
+        />
+      )}
       {adding.data && <RefusedFiles refused={adding.data.refused} />}
       {error && (
         <FormProblem>
-          The table was not changed. {error.message} Check that the server is running, and try again.
+          The grid was not brought up to date. {error.message} Check that the server is running, and try
+          again.
         </FormProblem>
       )}
       {!isStored && <FormProblem>{NOT_STORED}</FormProblem>}
-      <div className="trainer-results">
-        <DataGrid
-          source={NO_DATACENTER}
-          label="Results"
-          noun="result"
-          rows={rows}
-          columns={COLUMNS}
-          hiddenColumns={isColumn ? HIDDEN_ON_PHONE : undefined}
-          getRowId={idOf}
-          selection={selection}
-          onSelectionChange={select}
-          sort={sort}
-          onSortChange={setSort}
-          emptyText="No results yet. Learners save theirs in the debrief of a drill."
+      {opening.problem && (
+        <FormProblem>
+          {opening.problem} {opening.isLost && 'To open the attempt anyway, choose it again.'}
+        </FormProblem>
+      )}
+      {learners.length > 0 ? (
+        <ClassTable
+          grid={grid}
+          chosen={chosen}
+          onLearner={(learner) => choose(learner?.key ?? null)}
+          onReplay={onReplay}
         />
-      </div>
-      {shown && <ResultDetails key={shown.id} row={shown} open={open} onOpened={onClose} />}
+      ) : (
+        !adding.isPending && (
+          <p>No results yet. Learners hand in an agenda in Learn, or save one drill in its debrief.</p>
+        )
+      )}
+      {chosen && (
+        <ResultDetails
+          key={chosen.key}
+          learner={chosen}
+          onReplay={onReplay}
+          onRemove={() => removing.mutate([chosen])}
+        />
+      )}
+      <Mistakes grid={grid} />
     </Dialog>
   );
 }

@@ -1,19 +1,36 @@
 /** The collected results, and what becomes of files that are added or dropped. */
 import { useMutation, useQuery } from '@tanstack/react-query';
-import { useEffect, useEffectEvent, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import type { ClassGrid, Learner } from '../../../domain/learn/class-grid.ts';
 import type { Intake, ResultRow } from '../../../domain/learn/result.ts';
 import { OWN_QUERY } from './own-query.ts';
 
+/** Counts files. */
+export type Checking = { done: number; total: number };
+
 export type ResultsDesk = {
-  list: () => Promise<{ rows: ResultRow[]; isStored: boolean }>;
+  list: () => Promise<{ rows: ResultRow[]; grid: ClassGrid; isStored: boolean }>;
   /** Also checks the results whose drill has arrived since. */
-  add: (files: readonly File[]) => Promise<Intake>;
-  remove: (ids: readonly number[]) => Promise<void>;
+  add: (files: readonly File[], onProgress?: (checking: Checking) => void) => Promise<Intake>;
+  remove: (learners: readonly Learner[]) => Promise<void>;
 };
+
+const NOTHING = { rows: [], grid: { columns: [], learners: [] }, isStored: true };
 
 export const useResults = (desk: ResultsDesk, dropped: readonly File[]) => {
   const { data, refetch } = useQuery({ queryKey: ['results'], queryFn: desk.list, ...OWN_QUERY });
-  const adding = useMutation({ mutationFn: desk.add, onSettled: () => refetch() });
+  const [checking, setChecking] = useState<Checking | null>(null);
+  const onProgress = (next: Checking) => {
+    setChecking(next);
+    void refetch();
+  };
+  const adding = useMutation({
+    mutationFn: (files: readonly File[]) => desk.add(files, onProgress),
+    onSettled: () => {
+      setChecking(null);
+      return refetch();
+    },
+  });
   const removing = useMutation({
     mutationFn: desk.remove,
     onMutate: adding.reset,
@@ -37,5 +54,5 @@ export const useResults = (desk: ResultsDesk, dropped: readonly File[]) => {
     addEventListener('drop', onDrop, true);
     return () => removeEventListener('drop', onDrop, true);
   }, []);
-  return { rows: data?.rows ?? [], isStored: data?.isStored ?? true, adding, removing };
+  return { ...(data ?? NOTHING), checking, adding, removing };
 };

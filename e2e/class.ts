@@ -1,0 +1,55 @@
+/** The files that a class of eight hands in, for screens and pictures. */
+import { newAttempt, type Attempt } from '../src/domain/learn/attempt.ts';
+import type { Drill } from '../src/domain/learn/drill.ts';
+import { judge, solutionOf } from '../src/runs/drill/judge.ts';
+import { bundledDrill } from '../src/runs/drill/testing/drills.ts';
+import { writeHandIn } from '../src/runs/trainer/hand-in.ts';
+
+const NAMES = [
+  'Ada Brandt',
+  'Ben Okafor',
+  'Cleo Marsh',
+  'Dan Ito',
+  'Eva Novak',
+  'Finn Berg',
+  'Gita Rao',
+  'Hugo Silva',
+];
+const DRILLS = ['bring-a-host-back', 'sql-is-unreachable', 'the-file-server-froze', 'two-interruptions'];
+
+/** Each learner acts a millisecond later than the one before, or the check would find them the same. */
+const attemptOf = (drill: Drill, learner: number, way: number): Attempt => {
+  const solved = solutionOf(drill, 0);
+  if (way === 0) return { ...newAttempt(0), finishedAt: solved.finishedAt };
+  const later = <Step extends { at: number }>(step: Step) => ({ ...step, at: step.at + learner });
+  return {
+    ...solved,
+    actions: solved.actions.map(later),
+    repairs: solved.repairs.map(later),
+    evidence: (solved.evidence ?? []).map(later),
+    answers: solved.answers.map((right, place) => (way < 3 && place === 0 ? Number(right === 0) : right)),
+    hints: Number(way === 3),
+    finishedAt: solved.finishedAt! + learner,
+  };
+};
+
+export const classFiles = (): Record<string, string> => {
+  const drills = DRILLS.map((id) => bundledDrill(id));
+  const fileOf = (learner: string, place: number) => {
+    const done = place === 3 ? 'watched' : 'completed';
+    const worked = drills.map((drill, column) => {
+      const { identity, title } = drill;
+      const attempt = attemptOf(drill, place, (place + 3 * column + 4) % 7);
+      const result = {
+        item: identity,
+        drill: { identity, title },
+        score: judge(drill, attempt).score,
+        attempt,
+      };
+      return { kind: 'drill' as const, title, attempts: place + column > 9 ? [] : [result] };
+    });
+    const items = [{ kind: 'lesson', title: 'What a cluster is', done, attempts: [] } as const, ...worked];
+    return JSON.stringify(writeHandIn({ learner, savedAt: '2026-03-02T15:00:00Z', items }).file);
+  };
+  return Object.fromEntries(NAMES.map((name, place) => [`${name}.json`, fileOf(name, place)]));
+};

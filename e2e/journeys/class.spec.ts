@@ -1,0 +1,109 @@
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { Lab } from '../console.ts';
+import { finishDrill } from '../drills.ts';
+import { learnOf } from '../learn.ts';
+import { csvOf, dropFiles, forTrainers, press, savedBy } from '../trainer.ts';
+
+const DRILL = 'Empty a host for repair';
+const LESSON = 'The witness';
+const MARKUP = '=<b>Cleo</b>';
+
+const itemOf = (page: Page, title: string): Locator => learnOf(page).getByRole('listitem', { name: title });
+
+const takeDrill = async (page: Page, work?: () => Promise<void>) => {
+  await press(itemOf(page, DRILL), 'Start the drill');
+  const panel = page.getByRole('complementary', { name: DRILL });
+  await press(panel, 'Start');
+  await work?.();
+  await finishDrill(panel);
+  await expect(panel).toContainText('This drill is on your agenda.');
+  await press(panel, 'Continue in Learn');
+};
+
+const handIn = async (page: Page, name: string): Promise<string> => {
+  await learnOf(page).getByLabel('Your name').fill(name);
+  return savedBy(learnOf(page), 'Hand in');
+};
+
+test('given an agenda that a trainer sends as a link, when three learners hand in, then the grid has each of them once', async ({
+  page,
+  browser,
+  context,
+}) => {
+  test.slow();
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await Lab.open(page);
+
+  const link = await test.step('the trainer ticks three items', async () => {
+    await forTrainers(page, 'Agenda for a class');
+    await page.getByLabel('Title').fill('Monday');
+    for (const name of [`${DRILL} Drill`, `${LESSON} Lesson`, 'Build a cluster Drill'])
+      await page.getByRole('checkbox', { name }).check();
+    await press(page, 'Copy link');
+    await page.getByText('Copied').waitFor();
+    await press(page, 'Close');
+    return page.evaluate(() => navigator.clipboard.readText());
+  });
+
+  const join = async () => {
+    const lab = await Lab.open(await browser.newPage(), new URL(link).hash);
+    await press(lab.page.getByRole('dialog', { name: 'Agenda: Monday' }), 'Open the agenda');
+    await expect(itemOf(lab.page, DRILL).getByRole('button')).toBeFocused();
+    return lab;
+  };
+
+  const ofAda =
+    await test.step('one learner fails, hands in, passes, reloads and hands in again', async () => {
+      const lab = await join();
+      await takeDrill(lab.page);
+      const early = await handIn(lab.page, 'ada');
+      await takeDrill(lab.page, async () => {
+        await lab.find('drain roles HVNODE02');
+        await lab.page.getByRole('dialog').locator('.ui-primary').click();
+        await lab.page.getByRole('dialog').waitFor({ state: 'hidden' });
+        await lab.advance(300_000);
+      });
+      await lab.page.reload();
+      await press(lab.page, 'Learn');
+      await expect(itemOf(lab.page, DRILL)).toContainText('Best: 100 of 100');
+      const late = await handIn(lab.page, 'Ada');
+      await lab.page.close();
+      return { 'ada.json': late, 'ada-early.json': early };
+    });
+
+  const ofOthers = await test.step('one gives up, and one does nothing', async () => {
+    const { page: bob } = await join();
+    await takeDrill(bob);
+    const gaveUp = await handIn(bob, 'Bob');
+    await bob.close();
+    const { page: cleo } = await join();
+    const idle = await handIn(cleo, MARKUP);
+    await cleo.close();
+    return { 'bob.json': gaveUp, 'cleo.json': idle };
+  });
+
+  const dialog = page.getByRole('dialog', { name: 'Results' });
+  await test.step('the grid has three rows, in spite of a damaged file, and lasts over a reload', async () => {
+    await dropFiles(page, { 'cut.json': ofAda['ada.json'].slice(0, 200), ...ofAda, ...ofOthers });
+    await expect(dialog.getByRole('alert')).toContainText('cut.json was not read');
+    await page.reload();
+    await forTrainers(page, 'Results');
+    await expect(dialog.getByRole('table', { name: 'Learners and items' }).getByRole('row')).toHaveText([
+      `3 learners${DRILL}${LESSON}Build a cluster`,
+      MARKUP,
+      /^ada100$/i,
+      'Bob0',
+    ]);
+    await expect(dialog.getByRole('table', { name: 'What to go over' })).toContainText(/1\sof\s2.+2$/);
+    expect(await csvOf(dialog, 'The grid')).toContain(`'${MARKUP},,,`);
+  });
+
+  await test.step('the keys lead to a cell, which opens the replay', async () => {
+    await dialog.getByRole('button', { name: MARKUP }).focus();
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
+    const panel = page.getByRole('complementary', { name: DRILL });
+    await expect(panel).toContainText('Result of Bob');
+    await press(panel, 'Replay');
+    await page.getByRole('button', { name: 'Back to now' }).waitFor();
+  });
+});

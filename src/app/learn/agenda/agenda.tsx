@@ -1,0 +1,61 @@
+/** The learner's agenda, with the means to begin its items and to hand them in. */
+import { attemptsAt, type Agenda } from '../../../domain/learn/agenda.ts';
+import { lessonState } from '../../../domain/learn/progress.ts';
+import { drillHasRealNames } from '../../../domain/real-names.ts';
+import { AgendaPage } from '../../../features/learn/agenda/agenda-page.tsx';
+import { removeAgenda, useProgress } from '../../../features/learn/progress-store.ts';
+import { askTrainer } from '../../../runs/trainer/ask.ts';
+import { letOut } from '../../../ui/export/let-out.ts';
+import type { DatacenterFiles } from '../../datacenters/datacenter-files.ts';
+import { ITEMS } from '../catalog.ts';
+import { beginItem } from '../items.ts';
+import { beginDrill } from '../trainer/begin-drill.ts';
+import { resultGoods } from '../trainer/kept-drills.ts';
+import { offersWith } from './offers.ts';
+
+type LearnerAgendaProps = {
+  agenda: Agenda;
+  own: Parameters<typeof offersWith>[0];
+  files: DatacenterFiles;
+  onClose: () => void;
+};
+
+export function LearnerAgenda({ agenda, own, files, onClose }: LearnerAgendaProps) {
+  const { progress } = useProgress();
+  const offers = offersWith(own);
+  const rows = agenda.items.flatMap((id) => {
+    const offer = offers.find((one) => one.id === id);
+    const done = lessonState(progress, id);
+    return offer ? { ...offer, ...(done && { done }), best: attemptsAt(agenda, id).at(-1)?.score } : [];
+  });
+  const begin = (id: string, keep: boolean) => {
+    const { kind, file } = rows.find((row) => row.id === id)!;
+    const item = ITEMS.find((one) => one.kind === kind && one.id === id);
+    return item ? beginItem(files, item, keep) : beginDrill(files.exercises, file!, keep);
+  };
+  const handIn = async (learner: string) => {
+    const items = rows.map((row) => ({ ...row, attempts: attemptsAt(agenda, row.id) }));
+    const work = { learner, savedAt: new Date().toISOString(), items };
+    const about = agenda.title || 'Agenda';
+    const parcel = {
+      isReal: rows.some(({ file }) => drillHasRealNames(file)),
+      real: async () => resultGoods((await askTrainer('writeHandIn', work)).file, about),
+      neutral: async () => {
+        const { file, names } = await askTrainer('writeHandIn', work, true);
+        return { ...resultGoods(file, about), names };
+      },
+    };
+    return (await letOut({ kind: 'result', ...parcel })) === 'sent';
+  };
+  return (
+    <AgendaPage
+      title={agenda.title}
+      rows={rows}
+      missing={agenda.items.length - rows.length}
+      begin={begin}
+      handIn={handIn}
+      onRemove={removeAgenda}
+      onClose={onClose}
+    />
+  );
+}

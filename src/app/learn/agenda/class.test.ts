@@ -1,0 +1,177 @@
+/** A class without a server: the agenda, the files that learners hand in, and the trainer's grid. */
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { AGENDA_FORMAT, withAttempt, type Agenda, type KeptAttempt } from '../../../domain/learn/agenda.ts';
+import { newAttempt, type Attempt } from '../../../domain/learn/attempt.ts';
+import { summaryOf } from '../../../domain/learn/class-grid.ts';
+import type { Drill } from '../../../domain/learn/drill.ts';
+import { DRILLS } from '../../../domain/learn/drills.ts';
+import { NO_PROGRESS, progressText, readProgress } from '../../../domain/learn/progress.ts';
+import type { LessonState } from '../../../domain/learn/result.ts';
+import { gridColumns } from '../../../features/learn/trainer/result-columns.ts';
+import { judge, solutionOf } from '../../../runs/drill/judge.ts';
+import {
+  bundledDrill,
+  drillFrom,
+  firstEdition,
+  firstEditionJson,
+} from '../../../runs/drill/testing/drills.ts';
+import { readAgenda } from '../../../runs/trainer/agenda-file.ts';
+import { writeHandIn, type Work } from '../../../runs/trainer/hand-in.ts';
+import { tableOf } from '../../../ui/grid/grid-table.ts';
+import { createProfile } from '../../datacenters/testing/browser.ts';
+import { resultsDesk } from '../trainer/results-desk.ts';
+
+const SQL = firstEdition('sql-is-unreachable');
+const SOLVED = solutionOf(SQL, 1);
+
+beforeEach(() => {
+  createProfile();
+  vi.stubGlobal('document', { baseURI: 'http://127.0.0.1/' });
+  vi.stubGlobal('fetch', async (path: string) => new Response(readFileSync(`public/${path}`)));
+});
+afterEach(() => vi.unstubAllGlobals());
+
+const kept = (drill: Drill, attempt: Attempt, score = judge(drill, attempt).score): KeptAttempt => ({
+  item: drill.identity,
+  drill: { identity: drill.identity, title: drill.title },
+  score,
+  attempt,
+});
+
+const drillItem = ({ title }: Drill, ...attempts: KeptAttempt[]) => ({
+  kind: 'drill' as const,
+  title,
+  attempts,
+});
+const lessonItem = (title: string, done?: LessonState) => ({
+  kind: 'lesson' as const,
+  title,
+  attempts: [],
+  ...(done && { done }),
+});
+
+const textOf = (learner: string, ...items: Work['items']) =>
+  JSON.stringify(writeHandIn({ learner, savedAt: '2026-03-01T10:00:00.000Z', items }).file);
+const handIn = (learner: string, ...items: Work['items']) => new File([textOf(learner, ...items)], learner);
+
+const shownGrid = async () => {
+  const { learners, columns } = (await resultsDesk.list()).grid;
+  return tableOf({ label: '', rows: learners, columns: gridColumns(columns), getRowId: ({ key }) => key });
+};
+
+it('given four attempts at a drill of the agenda and one at another, when the page is reloaded, then the first and the best are kept', () => {
+  const at = (item: string, score: number) => ({ ...kept(SQL, newAttempt(0), score), item });
+  const empty: Agenda = { title: 'Monday', items: ['set'], attempts: [] };
+  const tries = [at('set', 20), at('set', 60), at('other', 100), at('set', 90), at('set', 40)];
+  const read = readProgress(progressText({ ...NO_PROGRESS, agenda: tries.reduce(withAttempt, empty) }));
+
+  expect(read.ok && read.progress.agenda).toEqual({ ...empty, attempts: [tries[0], tries[3]] });
+});
+
+it.each([
+  [{ format: 'failover-lab-agenda/2' }, 'format', 'newer version'],
+  [{ items: [] }, 'items', 'missing or invalid'],
+  [{ items: ['why-quorum', { format: 'failover-lab-drill/1' }] }, 'items[1]', ''],
+])(
+  'given an agenda with %j, when it is read, then it is refused with its field',
+  (changes, field, reason) => {
+    expect(readAgenda({ format: AGENDA_FORMAT, title: '', items: ['why-quorum'], ...changes })).toMatchObject(
+      {
+        problems: [{ field, reason: expect.stringContaining(reason) }],
+      },
+    );
+  },
+);
+
+it('given a learner who hands in three times, when the files are added in any order, then one row has the best of them', async () => {
+  const [hinted, solved] = [kept(SQL, { ...SOLVED, hints: 2 }), kept(SQL, SOLVED)];
+  const late = [lessonItem('The witness', 'completed'), drillItem(SQL, hinted, solved)];
+  const intake = await resultsDesk.add([
+    handIn('Ada Byron', ...late),
+    handIn('ada  byron', lessonItem('The witness', 'watched'), drillItem(SQL, hinted)),
+    handIn('ADA BYRON', ...late),
+    handIn('Bob', lessonItem('The witness'), drillItem(SQL)),
+  ]);
+
+  expect(intake).toMatchObject({ added: 3, duplicates: ['ADA BYRON'] });
+  expect(await shownGrid()).toEqual([
+    ['Learner', 'Lesson: The witness', `Drill: ${SQL.title}`],
+    ['Ada Byron', 'Completed', '100'],
+    ['Bob', '', ''],
+  ]);
+  const { rows, grid } = await resultsDesk.list();
+  expect(rows.map(({ sameAs }) => sameAs)).toEqual([[], []]);
+  await resultsDesk.remove(grid.learners.slice(0, 1));
+  expect((await shownGrid()).map(([name]) => name)).toEqual(['Learner', 'Bob']);
+});
+
+it('given mistakes that learners repeat, when they are counted, then each learner counts once and an edited score not at all', async () => {
+  const answers = SOLVED.answers.with(0, 0);
+  const wrong = (hints: number) => kept(SQL, { ...SOLVED, answers, hints });
+  const guess = { ...SOLVED, repairs: [{ at: SQL.takeoverMs, repair: 'space' }] };
+  await resultsDesk.add([
+    handIn('Ada', drillItem(SQL, wrong(0), kept(SQL, SOLVED))),
+    handIn('Bob', drillItem(SQL, wrong(4), wrong(3))),
+    handIn('Cleo', drillItem(SQL, kept(SQL, { ...guess, hints: 1 }), kept(SQL, guess))),
+    handIn('Dan', drillItem(SQL, kept(SQL, guess, 100))),
+    handIn('Eve', drillItem(SQL, kept(SQL, guess, 99))),
+  ]);
+
+  expect(summaryOf((await resultsDesk.list()).grid.learners, SQL.title)).toMatchObject({
+    tried: 3,
+    commonest: {
+      mistake: expect.stringContaining(`Wrong answer to "${SQL.questions[0].text}"`),
+      learners: 2,
+    },
+  });
+  expect((await shownGrid()).at(-1)).toEqual(['Eve', 'Check failed']);
+});
+
+it('given names and titles that are formulas, when the grid is saved as CSV, then no cell begins as one', async () => {
+  await resultsDesk.add([handIn('=1+1', lessonItem('@SUM(A1)', 'watched'))]);
+
+  expect(await shownGrid()).toEqual([
+    ['Learner', 'Lesson: @SUM(A1)'],
+    ["'=1+1", 'Watched'],
+  ]);
+});
+
+it("given results of a trainer's own drill, when the file of the agenda follows, then they are verified", async () => {
+  const file = { ...firstEditionJson('sql-is-unreachable'), title: 'Of a colleague' };
+  const own = drillFrom(file);
+  await resultsDesk.add([handIn('Ada', drillItem(own, kept(own, SOLVED)))]);
+  expect((await shownGrid())[1]).toEqual(['Ada', 'Drill missing']);
+
+  const agenda = { format: AGENDA_FORMAT, title: '', items: ['why-quorum', file] };
+  await resultsDesk.add([new File([JSON.stringify(agenda)], 'agenda.json')]);
+  expect((await shownGrid())[1]).toEqual(['Ada', '100']);
+});
+
+it('given thirty learners with ten drills each and two damaged files, when they are added, then progress is reported and all others are verified', async () => {
+  const items = DRILLS.slice(0, 10)
+    .map(({ id }) => bundledDrill(id))
+    .map((drill) => drillItem(drill, kept(drill, solutionOf(drill, 0), 100)));
+  const names = Array.from({ length: 30 }, (_, place) => `Learner ${place + 1}`);
+  const whole = textOf('Damaged', ...items);
+  const files = names
+    .map((name) => handIn(name, ...items))
+    .toSpliced(
+      4,
+      0,
+      new File([whole.slice(0, -40)], 'cut'),
+      new File([whole.replace('"hints"', '"x"')], 'edited'),
+    );
+  const shares: number[] = [];
+  const intake = await resultsDesk.add(files, ({ done, total }) => shares.push(done / total));
+
+  expect(intake).toMatchObject({
+    added: 30,
+    refused: [
+      { name: 'cut' },
+      { name: 'edited', reason: expect.stringContaining('results[0].attempt.hints') },
+    ],
+  });
+  expect(shares).toEqual([0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9]);
+  expect((await shownGrid()).slice(1)).toEqual(names.map((name) => [name, ...items.map(() => '100')]));
+});

@@ -1,0 +1,26 @@
+import { KIND_NAMES } from '../../../domain/learn/item.ts';
+import type { HandedItem } from '../../../domain/learn/result.ts';
+import { TOPICS } from '../../../domain/learn/topics.ts';
+import type { Offer } from '../../../features/learn/agenda/agenda-dialog.tsx';
+import { localTime } from '../../../features/learn/trainer/local-time.ts';
+import type { Entry } from '../../../runs/files/shelf.ts';
+import { ITEMS } from '../catalog.ts';
+import type { KeptDrill } from '../trainer/kept-drills.ts';
+
+/** All that an agenda can have in this browser: the user's own drills, and the lessons and drills of the topics. */
+export const offersWith = (own: readonly (KeptDrill & Entry)[]): (Offer & Pick<HandedItem, 'kind'>)[] => [
+  ...own.map(({ identity, name, keptAt, file }) => ({
+    kind: 'drill' as const,
+    id: identity,
+    group: 'My drills',
+    title: name,
+    // Each edit of a drill is kept, usually under the same title.
+    facts: `${KIND_NAMES.drill} · ${localTime(keptAt)}`,
+    file,
+  })),
+  ...ITEMS.flatMap(({ kind, id, topic, title, facts }) => {
+    if (kind !== 'lesson' && kind !== 'drill') return [];
+    const group = TOPICS.find((one) => one.id === topic)!.title;
+    return { kind, id, group, title, facts: `${KIND_NAMES[kind]} · ${facts}` };
+  }),
+];

@@ -1,0 +1,25 @@
+/** The lessons and drills that a trainer has set for a class, and the attempts that a learner will hand in. */
+import type { Result } from './result.ts';
+
+export const AGENDA_FORMAT = 'failover-lab-agenda/1';
+
+export const LONGEST_TITLE = 100;
+
+/** An item is the id of a lesson or drill that comes with the app, or the whole file of any other drill. */
+export type AgendaFile = { format: typeof AGENDA_FORMAT; title: string; items: (string | object)[] };
+
+/** `item` is the id of the drill, or the identity of one that does not come with the app. */
+export type KeptAttempt = Pick<Result, 'drill' | 'score' | 'attempts' | 'attempt'> & { item: string };
+
+/** An agenda in the learner's browser. It keeps the attempts of earlier agendas, which may not have been handed in yet. */
+export type Agenda = { title: string; items: readonly string[]; attempts: readonly KeptAttempt[] };
+
+export const attemptsAt = ({ attempts }: Agenda, item: string): KeptAttempt[] =>
+  attempts.filter((one) => one.item === item);
+
+/** Keeps two attempts at a drill: the first shows a trainer the mistakes, and the best shows what was learned. */
+export const withAttempt = (agenda: Agenda, next: KeptAttempt): Agenda => {
+  const earlier = attemptsAt(agenda, next.item);
+  if (!agenda.items.includes(next.item) || earlier.some(({ score }) => score >= next.score)) return agenda;
+  return { ...agenda, attempts: [...agenda.attempts.filter((one) => one !== earlier[1]), next] };
+};

@@ -1,0 +1,78 @@
+/** A class at a glance: a row for each learner, a column for each lesson and drill, and what went wrong most often. */
+import { learnerKey, type HandedItem, type KeptHandIn, type LessonState, type ResultRow } from './result.ts';
+
+export type Column = Pick<HandedItem, 'kind' | 'title'>;
+
+export type Learner = {
+  key: string;
+  name: string;
+  results: ResultRow[];
+  handIns: KeptHandIn[];
+};
+
+export type ClassGrid = { columns: Column[]; learners: Learner[] };
+
+export const columnKey = ({ kind, title }: Column): string => `${kind} ${title}`;
+
+/** Files with the same name of a learner make one row. Columns follow the agenda, and the versions of a drill share one. */
+export const gridOf = (results: readonly ResultRow[], handIns: readonly KeptHandIn[]): ClassGrid => {
+  const drills = [...new Set(results.map(({ result }) => result.drill.title))].toSorted();
+  const columns = [
+    ...handIns.flatMap(({ items }) => items.map(({ kind, title }) => ({ kind, title }))),
+    ...drills.map((title) => ({ kind: 'drill' as const, title })),
+  ];
+  const names = [...results.map(({ result }) => result), ...handIns].map(({ learner }) => learner);
+  const learners = Array.from(Map.groupBy(names, learnerKey), ([key, [name]]) => ({
+    key,
+    name,
+    results: results.filter(({ result }) => learnerKey(result.learner) === key),
+    handIns: handIns.filter(({ learner }) => learnerKey(learner) === key),
+  }));
+  return {
+    columns: [...new Map(columns.map((column) => [columnKey(column), column])).values()],
+    learners,
+  };
+};
+
+export const lessonOf = ({ handIns }: Learner, title: string): LessonState | undefined => {
+  const states = handIns.flatMap(({ items }) => items.filter((one) => one.title === title));
+  return (['completed', 'watched'] as const).find((state) => states.some(({ done }) => done === state));
+};
+
+/** Only a verified attempt has a score that counts. */
+export const verifiedScore = ({ check }: ResultRow): number | undefined =>
+  check.outcome === 'verified' ? check.played?.score : undefined;
+
+/** The attempts of a learner at a drill, the best verified one first. */
+export const resultsAt = ({ results }: Learner, title: string): ResultRow[] =>
+  results
+    .filter(({ result }) => result.drill.title === title)
+    .toSorted((a, b) => (verifiedScore(b) ?? -1) - (verifiedScore(a) ?? -1));
+
+/** All counts are of learners, however many attempts each has handed in. */
+export type DrillSummary = {
+  title: string;
+  tried: number;
+  passed: number;
+  commonest: { mistake: string; learners: number } | null;
+};
+
+/** Of mistakes that are equally common, the first one wins, because a check lists causes before their effects. */
+export const summaryOf = (learners: readonly Learner[], title: string): DrillSummary => {
+  const played = learners
+    .map((learner) =>
+      resultsAt(learner, title).flatMap(({ check }) => (check.outcome === 'verified' && check.played) || []),
+    )
+    .filter((attempts) => attempts.length > 0);
+  const made = played.flatMap((attempts) => [...new Set(attempts.flatMap(({ mistakes }) => mistakes))]);
+  const counts = Array.from(
+    Map.groupBy(made, (mistake) => mistake),
+    ([mistake, { length }]) => ({ mistake, learners: length }),
+  );
+  return {
+    title,
+    tried: played.length,
+    passed: played.filter(([best]) => best.passed).length,
+    commonest: counts.toSorted((a, b) => b.learners - a.learners).at(0) ?? null,
+  };
+};

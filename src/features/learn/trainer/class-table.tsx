@@ -1,0 +1,133 @@
+/** The grid of learners and items, and below it what went wrong in each drill. */
+import type { KeyboardEvent } from 'react';
+import {
+  columnKey,
+  lessonOf,
+  resultsAt,
+  summaryOf,
+  type ClassGrid,
+  type Column,
+  type DrillSummary,
+  type Learner,
+} from '../../../domain/learn/class-grid.ts';
+import { LESSON_STATES, type Result } from '../../../domain/learn/result.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { PlainTable, type TableColumn } from '../../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
+import { badgeOf, remarkOf } from './result-columns.ts';
+
+type Doors = { onLearner: (learner: Learner | null) => void; onReplay: (result: Result) => void };
+
+const STEPS: Partial<Record<string, [number, number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+};
+
+/** The grid is one stop for Tab, and an arrow key goes to the next button in its direction. */
+const moveInGrid = (event: KeyboardEvent<HTMLButtonElement>) => {
+  const step = STEPS[event.key];
+  if (!step) return;
+  event.preventDefault();
+  const { rows } = event.currentTarget.closest('table')!;
+  const { rowIndex } = event.currentTarget.closest('tr')!;
+  const { cellIndex } = event.currentTarget.closest<HTMLTableCellElement>('td, th')!;
+  for (let far = 1; ; far += 1) {
+    const cell = rows[rowIndex + far * step[0]]?.cells[cellIndex + far * step[1]];
+    const button = cell?.querySelector('button');
+    if (!cell || button) return button?.focus();
+  }
+};
+
+/** A result with a remark leads to that remark first, so that no replay is taken for a verified one. */
+function Cell({ learner, column, onLearner, onReplay }: Doors & { learner: Learner; column: Column }) {
+  if (column.kind === 'lesson') {
+    const state = lessonOf(learner, column.title);
+    return (
+      state && <StatusBadge status={state === 'completed' ? 'good' : 'ok'} text={LESSON_STATES[state]} />
+    );
+  }
+  const results = resultsAt(learner, column.title);
+  if (results.length === 0) return null;
+  const { status, text, says } = badgeOf(results);
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      aria-label={`${learner.name}, ${column.title}: ${says}`}
+      title={says}
+      onKeyDown={moveInGrid}
+      onClick={() => (results.some(remarkOf) ? onLearner(learner) : onReplay(results[0].result))}
+    >
+      <StatusBadge status={status} text={text} />
+    </button>
+  );
+}
+
+export function ClassTable({
+  grid,
+  chosen,
+  ...doors
+}: Doors & { grid: ClassGrid; chosen: Learner | undefined }) {
+  const { columns, learners } = grid;
+  return (
+    <div className="trainer-results">
+      <table aria-label="Learners and items">
+        <thead>
+          <tr>
+            <th scope="col">{formatQuantity(learners.length, 'learner')}</th>
+            {columns.map((column) => (
+              <th key={columnKey(column)} scope="col">
+                {column.title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {learners.map((learner) => (
+            <tr key={learner.key}>
+              <th scope="row">
+                <button
+                  type="button"
+                  className={learner === chosen ? 'ui-selected' : undefined}
+                  aria-expanded={learner === chosen}
+                  tabIndex={learner === (chosen ?? learners[0]) ? 0 : -1}
+                  onKeyDown={moveInGrid}
+                  onClick={() => doors.onLearner(learner === chosen ? null : learner)}
+                >
+                  {learner.name}
+                </button>
+              </th>
+              {columns.map((column) => (
+                <td key={columnKey(column)}>
+                  <Cell learner={learner} column={column} {...doors} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+const SUMMARY: readonly TableColumn<DrillSummary>[] = [
+  { title: 'Drill', cell: ({ title }) => title },
+  { title: 'Passed', numeric: true, cell: ({ passed, tried }) => `${passed} of ${tried}` },
+  { title: 'Commonest mistake', cell: ({ commonest }) => commonest?.mistake ?? 'None' },
+  { title: 'Made by', numeric: true, cell: ({ commonest }) => commonest?.learners },
+];
+
+export function Mistakes({ grid: { columns, learners } }: { grid: ClassGrid }) {
+  const rows = columns
+    .flatMap(({ kind, title }) => (kind === 'drill' ? summaryOf(learners, title) : []))
+    .filter(({ tried }) => tried > 0);
+  return (
+    rows.length > 0 && (
+      <div className="trainer-mistakes">
+        <PlainTable title="What to go over" rows={rows} columns={SUMMARY} rowId={({ title }) => title} />
+      </div>
+    )
+  );
+}

@@ -1,0 +1,109 @@
+/** Results in words: for a cell of the grid, and as the columns of the two CSV files. */
+import {
+  lessonOf,
+  resultsAt,
+  verifiedScore,
+  columnKey,
+  type Column,
+  type Learner,
+} from '../../../domain/learn/class-grid.ts';
+import { KIND_NAMES } from '../../../domain/learn/item.ts';
+import { LESSON_STATES, type ResultCheck, type ResultRow } from '../../../domain/learn/result.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { SECOND } from '../../../domain/units.ts';
+import type { GridColumn } from '../../../ui/grid/grid-types.ts';
+import type { Status } from '../../../ui/controls/status-badge.tsx';
+import { localTime } from './local-time.ts';
+
+const OUTCOMES: Record<ResultCheck['outcome'], string> = {
+  verified: 'Verified',
+  failed: 'Failed',
+  waiting: 'Drill missing',
+};
+
+const outcomeOf = ({ check, sameAs }: ResultRow): string =>
+  check.outcome === 'verified' && sameAs.length > 0 ? 'Same as another' : OUTCOMES[check.outcome];
+
+/** Returns what the trainer should know about the check; empty if all is well. */
+export const remarkOf = ({ check, sameAs }: ResultRow): string =>
+  [check.reason, sameAs.length > 0 && `The same actions at the same times as ${listed(sameAs)}.`]
+    .filter(Boolean)
+    .join(' ');
+
+/** What a cell shows for a learner's attempts at a drill, the best one first. `says` puts its shape into words. */
+export const badgeOf = (results: readonly ResultRow[]): { status: Status; text: string; says: string } => {
+  const [best] = results;
+  const score = verifiedScore(best);
+  if (score === undefined) {
+    // In a grid of scores, "Failed" alone would be read as the outcome of the drill.
+    const says = best.check.outcome === 'failed' ? 'Check failed' : OUTCOMES.waiting;
+    return { status: 'warning', text: says, says };
+  }
+  const { passed } = best.check.played!;
+  const says = `${score} points, ${passed ? 'passed' : 'not passed'}`;
+  if (results.some(remarkOf))
+    return { status: 'warning', text: String(score), says: `${says}, with a remark` };
+  return { status: passed ? 'good' : 'error', text: String(score), says };
+};
+
+/** Hours, minutes and seconds, which a spreadsheet reads as a duration. */
+const clockOf = (ms: number): string => {
+  const seconds = Math.round(ms / SECOND);
+  const padded = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3_600)}:${padded(seconds / 60)}:${padded(seconds)}`;
+};
+
+/** A title begins with the kind of its item, so that no title from a learner's file can be a formula. */
+export const gridColumns = (columns: readonly Column[]): GridColumn<Learner>[] => [
+  { id: 'learner', title: 'Learner', value: ({ name }) => name },
+  ...columns.map((column) => ({
+    id: columnKey(column),
+    title: `${KIND_NAMES[column.kind]}: ${column.title}`,
+    value: (learner: Learner) => {
+      const state = lessonOf(learner, column.title);
+      if (column.kind === 'lesson') return state && LESSON_STATES[state];
+      const best = resultsAt(learner, column.title).at(0);
+      return best && (verifiedScore(best) ?? badgeOf([best]).text);
+    },
+  })),
+];
+
+/**
+ * Scores are those of playing again, never those that a file claims. A result that fails the check does not pass. New
+ * columns come last, so that spreadsheets keep working.
+ */
+export const EXPORTED_COLUMNS: readonly GridColumn<ResultRow>[] = [
+  { id: 'learner', title: 'Learner', value: ({ result }) => result.learner },
+  { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title },
+  { id: 'score', title: 'Score', value: ({ check }) => check.played?.score },
+  {
+    id: 'passed',
+    title: 'Passed',
+    value: ({ check }) => (check.outcome === 'verified' ? check.played?.passed : null),
+  },
+  { id: 'hints', title: 'Hints', value: ({ result }) => result.attempt.hints, numeric: true },
+  {
+    id: 'time',
+    title: 'Time',
+    value: ({ check }) => check.played?.timeMs,
+    text: ({ check }) => (check.played ? clockOf(check.played.timeMs) : ''),
+  },
+  { id: 'mistakes', title: 'Mistakes', value: ({ check }) => check.played?.mistakes.join('; ') },
+  { id: 'check', title: 'Check', value: outcomeOf },
+  { id: 'remark', title: 'Reason', value: remarkOf },
+  {
+    id: 'saved',
+    title: 'Saved',
+    value: ({ result }) => Date.parse(result.savedAt),
+    text: ({ result }) => localTime(result.savedAt),
+  },
+  { id: 'file', title: 'File', value: ({ fileName }) => fileName },
+  { id: 'attempts', title: 'Attempts', value: ({ result }) => result.attempts ?? 'not recorded' },
+  { id: 'remaining', title: 'Not repaired', value: ({ check }) => check.played?.done?.remaining.join(' ') },
+  {
+    id: 'done',
+    title: 'What was done',
+    value: ({ check }) =>
+      check.played?.done?.steps.map(({ time, text }) => `${time} ${text}`.trim()).join(' | '),
+  },
+];

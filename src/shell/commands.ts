@@ -12,6 +12,7 @@ import { FEATURE_CMDLETS } from './setup/features.ts';
 import { SWITCH_CMDLETS } from './setup/switches.ts';
 import { ISCSI_CMDLETS } from './setup/iscsi.ts';
 import { DISK_SETUP_CMDLETS } from './setup/disks.ts';
+import { STEPS_WITHOUT_EFFECT } from './setup/without-effect.ts';
 
 export const COMMANDS: readonly DatacenterCommand[] = [
   ...GENERAL_COMMANDS,
@@ -24,6 +25,7 @@ export const COMMANDS: readonly DatacenterCommand[] = [
   ...SWITCH_CMDLETS,
   ...ISCSI_CMDLETS,
   ...DISK_SETUP_CMDLETS,
+  ...STEPS_WITHOUT_EFFECT,
   ...PROGRAMS,
   ...LAB_COMMANDS,
 ];

@@ -21,7 +21,6 @@ const CONSTANTS: Record<string, Record<string, string>> = {
     SupportPersistentReservations: 'guest clusters share their disks by iSCSI',
     Name: 'an adapter cannot be renamed',
     IsManagementOs: 'only the adapters of virtual machines are listed',
-    SnapshotType: 'production checkpoints have this type too, and a backup makes no checkpoint',
   },
   'hyper-v/objects/other-copy.ts': {
     Status: 'a replica is off, and a former primary has no faults of its own',
@@ -31,9 +30,9 @@ const CONSTANTS: Record<string, Record<string, string>> = {
   },
   'hyper-v/objects/replication.ts': { Relationship: 'extended replicas are not simulated' },
   'hyper-v/settings.ts': { CompatibilityForOlderOperatingSystemsEnabled: 'nothing turns it on' },
+  'programs/counters.ts': { InstanceName: 'only the total of each counter is simulated' },
   'programs/host-classes.ts': { DeviceID: 'one instance stands for all processors of a host' },
   'programs/ping.ts': { StatusCode: 'only a reply becomes an object' },
-  'setup/disks.ts': { FileSystem: 'any other is refused' },
   'setup/features.ts': { Success: 'a refusal is an error', RestartNeeded: 'R-1950' },
   'setup/iscsi.ts': { TargetPortalPortNumber: 'any other is refused' },
   'setup/switches.ts': { SwitchType: 'no other can be created' },

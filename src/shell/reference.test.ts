@@ -11,6 +11,12 @@ import { parameterNamed } from './language/parameters.ts';
 const IN_CLUSTER = 'InputObject Cluster';
 const ASKING = 'WhatIf Confirm';
 const REMOTE = 'CimSession ComputerName Credential';
+const LOGON = `TargetPortalAddress TargetPortalPortNumber InitiatorPortalAddress IsHeaderDigest IsDataDigest
+  AuthenticationType InitiatorInstanceName ChapUsername ChapSecret CimSession`;
+const REPLICATION = `VMName VM ReplicaServerName ReplicaServerPort AuthenticationType CertificateThumbprint
+  CompressionEnabled ReplicateHostKvpItems BypassProxyServer EnableWriteOrderPreservationAcrossDisks
+  VSSSnapshotFrequencyHour RecoveryHistory ReplicationFrequencySec AutoResynchronizeEnabled AsReplica
+  AutoResynchronizeIntervalStart AutoResynchronizeIntervalEnd AllowedPrimaryServer AsJob Passthru ${REMOTE} ${ASKING}`;
 
 const REFERENCE = {
   'Get-Cluster': 'Name Domain',
@@ -62,6 +68,23 @@ const REFERENCE = {
   'Get-VMSnapshot': `VMName VM Name SnapshotType Id ParentOf ChildOf ${REMOTE}`,
   'Get-VMNetworkAdapter': `IsLegacy VMName VM Name ManagementOS SwitchName All VMSnapshot ${REMOTE}`,
   'Get-VMHost': REMOTE,
+  'New-Cluster': `Name Node StaticAddress IgnoreNetwork NoStorage S2D AdministrativeAccessPoint Force
+    ManagementPointNetworkType`,
+  'Get-ClusterAvailableDisk': `Disk All ${IN_CLUSTER}`,
+  'Add-ClusterDisk': IN_CLUSTER,
+  'Add-ClusterServerRole': `DnsName NetworkNameName Storage StaticAddress IgnoreNetwork Name Wait ${IN_CLUSTER}`,
+  'New-IscsiTargetPortal': LOGON,
+  'Connect-IscsiTarget': `NodeAddress IsPersistent IsMultipathEnabled ReportToPnP ${LOGON}`,
+  'Get-IscsiTarget': 'NodeAddress IscsiConnection IscsiSession IscsiTargetPortal InitiatorPort CimSession',
+  'New-VMSwitch': `Name Id AllowManagementOS NetAdapterName NetAdapterInterfaceDescription SwitchType Notes EnableIov
+    MinimumBandwidthMode EnablePacketDirect EnableEmbeddedTeaming AllowNetLbfoTeams ${REMOTE} ${ASKING}`,
+  'Enable-VMReplication': `ExcludedVhd ExcludedVhdPath ${REPLICATION}`,
+  'Set-VMReplication': `VMReplication InitialReplicationStartTime DisableVSSSnapshotReplication ReplicatedDisks
+    ReplicatedDiskPaths Reverse UseBackup ${REPLICATION}`,
+  'Resume-VMReplication': `VMName VM VMReplication ReplicationRelationshipType ResynchronizeStartTime Resynchronize
+    Continue AsJob Passthru ${REMOTE} ${ASKING}`,
+  'Start-VMInitialReplication': `VMName VM VMReplication DestinationPath InitialReplicationStartTime UseBackup AsJob
+    Passthru ${REMOTE} ${ASKING}`,
 };
 
 const table = commandTable(COMMANDS);

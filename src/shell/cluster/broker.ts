@@ -8,9 +8,10 @@ import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';
 import { NotSimulated } from '../language/errors.ts';
+import { checkStaticAddresses, StaticAddress } from '../setup/addresses.ts';
 import { change } from './acting.ts';
 import { MODULE, notFound, NAMESPACE, type ClusterCall } from './items.ts';
-import { Cluster, piped } from './parameters.ts';
+import { Cluster, IgnoreNetwork, piped } from './parameters.ts';
 import { clusterIn, named, clustersIn, type Scope } from './scope.ts';
 
 const BROKER = 'Virtual Machine Replication Broker';
@@ -70,12 +71,18 @@ const addRole = cmdlet({
   example: 'Add-ClusterServerRole -Name BROKER1',
   parameters: {
     Name: text(0),
-    StaticAddress: { type: 'string', list: true, help: 'Not stored. Without it, Windows asks DHCP.' },
+    StaticAddress,
+    IgnoreNetwork,
     ...IN_CLUSTER,
   },
-  notSimulated: ['Storage', 'IgnoreNetwork', 'Wait'],
+  notSimulated: ['Storage', 'DnsName', 'NetworkNameName', 'Wait'],
   changes: true,
-  run: beginRole,
+  async run(args, call) {
+    const { id } = await clusterIn(call, args);
+    const hosts = (await call.context.list('hosts')).filter(({ cluster }) => cluster === id);
+    await checkStaticAddresses(call, args.StaticAddress, hosts);
+    await beginRole(args, call);
+  },
 });
 
 const addGroup = cmdlet({
@@ -133,6 +140,9 @@ const addResource = cmdlet({
     serverRoles(c).delete(keyOf(cluster, name));
     const hasSettled = async () => named(await c.list('groups'), name)?.work.kind !== 'comingOnline';
     await c.until(name, hasSettled, COME_ONLINE_MS);
+    await call.warning(
+      `${name} was started at once. In Windows, the broker stays offline until Start-ClusterGroup.`,
+    );
   },
 });
 

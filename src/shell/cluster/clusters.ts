@@ -6,6 +6,8 @@ import { cmdlet } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';
 import { ShellError } from '../language/errors.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
+import { windowsHost } from '../programs/arguments.ts';
+import { checkStaticAddresses, StaticAddress } from '../setup/addresses.ts';
 import { finish, forEach, start } from './acting.ts';
 import {
   clusterItem,
@@ -18,13 +20,14 @@ import {
   type Item,
 } from './items.ts';
 import { startNodes } from './nodes.ts';
-import { Cluster, Force, name, piped, Wait } from './parameters.ts';
+import { Cluster, Force, IgnoreNetwork, name, piped, Wait } from './parameters.ts';
 import { clusterIn, clusterNamed, clustersIn, hostNamed } from './scope.ts';
 import { select } from './select.ts';
 import { GROUPS, NODES } from './sources.ts';
 import { CLUSTER } from './types/cluster.ts';
 import { stateOfGroup } from './types/group.ts';
 import { can } from '../../domain/versions.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 const clustersLike = async (call: ClusterCall, pattern: string | undefined): Promise<ClusterItem[]> => {
   const c = call.context;
@@ -50,7 +53,8 @@ const get = cmdlet({
 
 /**
  * Like Windows, this does not validate the nodes.
- * It creates no LUN: with storage, it takes a witness disk if there is one, and all other disks that its nodes see (R-1956).
+ * It creates no LUN: with storage, it takes all disks that its nodes see, and one of them as the witness of two or
+ * more nodes (R-1956).
  */
 export const createCluster = async (
   c: Connection,
@@ -60,9 +64,10 @@ export const createCluster = async (
 ): Promise<ClusterItem> => {
   const nodes: HostId[] = [];
   for (const host of hosts) nodes.push((await hostNamed(c, host)).id);
-  const { lun, luns } = hasStorage
+  const proposal = hasStorage
     ? await c.read('clusterProposal', { query: { node: nodes } })
     : { lun: null, luns: [] };
+  const lun = nodes.length > 1 ? proposal.lun : null;
   await c.run('createCluster', {
     name: cluster,
     nodes,
@@ -71,7 +76,7 @@ export const createCluster = async (
     ignoreFailedTests: true,
   });
   const created = await clusterNamed(c, cluster);
-  for (const id of luns)
+  for (const id of proposal.luns)
     if (id !== lun && (await c.table('luns')).get(id)?.diskNumber)
       await c.run('presentLun', { lun: id, cluster: created.id });
   return created;
@@ -83,23 +88,43 @@ const create = cmdlet({
   summary: 'Creates a cluster from stand-alone hosts, without validating them.',
   example: 'New-Cluster -Name HVCLUSTER02 -Node HV05, HV06',
   parameters: {
-    Name: { type: 'string', position: 0, mandatory: true },
-    Node: { type: 'string', list: true, mandatory: true, completes: 'hosts' },
+    Name: { type: 'string', position: 0, mandatory: true, help: 'Also takes a distinguished name.' },
+    Node: {
+      type: 'string',
+      list: true,
+      completes: 'hosts',
+      help: 'Without it, the host on which the command runs.',
+    },
     NoStorage: {
       type: 'switch',
       help: 'The cluster takes no disk. Otherwise, a small unused LUN becomes its witness, if there is one.',
     },
-    StaticAddress: { type: 'string', list: true, help: 'Has no effect: addresses are not simulated.' },
+    StaticAddress,
+    IgnoreNetwork,
+    AdministrativeAccessPoint: {
+      ...ignored(
+        'string',
+        'A cluster always has its name in Active Directory and DNS.',
+        'ActiveDirectoryAndDns',
+      ),
+      aliases: ['aap'],
+    },
+    ManagementPointNetworkType: ignored('string', 'A cluster always has its own IP address.', 'Singleton'),
     Force,
   },
-  notSimulated: ['IgnoreNetwork', 'AdministrativeAccessPoint', 'ManagementPointNetworkType', 'S2D'],
+  notSimulated: ['S2D'],
   changes: true,
   outputs: [CLUSTER],
-  run: async ({ Name, Node, NoStorage }, call) => {
+  run: async ({ Name, Node: given, NoStorage, StaticAddress: addresses }, call) => {
+    const c = call.context;
+    const Node = given ?? [(await windowsHost(call, 'New-Cluster without -Node', '.')).name];
+    await checkStaticAddresses(call, addresses, await Promise.all(Node.map((it) => hostNamed(c, it))));
+    const [, common] = /^CN=([^,]+),/i.exec(Name) ?? [Name, null];
+    if (common) await call.warning(`Organizational units are not simulated. The cluster is named ${common}.`);
     if (!(await call.shouldProcess(Name))) return undefined;
-    const of = await createCluster(call.context, Name, Node, !NoStorage);
+    const of = await createCluster(c, common ?? Name, Node, !NoStorage);
     const needsWitness = Node.length % 2 === 0 || (Node.length > 1 && can(of.os, 'dynamicQuorum'));
-    if (!NoStorage && needsWitness && (await call.context.record(of)).witness === null)
+    if (!NoStorage && needsWitness && (await c.record(of)).witness === null)
       await call.warning(
         `${of.name} has no witness, because no suitable disk was found. Add one with Set-ClusterQuorum.`,
       );

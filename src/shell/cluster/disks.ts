@@ -1,11 +1,14 @@
 /** The cmdlets that give disks to a cluster and take them away. Each presents the LUN anew. */
 import type { LunId } from '../../domain/ids.ts';
+import { isApart } from '../../domain/sites/reach.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
+import type { Shown } from '../connection/records.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
 import { NotSimulated } from '../language/errors.ts';
-import { changeEach } from './acting.ts';
-import { current, itemIn, MODULE, running, type ClusterItem, type Item } from './items.ts';
+import { DISK, hasPath, type Disk } from '../setup/seen-disks.ts';
+import { changeEach, forEach } from './acting.ts';
+import { current, invalid, itemIn, MODULE, running, type ClusterItem, type Item } from './items.ts';
 import { Cluster, Force, names, piped } from './parameters.ts';
 import { clusterIn } from './scope.ts';
 import { targets } from './select.ts';
@@ -36,22 +39,41 @@ export const removeDisk = async (c: Connection, item: Item<'resources'>): Promis
   await c.run('presentLun', { lun: await diskOf(c, item), cluster: null });
 };
 
+/** Returns whether all running nodes see a LUN. In a cluster with two sites, only those in the site of its array count. */
+const seenByAll = async (c: Connection, of: ClusterItem) => {
+  const arrays = await c.table('arrays');
+  const hosts = (await c.list('hosts')).filter(
+    ({ cluster, power }) => cluster === of.id && power.kind === 'on',
+  );
+  return (lun: Shown<'luns'>): boolean => {
+    const array = arrays.get(lun.array)!;
+    const near = hosts.filter((host) => !isApart(host, array));
+    return near.length > 0 && near.every((host) => hasPath(host, lun, array));
+  };
+};
+
 const getAvailable = cmdlet({
   name: 'Get-ClusterAvailableDisk',
   module: MODULE,
-  summary: 'Gets the formatted LUNs that no host or cluster uses.',
+  summary: 'Gets the formatted LUNs that all nodes see, and that no host or cluster uses.',
   example: 'Get-ClusterAvailableDisk',
-  parameters: { Cluster: { ...Cluster, position: 0 }, InputObject: piped() },
-  notSimulated: ['Disk', 'All'],
+  parameters: {
+    Cluster: { ...Cluster, position: 0 },
+    Disk: { type: 'object', accepts: [DISK], pipeline: 'value' },
+    All: { type: 'switch', help: 'Also lists disks that some nodes do not see.' },
+    InputObject: piped(),
+  },
   outputs: [AVAILABLE_DISK],
   run: async (args, call) => {
     const c = call.context;
     const of = await clusterIn(call, args);
     await running(c, of);
     const ofGuests = new Set((await c.list('guestClusters')).map(({ lun }) => lun));
+    const [isSeen, asked] = [await seenByAll(c, of), args.Disk?.data as Disk | undefined];
     return (await c.list('luns'))
       .filter((lun) => lun.kind === 'plain' && lun.cluster === null && lun.reservedBy === null && !lun.lost)
       .filter(({ id, vms, blank }) => !blank && vms.length === 0 && !ofGuests.has(id))
+      .filter((lun) => (args.All || isSeen(lun)) && lun.id === (asked?.lun ?? lun).id)
       .map((lun) => AVAILABLE_DISK.of({ of, lun: c.ref('luns', lun), name: clusterDiskName(lun) }));
   },
 });
@@ -59,7 +81,7 @@ const getAvailable = cmdlet({
 const add = cmdlet({
   name: 'Add-ClusterDisk',
   module: MODULE,
-  summary: 'Adds available disks to the group Available Storage.',
+  summary: 'Adds disks to the group Available Storage.',
   example: 'Get-ClusterAvailableDisk | Add-ClusterDisk',
   parameters: {
     InputObject: {
@@ -68,19 +90,23 @@ const add = cmdlet({
       position: 0,
       pipeline: 'value',
       mandatory: true,
-      accepts: [AVAILABLE_DISK],
+      accepts: [AVAILABLE_DISK, DISK],
     },
+    Cluster,
   },
-  notSimulated: ['Cluster'],
   changes: true,
   outputs: [RESOURCE],
-  run: ({ InputObject }, call) => {
-    const c = call.context;
-    const disks = InputObject.flatMap((it) => (AVAILABLE_DISK.is(it) ? it.data : []));
-    return changeEach(call, disks, async ({ of, lun }) =>
-      call.write(RESOURCE.of(await present(c, of, (await c.record(lun)).id, 'plain'))),
-    );
-  },
+  run: ({ InputObject, Cluster: name }, call) =>
+    forEach(call, InputObject, async (object) => {
+      const c = call.context;
+      const known = AVAILABLE_DISK.is(object) ? object.data : null;
+      const lun = await c.record(known?.lun ?? c.ref('luns', (object.data as Disk).lun));
+      const of = name === undefined && known ? known.of : await clusterIn(call, { Cluster: name });
+      // Presenting it again would turn a shared volume back into a plain disk.
+      if (lun.cluster !== null) throw invalid(`${clusterDiskName(lun)} already belongs to a cluster.`);
+      if (await call.shouldProcess(clusterDiskName(lun)))
+        await call.write(RESOURCE.of(await present(c, of, lun.id, 'plain')));
+    }),
 });
 
 const ON_DISKS = { Name: names('resources'), Cluster, InputObject: piped('resources') };

@@ -1,9 +1,10 @@
 /** What the objects of FailoverClusters hold. They read their records anew, as the real ones ask the cluster each time. */
 import type { ClusterOs } from '../../domain/cluster-os.ts';
 import { windowsName } from '../../domain/clusters/resource-names.ts';
-import type { GroupId, NodeId } from '../../domain/ids.ts';
+import type { GroupId, LunId, NodeId } from '../../domain/ids.ts';
 import type { ResourceType } from '../../domain/records/groups.ts';
 import type { Connection } from '../connection/connection.ts';
+import { drafts } from '../connection/drafts.ts';
 import type { Ref, Shown } from '../connection/records.ts';
 import type { Call } from '../language/cmdlet.ts';
 import { ShellError } from '../language/errors.ts';
@@ -27,7 +28,15 @@ export const clusterItem = (c: Connection, cluster: Shown<'clusters'>): ClusterI
   os: cluster.os,
 });
 
-type Recorded<K extends ItemKind> = { id: Ref<K>['id']; name: string; type?: ResourceType };
+/** The names that this session has given to disks and networks. A disk is kept by its LUN, because its resource is replaced. */
+export const givenNames = drafts<string>();
+
+type Recorded<K extends ItemKind> = {
+  id: Ref<K>['id'];
+  name: string;
+  type?: ResourceType;
+  lun?: LunId | null;
+};
 
 export const itemIn = <K extends ItemKind>(
   c: Connection,
@@ -36,7 +45,7 @@ export const itemIn = <K extends ItemKind>(
   record: Recorded<K>,
 ): Item<K> => ({
   ...c.ref(kind, record),
-  name: windowsName(record),
+  name: givenNames(c).get(record.lun ?? record.id) ?? windowsName(record),
   shownName: record.name,
   of,
 });

@@ -1,5 +1,6 @@
 /** Parameters that many cmdlets of FailoverClusters share. */
 import type { Kind } from '../connection/records.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 export const Cluster = {
   type: 'string',
@@ -14,6 +15,11 @@ export const Wait = {
 } as const;
 
 export const Force = { type: 'switch', help: 'Does not ask for confirmation.' } as const;
+
+export const IgnoreNetwork = {
+  ...ignored('string', 'No network needs a static address.'),
+  list: true,
+} as const;
 
 export const VMId = {
   type: 'string',

@@ -1,20 +1,30 @@
 /** The cmdlets for the quorum configuration. */
-import type { LunId } from '../../domain/ids.ts';
 import { witnessKind } from '../../domain/clusters/quorum.ts';
 import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { can } from '../../domain/versions.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
+import type { Shown } from '../connection/records.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
 import { change } from './acting.ts';
-import { invalid, itemById, MODULE, NAMESPACE, notFound, running, type ClusterItem } from './items.ts';
+import {
+  givenNames,
+  invalid,
+  itemById,
+  MODULE,
+  NAMESPACE,
+  notFound,
+  running,
+  type ClusterItem,
+} from './items.ts';
 import { Cluster, piped } from './parameters.ts';
 import { clusterIn, named } from './scope.ts';
 import { CLUSTER } from './types/cluster.ts';
 import { EARLY_QUORUM_TYPE, QUORUM_TYPE } from './types/enums.ts';
 import { RESOURCE } from './types/resource.ts';
 import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
+import { refusedInWindows } from '../language/unlike-windows.ts';
 
 const EARLY_TYPES = {
   NM: 'NodeMajority',
@@ -42,11 +52,16 @@ const QUORUM = objectType<ClusterItem>({
   table: ({ os }) => ['Cluster', 'QuorumResource', ...(can(os, 'dynamicQuorum') ? [] : ['QuorumType'])],
 });
 
-/** A LUN that is not a disk of the cluster yet becomes one as its witness, as in the dialog. */
-const witnessDisk = async (c: Connection, of: ClusterItem, name: string): Promise<LunId> => {
-  const disks = (await c.list('luns')).map((lun) => ({ id: lun.id, name: clusterDiskName(lun) }));
-  const disk = named(disks, name);
-  if (disk) return disk.id;
+/** Also finds a LUN that is not a disk of the cluster yet, which becomes one as its witness, as in the dialog. */
+const witnessDisk = async (c: Connection, of: ClusterItem, name: string): Promise<Shown<'luns'>> => {
+  const luns = await c.list('luns');
+  const namedBy = (nameOf: (lun: Shown<'luns'>) => string) =>
+    named(
+      luns.map((lun) => ({ lun, name: nameOf(lun) })),
+      name,
+    )?.lun;
+  const disk = namedBy(({ id }) => givenNames(c).get(id) ?? '') ?? namedBy(clusterDiskName);
+  if (disk) return disk;
   throw notFound(
     `${of.name} has no disk named '${name}'. Get-ClusterResource and Get-ClusterAvailableDisk list the disks.`,
     name,
@@ -61,7 +76,7 @@ export const setQuorum = async (
   witness = '',
 ): Promise<void> => {
   const kind = witnessKind(model);
-  const lun = kind === 'disk' ? await witnessDisk(c, of, witness) : null;
+  const lun = kind === 'disk' ? (await witnessDisk(c, of, witness)).id : null;
   const { id: cluster } = await running(c, of);
   await change(c, 'changeQuorum', { cluster, model, lun, share: kind === 'share' ? witness : null });
   const hasSettled = async () => {
@@ -106,7 +121,7 @@ const set = cmdlet({
     DiskWitness: {
       type: 'string',
       aliases: ['NodeAndDiskMajority'],
-      help: 'A disk of the cluster, or an available disk.',
+      help: 'A disk in Available Storage.',
     },
     FileShareWitness: {
       type: 'string',
@@ -136,6 +151,9 @@ const set = cmdlet({
     if (args.CloudWitness && (args.AccountName === undefined || args.AccessKey === undefined))
       throw invalid('-CloudWitness needs -AccountName and -AccessKey.');
     if (!(await call.shouldProcess(of.name))) return undefined;
+    const disk = args.DiskWitness ?? args.DiskOnly;
+    if (disk !== undefined && (await witnessDisk(call.context, of, disk)).cluster === null)
+      await call.warning(refusedInWindows(`${disk} is not a disk of ${of.name}. Run Add-ClusterDisk first.`));
     await setQuorum(call.context, of, MODELS[choice], `${args[choice]}`);
     if ((await call.context.record(of)).component !== null) return QUORUM.of(of);
     await call.warning(`${of.name} lost quorum while its witness was changed.`);

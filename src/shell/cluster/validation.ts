@@ -8,6 +8,7 @@ import { NotSimulated } from '../language/errors.ts';
 import { MODULE, NAMESPACE, type ClusterCall } from './items.ts';
 import { Cluster, Force, piped } from './parameters.ts';
 import { clusterIn, hostNamed, type Scope } from './scope.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 type Test = AnswerOf<'validation'>['tests'][number];
 type Named = Pick<Test, 'origin' | 'versions'> & { category: string; name: string };
@@ -45,10 +46,17 @@ const RESULT = objectType<Test>({
   table: ['Category', 'DisplayName', 'Result', 'LabOrigin'],
 });
 
+/** Categories of Windows that guides often name, and for which the simulation has no tests. */
+const WITHOUT_TESTS = ['Hyper-V Configuration', 'Storage Spaces Direct', 'Cluster Configuration'];
+
+const has = (test: Named, name: string) => [test.category, test.name].map(nameKey).includes(nameKey(name));
+const isUnknown = (name: string): boolean => !ALL.some((test) => has(test, name));
+
 /** Returns whether a test has one of the names, or is in a category with one of them. */
 const oneOf = (names: readonly string[]): ((test: Named) => boolean) => {
-  const has = (test: Named, name: string) => [test.category, test.name].map(nameKey).includes(nameKey(name));
-  const unknown = names.find((name) => !ALL.some((test) => has(test, name)));
+  const unknown = names.find(
+    (name) => isUnknown(name) && !WITHOUT_TESTS.map(nameKey).includes(nameKey(name)),
+  );
   if (unknown !== undefined)
     throw new NotSimulated(
       `The test or category '${unknown}' is not simulated. Run Test-Cluster -List to see the simulated tests.`,
@@ -83,17 +91,20 @@ export const testCluster = cmdlet({
     Include: { type: 'string', list: true, help: 'Only these tests or categories.' },
     Ignore: { type: 'string', list: true, help: 'Not these tests or categories.' },
     List: { type: 'switch', help: 'Lists the tests instead of running them.' },
+    ReportName: ignored('string', 'No report file is written.'),
     Force,
     Cluster,
     InputObject: piped(),
   },
-  notSimulated: ['Disk', 'Pool', 'ReportName'],
+  notSimulated: ['Disk', 'Pool'],
   outputs: [RESULT, TEST_INFO],
   check: ({ Include = [], Ignore = [] }) => void oneOf([...Include, ...Ignore]),
   run: async (args, call) => {
     const [isIncluded, isIgnored] = [oneOf(args.Include ?? VALIDATION_CATEGORIES), oneOf(args.Ignore ?? [])];
     const isWanted = (test: Named) => isIncluded(test) && !isIgnored(test);
     if (args.List) return ALL.filter(isWanted).map((test) => TEST_INFO.of(test));
+    for (const name of args.Include?.filter(isUnknown) ?? [])
+      await call.warning(`The tests of ${name} are not simulated, and were not run.`);
     const tests = (await testsOf(call, args)).filter(isWanted);
     for (const { name, origin, findings } of tests)
       for (const { level, text } of findings)

@@ -40,10 +40,19 @@ const PIPED = {
   string: 'a piped string',
 };
 
-const described = ({ help, mandatory, aliases, range, pipeline }: Parameter): string =>
+const described = ({
+  help,
+  ignored,
+  mandatory,
+  requiredInWindows,
+  aliases,
+  range,
+  pipeline,
+}: Parameter): string =>
   [
     help,
-    mandatory && 'Required.',
+    ignored && `Has no effect. ${ignored}`,
+    (mandatory ?? requiredInWindows) && 'Required.',
     range && `From ${range[0]} to ${range[1]}.`,
     pipeline && `Takes ${PIPED[pipeline]}.`,
     aliases?.length && `Also: ${aliases.map((alias) => `-${alias}`).join(', ')}.`,

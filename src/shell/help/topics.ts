@@ -33,7 +33,7 @@ export const TOPICS: Record<string, { summary: string; sections: Section[] }> = 
       [
         'WHAT IS SIMULATED',
         [
-          'This prompt runs a subset of PowerShell. Any other command, parameter, property or syntax is refused by name, where possible before any of the input runs. Files exist only in the memory of the prompt, and no script reaches a network. Start-Sleep and Get-Date use simulated time.',
+          'This prompt runs a subset of PowerShell. A harmless parameter that is not simulated brings a warning. Any other command, parameter, property or syntax is refused by name, where possible before any of the input runs. Files exist only in the memory of the prompt, and no script reaches a network. Start-Sleep and Get-Date use simulated time.',
         ],
       ],
       [

@@ -4,7 +4,7 @@ import { can } from '../../domain/versions.ts';
 import type { Shown } from '../connection/records.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
 import type { Arguments } from '../language/cmdlet.ts';
-import { NotSimulated } from '../language/errors.ts';
+import { ignored } from '../language/unlike-windows.ts';
 import { each, order } from '../vmm/change.ts';
 import type { Running } from '../vmm/define.ts';
 import { hostOf, serverOf } from '../vmm/inventory.ts';
@@ -12,7 +12,7 @@ import { hostsOfCluster } from '../vmm/objects/hosts.ts';
 import { HyperV } from '../vmm/objects/types.ts';
 import { given, isEmpty, settingFor, valuesOf } from '../vmm/values.ts';
 import { answering, carryOut, COMPUTERS, computersOf, hyperVCmdlet, PASSTHRU } from './define.ts';
-import { onlyForNodes, TRANSPORTS } from './objects/host.ts';
+import { defaultFolders, onlyForNodes, TRANSPORTS } from './objects/host.ts';
 import { defaultVmVersion, vmVersionsOn, type VmVersion } from '../../domain/machines/vm-versions.ts';
 import { objectType } from '../connection/definitions.ts';
 import { HYPER_V } from './objects/machine.ts';
@@ -36,11 +36,20 @@ const hostsOf = async (
 ): Promise<Host[]> =>
   InputObject ? [answering(await hostOf(call.context, InputObject))] : computersOf(call, ComputerName);
 
+const FOLDER = { type: 'string', help: 'The default for New-VM, kept until the session ends.' } as const;
+const NOT_NEEDED = 'No migration depends on it.';
+
 const SET = {
   ...HOSTS,
   MaximumVirtualMachineMigrations: { type: 'integer' },
   MaximumStorageMigrations: { type: 'integer' },
   VirtualMachineMigrationPerformanceOption: { type: 'string', values: valuesOf(TRANSPORTS) },
+  VirtualMachinePath: FOLDER,
+  VirtualHardDiskPath: FOLDER,
+  VirtualMachineMigrationAuthenticationType: ignored('string', NOT_NEEDED),
+  UseAnyNetworkForMigration: ignored('boolean', NOT_NEEDED),
+  NumaSpanningEnabled: ignored('boolean', 'A host has one NUMA node.'),
+  EnableEnhancedSessionMode: ignored('boolean', 'Connect has one kind of session.'),
   ...PASSTHRU,
 } as const;
 
@@ -61,11 +70,17 @@ async function ordersOn(call: Running, args: Arguments<typeof SET>, host: Host, 
   if (isEmpty(settings) || all.find((one) => one.cluster === cluster) !== host) return [];
   const server = await serverOf(c, host);
   needs(SETTING, 'migrationQueue', server);
-  if (cluster === null) throw new NotSimulated(onlyForNodes(host.name));
-  if (settings.liveMigrations !== undefined && can(server.os, 'clusterMigrationLimit'))
-    throw new NotSimulated(
+  if (cluster === null) {
+    await call.warning(`${onlyForNodes(host.name)} They were not changed.`);
+    return [];
+  }
+  if (settings.liveMigrations !== undefined && can(server.os, 'clusterMigrationLimit')) {
+    await call.warning(
       `The cluster of ${host.name} overrides -MaximumVirtualMachineMigrations. Set (Get-Cluster).MaximumParallelMigrations instead.`,
     );
+    delete settings.liveMigrations;
+    if (isEmpty(settings)) return [];
+  }
   const { name } = (await c.table('clusters')).get(cluster)!;
   const isWhole = (await hostsOfCluster(c, { id: cluster })).every(({ id }) =>
     all.some((one) => one.id === id),
@@ -74,6 +89,17 @@ async function ordersOn(call: Running, args: Arguments<typeof SET>, host: Host, 
   if (!isWhole && !same(present, { ...present, ...settings }))
     await call.warning(`In Failover Lab, these settings apply to all nodes of ${name}.`);
   return [order(name, 'configureRoles', { cluster, ...settings })];
+}
+
+async function setFolders(call: Running, args: Arguments<typeof SET>, host: Host): Promise<void> {
+  const folders = given({
+    VirtualMachinePath: args.VirtualMachinePath,
+    VirtualHardDiskPath: args.VirtualHardDiskPath,
+  });
+  if (isEmpty(folders) || !(await call.shouldProcess(host.name))) return;
+  const all = defaultFolders(call.context);
+  all.set(host.id, { ...all.get(host.id), ...folders });
+  await call.warning(`The default folders of ${host.name} apply only to New-VM in this session.`);
 }
 
 /** The release that introduced each configuration version. */
@@ -138,17 +164,10 @@ export const HOST_CMDLETS = [
   hyperVCmdlet({
     name: 'Set-VMHost',
     summary:
-      'Changes how many migrations run at once, and how memory is sent. All nodes of a cluster share these settings.',
+      'Changes the default folders of a host, and the settings for migrations, which all nodes of a cluster share.',
     example: 'Set-VMHost -ComputerName (Get-ClusterNode) -MaximumStorageMigrations 4',
     parameters: SET,
-    notSimulated: [
-      'VirtualHardDiskPath',
-      'VirtualMachinePath',
-      'VirtualMachineMigrationAuthenticationType',
-      'UseAnyNetworkForMigration',
-      'NumaSpanningEnabled',
-      'EnableEnhancedSessionMode',
-    ],
+    notSimulated: ['MacAddressMinimum', 'MacAddressMaximum', 'ResourceMeteringSaveInterval'],
     changes: true,
     outputs: [HyperV.host],
     async requires(args, c) {
@@ -156,11 +175,12 @@ export const HOST_CMDLETS = [
     },
     async run(args, call) {
       const hosts = await hostsOf(call, args);
-      await each(call, hosts, async (host) =>
-        carryOut(call, args, await ordersOn(call, args, host, hosts), async () =>
+      await each(call, hosts, async (host) => {
+        await setFolders(call, args, host);
+        return carryOut(call, args, await ordersOn(call, args, host, hosts), async () =>
           HyperV.host.of(await serverOf(call.context, host)),
-        ),
-      );
+        );
+      });
     },
   }),
 ];

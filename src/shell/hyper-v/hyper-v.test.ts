@@ -213,7 +213,7 @@ describe('changes', () => {
   it('given New-VM on a shared volume, then it has no role, and one can be added once and removed', async () => {
     const { run } = openShell('three-nodes');
     const made = await run(
-      String.raw`New-VM WEB 1GB -NewVHDPath C:\ClusterStorage\Volume1\WEB.vhdx -NewVHDSizeBytes 20GB | Out-Null`,
+      String.raw`New-VM WEB 1GB -Path C:\ClusterStorage\Volume1 -NewVHDPath C:\ClusterStorage\Volume1\WEB.vhdx -NewVHDSizeBytes 20GB | Out-Null`,
     );
     expect([made, await run('(Get-VM WEB).IsClustered')]).toEqual(['', 'False']);
     expect(await run('(Add-ClusterVirtualMachineRole WEB).Name')).toBe('WEB');
@@ -226,7 +226,7 @@ describe('changes', () => {
     const { said, vm, engine } = smallLab('2019');
     expect(
       await said(
-        'New-VM WEB 1GB -ComputerName NODE2 -NewVHDPath WEB.vhdx -NewVHDSizeBytes 20GB | % { $_.State; $_.IsClustered }',
+        'New-VM WEB 1GB -ComputerName NODE2 -NewVHDPath WEB.vhdx -NewVHDSizeBytes 20GB 3>$null | % { $_.State; $_.IsClustered }',
       ),
     ).toBe('Off False');
     expect(vm('WEB')).toMatchObject({

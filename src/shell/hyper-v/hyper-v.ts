@@ -5,6 +5,7 @@ import { getVhd, resizeVhd } from './disks.ts';
 import { HOST_CMDLETS } from './hosts.ts';
 import { MACHINE_CMDLETS } from './machines.ts';
 import { MOVE_CMDLETS } from './moves.ts';
+import { newVm } from './new-vm.ts';
 import { SETTING_CMDLETS } from './settings.ts';
 import { SNAPSHOT_CMDLETS } from './snapshots.ts';
 import { REPLICA_CMDLETS } from './replicas.ts';
@@ -12,6 +13,7 @@ import { REPLICA_CMDLETS } from './replicas.ts';
 export const HYPER_V_COMMANDS: readonly DatacenterCommand[] = [
   ...MACHINE_CMDLETS,
   ...MOVE_CMDLETS,
+  newVm,
   ...SETTING_CMDLETS,
   ...DEVICE_CMDLETS,
   ...SNAPSHOT_CMDLETS,

@@ -3,17 +3,26 @@ import { failoverJob } from '../../domain/replica/actions.ts';
 import { ownEnd } from '../../domain/replica/replica.ts';
 import { order, type Order } from '../vmm/change.ts';
 import { FIRST } from '../vmm/define.ts';
-import { AS_JOB, carryOut, hyperVCmdlet, reachableCopy } from './define.ts';
+import { AS_JOB, hyperVCmdlet, reachableCopy } from './define.ts';
 import { RecoveryPoint, recoveryPointsOf, type Point, type Replicated } from './objects/other-copy.ts';
-import { changing, notFound, SWITCH, type Mode, notPossible } from './replica/ends.ts';
-import { READING_CMDLETS } from './replica/reading.ts';
+import {
+  carryOutAt,
+  changing,
+  notFound,
+  RELATIONSHIP,
+  SWITCH,
+  type Mode,
+  notPossible,
+} from './replica/ends.ts';
+import { READING_CMDLETS, replicationOn } from './replica/reading.ts';
 import { SERVER_CMDLETS } from './replica/servers.ts';
 import { SETUP_CMDLETS } from './replica/setup.ts';
 import { FIRST_COPY_CMDLETS } from './replica/first-copy.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 type Plain = 'resetReplicaStatistics' | 'completeFailover';
 const plain = (name: string, summary: string, action: Plain, end: Mode | null) =>
-  changing(name, summary, {}, (vm) => [end, order(vm.name, action, { vm: vm.id })]);
+  changing({ name, summary }, {}, (vm) => [end, order(vm.name, action, { vm: vm.id })]);
 
 /** If the hosts of both copies were asked, the action chooses its usual end. */
 const onlyEnd = (modes: Mode[]) => (modes.length === 1 ? ownEnd({ mode: modes[0] }) : undefined);
@@ -43,7 +52,8 @@ const toRecoveryPoint = hyperVCmdlet({
     const vm = await reachableCopy(call.context, copy);
     const point = (await recoveryPointsOf(call.context, vm)).toReversed().findIndex((it) => it.at === at);
     if (point === -1) throw notFound(`The recovery point ${name} no longer exists. List them again.`, name);
-    return carryOut(call, args, [failingOver(vm, args.AsTest, point)]);
+    const orders = [failingOver(vm, args.AsTest, point)];
+    return carryOutAt(call, args, { vm, modes: ['Replica'] }, { end: null, orders });
   },
 });
 
@@ -53,27 +63,37 @@ export const REPLICA_CMDLETS = [
   ...SETUP_CMDLETS,
   ...FIRST_COPY_CMDLETS,
   changing(
-    'Suspend-VMReplication',
-    'Pauses a replication, at either end.',
-    {},
+    { name: 'Suspend-VMReplication', summary: 'Pauses a replication, at either end.', result: replicationOn },
+    RELATIONSHIP,
     ({ id: vm, name }, _, { modes }) => [
       null,
       order(name, 'suspendVmReplication', { vm, end: onlyEnd(modes) }),
     ],
   ),
   changing(
-    'Resume-VMReplication',
-    'Resumes a replication at the end where it stopped, or resynchronizes it.',
-    { Resynchronize: SWITCH },
+    {
+      name: 'Resume-VMReplication',
+      summary: 'Resumes a replication at the end where it stopped, or resynchronizes it.',
+      result: replicationOn,
+      notSimulated: ['ResynchronizeStartTime'],
+    },
+    {
+      Resynchronize: { ...SWITCH, aliases: ['Resync'] },
+      Continue: ignored('switch', 'The simulation decides where a resynchronization begins.', false),
+      ...RELATIONSHIP,
+    },
     ({ id: vm, name }, { Resynchronize }, { modes }) =>
       Resynchronize
         ? ['Primary', order(name, 'resyncVmReplication', { vm })]
         : [null, order(name, 'resumeVmReplication', { vm, end: onlyEnd(modes) })],
   ),
   changing(
-    'Remove-VMReplication',
-    'Removes a replication at one end. Both copies are kept.',
-    {},
+    {
+      name: 'Remove-VMReplication',
+      summary: 'Removes a replication at one end. Both copies are kept.',
+      result: replicationOn,
+    },
+    RELATIONSHIP,
     ({ id: vm, name }, _, { modes }) => [
       null,
       ...modes.map((mode) => order(name, 'removeVmReplication', { vm, end: ownEnd({ mode }) })),
@@ -86,8 +106,7 @@ export const REPLICA_CMDLETS = [
     null,
   ),
   changing(
-    'Start-VMFailover',
-    START_FAILOVER,
+    { name: 'Start-VMFailover', summary: START_FAILOVER },
     { AsTest: SWITCH, Prepare: SWITCH },
     (vm, { AsTest, Prepare }) =>
       Prepare
@@ -96,8 +115,7 @@ export const REPLICA_CMDLETS = [
   ),
   toRecoveryPoint,
   changing(
-    'Stop-VMFailover',
-    'Cancels a failover, or ends a test failover.',
+    { name: 'Stop-VMFailover', summary: 'Cancels a failover, or ends a test failover.' },
     {},
     ({ id: vm, name, replica }) =>
       replica.test && replica.mode === 'Primary'

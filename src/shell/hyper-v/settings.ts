@@ -34,6 +34,7 @@ import {
   START_ACTIONS,
   STOP_ACTIONS,
 } from './objects/machine.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 export function megabytes(parameter: string, bytes: number | undefined): number | undefined {
   if (bytes === undefined) return undefined;
@@ -85,12 +86,12 @@ const setVm = hyperVCmdlet({
     AutomaticStopAction: { type: 'string', values: valuesOf(STOP_ACTIONS) },
     AutomaticCriticalErrorAction: { type: 'string', values: valuesOf(ERROR_ACTIONS) },
     AutomaticCriticalErrorActionTimeout: { type: 'integer', help: 'In minutes.' },
+    Notes: ignored('string', 'Notes are not stored.'),
+    AutomaticCheckpointsEnabled: ignored('boolean', 'No checkpoint is taken automatically.', false),
     ...PASSTHRU,
   },
   notSimulated: [
-    'Notes',
     'CheckpointType',
-    'AutomaticCheckpointsEnabled',
     'SnapshotFileLocation',
     'SmartPagingFilePath',
     'LockOnDisconnect',

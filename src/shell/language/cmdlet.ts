@@ -29,6 +29,11 @@ export type Parameter = {
   position?: number;
   aliases?: readonly string[];
   mandatory?: true;
+  /** Mandatory in Windows, but not in earlier versions of this prompt. Leaving it out brings a warning. */
+  requiredInWindows?: true;
+  /** Why the parameter has no effect, as a sentence. Giving it brings a warning, unless its value is `assumed`. */
+  ignored?: string;
+  assumed?: string | number | boolean | undefined;
   /** The allowed values of a `string`, which arrives in this spelling. */
   values?: readonly string[];
   range?: readonly [number, number];

@@ -79,8 +79,11 @@ export class Hoisted extends NotSimulated {}
 /** A name that is no command here, whether or not Windows has it. */
 export class UnknownCommand extends NotSimulated {
   readonly command: string;
-  constructor(message: string, command: string) {
+  /** What to use instead, if the prompt has a substitute. */
+  readonly substitute: string | undefined;
+  constructor(message: string, command: string, substitute?: string) {
     super(message);
+    this.substitute = substitute;
     this.command = command;
   }
 }

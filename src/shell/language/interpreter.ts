@@ -216,7 +216,7 @@ const MOST_LISTED = 50;
 function listOf({ all }: Refusals, source: string): string {
   const textOf = (it: NotSimulated) =>
     it instanceof UnknownCommand
-      ? `The command ${it.command} does not exist or is not simulated.`
+      ? `The command ${it.command} does not exist or is not simulated. ${it.substitute ?? ''}`.trim()
       : it.message;
   const reasons = [...Map.groupBy(all, textOf)];
   const listed = reasons.slice(0, MOST_LISTED).map(([text, some]) => {

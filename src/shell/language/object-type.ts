@@ -6,6 +6,8 @@ export type Property<Data, Context> = {
   get(data: Data, context: Context): Awaitable<Value>;
   /** Converts the value itself, with `convert.ts`, and updates `data` if the object should show the new value. */
   set?(data: Data, value: Value, context: Context): Awaitable<void>;
+  /** The warning that follows each assignment. */
+  warning?: string;
   /** The type that Get-Member shows; without it, that of the present value. */
   type?: string;
   /** Why this object lacks the property, such as the version that brought it. Wildcards then skip it, and its name is refused. */

@@ -1,85 +1,19 @@
-/** The cmdlets that prepare the LUNs of a bare array. A disk has one partition of its whole size, and one state on all hosts. */
-import { hasReached, lacks, type DiskStep } from '../../domain/hosts/bare.ts';
-import { isApart } from '../../domain/sites/reach.ts';
+/** The cmdlets that list and prepare the LUNs of a bare array. */
+import { hasReached, type DiskStep } from '../../domain/hosts/bare.ts';
 import { LETTERS } from '../../domain/storage/drive-letters.ts';
-import { pathsOf, sessionPorts } from '../../domain/storage/fabrics.ts';
 import { named } from '../cluster/scope.ts';
 import type { Connection } from '../connection/connection.ts';
-import { cmdlet, objectType } from '../connection/definitions.ts';
-import type { Shown } from '../connection/records.ts';
+import { cmdlet } from '../connection/definitions.ts';
 import { megabytes } from '../hyper-v/settings.ts';
 import { NotSimulated } from '../language/errors.ts';
 import type { PsObject } from '../language/object-type.ts';
+import { ignored } from '../language/unlike-windows.ts';
+import { wildcard } from '../language/wildcard.ts';
 import type { ProgramCall } from '../programs/arguments.ts';
 import { MODULE as module } from '../storage/objects.ts';
 import { CimSession, failure, onHosts, type Host } from './hosts.ts';
-
-const CIM = 'Microsoft.Management.Infrastructure.CimInstance#MSFT_';
-
-/** `isDuplicate`: the same LUN once more, through a session that MPIO has not joined with the first. */
-type Disk = { host: Host; lun: Shown<'luns'>; number: number; isDuplicate: boolean };
-
-const disksOf = async (c: Connection, host: Host): Promise<Disk[]> => {
-  const arrays = await c.table('arrays');
-  if (![...arrays.values()].some(({ bare }) => bare))
-    throw new NotSimulated(
-      'Disks are simulated only in a datacenter that began with bare hosts. Here, presenting a LUN also formats it.',
-    );
-  const luns = (await c.list('luns')).filter(
-    ({ diskNumber, cluster, reservedBy, lost, array, unreachableFrom }) => {
-      const isPresented = diskNumber && !lost && (cluster !== null || (reservedBy ?? host.id) === host.id);
-      const there = arrays.get(array)!;
-      return (
-        isPresented &&
-        !there.down &&
-        !isApart(host, there) &&
-        !unreachableFrom.includes(host.id) &&
-        pathsOf(host).up > 0
-      );
-    },
-  );
-  const highest = Math.max(...luns.map(({ diskNumber }) => diskNumber!));
-  return Array.from({ length: lacks(host, 'claim') ? sessionPorts(host).length : 1 }, (_, session) =>
-    luns.map((lun) => ({ host, lun, number: lun.diskNumber! + session * highest, isDuplicate: session > 0 })),
-  ).flat();
-};
-
-const isOffline = ({ lun, isDuplicate }: Disk): boolean => isDuplicate || !hasReached(lun, 'online');
-const Size = ({ lun }: Disk) => lun.sizeMB * 2 ** 20;
-const letterOf = ({ lun }: Disk) => lun.letter;
-
-const DISK = objectType<Disk>({
-  name: `${CIM}Disk`,
-  properties: {
-    Number: ({ number }) => number,
-    FriendlyName: ({ lun }) => lun.name,
-    BusType: ({ host: { fabric } }) =>
-      fabric.startsWith('iscsi') ? 'iSCSI' : fabric.startsWith('fc') ? 'Fibre Channel' : 'SAS',
-    OperationalStatus: (disk) => (isOffline(disk) ? 'Offline' : 'Online'),
-    IsOffline: isOffline,
-    IsClustered: ({ lun }) => lun.cluster !== null,
-    PartitionStyle: ({ lun }) => (hasReached(lun, 'initialized') ? 'GPT' : 'RAW'),
-    Size,
-  },
-  table: ['Number', 'FriendlyName', 'OperationalStatus', 'Size', 'PartitionStyle'],
-});
-
-const PARTITION = objectType<Disk>({
-  name: `${CIM}Partition`,
-  properties: { DiskNumber: ({ number }) => number, DriveLetter: letterOf, Size },
-  table: ['DiskNumber', 'DriveLetter', 'Size'],
-});
-
-const VOLUME = objectType<Disk>({
-  name: `${CIM}Volume`,
-  properties: {
-    DriveLetter: letterOf,
-    FileSystemLabel: ({ lun }) => lun.name,
-    FileSystem: () => 'NTFS',
-    Size,
-  },
-  table: ['DriveLetter', 'FileSystemLabel', 'FileSystem', 'Size'],
-});
+import { SESSION } from './iscsi.ts';
+import { DISK, disksOf, isOffline, PARTITION, Size, VOLUME, type Disk } from './seen-disks.ts';
 
 type Choice = { CimSession: readonly string[] | undefined; InputObject?: PsObject | undefined };
 
@@ -132,6 +66,14 @@ const freeLetter = async (c: Connection): Promise<string | undefined> => {
 
 const NUMBERS = { type: 'integer', list: true, position: 0 } as const;
 const PIPED = { InputObject: { type: 'object', accepts: [DISK], pipeline: 'value' }, CimSession } as const;
+const BY_LETTER = { type: 'string', list: true, values: LETTERS } as const;
+const WHOLE_DISK = 'A partition takes the whole disk.';
+const NO_LAYOUT = 'The layout of a file system is not simulated.';
+const NAMES = { type: 'string', list: true } as const;
+
+const isNamed = ({ lun }: Disk, patterns: readonly string[] = ['*']): boolean =>
+  patterns.some((it) => wildcard(it)(lun.name));
+
 const BY_ID = ['UniqueId', 'Path', 'FriendlyName'];
 
 export const DISK_SETUP_CMDLETS = [
@@ -159,10 +101,26 @@ export const DISK_SETUP_CMDLETS = [
     module,
     summary: 'Gets the LUNs of a bare array that a host sees. Disk 0, its own, is not simulated.',
     example: 'Get-Disk | Where-Object PartitionStyle -eq RAW',
-    parameters: { Number: NUMBERS, CimSession },
-    notSimulated: BY_ID,
+    parameters: {
+      Number: NUMBERS,
+      FriendlyName: NAMES,
+      Partition: { ...PIPED.InputObject, accepts: [PARTITION] },
+      iSCSISession: { ...PIPED.InputObject, accepts: [SESSION] },
+      CimSession,
+    },
+    notSimulated: ['UniqueId', 'Path', 'SerialNumber', 'VirtualDisk', 'iSCSIConnection'],
     outputs: [DISK],
-    run: (args, call) => onDisks(call, args, args.Number ?? 'all', (disk) => call.write(DISK.of(disk))),
+    run(args, call) {
+      const session = args.iSCSISession?.data as { host: Host } | undefined;
+      const choice = {
+        CimSession: session ? [session.host.name] : args.CimSession,
+        InputObject: args.Partition,
+      };
+      return onDisks(call, choice, args.Number ?? 'all', async (disk) => {
+        if (isNamed(disk, args.FriendlyName) && !(session && disk.isDuplicate))
+          await call.write(DISK.of(disk));
+      });
+    },
   }),
   cmdlet({
     name: 'Update-HostStorageCache',
@@ -203,7 +161,7 @@ export const DISK_SETUP_CMDLETS = [
     example: 'Initialize-Disk 1 -PassThru | New-Partition -UseMaximumSize | Format-Volume',
     parameters: {
       Number: NUMBERS,
-      PartitionStyle: { type: 'string', values: ['GPT', 'MBR'] },
+      PartitionStyle: { ...ignored('string', 'Every disk gets GPT.', 'GPT'), values: ['GPT', 'MBR'] },
       PassThru: { type: 'switch' },
       ...PIPED,
     },
@@ -212,8 +170,6 @@ export const DISK_SETUP_CMDLETS = [
     outputs: [DISK],
     run: (args, call) =>
       onDisks(call, args, args.Number, async (disk) => {
-        if (args.PartitionStyle === 'MBR')
-          await call.warning('Only GPT is simulated, so the disk gets that.');
         for (const done of await prepare(call, disk, 'initialized'))
           if (args.PassThru) await call.write(DISK.of(done));
       }),
@@ -226,16 +182,18 @@ export const DISK_SETUP_CMDLETS = [
     parameters: {
       DiskNumber: NUMBERS,
       UseMaximumSize: { type: 'switch' },
-      Size: { type: 'integer' },
+      Size: ignored('integer', WHOLE_DISK),
       DriveLetter: { type: 'string', values: LETTERS },
       AssignDriveLetter: { type: 'switch' },
+      Offset: ignored('integer', WHOLE_DISK),
+      Alignment: ignored('integer', WHOLE_DISK),
       ...PIPED,
     },
     exclusive: [
       ['UseMaximumSize', 'Size'],
       ['DriveLetter', 'AssignDriveLetter'],
     ],
-    notSimulated: ['Offset', 'Alignment', 'GptType', 'MbrType', 'IsActive', 'IsHidden'],
+    notSimulated: ['GptType', 'MbrType', 'IsActive', 'IsHidden'],
     changes: 'labOnly',
     outputs: [PARTITION],
     run: (args, call) =>
@@ -245,8 +203,6 @@ export const DISK_SETUP_CMDLETS = [
           throw failure(`${name} is not initialized. Run Initialize-Disk first.`, name);
         if (!args.UseMaximumSize && (args.Size ?? Infinity) > Size(disk))
           throw failure('Specify -UseMaximumSize, or a -Size that fits the disk.', name);
-        if (!args.UseMaximumSize)
-          await call.warning('A partition takes the whole disk here, whatever its -Size.');
         const letter = args.AssignDriveLetter ? await freeLetter(call.context) : args.DriveLetter;
         for (const done of await prepare(call, disk, 'partitioned', letter))
           await call.write(PARTITION.of(done));
@@ -257,12 +213,36 @@ export const DISK_SETUP_CMDLETS = [
     module,
     summary: 'Gets the partition of each disk that has one.',
     example: 'Get-Partition -DiskNumber 1',
-    parameters: { DiskNumber: NUMBERS, ...PIPED },
-    notSimulated: ['PartitionNumber', 'DriveLetter'],
+    parameters: {
+      DiskNumber: NUMBERS,
+      DriveLetter: BY_LETTER,
+      InputObject: { ...PIPED.InputObject, accepts: [DISK, VOLUME], aliases: ['Disk', 'Volume'] },
+      CimSession,
+    },
+    notSimulated: ['PartitionNumber'],
     outputs: [PARTITION],
     run: (args, call) =>
-      onDisks(call, args, args.DiskNumber ?? 'all', async (disk) => {
+      onDisks(call, args, args.DiskNumber ?? args.DriveLetter ?? 'all', async (disk) => {
         if (hasReached(disk.lun, 'partitioned')) await call.write(PARTITION.of(disk));
+      }),
+  }),
+  cmdlet({
+    name: 'Get-Volume',
+    module,
+    summary: 'Gets the volumes on the disks of a bare array. C:, the system disk, is not simulated.',
+    example: 'Get-Volume -DriveLetter E',
+    parameters: {
+      DriveLetter: { ...BY_LETTER, position: 0 },
+      FileSystemLabel: NAMES,
+      InputObject: { ...PIPED.InputObject, accepts: [PARTITION], aliases: ['Partition'] },
+      CimSession,
+    },
+    notSimulated: ['ObjectId', 'UniqueId', 'Path', 'FilePath'],
+    outputs: [VOLUME],
+    run: (args, call) =>
+      onDisks(call, args, args.DriveLetter ?? 'all', async (disk) => {
+        if (hasReached(disk.lun, 'partitioned') && !disk.isDuplicate && isNamed(disk, args.FileSystemLabel))
+          await call.write(VOLUME.of(disk));
       }),
   }),
   cmdlet({
@@ -271,15 +251,18 @@ export const DISK_SETUP_CMDLETS = [
     summary: 'Formats a new partition with NTFS.',
     example: 'Format-Volume -DriveLetter E -FileSystem NTFS',
     parameters: {
-      DriveLetter: { type: 'string', list: true, position: 0, values: LETTERS },
-      InputObject: { ...PIPED.InputObject, accepts: [PARTITION], aliases: ['Partition'] },
+      DriveLetter: { ...BY_LETTER, position: 0 },
+      InputObject: { ...PIPED.InputObject, accepts: [PARTITION, VOLUME], aliases: ['Partition'] },
       FileSystem: { type: 'string' },
-      NewFileSystemLabel: { type: 'string', help: 'Has no effect: a volume has the name of its LUN.' },
-      AllocationUnitSize: { type: 'integer', help: 'Has no effect.' },
+      NewFileSystemLabel: ignored('string', 'A volume has the name of its LUN.'),
+      AllocationUnitSize: ignored('integer', NO_LAYOUT),
+      UseLargeFRS: ignored('switch', NO_LAYOUT, false),
+      ShortFileNameSupport: ignored('boolean', NO_LAYOUT),
+      Full: ignored('switch', 'Every format is a quick one.', false),
       Force: { type: 'switch' },
       CimSession,
     },
-    notSimulated: ['Full', 'Compress', 'UseLargeFRS', 'FileSystemLabel', 'Path'],
+    notSimulated: ['Compress', 'FileSystemLabel', 'Path'],
     changes: true,
     outputs: [VOLUME],
     run: ({ FileSystem = 'NTFS', ...args }, call) =>

@@ -3,8 +3,10 @@ import { lacks } from '../../domain/hosts/bare.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
+import type { ProgramCall } from '../programs/arguments.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
 import { onHosts, type Host } from './hosts.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 const module = 'ServerManager';
 
@@ -13,19 +15,30 @@ const FEATURES = [
   { name: 'Hyper-V', title: 'Hyper-V', part: null },
   { name: 'Failover-Clustering', title: 'Failover Clustering', part: 'clustering' },
   { name: 'Multipath-IO', title: 'Multipath I/O', part: 'multipath' },
+  { name: 'RSAT-Clustering', title: 'Failover Clustering Tools', part: null },
   { name: 'RSAT-Clustering-PowerShell', title: 'Failover Cluster Module for Windows PowerShell', part: null },
+  { name: 'RSAT-Hyper-V-Tools', title: 'Hyper-V Management Tools', part: null },
   { name: 'Hyper-V-PowerShell', title: 'Hyper-V Module for Windows PowerShell', part: null },
 ] as const;
 type Feature = (typeof FEATURES)[number];
 
 const ONLY = `Only these features are simulated: ${FEATURES.map(({ name }) => name).join(', ')}.`;
 
-const featuresNamed = (patterns: readonly string[] = ['*']): Feature[] =>
-  patterns.flatMap((pattern) => {
-    const found = FEATURES.filter(({ name }) => wildcard(pattern)(name));
-    if (found.length === 0) throw new NotSimulated(`The feature '${pattern}' is not simulated. ${ONLY}`);
-    return found;
-  });
+const featuresLike = (pattern: string): Feature[] => FEATURES.filter(({ name }) => wildcard(pattern)(name));
+
+/** Throws only if none of the names is simulated, so that one further feature does not cancel the others. */
+const featuresNamed = (patterns: readonly string[] = ['*']): Feature[] => {
+  const found = new Set(patterns.flatMap(featuresLike));
+  if (found.size > 0 || patterns.length === 0) return [...found];
+  throw new NotSimulated(`The feature '${patterns[0]}' is not simulated. ${ONLY}`);
+};
+
+const warnOfUnknown = async (call: ProgramCall, patterns: readonly string[]): Promise<void> => {
+  for (const name of patterns.filter((it) => featuresLike(it).length === 0))
+    await call.warning(
+      `The feature '${name}' is not simulated, and was left out. Check its name: Windows installs nothing if one is wrong.`,
+    );
+};
 
 const has = (host: Host, { part }: Feature): boolean => part === null || !lacks(host, part);
 
@@ -70,7 +83,8 @@ export const FEATURE_CMDLETS = [
     check: (args) => void featuresNamed(args.Name),
     run: (args, call) =>
       onHosts(call, args.ComputerName, async (host) => {
-        if (args.Name?.some(hasWildcard) ?? true) await call.warning(ONLY);
+        if (args.Name?.some((it) => hasWildcard(it) || featuresLike(it).length === 0) ?? true)
+          await call.warning(ONLY);
         await call.write(
           featuresNamed(args.Name).map((it) => FEATURE.of({ ...it, isInstalled: has(host, it) })),
         );
@@ -86,17 +100,20 @@ export const FEATURE_CMDLETS = [
     parameters: {
       Name: { ...Name, mandatory: true, pipeline: 'both' },
       IncludeManagementTools: { type: 'switch', help: 'Every host has the tools already.' },
-      IncludeAllSubFeature: { type: 'switch', help: 'Has no effect.' },
+      IncludeAllSubFeature: { type: 'switch', help: 'Always applies.' },
+      Source: ignored('any', 'Every host has the files already.'),
+      LogPath: ignored('string', 'No log is written.'),
       Restart: { type: 'switch', help: 'No restart is needed here, although a real server may ask for one.' },
       ...ON_HOST,
     },
-    notSimulated: ['Vhd', 'LogPath', 'Source', 'ConfigurationFilePath'],
+    notSimulated: ['Vhd', 'ConfigurationFilePath'],
     changes: true,
     outputs: [RESULT],
     check: (args) => void featuresNamed(args.Name),
     run: (args, call) =>
       onHosts(call, args.ComputerName, async (host) => {
         const added = featuresNamed(args.Name).filter((it) => !has(host, it));
+        await warnOfUnknown(call, args.Name);
         const adds = (part: Feature['part']) => added.some((it) => it.part === part);
         if (!(await call.shouldProcess(host.name))) return;
         if (added.length > 0)

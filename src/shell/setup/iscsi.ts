@@ -9,7 +9,13 @@ import { drafts } from '../connection/drafts.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { isSameName } from '../vmm/inventory.ts';
 import { CimSession, failure, onHosts, type Host } from './hosts.ts';
+import type { Arguments } from '../language/cmdlet.ts';
 import type { ObjectType, PsObject } from '../language/object-type.ts';
+import { ignored, refusedInWindows } from '../language/unlike-windows.ts';
+import { wildcard } from '../language/wildcard.ts';
+import type { ProgramCall } from '../programs/arguments.ts';
+import { isIn, subnetsOf } from './addresses.ts';
+import { DISK } from './seen-disks.ts';
 
 const module = 'iSCSI';
 const CIM = 'Microsoft.Management.Infrastructure.CimInstance#MSFT_iSCSI';
@@ -60,13 +66,15 @@ const portalAt = async (c: Connection, host: Host, address: string): Promise<Por
   throw failure(`The connection from ${host.name} to ${address} failed. ${why}`, address);
 };
 
+const PORT = 3_260;
+
 const PORTAL = objectType<Portal>({
   name: `${CIM}TargetPortal`,
-  properties: { TargetPortalAddress: ({ address }) => address, TargetPortalPortNumber: () => 3_260 },
+  properties: { TargetPortalAddress: ({ address }) => address, TargetPortalPortNumber: () => PORT },
   table: ['TargetPortalAddress', 'TargetPortalPortNumber'],
 });
 
-const TARGET = objectType<{ portals: Portal[] }>({
+const TARGET = objectType<{ host: Host; portals: Portal[] }>({
   name: `${CIM}Target`,
   properties: {
     IsConnected: ({ portals }) => portals.some(isConnected),
@@ -75,7 +83,7 @@ const TARGET = objectType<{ portals: Portal[] }>({
   table: ['IsConnected', 'NodeAddress'],
 });
 
-const SESSION = objectType<Portal>({
+export const SESSION = objectType<Portal>({
   name: `${CIM}Session`,
   properties: {
     TargetNodeAddress: ({ array }) => targetAddress(array),
@@ -86,17 +94,50 @@ const SESSION = objectType<Portal>({
   table: ['TargetNodeAddress', 'IsConnected', 'IsPersistent', 'LabAdapter'],
 });
 
-const InitiatorPortalAddress = {
-  type: 'string',
-  help: 'Has no effect: the address of the target decides the adapter.',
+const NO_CHAP = 'The array asks for no authentication.';
+const NO_DIGEST = 'Digests are not simulated.';
+
+const LOGON = {
+  InitiatorPortalAddress: {
+    type: 'string',
+    aliases: ['IA'],
+    help: 'An address in the subnet of the portal.',
+  },
+  TargetPortalPortNumber: { type: 'integer', help: `Must be ${PORT}.` },
+  AuthenticationType: ignored('string', NO_CHAP, 'NONE'),
+  ChapUsername: ignored('string', NO_CHAP),
+  ChapSecret: ignored('string', NO_CHAP),
+  IsHeaderDigest: ignored('boolean', NO_DIGEST, false),
+  IsDataDigest: ignored('boolean', NO_DIGEST, false),
+  InitiatorInstanceName: ignored('string', 'A host has one initiator.'),
+  CimSession,
 } as const;
-const OF_LOGON = [
-  'TargetPortalPortNumber',
-  'AuthenticationType',
-  'ChapUsername',
-  'ChapSecret',
-  'InitiatorInstanceName',
-];
+
+const startsIn = async (c: Connection, ports: Host['nics'], address: string): Promise<boolean> =>
+  (await subnetsOf(c, ports)).some((subnet) => isIn(address, subnet));
+
+/** Throws if the port or the address of the initiator rules out a connection to the portal. */
+async function checkLogon(call: ProgramCall, { host, port, address }: Portal, args: Arguments<typeof LOGON>) {
+  const { TargetPortalPortNumber: number = PORT, InitiatorPortalAddress: from = '0.0.0.0' } = args;
+  if (number !== PORT)
+    throw failure(
+      `The connection to port ${number} of ${address} failed. The array listens on ${PORT}.`,
+      address,
+    );
+  const c = call.context;
+  if (from === '0.0.0.0' || isSameName(from.split('.')[0], host.name) || (await startsIn(c, [port], from)))
+    return;
+  const next = `Use an -InitiatorPortalAddress in ${(await subnetsOf(c, [port]))[0]}.`;
+  if (!(await startsIn(c, host.nics, from)))
+    throw failure(`${from} is not an address of ${host.name}. ${next}`, from);
+  await call.warning(refusedInWindows(`${from} has no route to ${address}. ${next}`));
+}
+
+/** Without an address of the target, that of the initiator decides, and otherwise the first portal is taken. */
+async function chosenAddress(c: Connection, known: Portal[], from = ''): Promise<string> {
+  for (const { port, address } of known) if (await startsIn(c, [port], from)) return address;
+  return known[0].address;
+}
 
 const connect = cmdlet({
   name: 'Connect-IscsiTarget',
@@ -108,12 +149,11 @@ const connect = cmdlet({
     NodeAddress: { type: 'string' },
     InputObject: { type: 'object', accepts: [TARGET], pipeline: 'value' },
     TargetPortalAddress: { type: 'string', help: 'Without it, the first portal that the host knows.' },
-    InitiatorPortalAddress,
     IsPersistent: { type: 'boolean', help: 'Without it, the session ends with the next restart.' },
     IsMultipathEnabled: { type: 'boolean', help: 'Needed for a second session.' },
-    CimSession,
+    ...LOGON,
   },
-  notSimulated: OF_LOGON,
+  notSimulated: ['ReportToPnP'],
   changes: 'labOnly',
   outputs: [SESSION],
   run(args, call) {
@@ -133,7 +173,10 @@ const connect = cmdlet({
           `${host.name} is already logged on to this target. For a second path, add -IsMultipathEnabled $true.`,
           target,
         );
-      const { network, address } = await portalAt(c, host, args.TargetPortalAddress ?? known[0].address);
+      const wanted = args.TargetPortalAddress ?? (await chosenAddress(c, known, args.InitiatorPortalAddress));
+      const portal = await portalAt(c, host, wanted);
+      const { network, address } = portal;
+      await checkLogon(call, portal, args);
       if (!(await call.shouldProcess(host.name))) return;
       await c.run('connectIscsi', {
         host: host.id,
@@ -146,19 +189,27 @@ const connect = cmdlet({
   },
 });
 
-const reading = (name: string, summary: string, type: ObjectType, objects: (known: Portal[]) => PsObject[]) =>
-  cmdlet({
-    name,
-    module,
-    summary,
-    example: `${name} -CimSession HVNODE01`,
-    parameters: { CimSession },
-    outputs: [type],
-    run: (args, call) =>
-      onHosts(call, args.CimSession, async (host) =>
-        call.write(objects(await knownPortals(call.context, host))),
+/** A parameter that narrows a list to what belongs to another object. */
+const related = (type: ObjectType) => ({ type: 'object', accepts: [type], pipeline: 'value' }) as const;
+
+/** Works on the portals of each named host, or on those of a portal, a session, a target or a disk. */
+const onPortals = (
+  call: ProgramCall,
+  names: readonly string[] | undefined,
+  object: PsObject | undefined,
+  objects: (known: Portal[], host: Host) => PsObject[],
+) => {
+  const of = object?.data as { host: Host; address?: string } | undefined;
+  return onHosts(call, names ?? of?.host.name, async (host) => {
+    const known = await knownPortals(call.context, host);
+    await call.write(
+      objects(
+        known.filter(({ address }) => address === (of?.address ?? address)),
+        host,
       ),
+    );
   });
+};
 
 export const ISCSI_CMDLETS = [
   cmdlet({
@@ -166,29 +217,67 @@ export const ISCSI_CMDLETS = [
     module,
     summary: 'Tells a host where to find the array: at the address 100 of each subnet for iSCSI.',
     example: 'New-IscsiTargetPortal -TargetPortalAddress 10.10.2.100',
-    parameters: {
-      TargetPortalAddress: { type: 'string', mandatory: true },
-      InitiatorPortalAddress,
-      CimSession,
-    },
-    notSimulated: OF_LOGON,
+    parameters: { TargetPortalAddress: { type: 'string', mandatory: true, aliases: ['TA'] }, ...LOGON },
     outputs: [PORTAL],
     run: (args, call) =>
       onHosts(call, args.CimSession, async (host) => {
         const portal = await portalAt(call.context, host, args.TargetPortalAddress);
+        await checkLogon(call, portal, args);
         added(call.context).set(keyOf(portal), true);
         await call.write(PORTAL.of(portal));
       }),
   }),
-  reading('Get-IscsiTargetPortal', 'Gets the portals that a host knows.', PORTAL, (known) =>
-    known.map((it) => PORTAL.of(it)),
-  ),
-  reading('Get-IscsiTarget', 'Gets the target behind the portals of a host.', TARGET, (portals) =>
-    portals.length > 0 ? [TARGET.of({ portals })] : [],
-  ),
-  reading('Get-IscsiSession', 'Gets the sessions of a host, one for each path.', SESSION, (known) =>
-    known.filter(isConnected).map((it) => SESSION.of(it)),
-  ),
+  cmdlet({
+    name: 'Get-IscsiTargetPortal',
+    module,
+    summary: 'Gets the portals that a host knows.',
+    example: 'Get-IscsiTargetPortal -CimSession HVNODE01',
+    parameters: { CimSession },
+    outputs: [PORTAL],
+    run: (args, call) =>
+      onPortals(call, args.CimSession, undefined, (known) => known.map((it) => PORTAL.of(it))),
+  }),
+  cmdlet({
+    name: 'Get-IscsiTarget',
+    module,
+    summary: 'Gets the target behind the portals of a host.',
+    example: 'Get-IscsiTarget -CimSession HVNODE01',
+    parameters: {
+      NodeAddress: { type: 'string', list: true },
+      IscsiTargetPortal: related(PORTAL),
+      IscsiSession: related(SESSION),
+      CimSession,
+    },
+    notSimulated: ['IscsiConnection', 'InitiatorPort'],
+    outputs: [TARGET],
+    // All portals lead to the one target, so an object only decides the host.
+    run: ({ NodeAddress = ['*'], ...args }, call) => {
+      const of = (args.IscsiTargetPortal ?? args.IscsiSession)?.data as Portal | undefined;
+      return onPortals(call, args.CimSession ?? (of && [of.host.name]), undefined, (portals, host) =>
+        portals.some(({ array }) => NodeAddress.some((it) => wildcard(it)(targetAddress(array))))
+          ? [TARGET.of({ host, portals })]
+          : [],
+      );
+    },
+  }),
+  cmdlet({
+    name: 'Get-IscsiSession',
+    module,
+    summary: 'Gets the sessions of a host, one for each path.',
+    example: 'Get-IscsiSession -CimSession HVNODE01',
+    parameters: {
+      IscsiTarget: related(TARGET),
+      IscsiTargetPortal: related(PORTAL),
+      Disk: related(DISK),
+      CimSession,
+    },
+    notSimulated: ['SessionIdentifier', 'IscsiConnection', 'InitiatorPort'],
+    outputs: [SESSION],
+    run: (args, call) =>
+      onPortals(call, args.CimSession, args.IscsiTarget ?? args.IscsiTargetPortal ?? args.Disk, (known) =>
+        known.filter(isConnected).map((it) => SESSION.of(it)),
+      ),
+  }),
   connect,
   cmdlet({
     name: 'Register-IscsiSession',
@@ -198,8 +287,10 @@ export const ISCSI_CMDLETS = [
     parameters: {
       InputObject: { type: 'object', accepts: [SESSION], pipeline: 'value', mandatory: true },
       IsMultipathEnabled: { type: 'boolean', help: 'Always applies.' },
+      ChapUsername: LOGON.ChapUsername,
+      ChapSecret: LOGON.ChapSecret,
     },
-    notSimulated: ['SessionIdentifier', 'ChapUsername', 'ChapSecret'],
+    notSimulated: ['SessionIdentifier'],
     changes: 'labOnly',
     outputs: [],
     async run({ InputObject }, call) {

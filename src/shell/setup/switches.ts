@@ -3,8 +3,10 @@ import { cmdlet, objectType } from '../connection/definitions.ts';
 import { COMPUTERS, computersOf, hyperVCmdlet } from '../hyper-v/define.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
+import type { ProgramCall } from '../programs/arguments.ts';
 import { switchName } from '../vmm/objects/devices.ts';
 import { CimSession, failure, onHosts, type Host } from './hosts.ts';
+import { ignored } from '../language/unlike-windows.ts';
 
 type Port = Host['nics'][number];
 
@@ -45,13 +47,18 @@ const SWITCH = objectType<{ name: string; host: Host }>({
   table: ['Name', 'SwitchType', 'ComputerName', 'LabAdapters'],
 });
 
-const checkPorts = (host: Host, names: readonly string[]): void => {
+const checkPorts = async (call: ProgramCall, host: Host, names: readonly string[]): Promise<void> => {
   const wanted = guestPorts(host);
   if (wanted.length === 0) return;
   const given = new Set(portsNamed(host, names));
-  if (given.size !== wanted.length || wanted.some((port) => !given.has(port)))
+  const all = wanted.map(({ name }) => `'${name}'`).join(', ');
+  if (given.size === 0 || [...given].some((port) => !wanted.includes(port)))
     throw new NotSimulated(
-      `A switch is simulated only on all adapters for virtual machines. Use -NetAdapterName ${wanted.map(({ name }) => `'${name}'`).join(', ')}.`,
+      `A switch is simulated only on the adapters for virtual machines. Use -NetAdapterName ${all}.`,
+    );
+  if (given.size < wanted.length)
+    await call.warning(
+      `The switch takes all adapters for virtual machines here. To get the same redundancy in Windows, use -NetAdapterName ${all}.`,
     );
 };
 
@@ -97,22 +104,25 @@ export const SWITCH_CMDLETS = [
     parameters: {
       Name: { type: 'string', position: 0, mandatory: true, aliases: ['SwitchName'] },
       NetAdapterName: { type: 'string', list: true, mandatory: true, aliases: ['InterfaceAlias'] },
-      AllowManagementOS: { type: 'boolean', help: 'Has no effect: the host has its own adapter.' },
-      EnableEmbeddedTeaming: { type: 'boolean', help: 'Several adapters always form a team.' },
+      AllowManagementOS: ignored('boolean', 'The host has its own adapter.', false),
+      EnableEmbeddedTeaming: ignored('boolean', 'Several adapters always form a team.', true),
+      MinimumBandwidthMode: ignored('string', 'Bandwidth is not reserved.', 'None'),
+      EnableIov: ignored('boolean', 'SR-IOV is not simulated.', false),
+      Notes: ignored('string', 'Notes are not stored.'),
       ...COMPUTERS,
     },
     notSimulated: [
       'SwitchType',
       'NetAdapterInterfaceDescription',
-      'MinimumBandwidthMode',
-      'EnableIov',
-      'Notes',
+      'Id',
+      'EnablePacketDirect',
+      'AllowNetLbfoTeams',
     ],
     changes: true,
     outputs: [SWITCH],
     run: ({ Name: name, NetAdapterName, ComputerName }, call) =>
       onHosts(call, ComputerName, async (host) => {
-        checkPorts(host, NetAdapterName);
+        await checkPorts(call, host, NetAdapterName);
         if (!(await call.shouldProcess(host.name))) return;
         await call.context.run('createVirtualSwitch', { host: host.id, name });
         await call.write(SWITCH.of({ name, host }));

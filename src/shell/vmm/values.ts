@@ -22,11 +22,18 @@ export const given = <T extends object>(fields: T): Partial<T> =>
 
 export const isEmpty = (fields: object): boolean => Object.keys(fields).length === 0;
 
-/** Returns the LUN that holds a path, as a host sees it. */
+/** Returns the LUN that holds a path, as a host sees it. That includes a disk which was formatted by hand, and has no owner yet. */
+export async function findLun(c: Connection, path: string, host: HostId | null): Promise<LunId | undefined> {
+  const [luns, viewer] = [await c.table('luns'), host && (await c.table('hosts')).get(host)!];
+  const unowned = [...luns].filter(([, it]) => it.diskNumber && (it.cluster ?? it.reservedBy) === null);
+  return volumeAt(path, luns, viewer) ?? volumeAt(path, new Map(unowned), null);
+}
+
+/** The same, but throws if there is none. */
 export async function lunAt(c: Connection, path: string, host: HostId | null): Promise<LunId> {
-  const viewer = host && (await c.table('hosts')).get(host)!;
-  const lun = volumeAt(path, await c.table('luns'), viewer);
+  const lun = await findLun(c, path, host);
   if (lun) return lun;
+  const viewer = host && (await c.table('hosts')).get(host)!;
   const where = viewer ? ` of ${viewer.name}` : '';
   throw new ShellError(
     `'${path}' is not on a volume${where} for virtual machines. List the volumes with Get-VMHostVolume.`,

@@ -10,7 +10,8 @@ import { current, MODULE, NAMESPACE, running, type Item } from '../items.ts';
 import { clusterOf } from './cluster.ts';
 import { INTERFACE_STATE, NETWORK_ROLE, NETWORK_STATE } from './enums.ts';
 import { stateOfNode } from './node.ts';
-import { fixed, NAME, since, toMember } from './properties.ts';
+import { fixed, since, toMember } from './properties.ts';
+import { CHANGEABLE_NAME } from './renaming.ts';
 
 type NetworkItem = Item<'networks'>;
 
@@ -46,7 +47,7 @@ export const NETWORK = objectType<NetworkItem>({
     Cluster: clusterOf,
     Id: ({ id }) => guidOf(id),
     ...since('sharedVolumes', { Metric: fixed('Metric', metric) }),
-    Name: NAME,
+    Name: CHANGEABLE_NAME,
     Role: {
       get: async (item, c) => toMember(NETWORK_ROLE, (await current(c, item)).role),
       set: async (item, value, c) => {

@@ -12,7 +12,8 @@ import { clusterOf } from './cluster.ts';
 import { RESOURCE_STATE } from './enums.ts';
 import { GROUP } from './group.ts';
 import { nodeObject } from './node.ts';
-import { fixed, NAME, toFlag, toOptional, UNSET, type Setting } from './properties.ts';
+import { fixed, toFlag, toOptional, UNSET, type Setting } from './properties.ts';
+import { CHANGEABLE_NAME } from './renaming.ts';
 
 type ResourceItem = Item<'resources'>;
 
@@ -58,7 +59,7 @@ export const RESOURCE = objectType<ResourceItem>({
       const { lun } = await current(c, item);
       return lun !== null && (await c.table('luns')).get(lun)!.maintenance === 'on';
     },
-    Name: NAME,
+    Name: CHANGEABLE_NAME,
     OwnerGroup: ownerGroup,
     OwnerNode: ownerOfResource,
     PendingTimeout: policy('pendingTimeoutMs'),

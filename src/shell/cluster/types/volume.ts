@@ -8,7 +8,7 @@ import type { Ref, Shown } from '../../connection/records.ts';
 import { current, MODULE, NAMESPACE, type ClusterItem, type Item } from '../items.ts';
 import { clusterOf } from './cluster.ts';
 import { VOLUME_STATE } from './enums.ts';
-import { NAME } from './properties.ts';
+import { CHANGEABLE_NAME } from './renaming.ts';
 import { ownerOfResource, stateOfResource } from './resource.ts';
 import { sharedFolder } from '../../../domain/clusters/resource-names.ts';
 
@@ -18,6 +18,12 @@ const bytes = (megabytes: number): number => Math.round(megabytes * 2 ** 20);
 
 export const lunOf = async (c: Connection, item: Item<'resources'>): Promise<Lun> =>
   (await c.table('luns')).get((await current(c, item)).lun!)!;
+
+/** Includes what dynamic disks have grown by since the LUN was last changed. */
+export const usedBytes = async (c: Connection, { sizeMB, usedMB, growth }: Lun): Promise<number> => {
+  const grownMB = growth ? (growth.rateMBh * ((await c.now()) - growth.at)) / HOUR : 0;
+  return bytes(Math.min(sizeMB, usedMB + grownMB));
+};
 
 const PARTITION = objectType<{ size: number; used: number }>({
   name: `${NAMESPACE}.ClusterDiskPartitionInfo`,
@@ -34,10 +40,7 @@ const VOLUME_INFO = objectType<Lun>({
   properties: {
     FriendlyVolumeName: sharedFolder,
     MaintenanceMode: ({ maintenance }) => maintenance === 'on',
-    Partition: async ({ sizeMB, usedMB, growth }, c) => {
-      const grownMB = growth ? (growth.rateMBh * ((await c.now()) - growth.at)) / HOUR : 0;
-      return PARTITION.of({ size: bytes(sizeMB), used: bytes(Math.min(sizeMB, usedMB + grownMB)) });
-    },
+    Partition: async (lun, c) => PARTITION.of({ size: bytes(lun.sizeMB), used: await usedBytes(c, lun) }),
     RedirectedAccess: ({ access }) => access.some(({ how }) => how === 'redirected'),
   },
   list: ['FriendlyVolumeName', 'Partition', 'MaintenanceMode', 'RedirectedAccess'],
@@ -50,7 +53,7 @@ export const VOLUME = objectType<Item<'resources'>>({
   text: ({ name }) => name,
   properties: {
     Id: ({ id }) => guidOf(id),
-    Name: NAME,
+    Name: CHANGEABLE_NAME,
     OwnerNode: ownerOfResource,
     SharedVolumeInfo: async (item, c) => [VOLUME_INFO.of(await lunOf(c, item))],
     State: stateOfResource,
@@ -87,6 +90,7 @@ export const AVAILABLE_DISK = objectType<{ of: ClusterItem; lun: Ref<'luns'>; na
     Cluster: clusterOf,
     Id: ({ lun }) => guidOf(lun.id),
     Name: ({ name }) => name,
+    Number: async ({ lun }, c) => (await c.record(lun)).diskNumber ?? null,
     Size: async ({ lun }, c) => bytes((await c.record(lun)).sizeMB),
   },
   list: ['Cluster', 'Id', 'Name', 'Size'],

@@ -1,6 +1,7 @@
 /** The properties that the Hyper-V module has for a host. */
 import { can } from '../../../domain/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
+import { drafts } from '../../connection/drafts.ts';
 import { NotSimulated } from '../../language/errors.ts';
 import type { Server } from '../../vmm/inventory.ts';
 import { hostIn } from '../../vmm/objects/hosts.ts';
@@ -9,6 +10,12 @@ import { BYTES_PER_MB } from '../../vmm/values.ts';
 import { figure } from './machine.ts';
 
 export const TRANSPORTS = { tcp: 'TCPIP', compression: 'Compression', smb: 'SMB' };
+
+/** The folders that Set-VMHost has named in this session, by host. */
+export const defaultFolders = drafts<{
+  VirtualMachinePath?: string | undefined;
+  VirtualHardDiskPath?: string | undefined;
+}>();
 
 export const onlyForNodes = (name: string): string =>
   `The migration settings are simulated only for cluster nodes, and ${name} is in no cluster.`;
@@ -36,6 +43,11 @@ export const hyperVHost: Properties<Server> = {
     ComputerName: ({ name }) => name,
     LogicalProcessorCount: ({ logicalCpus }) => logicalCpus,
     MemoryCapacity: ({ ramMB }) => ramMB * BYTES_PER_MB,
+    VirtualMachinePath: ({ id }, c) =>
+      defaultFolders(c).get(id)?.VirtualMachinePath ?? String.raw`C:\ProgramData\Microsoft\Windows\Hyper-V`,
+    VirtualHardDiskPath: ({ id }, c) =>
+      defaultFolders(c).get(id)?.VirtualHardDiskPath ??
+      String.raw`C:\ProgramData\Microsoft\Windows\Virtual Hard Disks`,
     VirtualMachineMigrationEnabled: ({ cluster }, _, { os }) => cluster !== null && can(os, 'liveMigration'),
   }),
   ...MIGRATION,

@@ -1,5 +1,5 @@
 /** Finds the end of a replication that a cmdlet is run at, and takes actions there. */
-import type { HostId } from '../../../domain/ids.ts';
+import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Arguments, Parameters } from '../../language/cmdlet.ts';
 import { ShellError } from '../../language/errors.ts';
@@ -8,6 +8,7 @@ import { hasWildcard } from '../../language/wildcard.ts';
 import { eachOf, type Order } from '../../vmm/change.ts';
 import type { Running } from '../../vmm/define.ts';
 import { hostById, machineById, named, readingOf, type Given, type Machine } from '../../vmm/inventory.ts';
+import { HyperV } from '../../vmm/objects/types.ts';
 import {
   AS_JOB,
   BY_VM_NAME,
@@ -16,9 +17,11 @@ import {
   computersOf,
   hyperVCmdlet,
   reachableCopy,
+  vmObject,
+  type Options,
   type Targets,
 } from '../define.ts';
-import { otherMode, replicatedIn, type Replicated, isEnabledAt } from '../objects/other-copy.ts';
+import { otherCopyOf, otherMode, replicatedIn, type Replicated, isEnabledAt } from '../objects/other-copy.ts';
 import { VmReplication, VmReplicationHealth, type Replication } from '../objects/replication.ts';
 
 export type Mode = 'Primary' | 'Replica';
@@ -32,6 +35,14 @@ export const BY = {
 } as const;
 export const SWITCH = { type: 'switch' } as const;
 export const INTEGER = { type: 'integer' } as const;
+export const RELATIONSHIP = {
+  ReplicationRelationshipType: {
+    type: 'string',
+    values: ['Simple'],
+    aliases: ['Relationship'],
+    help: 'Extended replication is not simulated.',
+  },
+} as const;
 
 const errorOf =
   (category: 'ObjectNotFound' | 'InvalidArgument' | 'InvalidOperation', id: string) =>
@@ -85,15 +96,18 @@ export async function eachReplica(
   await eachOf(call, [...VM, ...VMName], find, work);
 }
 
+const hostOfCopy = async (c: Connection, vm: Replicated, mode: Mode): Promise<HostId> =>
+  mode === vm.replica.mode ? ownHostOf(c, vm) : vm.replica.host;
+
 /** Throws unless the copy with this mode was asked. */
-export async function checkEnd(c: Connection, { vm, modes }: Found, mode: Mode): Promise<void> {
+async function checkEnd(c: Connection, { vm, modes }: Found, mode: Mode): Promise<void> {
   if (modes.includes(mode)) return;
   if (!isEnabledAt(vm, mode))
     throw notPossible(
       `This must be done at the ${mode.toLowerCase()} of ${vm.name}, where replication was removed.`,
       vm.name,
     );
-  const { name } = await hostById(c, mode === vm.replica.mode ? await ownHostOf(c, vm) : vm.replica.host);
+  const { name } = await hostById(c, await hostOfCopy(c, vm, mode));
   throw notPossible(
     `This must be done at the ${mode.toLowerCase()} of ${vm.name}, which is on ${name}. Use -ComputerName ${name}.`,
     vm.name,
@@ -105,9 +119,43 @@ type AtEnd = [end: Mode | null, ...orders: Order[]];
 
 type Common = Arguments<typeof BY & typeof AS_JOB>;
 
+/** What -Passthru writes. `vm` is the record from before the actions, and `host` has the copy at which they were taken. */
+export type Result = (c: Connection, vm: Replicated, host: HostId) => Promise<Value>;
+
+export const replicatedNow = async (c: Connection, id: VmId): Promise<Replicated | undefined> =>
+  (await replicatedIn(c)).find((it) => it.id === id);
+
+/** A failover swaps the copies in the record, so only the host tells which one was asked. */
+const copyOn: Result = async (c, { id }, host) => {
+  const vm = await replicatedNow(c, id);
+  return vm?.replica.host === host ? HyperV.vm.of(await otherCopyOf(c, vm)) : vmObject(c, { id });
+};
+
+/** Carries out the actions of a cmdlet at one copy. A test failover always writes its new virtual machine. */
+export async function carryOutAt(
+  call: Running,
+  options: Options,
+  found: Found,
+  { end, orders, result = copyOn }: { end: Mode | null; orders: Order[]; result?: Result | undefined },
+): Promise<Value> {
+  const [c, { vm, modes }] = [call.context, found];
+  if (end !== null) await checkEnd(c, found, end);
+  const host = await hostOfCopy(c, vm, end ?? modes[0]);
+  if (orders.at(0)?.action !== 'startTestFailover')
+    return carryOut(call, options, orders, () => result(c, vm, host));
+  return carryOut(call, { ...options, Passthru: true }, orders, async () => {
+    const test = (await replicatedNow(c, vm.id))?.replica.test;
+    return test ? vmObject(c, { id: test.vm }) : undefined;
+  });
+}
+
 export const changing = <const P extends Parameters>(
-  name: string,
-  summary: string,
+  {
+    name,
+    summary,
+    result,
+    notSimulated,
+  }: { name: string; summary: string; result?: Result; notSimulated?: string[] },
   own: P,
   orderOf: (
     vm: Replicated,
@@ -120,14 +168,14 @@ export const changing = <const P extends Parameters>(
     summary,
     example: `${name} -VMName SQL01`,
     parameters: { ...BY, ...AS_JOB, ...own },
+    notSimulated,
     changes: true,
     run: (all, call) => {
       // The compiler cannot split the arguments of joined parameters.
       const args = all as unknown as Common & Arguments<P>;
       return eachReplica(call, args, async (found) => {
         const [end, ...orders] = await orderOf(found.vm, args, { call, modes: found.modes });
-        if (end !== null) await checkEnd(call.context, found, end);
-        return carryOut(call, args, orders);
+        return carryOutAt(call, args, found, { end, orders, result });
       });
     },
   });

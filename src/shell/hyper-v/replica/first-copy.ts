@@ -1,14 +1,18 @@
 /** The cmdlets for the first copy of a replica. */
 import { LONGEST_DELAY_MS } from '../../../domain/replica/replica.ts';
-import { BY, changing, checkEnd, eachReplica, invalid } from './ends.ts';
-import { hyperVCmdlet, AS_JOB, carryOut } from '../define.ts';
+import { BY, changing, carryOutAt, eachReplica, invalid } from './ends.ts';
+import { hyperVCmdlet, AS_JOB } from '../define.ts';
 import { order } from '../../vmm/change.ts';
 
 const MEDIA = { type: 'string', help: 'A folder on external media. It is not stored.' } as const;
 
 const start = changing(
-  'Start-VMInitialReplication',
-  'Sends the first copy of a virtual machine over the network or to external media, now or at a set time.',
+  {
+    name: 'Start-VMInitialReplication',
+    summary:
+      'Sends the first copy of a virtual machine over the network or to external media, now or at a set time.',
+    notSimulated: ['UseBackup'],
+  },
   { DestinationPath: MEDIA, InitialReplicationStartTime: { type: 'date' } },
   async ({ id: vm, name }, { DestinationPath: path, InitialReplicationStartTime: time }, { call }) => {
     const delayMs = time ? Math.round(time.ms - (await call.context.date())) : 0;
@@ -39,8 +43,8 @@ const importCopy = hyperVCmdlet({
   run: (args, call) =>
     eachReplica(call, args, async (found) => {
       const [c, { id: vm, name }] = [call.context, found.vm];
-      await checkEnd(c, found, 'Replica');
-      const result = await carryOut(call, args, [order(name, 'importInitialReplica', { vm })]);
+      const orders = [order(name, 'importInitialReplica', { vm })];
+      const result = await carryOutAt(call, args, found, { end: 'Replica', orders });
       const hasStopped = async () => {
         const replica = (await c.table('vms')).get(vm)?.replica;
         return replica?.firstCopy?.step !== 'importing' || replica.trouble !== 'firstCopy';
@@ -50,4 +54,4 @@ const importCopy = hyperVCmdlet({
     }),
 });
 
-export const FIRST_COPY_CMDLETS = [{ ...start, notSimulated: ['UseBackup'] }, importCopy];
+export const FIRST_COPY_CMDLETS = [start, importCopy];

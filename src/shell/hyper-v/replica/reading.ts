@@ -5,9 +5,9 @@ import type { Connection } from '../../connection/connection.ts';
 import { hostById, isSameName, machineById, shortName } from '../../vmm/inventory.ts';
 import { HyperV } from '../../vmm/objects/types.ts';
 import { hyperVCmdlet } from '../define.ts';
-import { type Replicated, otherDrivesOf, OtherHardDiskDrive } from '../objects/other-copy.ts';
+import { type Replicated, otherDrivesOf, otherMode, OtherHardDiskDrive } from '../objects/other-copy.ts';
 import { VmReplication, VmReplicationHealth, type Replication } from '../objects/replication.ts';
-import { BY, eachReplica, type Mode } from './ends.ts';
+import { BY, eachReplica, RELATIONSHIP, replicatedNow, type Mode, type Result } from './ends.ts';
 import { endOf } from './servers.ts';
 
 /** The disks of the copy with this mode, by whether both copies have them. */
@@ -38,7 +38,16 @@ async function replicationOf(c: Connection, vm: Replicated, mode: Mode): Promise
   };
 }
 
+/** The replication as the copy on a host has it now. */
+export const replicationOn: Result = async (c, { id }, host) => {
+  const vm = await replicatedNow(c, id);
+  if (!vm) return undefined;
+  const mode = vm.replica.host === host ? otherMode(vm) : vm.replica.mode;
+  return VmReplication.of(await replicationOf(c, vm, mode));
+};
+
 const FILTERS = {
+  ...RELATIONSHIP,
   ReplicationHealth: { type: 'string', values: REPLICA_HEALTHS, aliases: ['Health'] },
   ReplicationState: { type: 'string', values: COPY_STATES, aliases: ['State'] },
   ReplicationMode: { type: 'string', values: ['Primary', 'Replica'], aliases: ['Mode'] },

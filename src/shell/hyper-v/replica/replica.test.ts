@@ -26,7 +26,7 @@ it('given two plain clusters, then commands lead through setup, a disaster and t
       Add-ClusterResource Address $role 'IP Address'; Add-ClusterResource Broker $role 'Virtual Machine Replication Broker'
       Add-ClusterResource $role $role 'Network Name'; Add-ClusterResourceDependency $role Address
       Get-ClusterResource Address | Set-ClusterParameter EnableDhcp 1 -Create
-      Set-VMReplicationServer $true Kerberos -ReplicationAllowedFromAnyServer $true`);
+      Set-VMReplicationServer $true Kerberos $true -DefaultStorageLocation C:\\ClusterStorage\\CSV-${site}`);
   await run(`Test-VMReplicationConnection to-b.lab.test 80 Kerberos; Enable-VMReplication SQL01 to-b.lab.test 80 Kerberos
     Start-VMInitialReplication -VMReplication (Get-VMReplication); sleep 14400; Enter-PSSession B1`);
   await run(`Start-LabFault SiteLoss 'Site A'; Start-VMFailover SQL01; Start-VM SQL01; Complete-VMFailover SQL01

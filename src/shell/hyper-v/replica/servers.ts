@@ -1,7 +1,6 @@
 /** The cmdlets for the hosts and clusters that accept replicas, and the check of a connection to one. */
-import type { HostId, LunId } from '../../../domain/ids.ts';
+import type { HostId } from '../../../domain/ids.ts';
 import { AUTHENTICATIONS, USUAL_PORTS } from '../../../domain/replica/replica.ts';
-import { volumeAt } from '../../../domain/storage/volume-paths.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Shown } from '../../connection/records.ts';
 import type { Arguments } from '../../language/cmdlet.ts';
@@ -10,10 +9,19 @@ import { answersPing } from '../../programs/ping.ts';
 import { eachOf, order, type Order, each } from '../../vmm/change.ts';
 import type { Running } from '../../vmm/define.ts';
 import { hostById, isSameName, shortName } from '../../vmm/inventory.ts';
-import { given, settingFor, valuesOf } from '../../vmm/values.ts';
-import { carryOut, computerOf, COMPUTERS, computersOf, hyperVCmdlet, answering } from '../define.ts';
+import { given, lunAt, settingFor, valuesOf } from '../../vmm/values.ts';
+import {
+  carryOut,
+  computerOf,
+  COMPUTERS,
+  computersOf,
+  hyperVCmdlet,
+  PASSTHRU,
+  answering,
+} from '../define.ts';
 import { AUTH_TYPES, VmReplicationServer } from '../objects/replication.ts';
-import { INTEGER, invalid, notFound, notPossible, SWITCH } from './ends.ts';
+import { INTEGER, invalid, notPossible, SWITCH } from './ends.ts';
+import { ignored, refusedInWindows } from '../../language/unlike-windows.ts';
 
 /** A node has the settings of its cluster, and the name of its broker. */
 export async function endOf(c: Connection, id: HostId) {
@@ -40,6 +48,18 @@ export async function serverNamed(call: Running, name: string): Promise<HostId> 
   );
 }
 
+export const ANY_SERVER = 'A replica server accepts any server.';
+const CertificateThumbprint = ignored('string', 'Certificates are not checked.');
+
+export async function warnOfCertificate(
+  call: Running,
+  type: string | undefined,
+  thumbprint: string | undefined,
+) {
+  if (type === AUTH_TYPES.certificate && thumbprint === undefined)
+    await call.warning(refusedInWindows('Add -CertificateThumbprint.'));
+}
+
 export const CONNECTION = {
   ReplicaServerName: { type: 'string', position: 1 },
   ReplicaServerPort: { ...INTEGER, position: 2, help: 'Must be that of the replica server.' },
@@ -49,6 +69,8 @@ export const CONNECTION = {
     values: valuesOf(AUTH_TYPES),
     help: 'Must be that of the replica server.',
   },
+  CertificateThumbprint,
+  BypassProxyServer: ignored('boolean', 'There is no proxy server.'),
 } as const;
 
 /** Throws if a replica server listens on another port, or with another authentication. */
@@ -72,30 +94,62 @@ async function isBrokerDown(c: Connection, { cluster }: Shown<'hosts'>): Promise
   return (await c.list('resources')).some(({ group, state }) => group === broker && state !== 'Online');
 }
 
-async function lunAt(c: Connection, path: string, host: Shown<'hosts'>): Promise<LunId> {
-  const lun = volumeAt(path, await c.table('luns'), host);
-  if (lun === undefined) throw notFound(`${host.name} has no volume with the path '${path}'.`, path);
-  return lun;
-}
+const NO_MONITORING = 'Statistics count from their last reset.';
 
 const SERVER = {
   ReplicationEnabled: { type: 'boolean', position: 0 },
   AllowedAuthenticationType: { type: 'string', position: 1, values: valuesOf(AUTH_TYPES) },
-  ReplicationAllowedFromAnyServer: { type: 'boolean', position: 2, help: 'Only $true is simulated.' },
+  ReplicationAllowedFromAnyServer: {
+    ...ignored(
+      'boolean',
+      `${ANY_SERVER} In Windows, $false also needs New-VMReplicationAuthorizationEntry.`,
+      true,
+    ),
+    position: 2,
+  },
   KerberosAuthenticationPort: INTEGER,
   CertificateAuthenticationPort: INTEGER,
   DefaultStorageLocation: { type: 'string', help: 'Only its volume is kept.' },
+  CertificateThumbprint,
+  MonitoringInterval: ignored('any', NO_MONITORING),
+  MonitoringStartTime: ignored('any', NO_MONITORING),
 } as const;
+
+/** Returns the volume for replicas, after the action that gives it to the host if it has no owner yet. */
+async function storageAt(c: Connection, host: Shown<'hosts'>, path: string | undefined) {
+  const lun = path === undefined ? null : await lunAt(c, path, host.id);
+  const volume = lun && (await c.table('luns')).get(lun)!;
+  const isUnowned = volume && (volume.cluster ?? volume.reservedBy ?? host.cluster) === null;
+  return { lun, first: isUnowned ? [order(host.name, 'presentLun', { lun: volume.id, host: host.id })] : [] };
+}
+
+/** In Windows, a replica server accepts either any server, which needs a folder, or those of its authorization entries. */
+async function checkAccess(
+  call: Running,
+  host: Shown<'hosts'>,
+  args: Arguments<typeof SERVER>,
+): Promise<void> {
+  const { server } = await endOf(call.context, host.id);
+  const { ReplicationAllowedFromAnyServer: isOpen } = args;
+  if (args.ReplicationEnabled === false || server) return;
+  if (isOpen && args.DefaultStorageLocation === undefined)
+    throw invalid(
+      '-ReplicationAllowedFromAnyServer $true needs a folder for replicas. Add -DefaultStorageLocation.',
+      host.name,
+    );
+  if (isOpen === undefined)
+    await call.warning(
+      `In Windows, ${host.name} would not accept any replica yet. Add -ReplicationAllowedFromAnyServer $true, or run New-VMReplicationAuthorizationEntry.`,
+    );
+}
 
 async function configuring(
   c: Connection,
   host: Shown<'hosts'>,
   args: Arguments<typeof SERVER>,
-): Promise<Order> {
+): Promise<Order[]> {
   const { server } = await endOf(c, host.id);
   const { ReplicationEnabled: enabled = true, DefaultStorageLocation: path } = args;
-  if (args.ReplicationAllowedFromAnyServer === false)
-    throw new NotSimulated('Authorization entries are not simulated. A replica server accepts any server.');
   if (!server && args.ReplicationEnabled === undefined)
     throw new NotSimulated(
       'The settings of a disabled replica server are not simulated. Add -ReplicationEnabled $true.',
@@ -108,14 +162,13 @@ async function configuring(
   };
   if (AUTHENTICATIONS.some((it) => it !== used && (ports[it] ?? USUAL_PORTS[it]) !== USUAL_PORTS[it]))
     throw new NotSimulated(`Only the port of the allowed authentication, ${AUTH_TYPES[used]}, is simulated.`);
-  const lun = path === undefined ? null : await lunAt(c, path, host);
-  return order(host.name, 'configureReplicaServer', {
-    host: host.id,
-    enabled,
-    lun,
-    ...given({ authentication, port: ports[used] }),
-  });
+  const { lun, first } = await storageAt(c, host, path);
+  const settings = { host: host.id, enabled, lun, ...given({ authentication, port: ports[used] }) };
+  return [...first, order(host.name, 'configureReplicaServer', settings)];
 }
+
+const serverObject = async (c: Connection, { id, name }: Shown<'hosts'>) =>
+  VmReplicationServer.of({ ...(await endOf(c, id)), name });
 
 export const SERVER_CMDLETS = [
   hyperVCmdlet({
@@ -129,32 +182,58 @@ export const SERVER_CMDLETS = [
         call,
         [ComputerName],
         (names) => computersOf(call, names),
-        async ({ id, name }) => VmReplicationServer.of({ ...(await endOf(call.context, id)), name }),
+        (host) => serverObject(call.context, host),
       ),
   }),
   hyperVCmdlet({
     name: 'Set-VMReplicationServer',
     summary: 'Lets a host, or its cluster, accept replicas.',
-    example: 'Set-VMReplicationServer -ComputerName NODE1 -ReplicationEnabled $true',
-    parameters: { ...COMPUTERS, ...SERVER, Force: SWITCH },
-    notSimulated: ['CertificateThumbprint', 'MonitoringInterval', 'MonitoringStartTime'],
+    example: String.raw`Set-VMReplicationServer $true Kerberos $true -DefaultStorageLocation E:\Replicas`,
+    parameters: { ...COMPUTERS, ...SERVER, Force: SWITCH, ...PASSTHRU },
     changes: true,
-    async run(args, call) {
-      const hosts = await computersOf(call, args.ComputerName);
-      await carryOut(call, {}, await Promise.all(hosts.map((host) => configuring(call.context, host, args))));
+    outputs: [VmReplicationServer],
+    run: async (args, call) =>
+      each(call, await computersOf(call, args.ComputerName), async (host) => {
+        const orders = await configuring(call.context, host, args);
+        await checkAccess(call, host, args);
+        await warnOfCertificate(call, args.AllowedAuthenticationType, args.CertificateThumbprint);
+        return carryOut(call, args, orders, () => serverObject(call.context, host));
+      }),
+  }),
+  hyperVCmdlet({
+    name: 'New-VMReplicationAuthorizationEntry',
+    summary: 'Sets the volume of a replica server, which here is the same for all primary servers.',
+    example: String.raw`New-VMReplicationAuthorizationEntry *.lab.test E:\Replicas Lab`,
+    parameters: {
+      AllowedPrimaryServer: { ...ignored('string', ANY_SERVER, '*'), position: 0, mandatory: true },
+      ReplicaStorageLocation: { ...SERVER.DefaultStorageLocation, position: 1, mandatory: true },
+      TrustGroup: { ...ignored('string', ANY_SERVER), position: 2, mandatory: true },
+      ...COMPUTERS,
     },
+    changes: true,
+    run: async (args, call) =>
+      each(call, await computersOf(call, args.ComputerName), async (host) => {
+        if (!(await endOf(call.context, host.id)).server)
+          throw notPossible(
+            `${host.name} is no replica server. Run Set-VMReplicationServer first.`,
+            host.name,
+          );
+        const { lun, first } = await storageAt(call.context, host, args.ReplicaStorageLocation);
+        const configure = order(host.name, 'configureReplicaServer', { host: host.id, enabled: true, lun });
+        return carryOut(call, {}, [...first, configure]);
+      }),
   }),
   hyperVCmdlet({
     name: 'Test-VMReplicationConnection',
     summary: 'Tests whether a replica server responds to a host, and accepts its port and authentication.',
     example: 'Test-VMReplicationConnection BROKER-B 80 Kerberos',
     parameters: {
+      ...CONNECTION,
       ReplicaServerName: { ...CONNECTION.ReplicaServerName, position: 0, mandatory: true },
       ReplicaServerPort: { ...CONNECTION.ReplicaServerPort, position: 1, mandatory: true },
       AuthenticationType: { ...CONNECTION.AuthenticationType, position: 2, mandatory: true },
       ...COMPUTERS,
     },
-    notSimulated: ['CertificateThumbprint', 'BypassProxyServer'],
     run: (args, call) =>
       each(call, args.ComputerName ?? ['.'], async (from) => {
         const c = call.context;

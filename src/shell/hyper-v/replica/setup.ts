@@ -14,10 +14,12 @@ import { isSameName, machineById, shortName, type Given, hostById } from '../../
 import { fileOf } from '../../vmm/objects/devices.ts';
 import type { Drive } from '../../vmm/objects/properties.ts';
 import { given } from '../../vmm/values.ts';
-import { AS_JOB, carryOut, eachTarget, hyperVCmdlet } from '../define.ts';
+import { AS_JOB, carryOut, eachTarget, hyperVCmdlet, vmObject } from '../define.ts';
 import type { Replicated } from '../objects/other-copy.ts';
 import { BY_MACHINE, changing, INTEGER, invalid, SWITCH } from './ends.ts';
-import { checkListener, CONNECTION, endOf, serverNamed } from './servers.ts';
+import { replicationOn } from './reading.ts';
+import { ANY_SERVER, checkListener, CONNECTION, endOf, serverNamed, warnOfCertificate } from './servers.ts';
+import { ignored } from '../../language/unlike-windows.ts';
 
 const TIME_OF_DAY = { type: 'any', help: "A time of day, such as '18:30:00'. Seconds are dropped." } as const;
 
@@ -35,7 +37,18 @@ const SETTINGS = {
   AutoResynchronizeEnabled: { type: 'boolean' },
   AutoResynchronizeIntervalStart: TIME_OF_DAY,
   AutoResynchronizeIntervalEnd: TIME_OF_DAY,
-  EnableWriteOrderPreservationAcrossDisks: { type: 'boolean', help: 'Always applies.' },
+  EnableWriteOrderPreservationAcrossDisks: ignored(
+    'boolean',
+    'All disks are copied at the same instant.',
+    true,
+  ),
+  CompressionEnabled: ignored('boolean', 'Changes are sent at their full size.', false),
+  VSSSnapshotFrequencyHour: ignored(
+    'integer',
+    'Application-consistent recovery points are not simulated.',
+    0,
+  ),
+  ReplicateHostKvpItems: ignored('boolean', 'Data exchange items are not simulated.'),
 } as const;
 
 const settingsIn = (args: Arguments<typeof SETTINGS>) =>
@@ -95,43 +108,53 @@ async function checkOtherServer(
   await checkListener(c, vm.replica.host, args);
 }
 
-const NOT_STORED = { type: 'string', help: 'Not stored: the subnet of the host applies.' } as const;
+const NOT_STORED = ignored('string', 'The subnet of the host applies.');
 
 export const SETUP_CMDLETS = [
   hyperVCmdlet({
     name: 'Enable-VMReplication',
     summary: 'Enables the replication of a virtual machine. Start-VMInitialReplication sends the first copy.',
-    example: 'Enable-VMReplication SQL01 -ReplicaServerName BROKER-B',
+    example: 'Enable-VMReplication SQL01 BROKER-B 80 Kerberos',
     parameters: {
       ...BY_MACHINE,
       ...CONNECTION,
       ReplicaServerName: { ...CONNECTION.ReplicaServerName, mandatory: true },
+      ReplicaServerPort: { ...CONNECTION.ReplicaServerPort, requiredInWindows: true },
+      AuthenticationType: { ...CONNECTION.AuthenticationType, requiredInWindows: true },
       ...SETTINGS,
       ExcludedVhd: DRIVES,
       ExcludedVhdPath: PATHS,
       ...AS_JOB,
     },
-    notSimulated: ['CertificateThumbprint', 'CompressionEnabled', 'VSSSnapshotFrequencyHour'],
+    notSimulated: ['AsReplica', 'AllowedPrimaryServer'],
     changes: true,
     run: (args, call) =>
       eachTarget(call, args, async ({ id: vm, name }) => {
         const { ExcludedVhd = [], ExcludedVhdPath = [] } = args;
         const to = await serverNamed(call, args.ReplicaServerName);
         await checkListener(call.context, to, args);
+        await warnOfCertificate(call, args.AuthenticationType, args.CertificateThumbprint);
         const excludedDisks = await disksNamed(call.context, vm, [...ExcludedVhd, ...ExcludedVhdPath]);
         const { replica: old } = (await call.context.table('vms')).get(vm)!;
         if (old && isDetached(old))
           await call.warning(
             `Enabling replication deletes the old copy of ${name} on ${(await hostById(call.context, old.host)).name}.`,
           );
-        return carryOut(call, args, [
-          order(name, 'enableReplication', { vm, to, excludedDisks, start: false, ...settingsIn(args) }),
-        ]);
+        return carryOut(
+          call,
+          args,
+          [order(name, 'enableReplication', { vm, to, excludedDisks, start: false, ...settingsIn(args) })],
+          () => vmObject(call.context, { id: vm }),
+        );
       }),
   }),
   changing(
-    'Set-VMReplication',
-    'Changes the settings of a replication, or reverses it after a failover.',
+    {
+      name: 'Set-VMReplication',
+      summary: 'Changes the settings of a replication, or reverses it after a failover.',
+      result: replicationOn,
+      notSimulated: ['InitialReplicationStartTime', 'UseBackup'],
+    },
     {
       ...CONNECTION,
       ...SETTINGS,
@@ -139,6 +162,8 @@ export const SETUP_CMDLETS = [
       ReplicatedDiskPaths: PATHS,
       Reverse: SWITCH,
       AsReplica: SWITCH,
+      AllowedPrimaryServer: ignored('string', ANY_SERVER),
+      DisableVSSSnapshotReplication: { ...SWITCH, help: 'Always applies.' },
     },
     async (machine, args, { call }) => {
       const { id: vm, name } = machine;
@@ -154,8 +179,10 @@ export const SETUP_CMDLETS = [
     },
   ),
   changing(
-    'Set-VMNetworkAdapterFailoverConfiguration',
-    'Sets the IP address that the guest of a replica gets after a failover.',
+    {
+      name: 'Set-VMNetworkAdapterFailoverConfiguration',
+      summary: 'Sets the IP address that the guest of a replica gets after a failover.',
+    },
     {
       IPv4Address: { type: 'string' },
       IPv4SubnetMask: NOT_STORED,

@@ -140,7 +140,12 @@ export function flattened(
   return all;
 }
 
-export async function setProperty(target: Value, name: Value, value: Value, context: unknown): Promise<void> {
+export async function setProperty(
+  target: Value,
+  name: Value,
+  value: Value,
+  { context, warn }: { context: unknown; warn: (text: string) => Promise<unknown> },
+): Promise<void> {
   if (target instanceof Hashtable) return target.set(name, value);
   const text = toText(name);
   const key = text.toLowerCase();
@@ -150,7 +155,11 @@ export async function setProperty(target: Value, name: Value, value: Value, cont
   if (note) return void (note.value = value);
   const property = presentProperty(object, key, context);
   try {
-    if (property?.set) return await property.set(object.data, value, context);
+    if (property?.set) {
+      await property.set(object.data, value, context);
+      if (property.warning) await warn(property.warning);
+      return;
+    }
   } catch (error) {
     if (error instanceof ShellError) error.details.exception ??= 'SetValueInvocationException';
     throw error;

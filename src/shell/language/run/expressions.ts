@@ -4,6 +4,7 @@ import { NotSimulated, ShellError } from '../errors.ts';
 import { joined } from '../limits.ts';
 import { castTo } from '../members/casts.ts';
 import { getProperty, setProperty } from '../members/members.ts';
+import { message } from './streams.ts';
 import { callMethod, getItem, invoke, setItem } from '../members/methods.ts';
 import { staticMethod, staticProperty, type Statics } from '../members/statics.ts';
 import { requireItem, requireMember } from '../members/strict.ts';
@@ -190,7 +191,11 @@ export async function placeOf(node: Expression, env: Environment): Promise<Place
   env.run.meter.changes++;
   return {
     get: () => read(target, name, env),
-    set: (value) => setProperty(target, name, value ?? null, env.run.session.context).then(() => value),
+    async set(value) {
+      const warn = (text: string) => message(env, 'warning', text);
+      await setProperty(target, name, value ?? null, { context: env.run.session.context, warn });
+      return value;
+    },
   };
 }
 

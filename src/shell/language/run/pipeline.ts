@@ -17,15 +17,22 @@ import { redirected } from './streams.ts';
 /** Binding and starting a command is far more work than a statement. */
 const STEPS_OF_A_COMMAND = 20;
 
+/** The cmdlets of the iSCSI Target Server, with which most guides create their disks. */
+const OF_TARGET_SERVER = /-Iscsi(VirtualDisk|ServerTarget)/i;
+
 export function unknownCommand(name: string): NotSimulated {
+  const substitute = OF_TARGET_SERVER.test(name)
+    ? 'Create a LUN with New-LabLun; every connected host sees it.'
+    : undefined;
   // A name from a web page may look right and contain a typographic dash or an invisible character.
   const odd = /[^ -~\p{L}]/u.exec(name)?.[0].codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0');
   const next = odd
     ? `It contains the character U+${odd}. Type it again.`
-    : 'Run Get-Command to list the simulated commands.';
+    : (substitute ?? 'Run Get-Command to list the simulated commands.');
   return new UnknownCommand(
     `The term '${name}' is not recognized as the name of a cmdlet, function or program that is simulated. ${next}`,
     name,
+    substitute,
   );
 }
 

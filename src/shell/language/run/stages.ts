@@ -7,6 +7,7 @@ import { toText } from '../convert.ts';
 import { ShellError } from '../errors.ts';
 import type { Signature } from '../parameters.ts';
 import type { Body } from '../syntax/tree.ts';
+import { parameterWarnings } from '../unlike-windows.ts';
 import { after, BoundParameters, type Awaitable, type Value } from '../values.ts';
 import { enter, runPhase } from './blocks.ts';
 import { CommandRun, type Slot } from './call.ts';
@@ -68,6 +69,8 @@ export function cmdletStage(
     const call = new CommandRun(slot, named(definition), args);
     const it: Started = { call, steps: { process: (all) => definition.run?.(all, call) } };
     started.set(candidate, it);
+    const values = new Map([...candidate.bound.keys()].map((name) => [name, args[name]]));
+    for (const text of parameterWarnings(definition.parameters, values)) await call.warning(text);
     await call.attempt(
       async () => void (it.steps = (await definition.begin?.(asArguments(args), call)) ?? it.steps),
       true,

@@ -1,0 +1,73 @@
+/** The disks that a host sees on a bare array, and their objects. A disk has one partition of its whole size, and one state on all hosts. */
+import { hasReached, lacks } from '../../domain/hosts/bare.ts';
+import { isApart } from '../../domain/sites/reach.ts';
+import { pathsOf, sessionPorts } from '../../domain/storage/fabrics.ts';
+import { usedBytes } from '../cluster/types/volume.ts';
+import type { Connection } from '../connection/connection.ts';
+import { objectType } from '../connection/definitions.ts';
+import type { Shown } from '../connection/records.ts';
+import { NotSimulated } from '../language/errors.ts';
+import type { Host } from './hosts.ts';
+
+const CIM = 'Microsoft.Management.Infrastructure.CimInstance#MSFT_';
+
+/** `isDuplicate`: the same LUN once more, through a session that MPIO has not joined with the first. */
+export type Disk = { host: Host; lun: Shown<'luns'>; number: number; isDuplicate: boolean };
+
+export const hasPath = (host: Host, lun: Shown<'luns'>, array: Shown<'arrays'>): boolean =>
+  !array.down && !isApart(host, array) && !lun.unreachableFrom.includes(host.id) && pathsOf(host).up > 0;
+
+export const disksOf = async (c: Connection, host: Host): Promise<Disk[]> => {
+  const arrays = await c.table('arrays');
+  if (![...arrays.values()].some(({ bare }) => bare))
+    throw new NotSimulated(
+      'Disks are simulated only in a datacenter that began with bare hosts. Here, presenting a LUN also formats it.',
+    );
+  const luns = (await c.list('luns'))
+    .filter(({ diskNumber, lost }) => diskNumber && !lost)
+    .filter(({ cluster, reservedBy }) => cluster !== null || (reservedBy ?? host.id) === host.id)
+    .filter((lun) => hasPath(host, lun, arrays.get(lun.array)!));
+  const highest = Math.max(...luns.map(({ diskNumber }) => diskNumber!));
+  return Array.from({ length: lacks(host, 'claim') ? sessionPorts(host).length : 1 }, (_, session) =>
+    luns.map((lun) => ({ host, lun, number: lun.diskNumber! + session * highest, isDuplicate: session > 0 })),
+  ).flat();
+};
+
+export const isOffline = ({ lun, isDuplicate }: Disk): boolean => isDuplicate || !hasReached(lun, 'online');
+export const Size = ({ lun }: Disk) => lun.sizeMB * 2 ** 20;
+const DriveLetter = ({ lun }: Disk) => lun.letter;
+const fileSystemOf = ({ lun }: Disk) => (lun.blank ? '' : lun.kind === 'csv' ? 'CSVFS' : 'NTFS');
+
+export const DISK = objectType<Disk>({
+  name: `${CIM}Disk`,
+  properties: {
+    Number: ({ number }) => number,
+    FriendlyName: ({ lun }) => lun.name,
+    BusType: ({ host: { fabric } }) =>
+      fabric.startsWith('iscsi') ? 'iSCSI' : fabric.startsWith('fc') ? 'Fibre Channel' : 'SAS',
+    OperationalStatus: (disk) => (isOffline(disk) ? 'Offline' : 'Online'),
+    IsOffline: isOffline,
+    IsClustered: ({ lun }) => lun.cluster !== null,
+    PartitionStyle: ({ lun }) => (hasReached(lun, 'initialized') ? 'GPT' : 'RAW'),
+    Size,
+  },
+  table: ['Number', 'FriendlyName', 'OperationalStatus', 'Size', 'PartitionStyle'],
+});
+
+export const PARTITION = objectType<Disk>({
+  name: `${CIM}Partition`,
+  properties: { DiskNumber: ({ number }) => number, DriveLetter, Size },
+  table: ['DiskNumber', 'DriveLetter', 'Size'],
+});
+
+export const VOLUME = objectType<Disk>({
+  name: `${CIM}Volume`,
+  properties: {
+    DriveLetter,
+    FileSystemLabel: ({ lun }) => (lun.blank ? '' : lun.name),
+    FileSystem: fileSystemOf,
+    SizeRemaining: async (disk, c) => Size(disk) - (await usedBytes(c, disk.lun)),
+    Size,
+  },
+  table: ['DriveLetter', 'FileSystemLabel', 'FileSystem', 'Size'],
+});

@@ -32,10 +32,19 @@ export const changeQuorum: Writer<'changeQuorum'> = (around, { cluster, model, l
       none: String.raw`The name of the file share does not include its server. Enter its path, such as \\FS1\Witness.`,
     };
   const disk = lun === null ? '' : diskName(around, lun);
+  // Windows takes only a disk that the cluster already has.
+  const adding = (at: string) =>
+    lun && tables.luns.get(lun)?.cluster === null
+      ? [`Get-ClusterAvailableDisk ${at} | where { $_.Name -eq ${quoted(disk)} } | Add-ClusterDisk`]
+      : [];
   if (model === 'NCM' || can(tables.clusters.get(cluster)?.os, 'dynamicQuorum'))
     return inCluster(around, cluster, {
       exe: [],
-      cmdlets: (at) => [...witnessLines(model, path ?? disk, at), ...voteLines(around, cluster, votes, at)],
+      cmdlets: (at) => [
+        ...adding(at),
+        ...witnessLines(model, path ?? disk, at),
+        ...voteLines(around, cluster, votes, at),
+      ],
     });
   const cmdlet = {
     NM: '-NodeMajority',
@@ -44,7 +53,10 @@ export const changeQuorum: Writer<'changeQuorum'> = (around, { cluster, model, l
     DO: `-DiskOnly ${quoted(disk)}`,
   }[model];
   if (can(tables.clusters.get(cluster)?.os, 'clusterCmdlets'))
-    return inCluster(around, cluster, { exe: [], cmdlets: (at) => [`Set-ClusterQuorum ${cmdlet} ${at}`] });
+    return inCluster(around, cluster, {
+      exe: [],
+      cmdlets: (at) => [...adding(at), `Set-ClusterQuorum ${cmdlet} ${at}`],
+    });
   // The documentation mentions only a disk as the witness; we assume that a file share works in the same way.
   const method = {
     NM: 'SetNodeMajorityQuorum()',

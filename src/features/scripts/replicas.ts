@@ -169,7 +169,7 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: Writer<N> } = {
     const how = `${authentication ? ` -AllowedAuthenticationType ${isCertificate ? 'Certificate' : 'Kerberos'}` : ''}${port ? ` -${isCertificate ? 'Certificate' : 'Kerberos'}AuthenticationPort ${port}` : ''}`;
     const volume = lun && tables.luns.get(lun);
     const where = volume
-      ? ` -DefaultStorageLocation ${quoted(pathToVolume(volume, tables.luns, tables.hosts.get(host) ?? null))}`
+      ? ` -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation ${quoted(pathToVolume(volume, tables.luns, tables.hosts.get(host) ?? null))}`
       : '';
     // The nodes of a cluster share these settings.
     const named = tables.hosts.get(host);

@@ -1,4 +1,5 @@
 /** The state of a datacenter as it is compared after a dialog and after its script, and exactly what is left out. */
+import type { GroupId } from '../../domain/ids.ts';
 import { KINDS, type Kind } from '../../domain/records.ts';
 import { roleOf } from '../../domain/roles/settings.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -26,10 +27,22 @@ const stripped = (value: unknown, isLeftOut: (key: string) => boolean): unknown 
   return Object.fromEntries(kept.map(([key, one]) => [key, stripped(one, isLeftOut)]));
 };
 
+/** Every cluster has the group Available Storage. It gets a record with its first disk, and keeps that when it is empty again. */
+const isImplied = ({ kind, resources }: World['groups'][GroupId]): boolean =>
+  kind === 'storage' && resources.length === 0;
+
 /** Settings that can be stored in two ways with the same meaning: left out, or spelled out with their defaults. */
 const spelledOut = ({ groups, resources, clusters }: World) => ({
+  clusters: Object.fromEntries(
+    Object.values(clusters).map((it) => [
+      it.id,
+      { ...it, groups: it.groups.filter((id) => !isImplied(groups[id])) },
+    ]),
+  ),
   groups: Object.fromEntries(
-    Object.values(groups).map((group) => [group.id, { ...group, role: roleOf(group) }]),
+    Object.values(groups)
+      .filter((group) => !isImplied(group))
+      .map((group) => [group.id, { ...group, role: roleOf(group) }]),
   ),
   resources: Object.fromEntries(
     Object.values(resources).map((resource) => {

@@ -157,8 +157,9 @@ export class Comparison {
     };
   }
 
-  /** Plays only the failures that choose the fixes. Unless `isOwned`, it leaves out what only an owner can do. */
+  /** Lists once, and plays only the failures that choose the fixes. Unless `isOwned`, it leaves out what only an owner can do. */
   *list(isOwned = true): Generator<void> {
+    if (this.#isListed) return;
     for (const start of [{ id: 'fixed' }, ...(isOwned ? this.#otherStarts() : [])])
       yield* this.#addFixed(start);
     if (isOwned) yield* this.#addRebuilt();

@@ -1,4 +1,4 @@
-/** What a design costs to buy, set up and run. */
+/** The list prices and quantities of the parts of a design, from which its bill is made. */
 import { sumOf } from '../../format/numbers.ts';
 import {
   asLicensed,
@@ -8,9 +8,12 @@ import {
   type DesignArray,
   type Pool,
   hasCopy,
+  singlesOf,
 } from './designs.ts';
-import type { Money } from './money.ts';
-import { drivesPrice, type PriceList } from './price-lists.ts';
+import type { Basis, Money } from './money.ts';
+import { drivesPrice, PRICE_LISTS, type PriceList } from './price-lists.ts';
+
+export type Pricing = { money: Money; basis: Basis };
 
 /** A line of the hardware, at list prices: so many things, and what they cost together. */
 export type Item = { name: string; count: number; amount: number };
@@ -21,11 +24,9 @@ export type Price = {
   hardware: number;
   computers: number;
   licenses: number;
-  setup: number;
   runningPerYear: number;
-  /** The price of each thing, and the quantities behind the work and the running costs. */
-  parts: Record<'hosts' | 'arrays' | 'switches' | 'ports', number[]> &
-    Record<'hours' | 'computers' | 'machines' | 'rackUnits' | 'watts', number>;
+  /** The price of each host, and the quantities behind the running costs. */
+  parts: { hosts: number[] } & Record<'computers' | 'machines' | 'rackUnits' | 'watts', number>;
 };
 
 /** Rack units and watts, and the processors that a virtual machine keeps busy on average: our own assumptions. */
@@ -49,22 +50,6 @@ export const onCallPay = (design: Design, money: Money): number =>
 const inUse = (workloads: Design['workloads']): number =>
   workloads.filter(({ isDormant }) => !isDormant).length;
 
-/** We assume that replication takes as long to set up and test as a cluster of two nodes. */
-const setupHours = ({ hosts, workloads, replicas, isCluster }: Pool, money: Money): number =>
-  workloads.length * money.hoursPerVm +
-  (replicas ? money.hoursPerCluster : 0) +
-  (isCluster ? money.hoursPerCluster + Math.max(0, hosts.length - 2) * money.hoursPerNode : 0);
-
-const ARRAYS = 'Arrays';
-
-const ITEMS = {
-  arrays: ARRAYS,
-  drives: 'Drives of the pool',
-  outside: 'Domain controllers outside',
-  switches: 'Switches',
-  ports: 'Further ports',
-};
-
 const itemOf = (name: string, prices: readonly number[]): Item => ({
   name,
   count: prices.length,
@@ -78,7 +63,7 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
   const { pools, arrays, workloads, sites, outside } = design;
   const isLocal = hasLocalDisks(design);
   const hosts = pools.flatMap((pool) => pool.hosts);
-  const [singles, server] = [pools.length === 0 ? workloads : [], list.server(money)];
+  const [singles, server] = [singlesOf(design), list.server(money)];
   const servers = singles.length + outside;
   const switches = new Map(
     hosts.flatMap((host) =>
@@ -112,14 +97,14 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
       singles.map(() => server.hardware),
     ),
     itemOf(
-      ITEMS.outside,
+      'Domain controllers outside',
       Array.from({ length: outside }, () => server.hardware),
     ),
-    itemOf(ITEMS.ports, portPrices),
-    itemOf(ITEMS.drives, drivePrices),
+    itemOf('Further ports', portPrices),
+    itemOf('Drives of the pool', drivePrices),
   ];
   const arrayPrices = devicesOf(design).map((array) => arrayPrice(array, list, money));
-  const items = [...computers, itemOf(ARRAYS, arrayPrices), itemOf(ITEMS.switches, [...switches.values()])];
+  const items = [...computers, itemOf('Arrays', arrayPrices), itemOf('Switches', [...switches.values()])];
   const wattsOf = (pool: Pool) =>
     sumOf(pool.hosts, (host) => list.hostWatts(host, (BUSY * inUse(pool.workloads)) / pool.hosts.length));
   const watts =
@@ -134,17 +119,14 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     switches.size * UNITS.switch;
   const parts = {
     hosts: hostPrices,
-    arrays: arrayPrices,
-    switches: [...switches.values()],
-    ports: portPrices,
-    hours: sumOf(pools, (pool) => setupHours(pool, money)),
     computers: servers + hosts.length,
-    machines: inUse(workloads) - inUse(singles),
+    machines: inUse(workloads),
     rackUnits: units,
     watts,
   };
   const administrators =
-    parts.computers / money.serversPerAdministrator + parts.machines / money.vmsPerAdministrator;
+    parts.computers / money.serversPerAdministrator +
+    (parts.machines - inUse(singles)) / money.vmsPerAdministrator;
   return {
     parts,
     items: items.filter(({ count }) => count > 0),
@@ -153,7 +135,6 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
     licenses:
       (singles.filter(({ isWindows }) => isWindows).length + outside) * server.windows +
       sumOf(pools, (pool) => list.licenses(asLicensed(pool), money)),
-    setup: money.projectHour * parts.hours,
     runningPerYear:
       money.administrator * administrators +
       money.rackUnit * units +
@@ -162,3 +143,12 @@ export const priceOf = (design: Design, list: PriceList, money: Money): Price =>
       (sites - 1) * money.sitePerYear,
   };
 };
+
+/** Of the hardware and licenses, before any quote. */
+export const listPriceOf = (design: Design, { money, basis }: Pricing): number => {
+  const { hardware, licenses } = priceOf(design, PRICE_LISTS[basis.priceYear], money);
+  return hardware + licenses;
+};
+
+export const hasNextDayRepair = (money: Money): boolean =>
+  money.serverStopsMinutes >= 60 * money.nextDayHours;

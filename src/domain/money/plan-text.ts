@@ -4,14 +4,7 @@ import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
 import { WORKING_DAY_HOURS } from './cost.ts';
 import { WHOSE_HOUR } from './hour-text.ts';
-import {
-  breakEvenAtRate,
-  designIn,
-  nextDayBreakEven,
-  type CostPlan,
-  type DesignCost,
-  type DesignPrice,
-} from './plan.ts';
+import { breakEvenAtRate, designIn, type CostPlan, type DesignCost } from './plan.ts';
 
 /** `hour` and `working`: the calculations of `perHour` and of `workingHour`. */
 export type PlanText = {
@@ -92,46 +85,11 @@ const breakEvenText = (plan: CostPlan): string => {
 const rivalText = (plan: CostPlan): string => {
   const [{ extraPerYear, keptCustomers, avoidedHours, perWorkingHour }] = plan.breakEvens;
   const amount = (value: number) => amountText(value, plan.currency);
-  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster${replicaBeside(plan) ? ' or a second site' : ''}, it has the highest break-even. At your own cost of an hour, another design may be cheaper.`;
+  const rival = `The rival is ${rivalsIn(plan)[1].phrase}: of the designs without a cluster that are compared, it has the highest break-even. A new one with more sites than the cluster is not compared. At your own cost of an hour, another design may be cheaper.`;
   if (!perWorkingHour) return rival;
   const customers =
     Math.abs(keptCustomers) >= 0.5 ? `, less ${amount(keptCustomers)} for customers who stay,` : '';
   return `${rival} The downtime and lost data that the cluster avoids in a year, at any hour and of any service, equal ${Number(avoidedHours.toPrecision(3))} working hours without any virtual machine. The break-even is ${amount(extraPerYear)} a year${customers} divided by these hours.`;
-};
-
-const cheaperClusterText = (plan: CostPlan): string | null => {
-  const other = plan.breakEvens.at(1);
-  if (!other) return null;
-  const [design, own] = [designIn(plan, other.cluster), designIn(plan, 'open')];
-  const threshold = other.perWorkingHour
-    ? ` That beats its hardest rival from ${roughText(other.perWorkingHour, plan.currency)} a working hour.`
-    : '';
-  return `${capital(costs(design))} ${apart(design.price - own.price, plan)} to buy and run for ${termText(plan)} than ${own.phrase}.${threshold}`;
-};
-
-/** The cluster in one site that comes nearest in size to the open design, which is the first. */
-const nearestInOneSite = <D extends DesignPrice>(designs: readonly D[]): D => {
-  const [open, two, four] = (['open', 'two', 'four'] as const).map((key) =>
-    designs.find((one) => one.key === key)!,
-  );
-  return Math.abs(two.hosts - open.hosts) < Math.abs(four.hosts - open.hosts) ? two : four;
-};
-
-const secondSiteText = (plan: CostPlan): string => {
-  const [open, other] = [plan.designs[0], nearestInOneSite(plan.designs)];
-  const yearly = (value: number) => amountText(value / plan.years, plan.currency);
-  const saved = other.downtime - open.downtime;
-  return `Compared with ${other.phrase} in one site, the design with several sites ${saved > 0 ? 'lowers' : 'raises'} the expected loss by ${yearly(Math.abs(saved))} a year, from ${yearly(other.downtime)} to ${yearly(open.downtime)}, and costs ${apart((open.price - other.price) / plan.years, plan)} a year to buy and run.`;
-};
-
-/** The host with a replica, if it has a second site that the cluster lacks, and so is not its rival. */
-const replicaBeside = (plan: CostPlan): DesignCost | undefined =>
-  plan.designs.find(({ key, shape }) => key === 'replica' && shape.sites > rivalsIn(plan)[0].shape.sites);
-
-const replicaText = (plan: CostPlan): string | null => {
-  const [replica, [own]] = [replicaBeside(plan), rivalsIn(plan)];
-  if (!replica) return null;
-  return `${capital(costs(replica))} ${apart(replica.price - own.price, plan)} to buy and run than ${own.phrase}, with ${apart(replica.downtime - own.downtime, plan)} in expected losses. That design needs a second site and a manual failover, so it is not the rival. A cluster can have replicas, too.`;
 };
 
 const riskText = (plan: CostPlan): string => {
@@ -140,16 +98,6 @@ const riskText = (plan: CostPlan): string => {
     `${roughText(badYear, plan.currency)} (on average ${roughText(meanYear, plan.currency)})`;
   const leaving = own.lostCustomers + rival.lostCustomers > 0 ? ', besides customers who leave' : '';
   return `In one year of twenty, failures cost at least ${year(own)} with the cluster, and ${year(rival)} with its rival. A working day without any virtual machine, 08:30 to 17:30, costs ${roughText(WORKING_DAY_HOURS * plan.workingHour, plan.currency)}${leaving}.`;
-};
-
-const repairText = (plan: CostPlan): string | null => {
-  const [later, [usual]] = [nextDayBreakEven(plan), plan.breakEvens];
-  if (!later.perWorkingHour || later.perWorkingHour === usual.perWorkingHour) return null;
-  const turned = `the cluster ${later.pays ? 'is ahead of' : 'is behind'} its rival`;
-  const result = hasVerdict(plan)
-    ? `, and ${later.pays === usual.pays ? 'the result stays the same' : turned}`
-    : '';
-  return `With the cheaper contract, which repairs servers on the next business day, the break-even against the same rival is ${roughText(later.perWorkingHour, plan.currency)} a working hour${result}.`;
 };
 
 const rangeText = (plan: CostPlan): string | null => {
@@ -167,27 +115,20 @@ const assumedText = (plan: CostPlan): string | null =>
     ? null
     : `Until you enter your own cost of an hour, all losses are calculated with our assumption of ${amountText(plan.workingHour, plan.currency)} a working hour.`;
 
-/** `sites`: of the open design. */
-export const planText = (
-  plan: CostPlan,
-  sites: number,
-): Pick<PlanText, 'verdict' | 'breakEven' | 'reasons'> => {
-  const ofSites = sites > 1 ? [secondSiteText] : [];
-  const reasons = [
-    assumedText,
-    rivalText,
-    ...ofSites,
-    cheaperClusterText,
-    replicaText,
-    riskText,
-    repairText,
-    rangeText,
-  ].flatMap((textOf) => textOf(plan) ?? []);
-  return { verdict: verdictOf(plan), breakEven: breakEvenText(plan), reasons };
-};
+export const planText = (plan: CostPlan): Pick<PlanText, 'verdict' | 'breakEven' | 'reasons'> =>
+  plan.breakEvens.length === 0
+    ? { verdict: '', breakEven: '', reasons: [] }
+    : {
+        verdict: verdictOf(plan),
+        breakEven: breakEvenText(plan),
+        reasons: [assumedText, rivalText, riskText, rangeText].flatMap((textOf) => textOf(plan) ?? []),
+      };
+
+export const NO_CLUSTER = 'No cluster could be built for these machines.';
 
 /** The verdict in one line for the stage, which has room for 60 characters, or else the break-even. */
 export const shortVerdict = (plan: CostPlan): string => {
+  if (plan.breakEvens.length === 0) return NO_CLUSTER;
   const [[{ pays, perWorkingHour, extraPerYear }, other], [own, rival]] = [plan.breakEvens, rivalsIn(plan)];
   const subject = subjectOf(plan);
   const even = perWorkingHour ? roughText(perWorkingHour, plan.currency) : null;

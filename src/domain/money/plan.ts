@@ -14,20 +14,16 @@ import {
   type Stake,
 } from './cost.ts';
 import { atLeastOnce, downtimeOf, type Harm } from './design-downtime.ts';
-import { priceOf, type Item } from './design-price.ts';
+import type { Item } from './design-price.ts';
 import {
   asLicensed,
-  equipmentText,
-  shapeOf,
   type Design,
   type DesignKey,
   type DesignName,
   type DesignShape,
   type Workload,
 } from './designs.ts';
-import { figuresOf, isOfPrices } from './figures.ts';
-import type { Basis, FigureName, HourOrigin, Money } from './money.ts';
-import { PRICE_LISTS } from './price-lists.ts';
+import type { Basis, HourOrigin, Money } from './money.ts';
 import type { RateName } from './rates.ts';
 
 /** What is known of a design without playing a failure. Amounts are for the whole term. */
@@ -121,18 +117,15 @@ export type CostPlan = {
   usedFigures: string[];
 };
 
-export type PlayedDesign = { design: Design; harms: readonly Harm[] };
+export type PlayedDesign = { design: Design; price: DesignPrice; harms: readonly Harm[] };
 
 /** `stakesOf`: what is lost while these workloads are down. `all`: the same for all of them, beside servers outside that go on. */
-export type Company = {
+export type Company = Pick<CostPlan, 'basis' | 'hourFrom' | 'lostDay' | 'quoteShare' | 'usedFigures'> & {
   money: Money;
-  basis: Basis;
   /** As entered; `money` can have others, to spread an entered hour. */
   employees: number;
   stakesOf: (down: readonly Workload[]) => Stake[];
   all: Stake[];
-  hourFrom: HourOrigin;
-  lostDay: number;
 };
 
 /** Away from a node and back. */
@@ -164,56 +157,11 @@ const restartsOf = ({ workloads, pools }: Design, { money, stakesOf }: Company) 
   };
 };
 
-/** For a year. Servers have the contract that their repair time needs; arrays and switches keep the four-hour one. */
-export const supportOf = (hardware: number, computers: number, isNextDay: boolean, money: Money): number =>
-  (hardware * money.supportPercent -
-    (isNextDay ? computers * (money.supportPercent - money.nextDaySupportPercent) : 0)) /
-  100;
-
-export const hasNextDayRepair = (money: Money): boolean =>
-  money.serverStopsMinutes >= 60 * money.nextDayHours;
-
-export type Pricing = Pick<Company, 'money' | 'basis'>;
-
-/** Whole amounts, so that the columns of the table add up. */
-const overTerm = (perYear: number, { termYears }: Money): number => Math.round(termYears * perYear);
-
-const priced = (design: Design, open: Design, { money, basis }: Pricing, share: number): DesignPrice => {
-  const listed = priceOf(design, PRICE_LISTS[basis.priceYear], money);
-  const atList = listed.hardware + listed.licenses;
-  // The share that a whole amount gives, so that the design has the same price when that amount is its own quote.
-  const quoteShare = share === 1 || atList === 0 ? 1 : Math.round(share * atList) / atList;
-  const hardware = Math.round(quoteShare * listed.hardware);
-  const licenses = Math.round(quoteShare * atList) - hardware;
-  // A reader multiplies the yearly amounts as they are printed.
-  const [setup, running] = [Math.round(listed.setup), overTerm(Math.round(listed.runningPerYear), money)];
-  const [support, nextDay] = [hasNextDayRepair(money), true].map((isNextDay) =>
-    overTerm(Math.round(supportOf(hardware, quoteShare * listed.computers, isNextDay, money)), money),
-  );
-  return {
-    key: design.key,
-    name: design.name,
-    phrase: design.phrase,
-    isPlural: design.isPlural,
-    equipment: equipmentText(design, open),
-    hasCluster: design.pools.some(({ restarted }) => restarted.length > 0),
-    hosts: sumOf(design.pools, ({ hosts }) => hosts.length),
-    shape: shapeOf(design),
-    items: listed.items,
-    hardware,
-    licenses,
-    setup,
-    running,
-    support,
-    price: hardware + licenses + setup + running + support,
-    nextDaySupport: support - nextDay,
-  };
-};
-
-const costed = ({ design, harms }: PlayedDesign, price: DesignPrice, company: Company): DesignCost => {
+const costed = ({ design, price, harms }: PlayedDesign, company: Company): DesignCost => {
   const { money } = company;
   const year = downtimeOf(harms, money);
-  const inTerm = (perYear: number) => overTerm(perYear, money);
+  // Whole amounts, so that the parts add up.
+  const inTerm = (perYear: number) => Math.round(money.termYears * perYear);
   const planned = restartsOf(design, company);
   const restarts = inTerm(planned.cost);
   const [lostData, lostCustomers] = [inTerm(year.lostData), inTerm(year.leaving)];
@@ -302,31 +250,21 @@ const breakEvenOf = (key: DesignKey, plan: Compared): BreakEven => {
 export const designIn = ({ designs }: Pick<CostPlan, 'designs'>, key: DesignKey): DesignCost =>
   designs.find((one) => one.key === key)!;
 
-/** The first break-even, against the same rival, if both designs are changed. */
-const breakEvenWith = (plan: CostPlan, changed: (design: DesignCost) => Partial<DesignCost>): BreakEven => {
+/** The first break-even, if every failure comes so many times as often. Planned restarts stay as they are. */
+export const breakEvenAtRate = (plan: CostPlan, times: number): BreakEven => {
   const [cluster, against] = (['cluster', 'against'] as const).map((side) => {
     const design = designIn(plan, plan.breakEvens[0][side]);
-    const other = { ...design, ...changed(design) };
-    return { ...other, total: other.price + other.downtime };
+    const downtime = times * (design.downtime - design.restarts) + design.restarts;
+    return {
+      ...design,
+      downtime,
+      total: design.price + downtime,
+      downtimeMs: times * design.downtimeMs,
+      lostCustomers: times * design.lostCustomers,
+    };
   });
   return breakEvenBetween(cluster, against, plan);
 };
-
-/** If failed servers are repaired on the next business day, under the cheaper contract. */
-export const nextDayBreakEven = (plan: CostPlan): BreakEven =>
-  breakEvenWith(plan, (design) => ({
-    price: design.price - design.nextDaySupport,
-    downtime: design.downtime + design.nextDayRepair,
-    lostCustomers: design.lostCustomers + design.nextDayCustomers,
-  }));
-
-/** If every failure comes so many times as often. Planned restarts stay as they are. */
-export const breakEvenAtRate = (plan: CostPlan, times: number): BreakEven =>
-  breakEvenWith(plan, ({ downtime, restarts, downtimeMs, lostCustomers }) => ({
-    downtime: times * (downtime - restarts) + restarts,
-    downtimeMs: times * downtimeMs,
-    lostCustomers: times * lostCustomers,
-  }));
 
 /** Each has the licenses of the servers outside, so that the one in use is the amount of the design. */
 export const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan['platforms'] => {
@@ -341,51 +279,12 @@ export const platformsOf = ({ pools, outside }: Design, money: Money): CostPlan[
   }));
 };
 
-/** The open design alone, or with others. */
-export type DesignCosts = Pick<CostPlan, 'currency' | 'years' | 'basis' | 'quoteShare' | 'designs'>;
-
-/** The same before any failure is played. */
-export type DesignPrices = Omit<DesignCosts, 'designs'> & { designs: DesignPrice[] };
-
-/** The open design comes first, and needs at least one workload. A quote changes the prices of all designs alike. */
-export const pricesOf = (designs: readonly Design[], pricing: Pricing): DesignPrices => {
-  const [{ money, basis }, [open]] = [pricing, designs];
-  const { hardware, licenses } = priceOf(open, PRICE_LISTS[basis.priceYear], money);
-  const quoteShare = money.quote > 0 && hardware + licenses > 0 ? money.quote / (hardware + licenses) : 1;
-  const all = designs.map((one) => priced(one, open, pricing, quoteShare));
-  return { currency: money.currency, years: money.termYears, basis, quoteShare, designs: all };
-};
-
-const costsOf = (played: readonly PlayedDesign[], company: Company): DesignCosts => {
-  const prices = pricesOf(
-    played.map(({ design }) => design),
-    company,
-  );
-  return { ...prices, designs: played.map((one, i) => costed(one, prices.designs[i], company)) };
-};
-
-/** A price is used if a higher one would change an amount. Of two ways to license a host, that leaves the cheaper one. */
-const usedFiguresOf = (played: readonly PlayedDesign[], { money, basis }: Company): FigureName[] => {
-  const amounts = played.map(
-    ({ design }) =>
-      (figures: Money) =>
-        priced(design, design, { money: figures, basis }, 1).price,
-  );
-  if (basis.priceYear !== 2008)
-    amounts.push((figures) => sumOf(platformsOf(played[0].design, figures), ({ licenses }) => licenses));
-  const present = amounts.map((amountOf) => amountOf(money));
-  const prices = figuresOf(basis.priceYear).filter((name) => {
-    const higher = { ...money, [name]: 2 * money[name] + 1 };
-    return isOfPrices(name) && amounts.some((amountOf, i) => amountOf(higher) !== present[i]);
-  });
-  const failures = new Set(played.flatMap(({ harms }) => harms.map(({ name }) => `${name}PerYear` as const)));
-  return [...prices, ...failures];
-};
-
+/** The open design comes first. */
 export const planOf = (played: readonly PlayedDesign[], company: Company): CostPlan => {
-  const [{ money, basis, stakesOf, all, hourFrom, lostDay }, [{ design: open }]] = [company, played];
+  const [{ money, stakesOf, all, ...known }, [{ design: open }]] = [company, played];
   const compared = {
-    ...costsOf(played, company),
+    years: money.termYears,
+    designs: played.map((one) => costed(one, company)),
     perHour: averageCost(stakesOf(open.workloads), forAverageHour(money)).total,
     workingHour: workingCost(all, money).total,
   };
@@ -394,17 +293,18 @@ export const planOf = (played: readonly PlayedDesign[], company: Company): CostP
     (one) => one.hasCluster && (one === own || !isSameDesign(one, own)),
   );
   const shown = new Set(
-    played.length > 1 ? [...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)] : [],
+    played.length > 1 && clusters.length > 0
+      ? [...clusters.filter(({ key }) => key === 'open'), cheapestOf(clusters)]
+      : [],
   );
   return {
+    ...known,
     ...compared,
+    currency: money.currency,
     workloads: open.workloads.length,
-    employees: company.employees,
-    hourFrom: compared.workingHour > 0 ? hourFrom : 'assumed',
+    hourFrom: compared.workingHour > 0 ? known.hourFrom : 'assumed',
     dependence: workLost(combined(all), money),
-    lostDay,
     breakEvens: Array.from(shown, ({ key }) => breakEvenOf(key, compared)),
-    platforms: basis.priceYear === 2008 ? [] : platformsOf(open, money),
-    usedFigures: usedFiguresOf(played, company),
+    platforms: known.basis.priceYear === 2008 ? [] : platformsOf(open, money),
   };
 };

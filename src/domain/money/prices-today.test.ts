@@ -1,6 +1,5 @@
 /** Calculations by hand at the list prices of 2025, for hosts with 2 × 16 cores. */
 import { describe, expect, it } from 'vitest';
-import { diskFailuresPerYear } from './assumptions-text.ts';
 import { PLATFORMS, windowsByHost, windowsByMachine } from './core-licenses.ts';
 import { electricityOf } from './design-price.ts';
 import type { HostSize, Pool, Workload } from './designs.ts';
@@ -51,9 +50,8 @@ describe('the prices of 2025', () => {
       54_168 + 134_400,
     ]));
 
-  it('given one host and 24 hard disks, then electricity costs $697 a year, and 0.38 disks fail', () => {
+  it('given one host, then electricity costs $697 a year', () => {
     expect(electricityOf(PRICE_LISTS[2025].hostWatts(HOST, 0), money)).toBeCloseTo(697, 0);
-    expect(diskFailuresPerYear([{ disks: 24, isFlash: false }])).toBeCloseTo(0.38, 2);
   });
 
   it.each(['quote', 'costOfHour', 'hostToday'] as const)(

@@ -4,7 +4,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { PACK_CORES, licensesOf, coreLicenses, type Licensed } from '../money/core-licenses.ts';
 import { asLicensed, type Design, type Pool } from '../money/designs.ts';
 import type { Money } from '../money/money.ts';
-import type { Pricing } from '../money/plan.ts';
+import type { Pricing } from '../money/design-price.ts';
 import { earlyLicensesOf, earlyPrice, PRICE_LISTS } from '../money/price-lists.ts';
 import { item } from './bill-items.ts';
 import type { BillItem } from './table.ts';

@@ -1,14 +1,15 @@
 /** The prices of the fixes of an analysis, and their words. The amounts are those of Cost. */
 import { sentences } from '../diagnosis/wording.ts';
 import { amountText } from '../money/amount-text.ts';
-import type { ChangeValue } from '../money/change-value.ts';
 import { termText } from '../money/plan-text.ts';
 import type { Analysis, Trial, WeakPointsJob } from './analysis.ts';
 import { mendOf, otherWeaknesses } from './weak-point-text.ts';
 
-export type PriceQuestion = { job: WeakPointsJob; trials: Trial[] };
+/** `alreadyOwned` can change without outdating the analysis, so it is no part of the job. */
+export type PriceQuestion = { job: WeakPointsJob; trials: Trial[]; alreadyOwned?: boolean };
 
-export type FixValue = Pick<ChangeValue, 'currency' | 'years' | 'price' | 'caveats'>;
+/** `price`: over the term; it can be negative. `caveats`: what it lacks. Without any, a price of 0 means that the fix is free. */
+export type FixValue = { currency: string; years: number; price: number; caveats: string[] };
 
 /** In the order of the trials; null for one that cannot be priced. */
 export type Prices = (FixValue | null)[];

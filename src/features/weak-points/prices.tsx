@@ -2,28 +2,31 @@
 import { createContext, use, useEffect } from 'react';
 import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { notPricedIn } from '../../domain/money/change-value.ts';
+import { useAnswer } from '../../client/use-current.ts';
+import { notPricedIn } from '../../domain/money/not-priced.ts';
 import type { Recommendation } from '../../domain/targets/recommend.ts';
 import type { Trial, WeakPointsJob } from '../../domain/weak-points/analysis.ts';
 import { priceWords, trialsIn } from '../../domain/weak-points/prices.ts';
-import type { AskPrices, FixValue } from '../../domain/weak-points/prices.ts';
+import type { AskPrices, FixValue, PriceQuestion } from '../../domain/weak-points/prices.ts';
 import type { Run } from './use-analysis.ts';
 
 /** By the trial as JSON. */
 type Known = Readonly<Partial<Record<string, FixValue | null>>>;
 type Pricing = StoreApi<{ known: Known; isAsking: boolean }>;
+type Asked = Omit<PriceQuestion, 'trials'>;
 
 const newPricing = (): Pricing => createStore(() => ({ known: {}, isAsking: false }));
 const NO_JOB = newPricing();
-const pricings = new WeakMap<WeakPointsJob, Pricing>();
-const pricingOf = (job: WeakPointsJob): Pricing =>
-  pricings.get(job) ?? pricings.set(job, newPricing()).get(job)!;
+/** For a buyer, and for an owner. */
+const pricings = new WeakMap<WeakPointsJob, Pricing[]>();
+const pricingOf = ({ job, alreadyOwned }: Asked): Pricing =>
+  (pricings.get(job) ?? pricings.set(job, [newPricing(), newPricing()]).get(job)!)[Number(alreadyOwned)];
 
-const price = async (job: WeakPointsJob, keys: readonly string[], ask: AskPrices) => {
-  const pricing = pricingOf(job);
+const price = async (asked: Asked, keys: readonly string[], ask: AskPrices) => {
+  const pricing = pricingOf(asked);
   if (pricing.getState().isAsking) return;
   pricing.setState({ isAsking: true });
-  const prices = await ask({ job, trials: keys.map((key) => JSON.parse(key) as Trial) }).catch(() => []);
+  const prices = await ask({ ...asked, trials: keys.map((key) => JSON.parse(key) as Trial) }).catch(() => []);
   const found = Object.fromEntries(keys.map((key, i) => [key, prices[i] ?? null]));
   pricing.setState(({ known }) => ({ known: { ...known, ...found }, isAsking: false }));
 };
@@ -50,13 +53,14 @@ export const usePrices = (
   ask: AskPrices,
   decision?: Recommendation,
 ): { known: Known; isComplete: boolean } => {
-  const job = result?.job;
-  const { known, isAsking } = useValueOf(job ? pricingOf(job) : NO_JOB);
+  const alreadyOwned = useAnswer('targets').data?.alreadyOwned;
+  const job = alreadyOwned === undefined ? undefined : result?.job;
+  const { known, isAsking } = useValueOf(job ? pricingOf({ job, alreadyOwned }) : NO_JOB);
   const all = new Set(result ? trialsIn(result.analysis).map((trial) => JSON.stringify(trial)) : []);
   const open = [...all].filter((key) => known[key] === undefined);
   useEffect(() => {
-    if (job && open.length > 0 && !isAsking) void price(job, open, ask);
-  }, [job, open, isAsking, ask]);
+    if (job && open.length > 0 && !isAsking) void price({ job, alreadyOwned }, open, ask);
+  }, [job, alreadyOwned, open, isAsking, ask]);
   return { known: { ...known, ...(decision && billedIn(decision)) }, isComplete: open.length === 0 };
 };
 

@@ -1,9 +1,9 @@
 /** The open datacenter as all designs are compared with it. What an import has only made up is not priced as owned. */
 
 import type { AssumptionTopic } from '../../domain/assumptions.ts';
+import { listPriceOf, type Pricing } from '../../domain/money/design-price.ts';
 import { type Design, devicesOf } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
-import { pricesOf, type Pricing } from '../../domain/money/plan.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { supportEndOf } from '../../domain/targets/upgrade.ts';
 import type { Imported, Trial } from '../../domain/weak-points/analysis.ts';
@@ -108,6 +108,10 @@ const ownedIn = (
 
 export const unquoted = ({ money, basis }: Pricing): Pricing => ({ basis, money: { ...money, quote: 0 } });
 
+/** The quote with which a changed datacenter keeps its discount. Rounding it would change other prices by a dollar. */
+export const quoteWithSameDiscount = (design: Design, { pricing, listPrice }: Baseline): number =>
+  pricing.money.quote * (listPrice > 0 ? listPriceOf(design, pricing) / listPrice : 1);
+
 export const baselineOf = (world: World, file: Scenario, imported: Imported | undefined): Baseline => {
   const pricing = { money: figuresIn(world), basis: basisOf(world.money, versionIn(world)) };
   // Without the hosts, or with the list of 2008, staying has no price.
@@ -123,7 +127,6 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
       workloads.map(({ id }) => [world.vms[id].name, name] as const),
     ),
   );
-  const [{ hardware, licenses }] = pricesOf([open], unquoted(pricing)).designs;
   const { owned, pending } = ownedIn(world, file, imported);
   return {
     open,
@@ -131,7 +134,7 @@ export const baselineOf = (world: World, file: Scenario, imported: Imported | un
     pending,
     ownedHosts: new Set(owned.pools.flatMap(({ hosts }) => hosts.map(({ name }) => name))),
     isOutdated: supportEndOf(versionIn(world)) !== null,
-    listPrice: hardware + licenses,
+    listPrice: listPriceOf(open, pricing),
     pricing,
     imported,
     vmware,

@@ -1,7 +1,6 @@
 /** Names and prices a datacenter as a design of the table. For an import from VMware, each design can also run VMware. */
 
 import { type Design, devicesOf, shapeOf } from '../../domain/money/designs.ts';
-import { quoteWithSameDiscount } from '../../domain/money/same-discount.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import {
   additionsText,
@@ -27,7 +26,7 @@ import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { importedIn } from '../weak-points/imported.ts';
-import { assumes, type Baseline, ownDesign } from './baseline.ts';
+import { assumes, type Baseline, ownDesign, quoteWithSameDiscount } from './baseline.ts';
 import { type Billed, billsOf, reusedBy } from './bill/bills.ts';
 import { hostsOf } from './bill/deal.ts';
 import { hostsText } from './bill/hardware-lines.ts';

@@ -130,7 +130,7 @@ export const machinesIn = (world: World, imported: Imported | undefined): Machin
 };
 
 /** Those outside in further sites are left out, unless the first site has none. */
-const serversOf = ({ servers, hosts, vms }: World): ScenarioServer[] => {
+export const serversOf = ({ servers, hosts, vms }: World): ScenarioServer[] => {
   const [all, [{ site: first }]] = [Object.values(servers), Object.values(hosts)];
   const near = all.filter(({ vm, site }) => vm !== null || site === null || site === first);
   return (near.length > 0 ? near : all).map(({ name, roles, vm }) => ({

@@ -94,7 +94,7 @@ export const builderFor = (world: World, original: Scenario, imported: Imported 
   const [market, estates] = [marketIn(world), machinesIn(world, imported)];
   const known = new Map<string, Group[][]>();
   const groupsFor = (wanted: Wanted, chosen: Chosen = []): Group[] => {
-    const key = [wanted.storage, wanted.sites, wanted.least].join();
+    const key = [wanted.storage, wanted.sites, wanted.least, wanted.most].join();
     if (!known.has(key))
       known.set(
         key,

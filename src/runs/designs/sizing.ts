@@ -5,6 +5,7 @@ import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { threadsFor, USUAL_THREADS } from '../../domain/hosts/proposed-processors.ts';
 import { mostHostVcpus, mostRunning } from '../../domain/limits.ts';
 import { MOST_BUSY } from '../../domain/load/profiles.ts';
+import { listPriceOf, type Pricing } from '../../domain/money/design-price.ts';
 import {
   type Design,
   DRIVE_GB,
@@ -13,12 +14,12 @@ import {
   type Port,
   spread,
 } from '../../domain/money/designs.ts';
-import { pricesOf, type Pricing } from '../../domain/money/plan.ts';
 import { offersFor } from '../../domain/new-datacenter/offers.ts';
 import { POOL_SERVERS, usableMB, usualResiliency } from '../../domain/pools/layouts.ts';
 import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { can, VERSIONS } from '../../domain/versions.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { clusterHours, upkeepLines } from './bill/work-lines.ts';
 import type { Machine } from './machines.ts';
 import { MOST_FULL, ORDERED_GB } from '../../domain/hosts/proposed-memory.ts';
 import type { ScenarioHost } from '../../domain/scenario.ts';
@@ -177,25 +178,19 @@ const priceOf = (group: Group, { storage, sites = 1 }: Wanted, market: Market): 
       };
     },
   );
-  const design: Design = {
-    key: 'open',
-    name: '',
-    phrase: '',
-    isPlural: false,
-    workloads,
-    pools,
-    arrays,
-    sites: 1,
-    outside: 0,
-  };
-  return pricesOf([design], { ...market, money: { ...market.money, quote: 0 } }).designs[0].price;
+  const [design, { money }] = [{ workloads, pools, arrays, sites: 1, outside: 0 }, market];
+  return (
+    listPriceOf(design, market) +
+    (isCluster ? money.projectHour * clusterHours(sites * hosts.length, money) : 0) +
+    money.termYears * sumOf(upkeepLines(design, market), ({ perYear }) => perYear)
+  );
 };
 
-/** `sites`: a cluster has its hosts so many times. `least`: it has at least so many nodes. */
-export type Wanted = { storage: Storage; sites?: number; least?: number };
+/** `sites`: a cluster has its hosts so many times. `least` and `most` limit its nodes. */
+export type Wanted = { storage: Storage; sites?: number; least?: number; most?: number };
 
-export const mostHosts = ({ sites = 1 }: Wanted, { os }: Market): number =>
-  Math.min(POOL_SERVERS.most, VERSIONS[os].nodes / sites);
+export const mostHosts = ({ sites = 1, most = POOL_SERVERS.most }: Wanted, { os }: Market): number =>
+  Math.min(most, VERSIONS[os].nodes / sites);
 
 /** Machines that are too many for one cluster are divided among several. */
 export const sized = (machines: readonly Machine[], wanted: Wanted, market: Market): Group[] => {

@@ -7,7 +7,7 @@ import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { createEngine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatDuration } from '../../format/format.ts';
-import { pricesIn } from '../designs/averages/plan.ts';
+import { yearlyPriceIn } from '../designs/averages/plan.ts';
 import { oftenText, type Argued } from './boards.ts';
 import { measured, time } from './figures.ts';
 import { rebuildMsIn, type Take } from './take.ts';
@@ -19,10 +19,7 @@ const pricesOf = (world: World) => {
   const spare = new Set(vms.flatMap(({ replica }) => (replica ? endOf(replica.host) : [])));
   for (const { lastHost } of vms) spare.delete(endOf(lastHost));
   const hosts = new Set(Object.values(world.hosts).flatMap(({ id }) => (spare.has(endOf(id)) ? [] : id)));
-  return [{ name: '', phrase: '', isPlural: false, hosts }, undefined].map((part) => {
-    const { designs, years } = pricesIn(world, part)!;
-    return Math.round(designs[0].price / years);
-  });
+  return [hosts, undefined].map((own) => Math.round(yearlyPriceIn(world, own)));
 };
 
 /** Null unless a virtual machine has had an unplanned failover to a replica that it had from the start. */

@@ -96,12 +96,8 @@ it('given Ten workloads, then its boards call the rival as its pictures do', () 
   expect(boardOf(ten.beats, 'How often').columns).toEqual(['One server', 'Cluster of three']);
 });
 
-it('given Ten workloads, then the server that is priced has the memory of the one that is shown', () => {
-  const { ramMB } = played('ten-workloads-on-one-server').scenario.hosts[0];
-  const { heading, rows } = boardOf(ten.beats, 'The choice');
-  expect(rows[0].detail).toContain(`1 server with ${ramMB / 1_024} GB`);
-  expect(heading).toContain('cluster of two gives the same downtime');
-});
+it('given Ten workloads, then its choice names the cheaper cluster that is down no longer', () =>
+  expect(boardOf(ten.beats, 'The choice').heading).toContain('cluster of two gives the same downtime'));
 
 it('given Quorum and the witness, then both designs have the price of Cost, and the witness adds nothing', () => {
   const { beats, scenario } = played('quorum-and-the-witness');

@@ -25,7 +25,7 @@ import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { figuresIn as enteredIn, moneyIn, versionIn } from '../../engine/business/money/figures.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { Path } from '../../scenario/problems.ts';
-import { planIn, pricesIn } from '../designs/averages/plan.ts';
+import { planIn, yearlyPriceIn } from '../designs/averages/plan.ts';
 import { partOf } from './parts.ts';
 import type { WrittenScene } from './schema.ts';
 import { rebuildMsIn, type Take } from './take.ts';
@@ -147,8 +147,7 @@ const price = (scope: Scope): number => {
   const { scenario, world, of } = scope;
   const names = of === null ? null : partOf(scenario, scenario.vms, [of]).hosts;
   const hosts = Object.values(world.hosts).flatMap(({ id, name }) => (names?.includes(name) ? id : []));
-  const prices = pricesIn(world, of === null ? undefined : { ...nameOfSide(of), hosts: new Set(hosts) });
-  return prices ? prices.designs[0].price / prices.years : 0;
+  return yearlyPriceIn(world, of === null ? undefined : new Set(hosts));
 };
 
 const sums = (scope: Scope, services = scope.services) => sumsOf(scope.world, scope.tally, services);

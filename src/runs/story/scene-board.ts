@@ -1,4 +1,5 @@
 /** The board that a scene of a story file shows in place of its datacenter. */
+import { NO_CLUSTER } from '../../domain/money/plan-text.ts';
 import { averageAt } from '../../domain/runs/insurance.ts';
 import type { Camera, Figure, Scene, Side } from '../../domain/runs/story.ts';
 import { listedAmounts, moneyIn } from '../../engine/business/money/figures.ts';
@@ -46,6 +47,7 @@ const NO_MACHINES = { finding: 'There are no virtual machines to compare.' };
 const insured = (take: Take, { board, comparison = {}, played, note = '' }: Staged, side?: Side): Shown => {
   const plan = planOfPart(take.start(), side);
   if (!plan) return NO_MACHINES;
+  if (plan.breakEvens.length === 0) return { finding: NO_CLUSTER };
   const insurance = insuranceOf(compared(plan, comparison), played, filled(note, take));
   return board === 'closing'
     ? { insurance, finding: 'How long can we wait?' }
@@ -76,5 +78,6 @@ export const arguedOf = (take: Take, staged: Staged, { sides, detail }: Camera, 
   }
   const ofCost = planOfPart(take, side);
   if (!ofCost) return NO_MACHINES;
+  if (ofCost.breakEvens.length === 0) return { finding: NO_CLUSTER };
   return { plan: ofCost, ...BOARDS_OF_PLAN[name](compared(ofCost, comparison)) };
 };

@@ -71,12 +71,7 @@ export const licenses = (scenario: Scenario, side?: Side): Argued | null => {
   const world = engineOfToday(scenario)?.world;
   if (!world) return null;
   const own = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name) ?? true);
-  const design = openDesign(world, {
-    name: '',
-    phrase: '',
-    isPlural: false,
-    hosts: new Set(own.map(({ id }) => id)),
-  });
+  const design = openDesign(world, new Set(own.map(({ id }) => id)));
   const money = moneyIn(world);
   const isRenewed = isOutdated(design);
   const pools = isRenewed ? design.pools.map(renewed) : design.pools;

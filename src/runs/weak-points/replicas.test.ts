@@ -202,7 +202,8 @@ it('given replicas and four power losses a year at each site, then each year fai
 it('given a destroyed site, then only the host with a replica is back within minutes, and is the rival only of two sites', () => {
   const plan = planIn(createEngine(only(small('2022'), 'siteDestroyed', 1)).world)!;
   const [standby, replica] = [designIn(plan, 'standby'), designIn(plan, 'replica')];
-  expect([standby.downtimeMs, replica.hardware - standby.hardware]).toEqual([240 * HOUR, 5_000]);
+  // A domain controller more, and no port for a second switch.
+  expect([standby.downtimeMs, replica.hardware - standby.hardware]).toEqual([240 * HOUR, 5_000 - 250]);
   expect(replica.running - standby.running).toBeGreaterThan(3 * 12_000);
   expect(replica.downtimeMs).toBeLessThan(15 * MINUTE);
   expect(plan.breakEvens[0].against).not.toBe('replica');

@@ -3,7 +3,7 @@ import { keptMB } from '../../../domain/hosts/memory.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
 import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
-import type { Design, Pool, Port, Workload, DesignName } from '../../../domain/money/designs.ts';
+import type { Design, Pool, Port, Workload } from '../../../domain/money/designs.ts';
 import type { ReadPool } from '../../../domain/pools/pool.ts';
 import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
@@ -109,11 +109,9 @@ export const localDisksIn = ({ vms, luns, arrays, hosts }: ReadWorld): Map<HostI
   return found;
 };
 
-export type Part = DesignName & { hosts: ReadonlySet<HostId> };
-
-/** `part` limits it to some hosts, with their virtual machines and the arrays that those use. */
-export const openDesign = (world: ReadWorld, part?: Part): Design => {
-  const [only, local] = [part?.hosts, localDisksIn(world)];
+/** `only` limits it to some hosts, with their virtual machines and the arrays that those use. */
+export const openDesign = (world: ReadWorld, only?: ReadonlySet<HostId>): Design => {
+  const local = localDisksIn(world);
   const hosts = Object.values(world.hosts).filter(({ id }) => only?.has(id) ?? true);
   const vms = Object.values(world.vms).filter(({ lastHost }) => only?.has(lastHost) ?? true);
   const poolOf = (host: HostId) => world.hosts[host].cluster ?? world.hosts[host].esx?.cluster ?? host;
@@ -154,13 +152,7 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
   );
   const used = new Set(vms.flatMap(({ luns }) => luns.map((lun) => world.luns[lun].array)));
   const shared = sharedArrays(world, vms);
-  const outside = Object.values(world.servers).filter(({ vm }) => vm === null);
-  const whole = pools.length === 1 && pools[0].isCluster ? 'cluster' : 'datacenter';
   return {
-    key: 'open',
-    name: part?.name ?? `This ${whole}`,
-    phrase: part?.phrase ?? `this ${whole}`,
-    isPlural: part?.isPlural ?? false,
     workloads: pools.flatMap(({ workloads }) => workloads),
     pools,
     arrays: Object.values(world.arrays)
@@ -177,7 +169,6 @@ export const openDesign = (world: ReadWorld, part?: Part): Design => {
         holds: used.has(id) ? 'machines' : shared.has(id) ? 'guestClusters' : 'copies',
       })),
     sites: new Set(hosts.map(({ site }) => site)).size,
-    outside: outside.length,
-    outsideInOneSite: outside.filter(({ site }) => site === null || site === hosts.at(0)?.site).length,
+    outside: Object.values(world.servers).filter(({ vm }) => vm === null).length,
   };
 };

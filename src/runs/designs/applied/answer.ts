@@ -1,5 +1,4 @@
 /** Applies a fix for a window. A quote changes with the hardware, or the fix would open as if it were free. */
-import { quoteWithSameDiscount } from '../../../domain/money/same-discount.ts';
 import { isTried, type Trial } from '../../../domain/weak-points/analysis.ts';
 import { engineOn } from '../../../engine/wiring/core.ts';
 import { later } from '../../../engine/wiring/later.ts';
@@ -8,7 +7,7 @@ import { appliedWorld } from '../../weak-points/applied/answer.ts';
 import { importedIn } from '../../weak-points/imported.ts';
 import { Variants } from '../../weak-points/variants.ts';
 import type { History } from '../../what-if/history.ts';
-import { baselineOf, ownDesign } from '../baseline.ts';
+import { baselineOf, ownDesign, quoteWithSameDiscount } from '../baseline.ts';
 
 export const appliedWithQuote: typeof appliedWorld = (history, trial) => {
   const result = appliedWorld(history, trial);

@@ -2,7 +2,7 @@
 import type { VmId } from '../../../domain/ids.ts';
 import { averageCost, averageCostOf, combined, type Loss } from '../../../domain/money/cost.ts';
 import type { Harm } from '../../../domain/money/design-downtime.ts';
-import { hasLocalDisks, type Design } from '../../../domain/money/designs.ts';
+import type { Design } from '../../../domain/money/designs.ts';
 import { ratesOf } from '../../../domain/money/figures.ts';
 import type { Money } from '../../../domain/money/money.ts';
 import { isOfDrives, RATE_NAMES, RATES, type RateName } from '../../../domain/money/rates.ts';
@@ -103,10 +103,10 @@ const harmIn = (base: World, failure: Failure, perYear: number, measure: Measure
 };
 
 /** Whether a failure leaves nothing to take over. Restarting every machine is the slowest thing to play. */
-const stopsAll = (name: RateName, { site, array }: Things, design: Design): boolean =>
+const stopsAll = (name: RateName, { site, array, 'computer with local disks': local }: Things): boolean =>
   name === 'allSites' ||
   (name === 'sitePower' && site.length === 1) ||
-  (name === 'arrayFails' && array.length === 1 && !hasLocalDisks(design));
+  (name === 'arrayFails' && array.length === 1 && local.length === 0);
 
 /** Two nodes that are up have a majority without their witness, unless only its disk has a vote. */
 const needsWitness = ({ clusters }: World, id: string): boolean =>
@@ -114,56 +114,37 @@ const needsWitness = ({ clusters }: World, id: string): boolean =>
 
 const OF_ONE_HOST: RateName[] = ['serverStops', 'parentCrash', 'operatorError', 'networkPath', 'localDisks'];
 
-export const isOfSite = (name: RateName): boolean => RATES[name].per === 'site';
-
-const takeoverMinutes = (name: RateName, money: Money): number =>
-  isOfSite(name) ? money.siteDecisionMinutes : money.standbyMinutes;
-
-/**
- * The standby host takes over if that and the data since its last copy cost less than the repair and what that loses. In
- * another site, it does the same for the loss of the first one.
- */
-export const isTakenOver = (name: RateName, { key }: Design, money: Money): boolean => {
+/** A standby without Hyper-V Replica takes over if that and the data since its last copy cost less than the repair does. */
+const isTakenOver = (name: RateName, money: Money): boolean => {
   const lost = (minutes: number) => (minutes / 2) * (money.lostDataPercent / 100);
-  const destroys = name === 'localDisks' || name === 'siteDestroyed';
-  const waiting = money[`${name}Minutes`] + (destroys ? lost(60 * money.backupHours) : 0);
-  const isSpared = isOfSite(name)
-    ? key === 'replica'
-    : (key === 'standby' || key === 'replica') && OF_ONE_HOST.includes(name);
-  return isSpared && takeoverMinutes(name, money) + lost(money.standbyCopyMinutes) < waiting;
+  const waiting = money[`${name}Minutes`] + (name === 'localDisks' ? lost(60 * money.backupHours) : 0);
+  return OF_ONE_HOST.includes(name) && money.standbyMinutes + lost(money.standbyCopyMinutes) < waiting;
 };
 
-/** `world` is the design at rest, and stays unchanged. */
-export const playsOf = (
-  { world, things, design }: { world: World; things: Things; design: Design },
-  measure: Measure,
-): Play[] => {
-  const { money, machines } = measure;
+/** `world` is at rest, and stays unchanged. `hasStandby`: an assumed one, whose takeover is played as an early repair. */
+type Subject = { world: World; things: Things; mostHosts?: number; hasStandby?: boolean };
+
+export const playsOf = (subject: Subject, measure: Measure): Play[] => {
+  const [{ world, things, mostHosts = MOST_HOSTS.any }, { money, machines }] = [subject, measure];
   const rates = ratesOf(money);
-  const isEven = design.key !== 'open' && design.pools[0].isCluster;
   return RATE_NAMES.flatMap((name) => {
-    const takesOver = isTakenOver(name, design, money);
+    const takesOver = subject.hasStandby && isTakenOver(name, money);
     // Beside days of rebuilding, the time that machines need to boot does not count.
-    if (name === 'siteDestroyed' && things.site.length === 1 && !takesOver)
+    if (name === 'siteDestroyed' && things.site.length === 1)
       return { name, standsFor: 0, play: () => totalOutage(world, name, measure) };
     const all = things[RATES[name].per].filter((on) => name !== 'witnessFails' || needsWitness(world, on));
-    const repairMs = takesOver ? Math.round(takeoverMinutes(name, money) * MINUTE) : rates[name].repairMs;
+    const repairMs = takesOver ? Math.round(money.standbyMinutes * MINUTE) : rates[name].repairMs;
     const play = (failure: Failure, perYear: number): Harm => {
       if (!takesOver)
         return harmIn(world, failure, perYear, measure, dataLostBy(world, failure, [...machines], money));
-      const own = [...machines].filter((vm) => isOfSite(name) || world.vms[vm].lastHost === failure.on);
+      const own = [...machines].filter((vm) => world.vms[vm].lastHost === failure.on);
       const lost = new Map(own.map((vm) => [vm, (money.standbyCopyMinutes * MINUTE) / 2]));
       return { ...harmIn(world, failure, perYear, measure, lost), isTakenOver: true };
     };
     const sample = (ids: readonly string[], most: number) =>
       new Map(all[0] in world.hosts ? sampleOf(world, ids, most) : ids.map((id) => [id, 1]));
-    const targets = isOfDrives(name)
-      ? new Map(sampleOfDrives(all))
-      : sample(all, isEven ? MOST_HOSTS.ofEvenClusters : MOST_HOSTS.any);
-    const first = sample(
-      stopsAll(name, things, design) && !takesOver ? [] : [...targets.keys()],
-      MOST_HOSTS.atFirst,
-    );
+    const targets = isOfDrives(name) ? new Map(sampleOfDrives(all)) : sample(all, mostHosts);
+    const first = sample(stopsAll(name, things) ? [] : [...targets.keys()], MOST_HOSTS.atFirst);
     return [...targets].flatMap(([on, weight]) =>
       typicalFailures(world, name, on, { repairMs, perYear: weight * rates[name].perYear })
         .filter(({ failure, perYear }) => perYear > 0 && failure.blows.length > 0)

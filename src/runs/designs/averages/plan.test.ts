@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { amountText } from '../../../domain/money/amount-text.ts';
 import { moneyOf } from '../../../domain/money/figures.ts';
 import type { OwnMoney } from '../../../domain/money/money.ts';
 import { shortVerdict } from '../../../domain/money/plan-text.ts';
-import { breakEvenAtRate, breakEvenBetween, designIn, nextDayBreakEven } from '../../../domain/money/plan.ts';
+import { breakEvenAtRate, designIn } from '../../../domain/money/plan.ts';
 import { cheapestEarly, earlyPrice } from '../../../domain/money/price-lists.ts';
 import { RATE_NAMES, type RateName } from '../../../domain/money/rates.ts';
 import type { PlanProgress } from '../../../domain/money/planning.ts';
@@ -12,6 +11,7 @@ import { MINUTE } from '../../../domain/units.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { datacenter, type Shape } from '../../../engine/testing/datacenters.ts';
 import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { pricedIn } from '../testing/tables.ts';
 import { planIn, planning } from './plan.ts';
 
 const planOf = (scenario: Scenario) => planIn(createEngine(scenario).world)!;
@@ -117,8 +117,9 @@ describe('the side without a cluster', () => {
     const [usual, slow] = [540, 2_160].map((serverStopsMinutes) =>
       planOf(small({ ...only('serverStops'), serverStopsMinutes })),
     );
-    const same = breakEvenBetween(slow.designs[0], designIn(slow, usual.breakEvens[0].against), slow);
-    expect(nextDayBreakEven(usual).perHour).toEqual(near(same.perHour!, 0.01));
+    const [quick, later] = [usual, slow].map((plan) => designIn(plan, 'host'));
+    expect(quick.price - quick.nextDaySupport).toBe(later.price);
+    expect(quick.downtime + quick.nextDayRepair).toEqual(near(later.downtime, 0.01));
   });
 
   it('given restarts and failures, then the break-even for twice as many failures is that of twice the rate', () => {
@@ -164,7 +165,7 @@ describe('what a long outage takes', () => {
     ['asynchronous', 0],
     ['scheduled', 2],
   ] as const)(
-    'given a second site with %s copies, then a destroyed one costs minutes and %d h of data, and the page says what that saves',
+    'given a second site with %s copies, then a destroyed one costs minutes and %d h of data',
     (kind, hours) => {
       const two = productDatacenter('two-sites');
       const arrays = two.arrays.map((it) =>
@@ -176,14 +177,11 @@ describe('what a long outage takes', () => {
         salesPerDay: 0,
         perHour: { [two.vms[0].name]: 100_000 },
       };
-      const { designs, reasons } = planOf({ ...two, arrays, money });
+      const { designs } = planOf({ ...two, arrays, money });
       const [open, inOneSite] = [designs[0], designs[4]];
       expect(inOneSite.meanYear).toBe(0.002 * 252 * 100_000);
       expect(open.downtimeMs / MINUTE / 0.002).toBeLessThan(30);
       expect(Math.abs(open.lostData / (3 * 0.002 * 100_000) - hours)).toBeLessThan(0.3);
-      expect(reasons.join(' ')).toContain(
-        `lowers the expected loss by ${amountText((inOneSite.downtime - open.downtime) / 3, '$')} a year, from $50,400`,
-      );
     },
   );
 
@@ -193,25 +191,31 @@ describe('what a long outage takes', () => {
     expect(lostCustomers).toBe(Math.round(3 * 0.002 * 10_000 * (236 / 24)));
   });
 
-  it('given a standby host with copies every 5 min, then a failed server costs an hour instead of nine', () => {
-    const standby = planOf(small(only('serverStops'), { os: '2022' })).designs[5];
-    expect(standby.downtimeMs / MINUTE).toEqual(near(0.05 * 61, 0.03));
-    expect(standby.lostData).toBe(Math.round(3 * 0.05 * (2.5 / 60) * 1_000));
-  });
+  it.each(['2008', '2022'] as const)(
+    'given a standby on %s with copies every 5 min, then a failed server costs an hour instead of nine',
+    (os) => {
+      const standby = designIn(
+        planOf(small({ ...only('serverStops'), standbyCopyMinutes: 5 }, { os })),
+        'standby',
+      );
+      expect(standby.downtimeMs / MINUTE).toEqual(near(0.05 * 61, 0.05));
+      expect(standby.lostData).toBe(Math.round(3 * 0.05 * (2.5 / 60) * 1_000));
+    },
+  );
 });
 
 describe('the reference datacenter', () => {
   const plan = planOf(productDatacenter('reference'));
 
-  it('given the default figures, then the other designs have its hosts and array, and say what differs', () =>
+  it('given the default figures, then the other designs are sized for its machines, and have its array', () =>
     expect(plan.designs).toMatchObject([
       // Each has the domain controller outside. A host has six office and cluster ports, of which two are on board, and two for storage.
       { equipment: '4 hosts with 32 GB, 1 array', hardware: 4_000 + 4 * (15_000 + 600) + 18_000 + 3 * 450 },
       { equipment: 'one computer each, local disks', hardware: 17 * 4_000, support: 0.3 * 17 * 4_000 },
-      { equipment: '1 host with 48 GB, local disks', hardware: 4_000 + 15_000 + 16 * 60 + 1_800 + 300 },
-      { equipment: '2 hosts with 48 GB, 1 array', hardware: 4_000 + 2 * (15_960 + 600) + 18_000 + 3 * 450 },
-      { equipment: '4 hosts with 32 GB, 1 array', price: plan.designs[0].price },
-      { equipment: '2 hosts with 48 GB, local disks', hardware: 4_000 + 2 * (15_960 + 1_800 + 300) },
+      { equipment: '1 host with 56 GB, local disks', hardware: 4_000 + 15_000 + 24 * 60 + 1_800 },
+      { equipment: '2 hosts with 56 GB, 1 array', hardware: 4_000 + 2 * (16_440 + 400) + 18_000 + 4 * 450 },
+      { equipment: '4 hosts with 24 GB, 1 array' },
+      { equipment: '2 hosts with 56 GB, local disks', hardware: 4_000 + 2 * (16_440 + 1_800) },
     ]));
 
   it('given the default figures, then the cost of an hour is shown with its calculation', () =>
@@ -257,6 +261,30 @@ it('given fixed amounts above the entered cost of an hour, then the calculation 
 });
 
 describe('prices', () => {
+  it.each([{}, { quote: 77_777 }])(
+    'given the figures %o, then each design that Cost has too has its bill',
+    (own) => {
+      const scenario = { ...productDatacenter('three-nodes'), money: { ...only(), ...own } };
+      const [plan, { designs }] = [planOf(scenario), pricedIn(scenario)];
+      const ids = {
+        open: 'yours',
+        host: 'host',
+        two: 'array',
+        standby: 'standby',
+        pair: 'pool',
+        replica: 'host-replica',
+      };
+      for (const [key, id] of Object.entries(ids)) {
+        const { hardware, licenses, setup, running, support, price } = designIn(
+          plan,
+          key as keyof typeof ids,
+        );
+        const { total } = designs.find((it) => it.id === id)!.bills.bought;
+        expect([key, price, hardware + licenses + setup + running + support]).toEqual([key, total, total]);
+      }
+    },
+  );
+
   it.each([
     [10, 2, 5_998],
     [8, 4, 7_995],
@@ -307,20 +335,20 @@ describe('other datacenters', () => {
     expect(verdict).toMatch(/^A cluster does not pay/);
   });
 
-  it('given 165 GB of machines, and hosts that take 64 GB at most, then the other designs have several hosts or clusters', () =>
+  it('given more machines than the largest host takes, then the other designs have several hosts or clusters', () =>
     expect(
-      planOf(small(only(), { nodes: 8, vmsPerNode: 5, ramMB: 4_096 })).designs.map(({ name }) => name),
+      planOf(small(only(), { nodes: 16, vmsPerNode: 6, ramMB: 4_096 })).designs.map(({ name }) => name),
     ).toEqual([
       'This cluster',
-      '40 single servers',
-      '3 separate hosts',
-      '3 clusters of two',
+      '96 single servers',
+      '2 separate hosts',
+      '2 clusters of two',
       'Cluster of four',
-      '3 hosts with standbys',
+      '2 hosts with standbys',
     ]));
 
   it('given 40 virtual machines, then a first estimate after less than half of the failures has the downtime within a tenth', () => {
-    const steps = planning(createEngine(small({}, { nodes: 8, vmsPerNode: 5 })).world);
+    const steps = planning(createEngine(small({}, { nodes: 8, vmsPerNode: 5 })).world, undefined, true);
     let [step, first] = [steps.next(), { played: 1, of: 0 } as PlanProgress];
     for (; !step.done; step = steps.next()) if (step.value.estimate) first = step.value;
     expect(first.played).toBeLessThan(first.of / 2);

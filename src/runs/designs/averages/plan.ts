@@ -1,53 +1,39 @@
 /** Compares the design of a datacenter, or of a part of it, with the usual designs for the same workloads. */
 import { assumptionsOf } from '../../../domain/money/assumptions-text.ts';
+import type { HostId } from '../../../domain/ids.ts';
 import { costOf, forAverageHour, WORKING_DAY_HOURS, workingCost } from '../../../domain/money/cost.ts';
 import type { Harm } from '../../../domain/money/design-downtime.ts';
-import { usualDesigns, type Design, type Workload } from '../../../domain/money/designs.ts';
-import { basisOf } from '../../../domain/money/figures.ts';
+import type { DesignName, Workload } from '../../../domain/money/designs.ts';
 import { hourText } from '../../../domain/money/hour-text.ts';
 import { planText } from '../../../domain/money/plan-text.ts';
-import {
-  planOf,
-  pricesOf,
-  type Company,
-  type CostPlan,
-  type DesignPrices,
-  type PlayedDesign,
-} from '../../../domain/money/plan.ts';
+import { planOf, type Company, type PlayedDesign } from '../../../domain/money/plan.ts';
 import type { CostAnswer, PlanProgress } from '../../../domain/money/planning.ts';
 import type { MemberId } from '../../../domain/services/service.ts';
 import { USUAL_SERVICE } from '../../../domain/services/settings.ts';
 import { HOUR } from '../../../domain/units.ts';
-import { can } from '../../../domain/versions.ts';
 import {
   allAtStake,
   amountsIn,
   figuresIn,
   hourOriginIn,
   moneyIn,
-  versionIn,
 } from '../../../engine/business/money/figures.ts';
 import { stakesIn } from '../../../engine/business/money/if-down.ts';
-import { openDesign, sharedArrays, type Part } from '../../../engine/business/money/open-design.ts';
+import { openDesign } from '../../../engine/business/money/open-design.ts';
 import { presentServices } from '../../../engine/business/services/defined.ts';
 import { restoreEngine } from '../../../engine/engine.ts';
 import { copy } from '../../../engine/kernel/copy.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { atRest, availableIn } from '../../years/at-rest.ts';
-import { thingsIn } from '../../years/failures.ts';
 import { settingOf } from '../../years/serve.ts';
-import { built } from './built.ts';
-import {
-  isOfSite,
-  isTakenOver,
-  MOST_HOSTS,
-  playsOf,
-  serverPlays,
-  totalOutage,
-  unplayedOf,
-  type Measure,
-  type Play,
-} from './harms.ts';
+import type { Baseline } from '../baseline.ts';
+import { billAsNew, shareIn } from '../bill/bills.ts';
+import { totalOutage, unplayedOf, type Measure, type Play } from './harms.ts';
+import { baselineIn, keyedOpen, keyedOthers } from './keyed-designs.ts';
+import { priceFieldsOf, usedFiguresOf } from './price-fields.ts';
+
+/** Some hosts of a datacenter, with their machines. */
+export type Part = DesignName & { hosts: ReadonlySet<HostId> };
 
 type Plan = CostAnswer['plan'];
 
@@ -72,50 +58,31 @@ const limitedTo = (world: World, workloads: readonly Workload[]): World => {
   return { ...world, services, money: { ...world.money, perHour } };
 };
 
-const playsFor = (base: World, design: Design, measure: Measure): Play[] => {
-  if (design.key === 'servers') return serverPlays(base, design, measure);
-  if (design.key === 'open') {
-    const host = design.pools.flatMap(({ hosts }) => hosts.map(({ id }) => id));
-    return playsOf({ world: base, things: { ...thingsIn(base), host }, design }, measure);
-  }
-  const other = built(base, design);
-  return playsOf({ ...other, design }, { ...measure, machines: new Set(availableIn(other.world)) });
-};
-
-const companyOf = (base: World, open: Design, { money }: Measure): Company => {
+const companyOf = (base: World, baseline: Baseline, { money }: Measure): Omit<Company, 'usedFigures'> => {
   const stakesOfMachines = stakesIn(base);
   const stakesOf = (down: readonly Workload[]) => stakesOfMachines(down.map(({ id }) => id));
   const { startsAt, ...day } = WORKING_DAY;
-  const lostDay = costOf(
-    stakesOf(open.workloads).map((stake, i) => ({ ...stake, ...day, name: String(i) })),
-    forAverageHour(money),
-    startsAt,
-  ).total;
-  const basis = basisOf(base.money, versionIn(base));
-  const { employees } = figuresIn(base);
+  const losses = stakesOf(baseline.open.workloads).map((stake, i) => ({ ...stake, ...day, name: String(i) }));
   return {
     money,
-    basis,
-    employees,
+    basis: baseline.pricing.basis,
+    quoteShare: shareIn(baseline),
+    employees: figuresIn(base).employees,
     stakesOf,
     all: allAtStake(base, money),
     hourFrom: hourOriginIn(base),
-    lostDay,
+    lostDay: costOf(losses, forAverageHour(money), startsAt).total,
   };
 };
 
-const told = (base: World, played: readonly PlayedDesign[], measure: Measure): NonNullable<Plan> => {
-  const [[{ design: open }], { money }] = [played, measure];
-  const company = companyOf(base, open, measure);
-  const plan = planOf(played, company);
-  const isLater = can(versionIn(base), 'laterHardware');
-  const circumstances = { open, money, isLater, mostHosts: MOST_HOSTS.any };
+const told = (played: readonly PlayedDesign[], company: Company): NonNullable<Plan> => {
+  const [plan, { money }] = [planOf(played, company), company];
   return {
     ...plan,
-    ...(played.length > 1 ? planText(plan, open.sites) : { verdict: '', breakEven: '', reasons: [] }),
-    hour: hourText('average', company.stakesOf(open.workloads), forAverageHour(money)),
+    ...planText(plan),
+    hour: hourText('average', company.stakesOf(played[0].design.workloads), forAverageHour(money)),
     working: hourText('working', company.all, money),
-    assumptions: assumptionsOf(plan, circumstances),
+    assumptions: assumptionsOf(plan, money),
   };
 };
 
@@ -134,45 +101,26 @@ const withEnteredHour = (world: World): World => {
   return { ...world, services: [all] };
 };
 
-/** The datacenter at rest, with its design and what counts in it; null without virtual machines. Uses up `world`. */
-const prepared = (world: World, part?: Part): { base: World; open: Design; measure: Measure } | null => {
+/** The datacenter at rest, with what counts in it; null without virtual machines. Uses up `world`. */
+const prepared = (world: World, part?: Part): { base: World; measure: Measure } | null => {
   const rested = withEnteredHour(atRest(restoreEngine(world)));
-  const open = openDesign(rested, part);
-  if (open.workloads.length === 0) return null;
-  const base = part ? limitedTo(rested, open.workloads) : rested;
+  const { workloads } = openDesign(rested, part?.hosts);
+  if (workloads.length === 0) return null;
+  const base = part ? limitedTo(rested, workloads) : rested;
   const available = new Set(availableIn(base));
   const measure = {
     money: moneyIn(rested),
     services: new Set(settingOf(base, base.seed).services.map(({ name }) => name)),
-    machines: new Set(open.workloads.flatMap(({ id }) => (available.has(id) ? id : []))),
+    machines: new Set(workloads.flatMap(({ id }) => (available.has(id) ? id : []))),
   };
-  return { base, open, measure };
+  return { base, measure };
 };
 
-const designsBeside = (world: World, open: Design): Design[] => [
-  open,
-  ...usualDesigns(open, {
-    movesLive: can(versionIn(world), 'liveMigration'),
-    hasPools: can(versionIn(world), 'storagePools'),
-    hasReplica: can(versionIn(world), 'replica'),
-    sharedByGuests: sharedArrays(world, open.workloads),
-  }),
-];
-
-/** The prices of all designs, which need no simulation; null without virtual machines. */
-export const pricesIn = (
-  world: World,
-  part?: Part,
-): (DesignPrices & Pick<CostPlan, 'workloads' | 'hourFrom'>) | null => {
-  const open = openDesign(world, part);
-  if (open.workloads.length === 0) return null;
-  const pricing = { money: moneyIn(world), basis: basisOf(world.money, versionIn(world)) };
-  const prices = pricesOf(designsBeside(world, open), pricing);
-  return { ...prices, workloads: open.workloads.length, hourFrom: hourOriginIn(world) };
+/** What it costs a year to buy and run some hosts, or all. */
+export const yearlyPriceIn = (world: World, hosts?: ReadonlySet<HostId>): number => {
+  const baseline = baselineIn(world, hosts);
+  return billAsNew(baseline.open, baseline).total / baseline.pricing.money.termYears;
 };
-
-/** The same once all that is under way has ended, on a copy: what `changeValue` needs of each side of a change. */
-export const pricesAtRest = (world: World) => pricesIn(atRest(restoreEngine(copy(world))));
 
 /**
  * Yields after each failure that it has played, in a larger datacenter once with a first estimate. Returns null without
@@ -181,21 +129,14 @@ export const pricesAtRest = (world: World) => pricesIn(atRest(restoreEngine(copy
 export function* planning(world: World, part?: Part, isAlone = false): Generator<PlanProgress, Plan> {
   const ready = prepared(world, part);
   if (ready === null) return null;
-  const { base, open, measure } = ready;
-  const all = (isAlone ? [open] : designsBeside(base, open)).map((design) => ({
-    design,
-    plays: playsFor(base, design, measure),
-  }));
-  // Where the standby does not take over, the harm is that of the host alone.
-  const [alone, standby, replica] = ['host', 'standby', 'replica'].map((key) =>
-    all.find(({ design }) => design.key === key),
-  );
-  if (standby)
-    standby.plays = standby.plays.map((own, i) =>
-      isTakenOver(own.name, standby.design, measure.money) ? own : alone!.plays[i],
-    );
-  // A replica differs from the standby only in its site.
-  if (replica) replica.plays = replica.plays.map((own, i) => (isOfSite(own.name) ? own : standby!.plays[i]));
+  const { base, measure } = ready;
+  const baseline = baselineIn(base, part?.hosts);
+  const designs = [
+    keyedOpen(base, baseline, measure, part),
+    ...(isAlone ? [] : keyedOthers(base, baseline, measure)),
+  ];
+  const all = designs.map((one) => ({ ...one, price: priceFieldsOf(one, baseline) }));
+  const company = { ...companyOf(base, baseline, measure), usedFigures: usedFiguresOf(designs, baseline) };
   const plays = [...new Set(all.flatMap((one) => one.plays))];
   const harms = new Map<Play, Harm>();
   function* playing(some: readonly Play[]): Generator<PlanProgress> {
@@ -203,11 +144,10 @@ export function* planning(world: World, part?: Part, isAlone = false): Generator
   }
   const planFrom = (harmsOf: (own: readonly Play[]) => Harm[]) =>
     told(
-      base,
-      all.map((one) => ({ design: one.design, harms: harmsOf(one.plays) })),
-      measure,
+      all.map((one) => ({ ...one, harms: harmsOf(one.plays) })),
+      company,
     );
-  if (open.workloads.length > MOST_WITHOUT_ESTIMATE) {
+  if (baseline.open.workloads.length > MOST_WITHOUT_ESTIMATE) {
     yield* playing(plays.filter(isFirst));
     const estimate = planFrom((own) => [
       ...own.filter(isFirst).map((one) => timesAsOften(harms.get(one)!, one.standsFor)),

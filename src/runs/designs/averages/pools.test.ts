@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { equipmentText, usualDesigns } from '../../../domain/money/designs.ts';
 import { priceOf } from '../../../domain/money/design-price.ts';
 import { PRICE_LISTS } from '../../../domain/money/price-lists.ts';
 import { isOfDrives } from '../../../domain/money/rates.ts';
@@ -9,7 +8,6 @@ import { createEngine } from '../../../engine/engine.ts';
 import { poolScenario } from '../../../testing/pool-files.ts';
 import { availableIn } from '../../years/at-rest.ts';
 import { thingsIn } from '../../years/failures.ts';
-import { built } from './built.ts';
 import { playsOf } from './harms.ts';
 import { planIn } from './plan.ts';
 
@@ -24,21 +22,21 @@ it('given a pool, then it is priced as drives and the Datacenter edition, and no
     2 * money.driveToday,
   );
   expect(price.licenses).toBeGreaterThanOrEqual(4 * money.datacenterToday);
-  expect([equipmentText(open, open), thingsIn(world).array]).toEqual([
-    '2 hosts with 256 GB, Storage Spaces Direct',
-    [],
-  ]);
+  expect(thingsIn(world).array).toEqual([]);
 });
 
 it('given a pool, then the other clusters have an array, which can fail', () => {
-  const world = worldWith(4);
-  const open = openDesign(world);
-  const [, , two] = usualDesigns(open, { movesLive: true, hasPools: true, sharedByGuests: new Set() });
-  expect([equipmentText(two, open), built(world, two).things.array]).toEqual([
-    '2 hosts with 256 GB, 1 array',
-    ['array:1'],
+  const { designs } = planIn(worldWith(4))!;
+  const [open, , , two] = designs;
+  expect([open.equipment, two.shape.storage]).toEqual([
+    '2 hosts with 256 GB, Storage Spaces Direct',
+    'array',
   ]);
-  expect(planIn(world)!.designs.filter(({ downtimeMs }) => downtimeMs > 0)).toHaveLength(8);
+  expect([open, two].map(({ failures }) => failures.some(({ name }) => name === 'arrayFails'))).toEqual([
+    false,
+    true,
+  ]);
+  expect(designs.filter(({ downtimeMs }) => downtimeMs > 0)).toHaveLength(8);
 });
 
 it('given hard disks with a cache, then one drive of each kind and server is played for all, and stops nothing', () => {
@@ -50,7 +48,7 @@ it('given hard disks with a cache, then one drive of each kind and server is pla
     services: new Set<string>(),
     machines: new Set(availableIn(world)),
   };
-  const harms = playsOf({ world, things: thingsIn(world), design: openDesign(world) }, measure)
+  const harms = playsOf({ world, things: thingsIn(world) }, measure)
     .filter(({ name }) => isOfDrives(name))
     .map(({ play }) => play());
   expect(harms.map(({ perYear, downtimeMs }) => [perYear, downtimeMs])).toEqual(

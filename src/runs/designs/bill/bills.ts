@@ -1,6 +1,6 @@
 /** The two bills of a design: with everything bought, and with the open datacenter owned. */
 import { priceOf } from '../../../domain/money/design-price.ts';
-import { type Design, devicesOf, type Pool } from '../../../domain/money/designs.ts';
+import { type Design, devicesOf, type Pool, singlesOf } from '../../../domain/money/designs.ts';
 import { PRICE_LISTS } from '../../../domain/money/price-lists.ts';
 import { workItem } from '../../../domain/targets/bill-items.ts';
 import { licensesToOrder, withAssumedEditions } from '../../../domain/targets/licenses.ts';
@@ -45,7 +45,11 @@ export const reusedBy = (design: Design, source: Source, owned: Design): Reused 
   };
 };
 
-const dealOf = ({ design, source, stays }: Billed, owned: Design, baseline: Baseline): Deal => {
+const dealOf = (
+  { design, source, stays }: Omit<Billed, 'clusters'>,
+  owned: Design,
+  baseline: Baseline,
+): Deal => {
   const { basis, money: listed } = unquoted(baseline.pricing);
   // The subscription has its own line.
   const money = stays ? { ...listed, vsphereToday: 0, hoursPerVm: UNCONVERTED * listed.hoursPerVm } : listed;
@@ -59,7 +63,7 @@ const licenseLine = (deal: Deal, licensed: readonly Pool[], servers = deal.owned
   const hasEsx = hostsOf(deal.design).some(({ isEsx }) => isEsx);
   const { label, items } = licensesToOrder(
     { needed: deal.design.pools, had: licensed.filter(({ hosts }) => hasEsx || !hosts[0].isEsx) },
-    deal.design.outside - servers,
+    deal.design.outside + singlesOf(deal.design).filter(({ isWindows }) => isWindows).length - servers,
     deal,
   );
   return lineOf('licenses', label, items);
@@ -111,7 +115,7 @@ const totalOf = (all: readonly BillLine[], years: number): Bill => {
 };
 
 /** A quote is for the open datacenter, and gives all designs the same discount. */
-const shareIn = ({ pricing: { money }, listPrice }: Baseline): number =>
+export const shareIn = ({ pricing: { money }, listPrice }: Baseline): number =>
   money.quote > 0 && listPrice > 0 ? money.quote / listPrice : 1;
 
 const nothingBut = (design: Design, outside: number): Design => ({
@@ -121,7 +125,7 @@ const nothingBut = (design: Design, outside: number): Design => ({
 });
 
 /** Without `owned`, everything is bought. */
-const billOf = (billed: Billed, owned: Design | undefined, baseline: Baseline): Bill => {
+const billOf = (billed: Omit<Billed, 'clusters'>, owned: Design | undefined, baseline: Baseline): Bill => {
   const { design, stays } = billed;
   const deal = dealOf(billed, owned ?? nothingBut(design, 0), baseline);
   const convertsVsan = !stays && !deal.isRebuilt && deal.reused.hosts.length > 0;
@@ -143,6 +147,10 @@ const billOf = (billed: Billed, owned: Design | undefined, baseline: Baseline): 
   ];
   return { ...totalOf(lines, deal.money.termYears), listed };
 };
+
+/** Of a design that no import has to explain, with everything bought. */
+export const billAsNew = (design: Design, baseline: Baseline): Bill =>
+  billOf({ design, source: { kind: 'open' }, stays: false }, undefined, baseline);
 
 /** Some hosts with their machines, without storage, switches, servers and sites. */
 const alone = (design: Design, pools: readonly Pool[]): Design => ({

@@ -1,7 +1,6 @@
 /** A design beside what its buyer has. Every line of a bill is what the first needs, less what the second brings. */
-import type { Price } from '../../../domain/money/design-price.ts';
+import type { Price, Pricing } from '../../../domain/money/design-price.ts';
 import type { Design, HostSize, Pool } from '../../../domain/money/designs.ts';
-import type { Pricing } from '../../../domain/money/plan.ts';
 import { amountOf } from '../../../domain/targets/bill-items.ts';
 import type { BillItem, BillLine, Reused } from '../../../domain/targets/table.ts';
 import { sumOf } from '../../../format/numbers.ts';

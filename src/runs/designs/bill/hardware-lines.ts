@@ -8,6 +8,7 @@ import {
   DRIVE_MB,
   type HostSize,
   type Pool,
+  singlesOf,
 } from '../../../domain/money/designs.ts';
 import { PRICE_LISTS } from '../../../domain/money/price-lists.ts';
 import { counted, item, less } from '../../../domain/targets/bill-items.ts';
@@ -86,11 +87,11 @@ export const hostsLine = (deal: Deal): BillLine => {
       host.price,
     ),
   );
-  return lineOf(
-    'hosts',
-    labels.filter(Boolean).join('; '),
-    less([...items, ...upgrades.map((it) => it.item)]),
-  );
+  const { hardware } = PRICE_LISTS[deal.basis.priceYear].server(deal.money);
+  return lineOf('hosts', labels.filter(Boolean).join('; '), [
+    ...less([...items, ...upgrades.map((it) => it.item)]),
+    item('Single server', hardware, singlesOf(deal.design).length),
+  ]);
 };
 
 /** Those for machines first, because an owned array is used for these before anything else. */

@@ -1,7 +1,13 @@
 /** The work of setting a design up and of retiring what it does not use, and its upkeep. */
-import { electricityOf, ON_CALL, onCallPay, priceOf } from '../../../domain/money/design-price.ts';
+import {
+  electricityOf,
+  hasNextDayRepair,
+  ON_CALL,
+  onCallPay,
+  priceOf,
+  type Pricing,
+} from '../../../domain/money/design-price.ts';
 import { type Design, devicesOf, type Pool } from '../../../domain/money/designs.ts';
-import { hasNextDayRepair, type Pricing, supportOf } from '../../../domain/money/plan.ts';
 import { PRICE_LISTS } from '../../../domain/money/price-lists.ts';
 import { amountOf, counted, item, workItem } from '../../../domain/targets/bill-items.ts';
 import type { BillItem, BillLine } from '../../../domain/targets/table.ts';
@@ -28,6 +34,9 @@ const continuedBy = (pool: Pool, deal: Deal): Pool | undefined => {
   return hasStorage || !isRebuilt ? was.pool : undefined;
 };
 
+export const clusterHours = (nodes: number, money: Deal['money']): number =>
+  money.hoursPerCluster + Math.max(0, nodes - 2) * money.hoursPerNode;
+
 /** Moving an owned host is as much work as adding a node, and replication as much as a cluster of two. */
 export const setupLine = (deal: Deal): BillLine => {
   const { design, owned, money } = deal;
@@ -41,8 +50,8 @@ export const setupLine = (deal: Deal): BillLine => {
       (host) => !was?.hosts.some(({ name }) => name === host.name) && (isCluster || formerOf(host, deal)),
     );
     return (
-      (Number(isFormed) + Number(Boolean(replicas && !was?.replicas))) * money.hoursPerCluster +
-      (isFormed ? Math.max(0, hosts.length - 2) : joining.length) * money.hoursPerNode
+      (replicas && !was?.replicas ? clusterHours(2, money) : 0) +
+      (isFormed ? clusterHours(hosts.length, money) : joining.length * money.hoursPerNode)
     );
   });
   return lineOf('setup', machines > 0 ? 'Setup and migration' : 'Setup', [
@@ -97,6 +106,8 @@ export const yearly = (key: BillLine['key'], label: string, ...items: BillItem[]
 export const upkeepLines = (design: Design, { money, basis }: Pricing, share = 1): BillLine[] => {
   const { hardware, computers, runningPerYear, parts } = priceOf(design, PRICE_LISTS[basis.priceYear], money);
   const [paid, isNextDay] = [Math.round(share * hardware), hasNextDayRepair(money)];
+  // Servers have the contract that their repair time needs; arrays and switches keep the four-hour one.
+  const saved = isNextDay ? share * computers * (money.supportPercent - money.nextDaySupportPercent) : 0;
   const ofCopy = [
     yearly(
       'site',
@@ -123,13 +134,12 @@ export const upkeepLines = (design: Design, { money, basis }: Pricing, share = 1
     item('Rack unit', money.rackUnit, parts.rackUnits),
     item('Power, with cooling', electricityOf(parts.watts, money)),
   );
-  // Rounded as in the price of a fix in Risks, so that this is the difference of two bills.
   const ofMachines = Math.round((money.administrator * parts.machines) / money.vmsPerAdministrator);
   return [
     yearly(
       'support',
       `${isNextDay ? 'Next-day' : 'Four-hour'} hardware support`,
-      item('Support', supportOf(paid, share * computers, isNextDay, money)),
+      item('Support', (paid * money.supportPercent - saved) / 100),
     ),
     { ...running, perYear: Math.round(runningPerYear) - ofMachines - sumOf(ofCopy, (it) => it.perYear) },
     ...ofCopy,

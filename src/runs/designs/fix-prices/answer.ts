@@ -1,30 +1,35 @@
-/** What fixes cost: the difference between Cost now, and Cost of the datacenter that applying each one opens. */
-import { changeValue } from '../../../domain/money/change-value.ts';
-import { basisOf } from '../../../domain/money/figures.ts';
-import { quoteWithSameDiscount } from '../../../domain/money/same-discount.ts';
+/** What the fixes of Risks cost: each is billed as a design of Cost, less the bill of the datacenter as it is. */
+import { notPricedIn } from '../../../domain/money/not-priced.ts';
 import type { Prices, PriceQuestion } from '../../../domain/weak-points/prices.ts';
-import { figuresIn, versionIn } from '../../../engine/business/money/figures.ts';
-import { openDesign } from '../../../engine/business/money/open-design.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { pricesAtRest } from '../averages/plan.ts';
 import { appliedWorld } from '../../weak-points/applied/answer.ts';
+import { importedIn } from '../../weak-points/imported.ts';
 import { openSaved } from '../../weak-points/open.ts';
+import { Variants } from '../../weak-points/variants.ts';
+import { baselineOf } from '../baseline.ts';
+import { billsOf } from '../bill/bills.ts';
+import { type Built, platformsOf } from '../candidates.ts';
+import { repaired } from '../open.ts';
 
-const withSameDiscount = (world: World, before: World): World => {
-  if (!world.money?.quote) return world;
-  const pricing = { money: figuresIn(before), basis: basisOf(before.money, versionIn(before)) };
-  const quote = quoteWithSameDiscount(openDesign(world), { open: openDesign(before), pricing });
-  return { ...world, money: { ...world.money, quote } };
-};
-
-export const pricesOf = ({ job, trials }: PriceQuestion): Prices => {
-  const { history, world } = openSaved(job.saved);
-  const before = pricesAtRest(world);
+export const pricesOf = ({ job, trials, alreadyOwned }: PriceQuestion): Prices => {
+  const { history, world: given } = openSaved(job.saved);
+  if (Object.keys(given.vms).length === 0) return trials.map(() => null);
+  const [origins, variants] = [history.scenario, new Variants(history)];
+  const world = repaired(given, origins);
+  const baseline = baselineOf(world, origins, importedIn(world, origins));
+  const basis = alreadyOwned ? 'owned' : 'bought';
+  const totalOf = (built: Built) => billsOf(platformsOf(built, baseline)[0], baseline)[basis].total;
+  const before = totalOf({ source: { kind: 'open' }, world, origins });
+  const { currency, termYears: years } = baseline.pricing.money;
   return trials.map((trial) => {
-    const made = appliedWorld(history, trial);
-    const after = 'reason' in made ? null : pricesAtRest(withSameDiscount(made.world, world));
-    // The two shares of a quote differ only by rounding.
-    return before && after && changeValue(before, { ...after, quoteShare: before.quoteShare }, trial.changes);
+    const result = appliedWorld(history, trial, variants);
+    if ('reason' in result) return null;
+    const { scenario } = result.made;
+    const after = totalOf({
+      source: { kind: 'fixed', trial },
+      world: repaired(result.world, scenario),
+      origins: scenario,
+    });
+    return { currency, years, price: after - before, caveats: notPricedIn(trial.changes) };
   });
 };
 

@@ -3,6 +3,7 @@
  * once it is applied. Both need a whole analysis, so each takes a share of the histories.
  */
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import type { DesignTable } from '../../../domain/targets/table.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { type Cell, type WeakPointsJob, lossOf } from '../../../domain/weak-points/analysis.ts';
 import { pageOf } from '../../../domain/weak-points/page/page.ts';
@@ -16,7 +17,7 @@ import type { Dice } from '../../../engine/testing/dice.ts';
 import type { History } from '../../../engine/testing/random-history.ts';
 import { membersOf } from '../../../widgets/risk-tiles/members.ts';
 import { consoleOf } from '../../../explain/testing/datacenter.ts';
-import { planIn } from '../../../runs/designs/averages/plan.ts';
+import { Comparison } from '../../../runs/designs/table.ts';
 import { applied } from '../../../runs/weak-points/applied/answer.ts';
 import { savedOf } from '../../../runs/weak-points/job.ts';
 import { openForCases } from '../../../runs/weak-points/open.ts';
@@ -122,10 +123,14 @@ export const untruePrice = (history: History, dice: Dice): string[] => {
     opened.order(name, args);
   }
   opened.runUntil(made.at);
-  const [before, after] = [engine, opened].map(({ world }) => planIn(world)?.designs[0]);
+  const [before, after] = [job, { saved: savedOf(made.scenario, opened.world, made.actions) }].map(
+    (it) => Comparison.of(it)?.table,
+  );
+  if (before?.os !== after?.os) return skipped('another version can have another price list');
   const [value] = pricesOf({ job, trials: [trial] });
   const said = JSON.stringify(value && value.price);
-  const shown = JSON.stringify(before && after ? after.price - before.price : null);
+  const totalOf = ({ designs }: DesignTable) => designs[0].bills.bought.total;
+  const shown = JSON.stringify(before && after ? totalOf(after) - totalOf(before) : null);
   return said === shown ? [] : [`price: ${JSON.stringify(trial)} costs ${said}, and Cost shows ${shown}`];
 };
 

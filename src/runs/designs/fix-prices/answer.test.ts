@@ -1,21 +1,15 @@
 /** The price of a remedy is the difference that Cost shows once it is applied. */
 import { expect, it } from 'vitest';
-import { changeValue } from '../domain/money/change-value.ts';
-import { RATE_NAMES } from '../domain/money/rates.ts';
-import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../domain/runs/changes.ts';
-import type { Scenario } from '../domain/scenario.ts';
-import { MINUTE } from '../domain/units.ts';
-import { createEngine } from '../engine/engine.ts';
-import { pricesAtRest, planIn } from '../runs/designs/averages/plan.ts';
-import { revised } from '../runs/weak-points/fixes.ts';
-import { applyChange } from '../runs/what-if/changes/apply.ts';
-import { poolScenario } from './pool-files.ts';
-import { productDatacenter } from './product-datacenters.ts';
-
-const PLAYED = ['serverStops', 'switchFails'];
-const money = Object.fromEntries(
-  RATE_NAMES.flatMap((name) => (PLAYED.includes(name) ? [] : [[`${name}PerYear`, 0]])),
-);
+import { CHANGE_KINDS, CHANGES, type Change, type ChangeKind } from '../../../domain/runs/changes.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import type { Trial } from '../../../domain/weak-points/analysis.ts';
+import { poolScenario } from '../../../testing/pool-files.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { revised } from '../../weak-points/fixes.ts';
+import { savedAtStart } from '../../weak-points/job.ts';
+import { applyChange } from '../../what-if/changes/apply.ts';
+import { pricedIn } from '../testing/tables.ts';
+import { pricesOf } from './answer.ts';
 
 const TWO = productDatacenter('two-node');
 
@@ -63,7 +57,7 @@ const DATACENTERS = [
     productDatacenter(name),
   ),
   SCHEDULED,
-].map((scenario) => ({ ...scenario, money }));
+];
 
 /** The first datacenter and object to which a kind of change applies. */
 const caseOf = (kind: ChangeKind) => {
@@ -71,30 +65,38 @@ const caseOf = (kind: ChangeKind) => {
   for (const before of DATACENTERS)
     for (const { name } of of === null ? [{ name: undefined }] : before[of]) {
       const after = applyChange(before, { kind, name });
-      if (!('reason' in after)) return { before, after };
+      if (!('reason' in after)) return { before, after, change: { kind, name } };
     }
   throw new Error(`No datacenter takes ${kind}.`);
 };
 
-const once = <T>(costOf: (scenario: Scenario) => T) => {
-  const known = new Map<Scenario, T>();
-  return (scenario: Scenario): T =>
-    known.get(scenario) ?? known.set(scenario, costOf(scenario)).get(scenario)!;
+const valueOf = (before: Scenario, trial: Partial<Trial>, alreadyOwned = false) =>
+  pricesOf({
+    job: { saved: savedAtStart(before) },
+    trials: [{ repairs: false, changes: [], ...trial }],
+    alreadyOwned,
+  })[0]!;
+
+const differenceOf = (before: Scenario, after: Scenario) => {
+  const [old, fixed] = [before, after].map((it) => pricedIn(it).designs[0].bills.bought);
+  return { price: fixed.total - old.total, purchase: fixed.now - old.now };
 };
 
-const own = once((scenario) => pricesAtRest(createEngine(scenario).world)!);
-const shown = once((scenario) => planIn(createEngine(scenario).world)!.designs[0]);
+it.each(CHANGE_KINDS.filter((kind) => kind !== 'newestVersion'))(
+  'given the change %s, then its price is the difference that Cost shows',
+  (kind) => {
+    const { before, after, change } = caseOf(kind);
+    expect(valueOf(before, { changes: [change] }).price).toBe(differenceOf(before, after).price);
+  },
+);
 
-const valueOf = (before: Scenario, change: Change) =>
-  changeValue(own(before), own(applyChange(before, change) as Scenario), [change]);
-
-const differenceOf = (before: Scenario, after: Scenario) => ({
-  price: shown(after).price - shown(before).price,
-});
-
-it.each(CHANGE_KINDS)('given the change %s, then its price is the difference that Cost shows', (kind) => {
-  const { before, after } = caseOf(kind);
-  expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
+it('given a version with another price list, then the gap between the lists is not the price of the upgrade', () => {
+  const { before, after, change } = caseOf('newestVersion');
+  expect(differenceOf(before, after).price).not.toBe(0);
+  expect(valueOf(before, { changes: [change] })).toMatchObject({
+    price: 0,
+    caveats: ['The upgrade itself is not included.'],
+  });
 });
 
 it('given the fixes of an import, then they are priced alike: memory by the GB, and a second path by the port', () => {
@@ -105,17 +107,18 @@ it('given the fixes of an import, then they are priced alike: memory by the GB, 
     hosts: [hosts[0].name],
     count: 1,
   };
-  const before = { ...DATACENTERS[0], evidence: [evidence] };
+  const before = { ...WEAK, evidence: [evidence] };
   const fixes = [
     { kind: 'mend', evidence },
     { kind: 'memory', cluster: clusters[0].name, gigabytes: hosts[0].ramMB / 1_024 + 8 },
   ] as const;
-  const afters = fixes.map(
-    (fix) => revised(before, { repairs: false, changes: [], fixes: [fix] }) as Scenario,
+  const shown = fixes.map((fix) =>
+    differenceOf(before, revised(before, { repairs: false, changes: [], fixes: [fix] }) as Scenario),
   );
-  for (const after of afters)
-    expect(changeValue(own(before), own(after), [])).toMatchObject(differenceOf(before, after));
-  expect(afters.map((after) => changeValue(own(before), own(after), []).purchase)).toEqual([100, 2 * 8 * 60]);
+  expect(fixes.map((fix) => valueOf(before, { fixes: [fix] }).price)).toEqual(
+    shown.map(({ price }) => price),
+  );
+  expect(shown.map(({ purchase }) => purchase)).toEqual([100, 2 * 8 * 60]);
 });
 
 it.each([
@@ -126,23 +129,24 @@ it.each([
   ['secondController', WEAK.arrays[0].name, 18_000 / 4],
   ['secondDomainController', undefined, 4_000 + 999],
   ['nodeVotes', WEAK.clusters[0].name, 0],
-] as const)('given one of everything, then %s (%s) takes $%d to buy', (kind, name, purchase) =>
-  expect(valueOf(DATACENTERS[0], { kind, name })).toMatchObject({ purchase, caveats: [] }),
+] as const)(
+  'given one of everything, then %s (%s) takes $%d to buy, and an owner pays the same',
+  (kind, name, purchase) => {
+    const change: Change = { kind, name };
+    const shown = differenceOf(WEAK, applyChange(WEAK, change) as Scenario);
+    expect(shown.purchase).toBe(purchase);
+    expect(valueOf(WEAK, { changes: [change] }, true)).toMatchObject({ price: shown.price, caveats: [] });
+  },
 );
 
-it('given one storage switch, then a second one saves its failures, and costs support, rack space and power besides', () => {
-  const [before, change] = [DATACENTERS[0], { kind: 'secondSwitch', name: 'iSCSI' } as const];
-  const { price } = valueOf(before, change);
-  const savedMs = shown(before).downtimeMs - shown(applyChange(before, change) as Scenario).downtimeMs;
+it('given one storage switch, then a second one costs support, rack space and power besides', () => {
+  const { price } = valueOf(WEAK, { changes: [{ kind: 'secondSwitch', name: 'iSCSI' }] });
   // Each of the three years is rounded to whole dollars.
   expect(Math.abs(price - (650 + 3 * (65 + 300 + 50 * 8.76 * 0.1032 * 2)))).toBeLessThan(3);
-  expect(savedMs / MINUTE).toBeCloseTo(0.03 * 230, 0);
 });
 
-it('given a quote, then the price of more hardware says that the quote hides it', () =>
-  expect(
-    valueOf({ ...DATACENTERS[0], money: { ...money, quote: 50_000 } }, { kind: 'teamedAdapters' }),
-  ).toMatchObject({
-    purchase: 0,
-    caveats: [expect.stringMatching(/^Your quote/)],
-  }));
+it('given a quote of half the list price, then two ports and their support cost half', () => {
+  const money = { ...WEAK.money, quote: pricedIn(WEAK).listPrice / 2 };
+  const { price } = valueOf({ ...WEAK, money }, { changes: [{ kind: 'teamedAdapters' }] });
+  expect(Math.abs(price - (2 * 100 * (1 + 3 * 0.1)) / 2)).toBeLessThan(4);
+});

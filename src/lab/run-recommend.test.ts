@@ -35,6 +35,11 @@ describe('the command recommend', () => {
     expect([code, out[0]]).toEqual([1, 'No design survives a host failure without downtime.']);
   });
 
+  it('given an owner, then the text names the decision of the paper', async () => {
+    const { out } = await recommend(['--targets', 'basic', '--keep', 'nothing'], { alreadyOwned: true });
+    expect(out).toContainEqual(expect.stringMatching(/^Decision: Use 1 of our \d hosts with local disks/));
+  });
+
   it('given an owner who keeps the storage, then the cheaper host with local disks is not recommended', async () => {
     const linesWith = async (keep: string) => {
       const options = ['--targets', 'basic', '--keep', keep, '--format', 'ndjson'];

@@ -4,7 +4,7 @@ import { amountText } from '../domain/money/amount-text.ts';
 import { downtimeText, noteText, targetText } from '../domain/targets/cell-text.ts';
 import type { Column, Recommendation } from '../domain/targets/recommend.ts';
 import { PRESETS, ROW_LABELS, ROWS } from '../domain/targets/targets.ts';
-import { standingText, verdictOf } from '../domain/targets/text.ts';
+import { decisionOf, standingText, verdictOf } from '../domain/targets/text.ts';
 import { targetsIn } from '../engine/business/money/targets.ts';
 import { decide } from '../runs/designs/search.ts';
 import { Comparison } from '../runs/designs/table.ts';
@@ -79,7 +79,10 @@ const textLines = (result: Recommendation): string[] => {
     amounts(`Price for ${years} years`, ({ bill }) => bill.total),
     line('', (column) => standingText(column, result)),
   ]);
+  // The reasons of the paper would need every design to be played.
+  const order = decisionOf(result)?.headline;
   const notes = [
+    ...(order ? ['', `Decision: ${order}`] : []),
     ...(recommended?.design.caveats ?? []),
     ...leftOut.map((reason) => `A design is left out: ${reason}`),
   ];

@@ -118,12 +118,13 @@ const leadOf = (own: readonly Column[]): Column | undefined =>
   bestOf(own.filter(({ cells }) => ROWS.every((row) => cells[row]))) ??
   own.toSorted((a, b) => a.bill.total - b.bill.total).at(0);
 
-/** After Use this design, the open datacenter is one of the new designs. */
-const repeats = ({ design, bill, cells, missed }: Column, yours: Column): boolean =>
+/** A design that is built anew can be the open datacenter, after Use this design, or the same with fixes. */
+const repeats = ({ design, bill, cells, missed }: Column, own: Column): boolean =>
   design.source.kind === 'new' &&
-  design.family === yours.design.family &&
-  bill.total === yours.bill.total &&
-  (missed.length >= yours.missed.length || ROWS.some((row) => !cells[row]));
+  own.design.source.kind !== 'new' &&
+  design.family === own.design.family &&
+  bill.total === own.bill.total &&
+  (missed.length >= own.missed.length || ROWS.some((row) => !cells[row]));
 
 /** An owner does not buy what the present hosts do for less. */
 const isNeedless = ({ design, bill, missed }: Column, all: readonly Column[]): boolean =>
@@ -143,7 +144,7 @@ const shownOf = (all: readonly Column[], yours: Column, layout: Layout): Column[
   const useful = all.filter(({ key, missed }) => key !== 'fixed' || missed.length < yours.missed.length);
   const leads = LAYOUTS[layout].flatMap((key) => leadOf(useful.filter((one) => one.key === key)) ?? []);
   const columns = leads.filter(
-    (one) => layout === 'vmware' || !(repeats(one, yours) || isNeedless(one, leads)),
+    (one) => layout === 'vmware' || !(leads.some((own) => repeats(one, own)) || isNeedless(one, leads)),
   );
   const dropped = (['host', 'standby', 'cluster'] as const)
     .flatMap((key) => columns.filter((one) => one.key === key && key !== bestOf(all)!.key))

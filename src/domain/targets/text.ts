@@ -28,8 +28,7 @@ const playedIn = ({ cells }: Column): Judged[] => ROWS.flatMap((row) => cells[ro
 export const standingText = (column: Column, result: Recommendation): string => {
   const { targets, recommended, closest } = result;
   if (targets === null || playedIn(column).length < ROWS.length) return '';
-  if (column === recommended)
-    return column.design.filesLack || isTie(column, result) ? 'Cheapest' : 'Recommended';
+  if (column === recommended) return isOnlyBudget(column, result) ? 'Cheapest' : 'Recommended';
   if (column.missed.length === 0)
     return column.breaks.length > 0 ? `Other ${column.breaks.at(-1)}` : 'Meets all';
   return `${column === closest ? 'Closest. ' : ''}Misses ${column.missed.length}`;

@@ -122,6 +122,19 @@ it('given that all storage paths of a host use one adapter, then staying on VMwa
   expect(recommended!.bill.lines.find(({ key }) => key === 'network')!.label).toBe('1 port');
 });
 
+it('given hosts in several sites, then they can get a replica site too, instead of being replaced', async () => {
+  const scenario = await importOf(withModels(6_226, 6_226));
+  const evidence = [...scenario.evidence!, { topic: 'several-sites' as const }];
+  const { recommended } = await decisionFor(
+    { ...scenario, evidence },
+    { targets: PRESETS.critical.targets, keepsStorage: true, keepsPlatform: true },
+  );
+  expect(recommended!.design).toMatchObject({ source: { kind: 'fixed' }, additions: 'a replica site' });
+  expect(recommended!.design.caveats).toContainEqual(
+    expect.stringMatching(/^For a move, Microsoft licenses/),
+  );
+});
+
 it('given 40 TB on two hosts, then neither gets the drives for them', async () => {
   const { designs } = listedIn(await importOf(withModels(6_226, 6_226), { 'Provisioned MiB': 10 * 2 ** 20 }));
   expect(designs.filter(({ rebuilt, shape }) => rebuilt?.kept && shape.storage !== 'array')).toEqual([]);

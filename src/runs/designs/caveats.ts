@@ -218,7 +218,11 @@ const CAVEATS: Caveat[] = [
     (it) => it.moves && (it.kept.length || it.keepsArray),
     'The hardware that we keep must support Windows Server.',
   ],
-  [(it) => it.buysWindows, 'Microsoft licenses are priced new, although ours may carry over.'],
+  [
+    (it) => it.buysWindows || it.stays,
+    (it) =>
+      `${it.buysWindows ? '' : 'For a move, '}Microsoft licenses are priced new, although ours may carry over.`,
+  ],
   [(it) => it.buysWindows, (it) => windowsText(it.design, it.baseline)],
   [
     (it) =>

@@ -185,9 +185,7 @@ export function* trialsFor(played: Played, history: History, repairs: boolean): 
   );
   const others = [
     yield* remediesFor(ofParts, testbed, variants),
-    isOneSite
-      ? ofSites.map(() => trialOf({ kind: 'replicaSite' }))
-      : yield* remediesFor(ofSites, testbed, variants),
+    isOneSite ? [trialOf({ kind: 'replicaSite' })] : yield* remediesFor(ofSites, testbed, variants),
     ...FRESHER.map((kind) => ('reason' in applyChange(file, { kind }) ? [] : [trialOf({ kind })])),
   ];
   const links = singleLinksIn(testbed.imported).map((evidence): Fix => ({ kind: 'mend', evidence }));

@@ -228,8 +228,10 @@ const beyondPlay = ({ world, imported }: Testbed, played: Outcome): Partial<Outc
   if (imported === undefined) return {};
   const { kind, assumed } = played;
   const shows = (wanted: string) => imported.evidence.some(({ topic }) => topic === wanted);
+  // With a replica site, the play loses all present sites at once, which is no better than losing one.
+  const lacksSites = shows('several-sites') && Object.keys(world.sites).length < 2;
   const isUnplayed =
-    kind === 'site' ? shows('several-sites') : kind === 'storage' && (shows('mirrored') || shows('pool'));
+    kind === 'site' ? lacksSites : kind === 'storage' && (shows('mirrored') || shows('pool'));
   if (isUnplayed) return { downtimeMs: null, note: 'not simulated' };
   const [vms, local, waiting] = [Object.values(world.vms), onLocalDisks(imported), withoutRoom(imported)];
   const exposed = vms.filter((vm) => local.has(vm.name) && isServing(vm) && !vm.replica);

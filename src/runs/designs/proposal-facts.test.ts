@@ -8,7 +8,7 @@ import { csv, designOf } from '../weak-points/testing/inventories.ts';
 import { tableIn } from './table.ts';
 import { listedIn, pricedIn } from './testing/tables.ts';
 import { sum } from '../../format/numbers.ts';
-import { decisionOf } from '../../domain/targets/text.ts';
+import { decisionOf, standingText } from '../../domain/targets/text.ts';
 
 const [HOSTS, GB] = [['HV1', 'HV2'], 2 ** 30];
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
@@ -37,6 +37,8 @@ it('given single hosts with their own drives, then they own no array, and a loss
   expect(decisionOf(result)!.headline).toBe(
     'Keep our 2 hosts, cluster the single hosts, and add drives. Measure the disks before ordering.',
   );
+  expect(standingText(recommended!, result)).toBe('Cheapest');
+  expect(result.columns.filter(({ bill }) => bill.total === recommended!.bill.total)).toEqual([recommended]);
   expect(yours.design.caveats.join()).not.toMatch(/array/);
   expect(recommended!.design.caveats.join()).toMatch(/disk size of 2 machines.*40\sGB each/);
 });

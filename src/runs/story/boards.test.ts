@@ -97,7 +97,7 @@ it('given Ten workloads, then its boards call the rival as its pictures do', () 
 });
 
 it('given Ten workloads, then its choice names the cheaper cluster that is down no longer', () =>
-  expect(boardOf(ten.beats, 'The choice').heading).toContain('cluster of two gives the same downtime'));
+  expect(boardOf(ten.beats, 'The choice').heading).toContain('But a cluster of two gives less downtime'));
 
 it('given Quorum and the witness, then both designs have the price of Cost, and the witness adds nothing', () => {
   const { beats, scenario } = played('quorum-and-the-witness');

@@ -8,9 +8,7 @@ import { Presentation } from '../../features/stage/presentation.tsx';
 import type { PresentationProps } from '../../features/stage/use-show.ts';
 import type { Library } from '../../features/stage/use-story.ts';
 import { FORMER_STORIES, LEADING_STORIES, STORIES } from '../../runs/story/catalog.ts';
-import { currentOutage } from '../../explain/outages/outage.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import { useDerived } from '../../store/rows.ts';
+import { useStore } from '../../store/hooks.tsx';
 import { later, loadLater } from '../../ui/loading/later.tsx';
 import type { FilesLater } from '../datacenters/files-later.ts';
 import type { Opened } from './dialogs.tsx';
@@ -34,13 +32,6 @@ const useOpen = (): Library['open'] => {
 };
 
 const isStoryAddress = () => /[?&]story=/.test(location.hash);
-
-/** If something has happened in the open datacenter, or an address names a story, the presenter has come to show that. */
-const useOpensMenu = (): boolean => {
-  const isIntact = useDatacenter(({ veiled, tables }) => !veiled && tables.faults.size === 0);
-  const hasNews = useDerived(currentOutage) !== null;
-  return useState(() => isIntact && !hasNews && !isStoryAddress())[0];
-};
 
 /** An audience does not wait longer for a part to break. */
 const PATIENCE_MS = 5_000;
@@ -81,7 +72,6 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
   const [open, worstParts] = [useOpen(), useWorstParts()];
   const store = useStore();
-  const opensMenu = useOpensMenu();
   // The stage would cover the banner of an internal error. A story plays its own datacenter, and continues.
   const onStopped = useEffectEvent(() => void (isStoryAddress() || props.onClose()));
   useEffect(
@@ -102,7 +92,7 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
   return (
     <Presentation
       {...props}
-      opensMenu={opensMenu}
+      offersStories={!isStoryAddress()}
       library={{
         stories,
         open,

@@ -71,8 +71,6 @@ export const closingAt = (insurance: Insurance, hour: number) => {
   };
 };
 
-export type Closing = ReturnType<typeof closingAt>;
-
 /** Answers whether the design pays on average, if a working hour costs `hour`. */
 export const averageAt = (insurance: Insurance, hour: number): { finding: string; board: Board } => {
   const { extra, saved } = yearOf(insurance, hour);

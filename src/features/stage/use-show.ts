@@ -1,10 +1,11 @@
 /** Everything about a presentation that the stage and the presenter's desk share. */
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useStoreToSubscribe } from '../../store/hooks.tsx';
-import { useReadOnly } from '../../store/rows.ts';
+import { useDatacenter, useStoreToSubscribe } from '../../store/hooks.tsx';
+import { useDerived, useReadOnly } from '../../store/rows.ts';
 import { useSpeedOrder } from '../../client/speed.ts';
 import { useFilm } from '../../explain/film/use-film.ts';
+import { currentOutage } from '../../explain/outages/outage.ts';
 import { useStory, type Library } from './use-story.ts';
 import { useNotices } from '../../ui/layout/notices.tsx';
 import { useFullScreen, useSecondWindow } from './windows.ts';
@@ -13,8 +14,8 @@ export type PresentationProps = {
   library: Library;
   /** The selection of the console. */
   selected: string | null;
-  /** It begins with the menu, in place of the open datacenter. */
-  opensMenu?: boolean;
+  /** It begins with the menu, unless something has happened in the open datacenter that the presenter has come to show. */
+  offersStories?: boolean;
   onClose: () => void;
 };
 
@@ -39,7 +40,7 @@ const useSelection = (given: string | null, owner: unknown) => {
   return [own.id, (id: string | null) => setOwn({ given, owner, id })] as const;
 };
 
-export const useShow = ({ library, selected: inConsole, opensMenu, onClose }: PresentationProps) => {
+export const useShow = ({ library, selected: inConsole, offersStories, onClose }: PresentationProps) => {
   const story = useStory(library);
   const { talk } = story;
   const position = useSyncExternalStore(
@@ -57,7 +58,11 @@ export const useShow = ({ library, selected: inConsole, opensMenu, onClose }: Pr
     talk ? null : inConsole,
     position?.aside?.whatIf === null ? talk : position?.scene,
   );
-  const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(opensMenu ? 'menu' : null);
+  const isIntact = useDatacenter(({ veiled, tables }) => !veiled && tables.faults.size === 0);
+  const hasNews = useDerived(currentOutage) !== null;
+  const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(
+    offersStories && isIntact && !hasNews ? 'menu' : null,
+  );
   /** The id of the menu entry that a clicker would choose; null for the first one. */
   const [cursor, setCursor] = useState<string | null>(null);
   /** The title of the only section that the menu shows; null: all. */

@@ -19,6 +19,7 @@ import { RATES, type RateName } from '../../domain/money/rates.ts';
 import type { Board, BoardCell, BoardName } from '../../domain/runs/story.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumOf } from '../../format/numbers.ts';
+import { nameOfSide } from './figures.ts';
 
 export type Plan = CostPlan & PlanText;
 
@@ -47,9 +48,7 @@ const named = (design: DesignCost, name?: string): DesignCost =>
     : {
         ...design,
         name,
-        phrase: name
-          .replace(/^Cluster /, 'a cluster ')
-          .replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase()),
+        phrase: nameOfSide(name).phrase.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase()),
       };
 
 /** Returns the plan with the rival and the names of a story. Beside a rival that is a cluster, a cheaper cluster is no choice. */

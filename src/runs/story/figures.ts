@@ -113,7 +113,7 @@ const keyOf = ({ engine: { world } }: Take, hosts?: readonly string[]) =>
   `${world.now} ${world.nextFact} ${hosts?.toSorted().join()}`;
 
 /** The author of a story writes the label of a side, and gives it no form for a sentence. */
-const nameOfSide = (name: string): DesignName => ({
+export const nameOfSide = (name: string): DesignName => ({
   name,
   phrase: name.replace(/^Cluster /, 'a cluster ').replace(/^(One|This) /, (word) => word.toLowerCase()),
   isPlural: /^(?!1 )\d/.test(name),

@@ -156,7 +156,7 @@ ${howToSetUp('Connect iSCSI')}`,
 - On the page *Host*, choose *HVNODE01*. Keep all other settings, and create the machine.`,
       inManager: 'Roles, Virtual Machines, New Virtual Machine.',
       startsAt: { view: 'overview' },
-      command: String.raw`New-VM VM-WEB01 4GB -ComputerName HVNODE01 -SwitchName External -NewVHDPath C:\ClusterStorage\Volume1\VM-WEB01.vhdx -NewVHDSizeBytes 60GB
+      command: String.raw`New-VM VM-WEB01 4GB -ComputerName HVNODE01 -SwitchName External -Path C:\ClusterStorage\Volume1 -NewVHDPath C:\ClusterStorage\Volume1\VM-WEB01.vhdx -NewVHDSizeBytes 60GB
 Add-ClusterVirtualMachineRole VM-WEB01
 Start-ClusterGroup VM-WEB01`,
       solution: [

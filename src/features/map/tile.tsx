@@ -31,12 +31,11 @@ export function Tile({
   const word = isPartner ? role.replace(/^./, (first) => first.toUpperCase()) : look.word;
   const level = transfer && (transfer.step === 'up' ? transfer.inTarget : transfer.inSource);
   const lines = linesIn(room, tone !== 'ok');
-  const hasApp = !layout.small && size.w >= layout.widestName + BESIDE.name + BESIDE.app;
-  const width = size.w - (hasApp ? BESIDE.app : 0);
   // Beside a glyph, the name is one pixel larger than the text that is measured.
-  const nameWidth = hasApp
-    ? (layout.measure(name, true) * (layout.em + 1)) / layout.em
-    : layout.measure(name);
+  const enlarged = (layout.em + 1) / layout.em;
+  const hasApp = !layout.small && size.w >= enlarged * layout.widestName + BESIDE.name + BESIDE.app;
+  const width = size.w - (hasApp ? BESIDE.app : 0);
+  const nameWidth = hasApp ? enlarged * layout.measure(name, true) : layout.measure(name);
   const spare = width - BESIDE.name - nameWidth;
   const mark = state === 'halted' ? <StateShape state={state} /> : <Shape tone={tone} />;
   const shape = isPartner ? <Glyph kind="tie" size={12} /> : tone !== 'busy' && mark;

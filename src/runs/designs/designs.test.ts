@@ -135,7 +135,7 @@ it.each(['host', 'pool'])(
   (id) => {
     const { source } = pricedIn(threeHosts()).designs.find((it) => it.id === id)!;
     const world = () => buildWorld((source as { scenario: Scenario }).scenario, 'a');
-    const steps = planning(world(), undefined, true);
+    const steps = planning(world(), undefined, []);
     let step = steps.next();
     while (!step.done) step = steps.next();
     expect(step.value!.designs).toEqual(planIn(world())!.designs.slice(0, 1));

@@ -11,7 +11,7 @@ import { sumOf } from '../../format/numbers.ts';
 import { ofCluster } from '../conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../conditions/tally.ts';
 import { amountText } from '../../domain/money/amount-text.ts';
-import type { DesignName } from '../../domain/money/designs.ts';
+import type { DesignKey, DesignName } from '../../domain/money/designs.ts';
 import { basisOf } from '../../domain/money/figures.ts';
 import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { grouped } from '../../domain/text/ranges.ts';
@@ -119,8 +119,8 @@ export const nameOfSide = (name: string): DesignName => ({
   isPlural: /^(?!1 )\d/.test(name),
 });
 
-/** The hosts of a side, or else the whole datacenter, beside other designs. Null without virtual machines. */
-export const planOfPart = (take: Take, side?: Pick<Side, 'label' | 'hosts'>) => {
+/** The hosts of a side, or else the whole datacenter, beside the other designs, or `only` some. Null without virtual machines. */
+export const planOfPart = (take: Take, side?: Pick<Side, 'label' | 'hosts'>, only?: readonly DesignKey[]) => {
   const { world } = take.engine;
   const [last, key] = [lastPlans.get(world), keyOf(take, side?.hosts)];
   if (last?.key === key && last.label === side?.label) return last.plan;
@@ -128,6 +128,7 @@ export const planOfPart = (take: Take, side?: Pick<Side, 'label' | 'hosts'>) => 
   const plan = planIn(
     world,
     side && { ...nameOfSide(side.label), hosts: new Set(hosts.map(({ id }) => id)) },
+    only,
   );
   lastPlans.set(world, { key, label: side?.label, plan });
   return plan;

@@ -45,7 +45,8 @@ const NO_MACHINES = { finding: 'There are no virtual machines to compare.' };
 
 /** The prices and averages are those of the datacenter as its file has it, whatever the story has broken since. */
 const insured = (take: Take, { board, comparison = {}, played, note = '' }: Staged, side?: Side): Shown => {
-  const plan = planOfPart(take.start(), side);
+  // Playing all designs would keep the audience waiting. A plan needs one without a cluster.
+  const plan = planOfPart(take.start(), side, comparison.rival && ['host', comparison.rival]);
   if (!plan) return NO_MACHINES;
   if (plan.breakEvens.length === 0) return { finding: NO_CLUSTER };
   const insurance = insuranceOf(compared(plan, comparison), played, filled(note, take));

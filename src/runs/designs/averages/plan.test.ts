@@ -348,7 +348,7 @@ describe('other datacenters', () => {
     ]));
 
   it('given 40 virtual machines, then a first estimate after less than half of the failures has the downtime within a tenth', () => {
-    const steps = planning(createEngine(small({}, { nodes: 8, vmsPerNode: 5 })).world, undefined, true);
+    const steps = planning(createEngine(small({}, { nodes: 8, vmsPerNode: 5 })).world, undefined, []);
     let [step, first] = [steps.next(), { played: 1, of: 0 } as PlanProgress];
     for (; !step.done; step = steps.next()) if (step.value.estimate) first = step.value;
     expect(first.played).toBeLessThan(first.of / 2);

@@ -3,7 +3,7 @@ import { assumptionsOf } from '../../../domain/money/assumptions-text.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { costOf, forAverageHour, WORKING_DAY_HOURS, workingCost } from '../../../domain/money/cost.ts';
 import type { Harm } from '../../../domain/money/design-downtime.ts';
-import type { DesignName, Workload } from '../../../domain/money/designs.ts';
+import type { DesignKey, DesignName, Workload } from '../../../domain/money/designs.ts';
 import { hourText } from '../../../domain/money/hour-text.ts';
 import { planText } from '../../../domain/money/plan-text.ts';
 import { planOf, type Company, type PlayedDesign } from '../../../domain/money/plan.ts';
@@ -124,16 +124,22 @@ export const yearlyPriceIn = (world: World, hosts?: ReadonlySet<HostId>): number
 
 /**
  * Yields after each failure that it has played, in a larger datacenter once with a first estimate. Returns null without
- * virtual machines. Uses up `world`. With `isAlone`, it plays no other design, and compares nothing.
+ * virtual machines. Uses up `world`. It plays `only` these other designs; with none, it compares nothing.
  */
-export function* planning(world: World, part?: Part, isAlone = false): Generator<PlanProgress, Plan> {
+export function* planning(
+  world: World,
+  part?: Part,
+  only?: readonly DesignKey[],
+): Generator<PlanProgress, Plan> {
   const ready = prepared(world, part);
   if (ready === null) return null;
   const { base, measure } = ready;
   const baseline = baselineIn(base, part?.hosts);
   const designs = [
     keyedOpen(base, baseline, measure, part),
-    ...(isAlone ? [] : keyedOthers(base, baseline, measure)),
+    ...(only?.length === 0 ? [] : keyedOthers(base, baseline, measure)).filter(
+      ({ key }) => only?.includes(key) ?? true,
+    ),
   ];
   const all = designs.map((one) => ({ ...one, price: priceFieldsOf(one, baseline) }));
   const company = { ...companyOf(base, baseline, measure), usedFigures: usedFiguresOf(designs, baseline) };
@@ -160,7 +166,7 @@ export function* planning(world: World, part?: Part, isAlone = false): Generator
 }
 
 /** The same at once, on a copy. */
-export const planIn = (world: World, part?: Part): Plan => {
-  const steps = planning(copy(world), part);
+export const planIn = (world: World, part?: Part, only?: readonly DesignKey[]): Plan => {
+  const steps = planning(copy(world), part, only);
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 };

@@ -17,7 +17,7 @@ const PLAYS_AT_ONCE = 16;
 function* answering({ state, isAlone }: Job): Generator<PlanProgress, CostAnswer> {
   const { world } = reopenEngine(copy(state), null);
   const amounts = listedAmounts(world);
-  return { plan: yield* planning(world, undefined, isAlone), amounts };
+  return { plan: yield* planning(world, undefined, isAlone ? [] : undefined), amounts };
 }
 
 export const serveCost = (): ((question: Question) => Answer) => {

@@ -8,7 +8,7 @@ import { HOUR } from '../domain/units.ts';
 import { Talk } from '../features/stage/talk.ts';
 import { STORIES } from '../runs/story/catalog.ts';
 import { reelOf } from '../runs/story/reel.ts';
-import { fileOf, played } from '../runs/story/testing/files.ts';
+import { fileOf, played, playedAsReleased } from '../runs/story/testing/files.ts';
 import { drawn, transporterOf } from './drawn-incident.tsx';
 import { Play } from './gestures.ts';
 import { productDatacenter } from './product-datacenters.ts';
@@ -74,9 +74,10 @@ it.each([undefined, { costOfHour: 1_000 }, { costOfWorkingHour: 500_000, depende
   async (money) => {
     const { transporter } = await opened(withMoney(money));
     const plan = (await call(transporter, 'costPlan')).plan!;
-    const { insurance } = played(TEN, { entered: await call(transporter, 'enteredMoney') }).beats.at(-1)!;
+    const ten = playedAsReleased(TEN, { entered: await call(transporter, 'enteredMoney') }).beats.at(-2)!;
     // Its ten machines have nearly the services of the reference.
-    expect(insurance!.workingHour / plan.workingHour).toBeCloseTo(1, 1);
+    const hour = money && 'costOfWorkingHour' in money ? 'workingHour' : 'perHour';
+    expect(ten.plan![hour] / plan[hour]).toBeCloseTo(1, 1);
   },
 );
 

@@ -71,11 +71,11 @@ export function ClosingBoard({ insurance, hour = insurance.workingHour, onHour }
               Back at work after <b>{waited}</b>
             </p>
           </div>
-          <p>
-            <em>Price a year</em> <b>{price}</b> <small>{extra}</small>
+          <p data-label="Price a year">
+            <span className="ui-visually-hidden">Price a year</span> <b>{price}</b> <small>{extra}</small>
           </p>
-          <p data-tone="error">
-            <em>This one outage</em> <b>{loss}</b>
+          <p data-label="This one outage" data-tone="error">
+            <span className="ui-visually-hidden">This one outage</span> <b>{loss}</b>
           </p>
         </section>
       ))}

@@ -180,6 +180,10 @@ const CAVEATS: Caveat[] = [
   [(it) => it.isProposed, 'The files list no hosts, so all hardware is priced as new.'],
   [(it) => it.assumed('estimated-machines'), (it) => estimatedText(it.baseline)],
   [(it) => it.buysWindows && !it.formsPool, (it) => sampleText(it.design, it.baseline)],
+  [
+    (it) => it.baseline.imported && !it.isProposed && it.design.sites > it.baseline.owned.sites,
+    'All our hosts count as one site. If we have a second, replicating to it may cost less.',
+  ],
   [(it) => it.assumed('load'), loadText],
   [(it) => it.assumed('raw-disks'), rawDisksText],
   [(it) => it.shown(...BROKEN).length, (it) => `Repair first: ${someText(it.shown(...BROKEN))}`],

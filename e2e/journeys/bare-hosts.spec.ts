@@ -1,6 +1,6 @@
 /** A cluster is built from bare hosts. */
 import { readFileSync } from 'node:fs';
-import { expect, test } from '@playwright/test';
+import { expect, test, type Locator } from '@playwright/test';
 import { Lab } from '../console.ts';
 
 const [, SCRIPT] = /```powershell\n([^`]+)```/.exec(readFileSync('docs/building.md', 'utf8'))!;
@@ -28,53 +28,44 @@ test('given bare hosts, when a cluster is built on the screen, then it survives 
   await lab.pause();
   const dialog = page.getByRole('dialog');
   const steps = page.getByRole('region', { name: 'Build the cluster' });
-  const take = async (name: string, fill?: () => Promise<unknown>) => {
-    await steps.getByRole('button', { name }).click();
-    await fill?.();
-    await dialog.getByRole('button', { name: /^(Install|Create|Connect|Prepare|Present) / }).click();
+  let clicks = 0;
+  const click = (control: Locator) => ((clicks += 1), control.click());
+  const take = async (name: string, decision?: RegExp) => {
+    await click(steps.getByRole('button', { name }));
+    if (decision) await click(dialog.getByRole('radio', { name: decision }));
+    await click(dialog.getByRole('button', { name: /^(Set up|Create|Format) / }));
     await dialog.waitFor({ state: 'hidden' });
   };
 
-  await test.step('each host gets its features, its switch and two paths', async () => {
-    for (const step of ['Install features', 'Create virtual switch', 'Connect iSCSI'])
-      for (const host of ['HVNODE01', 'HVNODE02', 'HVNODE03']) await take(`${step}… ${host}`);
+  await test.step('one dialog sets up all hosts, and one Undo takes that back', async () => {
+    await take('Set up the hosts', /^One path/);
+    await steps.getByRole('button', { name: 'Create the LUNs' }).waitFor();
+    await page.keyboard.press('Control+z');
+    clicks = 0;
+    await take('Set up the hosts', /^Two paths/);
   });
 
-  await test.step('two LUNs are created and formatted', async () => {
-    for (const [name, size] of [
-      ['Witness', '1'],
-      ['Data', '1024'],
-    ])
-      await take('Create LUN', async () => {
-        await dialog.getByLabel('Name').fill(name);
-        await dialog.getByLabel('Size').fill(size);
-      });
-    await take('Prepare disk… Witness');
-    await take('Prepare disk… Data');
-  });
-
-  await test.step('the cluster gets a witness, a shared volume and a machine', async () => {
-    await take('Create cluster', () =>
-      expect(dialog.getByRole('combobox', { name: 'Witness' })).toHaveValue('lun:1'),
-    );
+  await test.step('the cluster gets its disks, a witness and a machine on a shared volume', async () => {
+    await take('Create the LUNs');
+    await take('Format the disks');
+    await take('Create the cluster', /^Witness disk/);
     await lab.advance(120_000);
-    await take('Present LUN… Data');
-    await steps.getByRole('button').click();
-    const create = dialog.getByRole('button', { name: /^Create / });
-    for (let next = 0; next < 3; next += 1) await dialog.getByRole('button', { name: 'Next' }).click();
-    await create.click();
-    await dialog.waitFor({ state: 'hidden' });
+    await take('Add a virtual machine', /Cluster Shared Volume/);
     await lab.advance(1_800_000);
     await expect(lab.available).toContainText(/1\sof\s1/);
+    expect(clicks).toBe(13);
   });
   const design = await designIn(lab);
 
   await test.step('the machine comes back after its host has lost power', async () => {
-    await lab.killNode('HVNODE01');
+    const trials = page.getByRole('region', { name: 'Now break it' });
+    await trials.getByRole('button', { name: 'Cut the power of HVNODE01' }).click();
+    await trials.waitFor({ state: 'hidden' });
     await lab.advance(60_000);
     await expect(lab.available).toContainText(/0\sof\s1/);
     await lab.advance(600_000);
     await expect(lab.available).toContainText(/1\sof\s1/);
+    await expect(trials).toContainText('Does the cluster keep quorum without a second node?');
   });
 
   await test.step('the script leads to the same design', async () => {

@@ -34,7 +34,7 @@ test('given two added hosts, when they are validated and made a cluster, then it
   await test.step('validation comes first, and two nodes get a witness disk', async () => {
     await lab.create('Create cluster…');
     await expect(dialog.getByRole('region', { name: 'Validation' })).toContainText('suitable for clustering');
-    await expect(dialog.getByRole('combobox', { name: 'Witness' })).toHaveAccessibleDescription(
+    await expect(dialog.getByRole('group', { name: 'Witness' })).toHaveAccessibleDescription(
       /^Node and Disk Majority: 2 of 3/,
     );
     await dialog.getByRole('button', { name: 'Create HVCLUSTER02' }).click();

@@ -74,10 +74,25 @@ tour('hosts: setting up', async ({ page, lab, look }) => {
 tour('hosts: bare', async ({ page, lab, look }) => {
   await lab.runFile(sample('bare-hosts'), 1_000);
   await lab.show('Overview');
-  const next = page.getByRole('button', { name: /^Install features…/ });
-  await next.waitFor();
+  const dialog = page.getByRole('dialog');
+  const steps = page.getByRole('region', { name: 'Build the cluster' });
+  const take = async (step: string, screen: string, decision?: RegExp) => {
+    await steps.getByRole('button', { name: step }).click();
+    const confirm = dialog.getByRole('button', { name: /^(Set up|Create|Format) / });
+    await (decision ? dialog.getByRole('radio', { name: decision }).check() : confirm.waitFor());
+    await look(screen);
+    await confirm.click();
+    await dialog.waitFor({ state: 'hidden' });
+  };
+  await steps.waitFor();
   await look('bare-hosts');
-  await next.click();
-  await page.getByRole('checkbox', { name: 'Multipath I/O' }).waitFor();
-  await look('install-features');
+  await take('Set up the hosts', 'build-hosts', /^One path/);
+  await take('Create the LUNs', 'build-luns');
+  await take('Format the disks', 'build-format');
+  await take('Create the cluster', 'build-cluster', /^Witness disk/);
+  await lab.advance(120_000);
+  await take('Add a virtual machine', 'build-machine', /Cluster Shared Volume/);
+  await lab.advance(1_800_000);
+  await page.getByRole('region', { name: 'Now break it' }).waitFor();
+  await look('build-break-it');
 });

@@ -164,3 +164,12 @@ tour('phone: sites', async ({ page, lab, look }) => {
   await page.getByRole('region', { name: 'Last failover' }).waitFor();
   await look('phone-sites');
 });
+
+tour('phone: build', async ({ page, lab, look }) => {
+  await lab.runFile(sample('bare-hosts'), 1_000);
+  await showView(page, 'Overview');
+  await page.getByRole('button', { name: 'Next step' }).tap();
+  await page.getByRole('button', { name: 'Set up the hosts…' }).tap();
+  await page.getByRole('radio', { name: /^Two paths/ }).tap();
+  await look('phone-build');
+});

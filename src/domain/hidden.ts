@@ -7,3 +7,7 @@ export const HIDDEN = {
   forecast: 'Forecasts are hidden until the drill is finished.',
   history: 'The history contains the faults of the drill, so it is hidden until the drill is finished.',
 };
+
+/** The entries of a menu that inject or heal faults. A drill never allows that, so its menus leave them out. */
+export const outsideDrills = <T>({ veiled }: { veiled: boolean }, ...entries: T[]): T[] =>
+  veiled ? [] : entries;

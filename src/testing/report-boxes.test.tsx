@@ -30,7 +30,7 @@ const drawNews = (look: Look) =>
               onTab={nothing}
               onFaults={nothing}
               onResume={nothing}
-              onCommand={nothing}
+              onBuild={nothing}
               onConnect={nothing}
               onImport={nothing}
               onCompare={nothing}

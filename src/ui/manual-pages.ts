@@ -17,6 +17,7 @@ export const MANUAL_PAGES = {
     'Pause node',
     'Resume node',
   ],
+  'building.html': ['Building a cluster'],
   'console.html#faults': ['Inject a fault', 'Active faults', 'Heal fault', 'Heal everything'],
   'console.html#forecasts': [
     'Shut down host',

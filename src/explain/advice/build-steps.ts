@@ -1,58 +1,47 @@
-/** The steps from bare hosts to a highly available virtual machine, and how far a datacenter has come. */
-import type { JobKind } from '../../domain/actions/job-labels.ts';
+/** The steps from bare hosts to a virtual machine in a cluster, and how far a datacenter has come. */
 import { lacks } from '../../domain/hosts/bare.ts';
-import type { Host } from '../../domain/records/hardware.ts';
-import { can } from '../../domain/versions.ts';
+import type { Host, Lun } from '../../domain/records/hardware.ts';
+import { sessionPorts } from '../../domain/storage/fabrics.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
-/** `next`: the action that continues the step, and its object; null if the step is done. */
-type BuildStep = { label: string; next: { action: JobKind; on: Named | null } | null };
+export const BUILD_STEPS = {
+  hosts: 'Set up the hosts',
+  luns: 'Create the LUNs',
+  format: 'Format the disks',
+  cluster: 'Create the cluster',
+  machine: 'Add a virtual machine',
+};
 
-type Named = { id: string; name: string };
+export type BuildStep = keyof typeof BUILD_STEPS;
 
-/** Once there is a cluster, the hosts that were left out of it no longer count. */
-export const buildStepsOf = (tables: Tables): BuildStep[] => {
-  const cluster = [...tables.clusters.values()].at(0);
-  const hosts = [...tables.hosts.values()].filter((host) => host.cluster === (cluster?.id ?? null));
-  const [luns, vms] = [[...tables.luns.values()], [...tables.vms.values()]];
-  const step = (label: string, isDone: boolean, action: JobKind, on?: Named): BuildStep => ({
-    label,
-    next: isDone ? null : { action, on: on ?? null },
-  });
-  const onHosts = (label: string, action: JobKind, needsIt: (host: Host) => boolean) =>
-    step(label, !hosts.some(needsIt), action, hosts.find(needsIt));
-  const hasWitness = Boolean(cluster?.witness);
-  const forMachines = luns.filter(({ witness }) => !witness).toSorted((a, b) => b.sizeMB - a.sizeMB);
-  const [blank, unprotected] = [luns.find((lun) => lun.blank), vms.find(({ group }) => group === null)];
-  const hasVolumes = can(hosts[0]?.os, 'sharedVolumes');
-  return [
-    onHosts(
-      'Install features',
-      'installFeatures',
-      (host) => lacks(host, 'clustering') || lacks(host, 'multipath'),
-    ),
-    onHosts('Create virtual switches', 'createVirtualSwitch', (host) => lacks(host, 'switch')),
-    hosts.some(({ fabric }) => fabric.startsWith('iscsi')) &&
-      onHosts(
-        'Connect iSCSI',
-        'connectIscsi',
-        (host) => lacks(host, 'claim') || host.nics.some(({ session }) => session),
-      ),
-    step('Create a witness LUN and a data LUN', forMachines.length >= (hasWitness ? 1 : 2), 'createLun'),
-    step('Format the disks', luns.length > 0 && !blank, 'prepareDisk', blank),
-    step(
-      'Validate and create the cluster',
-      cluster !== undefined || hosts.some(({ newCluster }) => newCluster),
-      'createCluster',
-    ),
-    (hosts.length % 2 === 0 || can(hosts[0].os, 'dynamicQuorum')) &&
-      step('Add a witness', hasWitness, 'changeQuorum', cluster),
-    hasVolumes && step('Add a shared volume', Boolean(cluster?.volumes.length), 'presentLun', forMachines[0]),
-    step(
-      'Add a highly available machine',
-      vms.some(({ group }) => group !== null),
-      unprotected ? 'makeHighlyAvailable' : 'createVm',
-      unprotected,
-    ),
-  ].filter((it) => it !== false);
+export const iscsiPorts = ({ fabric, nics }: Host): Host['nics'] =>
+  fabric.startsWith('iscsi') ? nics.filter(({ purpose }) => purpose === 'storage') : [];
+
+/** One path is enough here, because the user may have decided on it. */
+export const isReady = (host: Host): boolean =>
+  !lacks(host, 'clustering') &&
+  !lacks(host, 'switch') &&
+  (iscsiPorts(host).length === 0 || (sessionPorts(host).length > 0 && !lacks(host, 'claim')));
+
+/** The LUNs that can hold virtual machines, the largest first. */
+export const dataLuns = ({ luns }: Tables): Lun[] =>
+  [...luns.values()].filter(({ witness }) => !witness).toSorted((a, b) => b.sizeMB - a.sizeMB);
+
+/** The jobs whose step is neither done nor open. */
+export const buildJobIn = ({ jobs }: Tables) =>
+  [...jobs.values()].find(
+    ({ state, kind }) => state === 'running' && (kind === 'createCluster' || kind === 'createVm'),
+  );
+
+/** Two hosts make a cluster, so the user may leave others out. */
+export const doneSteps = (tables: Tables): Record<BuildStep, boolean> => {
+  const [hosts, luns] = [[...tables.hosts.values()], [...tables.luns.values()]];
+  const hasCluster = tables.clusters.size > 0;
+  return {
+    hosts: hosts.filter(isReady).length >= Math.min(2, hosts.length),
+    luns: dataLuns(tables).length >= (hasCluster ? 1 : 2),
+    format: luns.length > 0 && luns.every(({ blank }) => !blank),
+    cluster: hasCluster,
+    machine: hasCluster && tables.vms.size > 0 && buildJobIn(tables) === undefined,
+  };
 };

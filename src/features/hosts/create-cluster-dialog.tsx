@@ -12,6 +12,9 @@ import { formatMB } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { useAll } from '../../store/hooks.tsx';
 import { useTables } from '../../store/use-tables.ts';
+import type { ClusterOs } from '../../domain/cluster-os.ts';
+import type { ClusterProposal } from '../../domain/clusters/cluster-proposal.ts';
+import { Decision } from '../../ui/controls/decision.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { PropertyList } from '../../ui/controls/property-list.tsx';
 import { DraftValidation } from './draft-validation.tsx';
@@ -19,10 +22,12 @@ import { SetupDialog } from './setup-dialog.tsx';
 import { ChoiceRow, TextRow } from './setup-fields.tsx';
 import { useSubmit } from './use-submit.ts';
 import {
+  kindOf,
   quorumFor,
   quorumText,
   recommendedWitness,
-  witnessOptions,
+  witnessDisks,
+  witnessKinds,
   type WitnessChoice,
 } from './witness-choice.ts';
 
@@ -67,14 +72,16 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
     subject: 'new cluster',
   });
   const os = tables.hosts.get(nodes[0])?.os ?? undefined;
-  const witness = chosen ?? (proposal ? recommendedWitness(proposal) : null);
+  // On a bare array the engine takes the smallest disk, whatever it was made for, so the user decides.
+  const mustDecide = chosen === null && [...tables.arrays.values()].some(({ bare }) => bare);
+  const witness = chosen ?? (proposal && !mustDecide ? recommendedWitness(proposal) : null);
   // Until the recommendation for these nodes is known, the datacenter chooses the same by itself.
   const quorum =
     witness === null || (chosen === null && isOutdated)
       ? { model: null, lun: null, share: null }
       : quorumFor(witness, path);
   const order =
-    nodes.length === 0
+    nodes.length === 0 || mustDecide
       ? null
       : ({ name: 'createCluster', args: { name, nodes, ...quorum, ignoreFailedTests } } as const);
   return (
@@ -104,20 +111,20 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
             nodes={nodes}
             onChange={setNodes}
             problem={
-              isChecked
+              isChecked && nodes.length === 0
                 ? 'Choose the hosts that become nodes.'
                 : (problemAt('nodes') ?? (nodes.length > 0 ? error?.message : undefined))
             }
           />
-          {proposal && witness !== null && (
+          {proposal && (
             <>
-              <ChoiceRow
-                label="Witness"
-                hint={quorumText(quorumFor(witness, path).model, nodes.length, os)}
-                value={witness}
-                options={witnessOptions(tables, proposal, os)}
+              <Witness
+                proposal={proposal}
+                os={os}
+                witness={witness}
                 onChange={choose}
-                problem={problemAt('lun')}
+                hint={witness ? quorumText(quorumFor(witness, path).model, nodes.length, os) : undefined}
+                problem={isChecked && mustDecide ? 'Choose a witness, or none.' : problemAt('lun')}
               />
               {witness === 'share' && (
                 <TextRow
@@ -154,6 +161,34 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
         </section>
       </div>
     </SetupDialog>
+  );
+}
+
+type WitnessProps = {
+  proposal: ClusterProposal;
+  os: ClusterOs | undefined;
+  witness: WitnessChoice | null;
+  onChange: (witness: WitnessChoice) => void;
+  hint: string | undefined;
+  problem: string | undefined;
+};
+
+function Witness({ proposal, os, witness, onChange, ...about }: WitnessProps) {
+  const disks = witnessDisks(useTables(), proposal);
+  const kind = witness && kindOf(witness);
+  return (
+    <>
+      <Decision
+        {...about}
+        legend="Witness"
+        options={witnessKinds(disks.length > 0 || kind === 'disk', os)}
+        value={kind}
+        onChange={(next) => onChange(next === 'disk' ? disks[0][0] : next)}
+      />
+      {witness && kind === 'disk' && (
+        <ChoiceRow label="Disk" value={witness} options={disks} onChange={onChange} />
+      )}
+    </>
   );
 }
 

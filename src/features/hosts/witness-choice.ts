@@ -8,28 +8,37 @@ import type { ClusterPlan, QuorumModel } from '../../domain/records/failover-clu
 import { can } from '../../domain/versions.ts';
 import { formatMB, formatQuantity } from '../../format/format.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
+import type { Option } from '../../ui/controls/decision.tsx';
 
 export type WitnessChoice = LunId | 'new' | 'share' | 'cloud' | 'none';
 
 export const recommendedWitness = ({ model, lun }: ClusterProposal): WitnessChoice =>
   model === 'NM' ? 'none' : (lun ?? 'new');
 
-export const witnessOptions = (
-  { luns }: Tables,
-  proposal: ClusterProposal,
-  os: ClusterOs | undefined,
-): [WitnessChoice, string][] => [
+export type WitnessKind = 'disk' | 'share' | 'cloud' | 'none';
+
+export const kindOf = (witness: WitnessChoice): WitnessKind =>
+  witness === 'share' || witness === 'cloud' || witness === 'none' ? witness : 'disk';
+
+export const witnessDisks = ({ luns }: Tables, proposal: ClusterProposal): [WitnessChoice, string][] => [
   ...(proposal.newLunOn === null
     ? []
     : [['new', `New disk of 512 MB on ${proposal.newLunOn}`] as [WitnessChoice, string]]),
   ...proposal.luns.flatMap((id): [WitnessChoice, string][] => {
     const lun = luns.get(id);
-    return lun ? [[id, `Disk ${lun.name} (${formatMB(lun.sizeMB)})`]] : [];
+    return lun ? [[id, `${lun.name} (${formatMB(lun.sizeMB)})`]] : [];
   }),
-  ['share', 'File share'],
-  ...(can(os, 'cloudWitness') ? [['cloud', 'Cloud witness'] as [WitnessChoice, string]] : []),
-  ['none', 'No witness'],
 ];
+
+const KINDS: Option<WitnessKind>[] = [
+  { value: 'disk', label: 'Witness disk', consequence: 'Needs no other server, but fails with its array.' },
+  { value: 'share', label: 'File share', consequence: 'Needs a file server outside the cluster.' },
+  { value: 'cloud', label: 'Cloud witness', consequence: 'Needs Azure and the Internet.' },
+  { value: 'none', label: 'No witness', consequence: 'With two nodes left, losing one may stop both.' },
+];
+
+export const witnessKinds = (hasDisk: boolean, os: ClusterOs | undefined): Option<WitnessKind>[] =>
+  KINDS.filter(({ value }) => (value === 'disk' ? hasDisk : value !== 'cloud' || can(os, 'cloudWitness')));
 
 export const quorumFor = (
   witness: WitnessChoice,

@@ -56,7 +56,7 @@ export function Foot(props: NewsProps) {
               onConnect={closing(props.onConnect)}
               onImport={closing(props.onImport)}
               onCompare={closing(props.onCompare)}
-              onCommand={closing(props.onCommand)}
+              onBuild={closing(props.onBuild)}
               onFaults={closing(props.onFaults)}
               onResume={closing(props.onResume)}
             />

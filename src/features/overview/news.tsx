@@ -3,6 +3,7 @@ import { useServiceTroubles } from '../../client/impact.ts';
 import { downIn, hasPlan, isAwayIn, isStuck } from '../../explain/outages/down.ts';
 import { currentOutage, type Outage } from '../../explain/outages/outage.ts';
 import type { Trouble } from '../../explain/problems/trouble.ts';
+import type { BuildStep } from '../../explain/advice/build-steps.ts';
 import { underWayIn } from '../../explain/advice/under-way.ts';
 import { formatQuantity } from '../../format/format.ts';
 import { WHY_HEALTHY_NODES_STOP } from '../../store/cluster-word.ts';
@@ -21,7 +22,7 @@ import { useProblems } from './problems.ts';
 import { Section } from './section.tsx';
 
 const NextSteps = later(async () => (await import('./next-steps.tsx')).NextSteps);
-const BuildList = later(async () => (await import('./build-list.tsx')).BuildList);
+const BuildList = later(async () => (await import('./build/build-list.tsx')).BuildList);
 const ServiceList = later(async () => (await import('./service-list.tsx')).ServiceList);
 const ProblemList = later(async () => (await import('./problem-list.tsx')).ProblemList);
 export const RemedyButton = later(async () => (await import('./problem-list.tsx')).RemedyButton);
@@ -73,7 +74,7 @@ export const situation = stableValue((state: DatacenterState) => {
     isBuilding:
       !state.veiled &&
       [...state.tables.arrays.values()].some(({ bare }) => bare) &&
-      [...state.tables.vms.values()].every(({ group }) => group === null),
+      state.tables.vms.size <= 1,
     hasHistory: state.incidents.failure !== null || state.tables.jobs.size + state.tables.faults.size > 0,
   };
 });
@@ -113,7 +114,7 @@ export const useNews = () => {
 
 export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
   NextStepsProps &
-  Pick<OverviewDoors, 'onFaults' | 'onResume' | 'onCommand'>;
+  Pick<OverviewDoors, 'onFaults' | 'onResume'> & { onBuild: (step: BuildStep) => void };
 
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
@@ -141,9 +142,9 @@ export function News(props: NewsProps) {
   if (!isWrong && !showsPlan && !waits && !hasHistory && !isBuilding) return null;
   return (
     <div className="overview-news">
-      {isBuilding && !isWrong && (
+      {isBuilding && (
         <Part name="The steps of the build" look="line" loading={null}>
-          <BuildList onCommand={props.onCommand} />
+          <BuildList onStep={props.onBuild} />
         </Part>
       )}
       {isResult && (

@@ -1,6 +1,7 @@
 /** The first thing a person sees: one sentence, four figures and the picture. Beside it, what is wrong and what to do. */
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { CompareRequest } from '../../domain/runs/comparison.ts';
+import { outsideDrills } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/rows.ts';
@@ -11,6 +12,7 @@ import { Panes } from '../../ui/layout/panes.tsx';
 import { DialogPart, Part } from '../../ui/loading/part.tsx';
 import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import type { DialogStep } from './build/step-dialogs.tsx';
 import { Figures } from './figures.tsx';
 import { Foot } from './foot.tsx';
 import { News } from './news.tsx';
@@ -18,6 +20,7 @@ import { firstVictim, OverviewBand } from './overview-band.tsx';
 import type { ActionName } from '../../domain/actions.ts';
 import './overview.css';
 
+const StepDialogs = later(async () => (await import('./build/step-dialogs.tsx')).StepDialogs);
 const DetailsPane = later(async () => (await import('./details.tsx')).DetailsPane);
 const DetailsSheet = later(async () => (await import('./details.tsx')).DetailsSheet);
 
@@ -51,17 +54,21 @@ export function OverviewView(props: OverviewProps) {
   const isColumn = useIsColumn();
   const readOnly = useReadOnly();
   const hasVms = useDatacenter(({ tables }) => tables.vms.size > 0);
+  const veiled = useDatacenter((state) => state.veiled);
   const isFirst = useDerived(firstVictim) !== undefined;
   const own: Action[] = [
-    {
-      id: 'inject',
-      label: 'Break something…',
-      icon: 'bolt',
-      danger: true,
-      shortcut: 'Ctrl+I',
-      disabled: readOnly,
-      run: () => onInject(null),
-    },
+    ...outsideDrills<Action>(
+      { veiled },
+      {
+        id: 'inject',
+        label: 'Break something…',
+        icon: 'bolt',
+        danger: true,
+        shortcut: 'Ctrl+I',
+        disabled: readOnly,
+        run: () => onInject(null),
+      },
+    ),
     {
       id: 'move',
       label: 'Move a machine…',
@@ -78,6 +85,10 @@ export function OverviewView(props: OverviewProps) {
       disabled: readOnly,
       run: () => onImport(),
     });
+  const [step, setStep] = useState<DialogStep | null>(null);
+  const onBuild = (next: DialogStep | 'cluster') =>
+    next === 'cluster' ? props.onCommand('createCluster', null) : setStep(next);
+  const closeStep = () => setStep(null);
   const closeDetails = () => goTo('overview', selected);
   const details = tab !== null && !isColumn && (
     <section className="ui-view-details overview-details" aria-label="Details">
@@ -87,34 +98,46 @@ export function OverviewView(props: OverviewProps) {
     </section>
   );
   return (
-    <ViewLayout
-      title="Overview"
-      band={<OverviewBand />}
-      sections={[
-        { title: 'Datacenter', actions: own, isBare: !selection },
-        ...(selection ? [selection] : []),
-      ]}
-      news={
-        <Part name="The list of problems" look="line">
-          <News {...props} />
-        </Part>
-      }
-      foot={<Foot {...props} />}
-      main={
-        <div className="overview">
-          <Figures goTo={goTo} />
-          <div className="overview-picture">
-            <Panes id="overview-details" side="bottom" size="clamp(146px, 40%, 320px)" pane={details || null}>
-              <Part name="The picture">{picture}</Part>
-            </Panes>
+    <>
+      {step && (
+        <DialogPart title="Building a cluster" onClose={closeStep}>
+          <StepDialogs step={step} onClose={closeStep} />
+        </DialogPart>
+      )}
+      <ViewLayout
+        title="Overview"
+        band={<OverviewBand />}
+        sections={[
+          { title: 'Datacenter', actions: own, isBare: !selection },
+          ...(selection ? [selection] : []),
+        ]}
+        news={
+          <Part name="The list of problems" look="line">
+            <News {...props} onBuild={onBuild} />
+          </Part>
+        }
+        foot={<Foot {...props} onBuild={onBuild} />}
+        main={
+          <div className="overview">
+            <Figures goTo={goTo} />
+            <div className="overview-picture">
+              <Panes
+                id="overview-details"
+                side="bottom"
+                size="clamp(146px, 40%, 320px)"
+                pane={details || null}
+              >
+                <Part name="The picture">{picture}</Part>
+              </Panes>
+            </div>
+            {tab !== null && isColumn && (
+              <DialogPart title="Details" onClose={closeDetails}>
+                <DetailsSheet {...props} onClose={closeDetails} />
+              </DialogPart>
+            )}
           </div>
-          {tab !== null && isColumn && (
-            <DialogPart title="Details" onClose={closeDetails}>
-              <DetailsSheet {...props} onClose={closeDetails} />
-            </DialogPart>
-          )}
-        </div>
-      }
-    />
+        }
+      />
+    </>
   );
 }

@@ -30,15 +30,6 @@ export function LunDialog({ of, onClose }: Closing & { of: LunDialogOf }) {
   return <Form lun={current ?? of.lun} onClose={onClose} />;
 }
 
-/** For the steps of a build: a new LUN on the bare array, or the LUN that becomes a shared volume. */
-export function LunStepDialog({ lun, onClose }: Closing & { lun: string | null }) {
-  const array = useAll('arrays').find(({ bare }) => bare);
-  const cluster = useAll('clusters').at(0)?.id ?? null;
-  const row = useLunRows().find(({ id }) => id === lun);
-  if (row) return <PresentLun lun={{ ...row, cluster, kind: 'csv' }} onClose={onClose} />;
-  return array && <NewLun array={array.id} within={null} onClose={onClose} />;
-}
-
 const useRoom = (array: ArrayId, lun?: LunId): string =>
   formatMB(useDatacenter(({ tables }) => unallocatedIn(tables, array, lun && tables.luns.get(lun)?.inPool)));
 

@@ -122,7 +122,7 @@ ${howToSetUp('Connect iSCSI')}`,
       task: `Validate the hosts, and create the cluster.
 
 - Above the list of hosts, choose *New*, then *Create cluster*.
-- Read the validation. Keep the name and the witness disk, and create the cluster.`,
+- Read the validation. Keep the name, choose *Witness disk*, and create the cluster.`,
       inManager: 'Validate Configuration, then Create Cluster. Without DHCP, it asks for an IP address.',
       startsAt: { view: 'hosts' },
       command: 'Test-Cluster -Node HVNODE01, HVNODE02\nNew-Cluster HVCLUSTER01 -Node HVNODE01, HVNODE02',

@@ -15,6 +15,7 @@ export const AROUND = {
   within: null,
   query: '',
   goTo: noted('goTo'),
+  onBuild: noted('onBuild'),
   onClose: noted('onClose'),
   onCommand: noted('onCommand'),
   onCompare: noted('onCompare'),

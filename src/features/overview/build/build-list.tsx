@@ -1,0 +1,44 @@
+/** The steps that are left until bare hosts are a cluster, and then the faults that test it. */
+import { BUILD_STEPS, buildJobIn, doneSteps, type BuildStep } from '../../../explain/advice/build-steps.ts';
+import { useTables } from '../../../store/use-tables.ts';
+import { useReadOnly } from '../../../store/rows.ts';
+import { Icon } from '../../../ui/controls/icons.tsx';
+import { Section } from '../section.tsx';
+import { BreakIt } from './break-it.tsx';
+import './build-list.css';
+
+const STEPS = Object.keys(BUILD_STEPS) as BuildStep[];
+
+export function BuildList({ onStep }: { onStep: (step: BuildStep) => void }) {
+  const tables = useTables();
+  const readOnly = useReadOnly();
+  const [done, job] = [doneSteps(tables), buildJobIn(tables)];
+  // A LUN that is added later does not begin the build again.
+  const current = done.machine ? undefined : STEPS.find((step) => !done[step]);
+  if (current === undefined) return <BreakIt />;
+  if (tables.faults.size > 0) return null;
+  return (
+    <Section title="Build the cluster">
+      <button
+        type="button"
+        className="overview-step"
+        disabled={readOnly !== undefined || job !== undefined}
+        title={readOnly}
+        onClick={() => onStep(current)}
+      >
+        <b>
+          {job
+            ? `Creating the ${job.kind === 'createVm' ? 'machine' : 'cluster'}`
+            : `${BUILD_STEPS[current]}…`}
+        </b>
+      </button>
+      <ol className="build-list">
+        {STEPS.map((step) => (
+          <li key={step} aria-current={step === current ? 'step' : undefined}>
+            {BUILD_STEPS[step]} {done[step] && <Icon name="check" size={12} title="done" />}
+          </li>
+        ))}
+      </ol>
+    </Section>
+  );
+}

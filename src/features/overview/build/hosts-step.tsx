@@ -1,0 +1,91 @@
+/** Sets up several hosts at once. The decision: one path to the array, or all of them. */
+import { useState } from 'react';
+import { lacks } from '../../../domain/hosts/bare.ts';
+import type { Host } from '../../../domain/records/hardware.ts';
+import { iscsiPorts, isReady } from '../../../explain/advice/build-steps.ts';
+import { formatQuantity } from '../../../format/format.ts';
+import { useAll, useNameOf } from '../../../store/hooks.tsx';
+import { Decision } from '../../../ui/controls/decision.tsx';
+import { StepDialog, type StepOrder, type StepProps } from './step-dialog.tsx';
+
+type Paths = 'one' | 'all';
+
+/** Leaves out what the host already has, which the engine would refuse. */
+const ordersFor = (record: Host, paths: Paths): StepOrder[] => {
+  const host = record.id;
+  const ports = iscsiPorts(record).slice(0, paths === 'one' ? 1 : undefined);
+  const network = paths === 'one' ? (ports.at(0)?.network ?? null) : null;
+  const orders: (StepOrder | false)[] = [
+    (lacks(record, 'clustering') || lacks(record, 'multipath')) && {
+      name: 'installFeatures',
+      args: { host, clustering: true, multipath: ports.length > 0 },
+    },
+    lacks(record, 'switch') && { name: 'createVirtualSwitch', args: { host, name: null } },
+    ports.some(({ session }) => session || lacks(record, 'claim')) && {
+      name: 'connectIscsi',
+      args: { host, network, multipath: true, persistent: true },
+    },
+  ];
+  return orders.filter((order) => order !== false);
+};
+
+export function HostsStep({ onClose }: StepProps) {
+  const all = useAll('hosts');
+  const nameOf = useNameOf();
+  const [listed] = useState(() => all.filter((host) => !isReady(host)).map(({ id }) => id));
+  const [chosen, setChosen] = useState(listed);
+  const [paths, setPaths] = useState<Paths | null>(null);
+  const hosts = all.filter(({ id }) => chosen.includes(id));
+  const ports = hosts.map(iscsiPorts).find(({ length }) => length > 0) ?? [];
+  const first = ports.length > 1 ? ports[0].network : null;
+  const decided = first ? paths : 'all';
+  const orders = decided
+    ? hosts.flatMap((host) => ordersFor(host, decided))
+    : 'Choose how many paths lead to the array.';
+  return (
+    <StepDialog
+      step="hosts"
+      description={`Each host gets Failover Clustering and a virtual switch${ports.length > 0 ? ', and logs on to the array with Multipath I/O' : ''}.`}
+      button={`Set up ${formatQuantity(hosts.length, 'host')}`}
+      orders={hosts.length === 0 ? 'Choose at least one host.' : orders}
+      onClose={onClose}
+    >
+      <fieldset className="ui-decision">
+        <legend>Hosts</legend>
+        <div className="build-hosts">
+          {listed.map((id) => (
+            <label key={id}>
+              <input
+                type="checkbox"
+                checked={chosen.includes(id)}
+                onChange={() =>
+                  setChosen(listed.filter((other) => chosen.includes(other) !== (other === id)))
+                }
+              />
+              {nameOf(id)}
+            </label>
+          ))}
+        </div>
+      </fieldset>
+      {first && (
+        <Decision
+          legend="Paths to the array"
+          value={paths}
+          onChange={setPaths}
+          options={[
+            {
+              value: 'one',
+              label: 'One path',
+              consequence: `Needs only the network ${nameOf(first)}. If that fails, no host reaches its disks.`,
+            },
+            {
+              value: 'all',
+              label: ports.length === 2 ? 'Two paths' : `${ports.length} paths`,
+              consequence: 'Needs a network and a port for each. If one fails, I/O continues over another.',
+            },
+          ]}
+        />
+      )}
+    </StepDialog>
+  );
+}

@@ -1,0 +1,80 @@
+/** Creates the first virtual machine. The decision: where its files go, which decides whether it can fail over. */
+import { useState } from 'react';
+import { GUESTS_OF } from '../../../domain/new-datacenter/offers.ts';
+import { can } from '../../../domain/versions.ts';
+import { dataLuns } from '../../../explain/advice/build-steps.ts';
+import type { Tables } from '../../../store/datacenter-store.ts';
+import { useTables } from '../../../store/use-tables.ts';
+import { Decision, type Option } from '../../../ui/controls/decision.tsx';
+import { StepDialog, type StepOrder, type StepProps } from './step-dialog.tsx';
+
+type Home = 'shared' | 'clustered' | 'local';
+
+const NAME = 'VM-WEB01';
+
+const partsOf = (tables: Tables) => {
+  const [cluster] = tables.clusters.values();
+  const nodes = [...tables.hosts.values()].filter((host) => host.cluster === cluster.id);
+  const guest = GUESTS_OF[cluster.os]?.server;
+  const template = [...tables.library.values()].find(
+    ({ kind, system }) => kind === 'template' && (guest === undefined || system!.guest === guest),
+  );
+  const host = nodes.find(({ power }) => power.kind === 'on') ?? nodes[0];
+  return { cluster, host, lun: dataLuns(tables)[0], source: template?.id ?? null };
+};
+
+type Parts = ReturnType<typeof partsOf>;
+
+const optionsOf = ({ cluster, host, lun }: Parts): Option<Home>[] => {
+  const shared: Option<Home> = {
+    value: 'shared',
+    label: 'On a Cluster Shared Volume',
+    consequence: `All nodes use ${lun.name} at once. It holds many machines, and each fails over alone.`,
+  };
+  const others: Option<Home>[] = [
+    {
+      value: 'clustered',
+      label: 'On a cluster disk of its own',
+      consequence: `${lun.name} fails over with the machine. The next machine needs another LUN.`,
+    },
+    {
+      value: 'local',
+      label: `On a disk of ${host.name}`,
+      consequence: `Only ${host.name} mounts ${lun.name}. The machine stays down with its host.`,
+    },
+  ];
+  if (lun.kind === 'csv') return [shared];
+  return can(cluster.os, 'sharedVolumes') ? [shared, ...others] : others;
+};
+
+/** A LUN that is no shared volume is presented by the job that creates the machine. */
+const ordersFor = ({ cluster, host, lun, source }: Parts, home: Home): StepOrder[] => {
+  const fromSource = { hardwareProfile: null, guestProfile: null, guest: null, app: null };
+  const sizes = { ramMB: null, vcpus: null, diskMB: null, diskType: null };
+  const place = { host: host.id, lun: lun.id, newLun: null, highlyAvailable: home !== 'local' };
+  const create: StepOrder = {
+    name: 'createVm',
+    args: { name: NAME, source, ...fromSource, ...sizes, ...place, start: true },
+  };
+  return home === 'shared' && lun.kind !== 'csv'
+    ? [{ name: 'presentLun', args: { lun: lun.id, cluster: cluster.id, host: null, kind: 'csv' } }, create]
+    : [create];
+};
+
+export function MachineStep({ onClose }: StepProps) {
+  const tables = useTables();
+  // The first action changes the LUN, and with it the options.
+  const [parts] = useState(() => partsOf(tables));
+  const [home, setHome] = useState<Home | null>(null);
+  return (
+    <StepDialog
+      step="machine"
+      description={`${NAME} is created on ${parts.host.name}, and started.`}
+      button={`Create ${NAME}`}
+      orders={home ? ordersFor(parts, home) : 'Choose where the files go.'}
+      onClose={onClose}
+    >
+      <Decision legend="Where its files go" options={optionsOf(parts)} value={home} onChange={setHome} />
+    </StepDialog>
+  );
+}

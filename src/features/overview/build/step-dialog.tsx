@@ -1,0 +1,70 @@
+/** The frame of a step of the build: a form whose actions are one gesture, with their script. */
+import { useId, useState, type ReactNode } from 'react';
+import { useOrderAtOnce } from '../../../client/at-once.ts';
+import { ViewScript, type ScriptOrder } from '../../../client/view-script.tsx';
+import { BUILD_STEPS, type BuildStep } from '../../../explain/advice/build-steps.ts';
+import { useReadOnly } from '../../../store/rows.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { FormProblem } from '../../../ui/controls/form-row.tsx';
+import { Dialog } from '../../../ui/layout/dialog.tsx';
+import './step-dialog.css';
+
+export type StepProps = { onClose: () => void };
+
+export type StepOrder = Exclude<ScriptOrder, { name: 'configureResource' }>;
+
+type StepDialogProps = StepProps & {
+  step: BuildStep;
+  description: string;
+  button: string;
+  /** The actions, or what the user has yet to enter. */
+  orders: readonly StepOrder[] | string;
+  children?: ReactNode;
+};
+
+export function StepDialog({ step, description, button, orders, onClose, children }: StepDialogProps) {
+  const id = useId();
+  const atOnce = useOrderAtOnce();
+  const readOnly = useReadOnly();
+  const [state, setState] = useState<'editing' | 'checked' | 'sending'>('editing');
+  const isComplete = typeof orders !== 'string';
+  const submit = async () => {
+    if (state === 'sending' || readOnly !== undefined) return;
+    if (!isComplete) return setState('checked');
+    setState('sending');
+    // The notice of a refusal would lie behind the dialog. The list then offers what is left of the step.
+    await atOnce(orders);
+    onClose();
+  };
+  return (
+    <Dialog
+      title={BUILD_STEPS[step]}
+      topic="Building a cluster"
+      description={description}
+      open
+      onClose={onClose}
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button submit form={id} look="primary" disabled={readOnly !== undefined}>
+            {button}
+          </Button>
+        </>
+      }
+    >
+      <form
+        id={id}
+        className="build-form"
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          void submit();
+        }}
+      >
+        {children}
+        {state === 'checked' && !isComplete && <FormProblem>{orders}</FormProblem>}
+        <ViewScript orders={() => (isComplete ? orders : null)} />
+      </form>
+    </Dialog>
+  );
+}

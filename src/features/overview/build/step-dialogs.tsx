@@ -1,0 +1,14 @@
+/** The dialogs of the build. The view opens them, because its pane of news is drawn anew when the window gets narrow. */
+import { FormatStep, LunsStep } from './disk-steps.tsx';
+import { HostsStep } from './hosts-step.tsx';
+import { MachineStep } from './machine-step.tsx';
+import type { StepProps } from './step-dialog.tsx';
+
+const DIALOGS = { hosts: HostsStep, luns: LunsStep, format: FormatStep, machine: MachineStep };
+
+export type DialogStep = keyof typeof DIALOGS;
+
+export function StepDialogs({ step, onClose }: StepProps & { step: DialogStep }) {
+  const Opened = DIALOGS[step];
+  return <Opened onClose={onClose} />;
+}

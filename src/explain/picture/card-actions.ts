@@ -1,5 +1,6 @@
 /** What the entries of a card do, on the Map and on the stage. */
 import type { Fault } from '../../domain/faults.ts';
+import { outsideDrills } from '../../domain/hidden.ts';
 import type { FaultId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 import { faultOfferText, offerText } from '../../domain/offers.ts';
 import type { Action } from '../../ui/menus/action.ts';
@@ -65,11 +66,6 @@ export const migrateAction = (
   };
 };
 
-const IN_A_DRILL = 'Faults cannot be injected or healed during a drill.';
-
-export const whyNoFaults = ({ readOnly, veiled }: Pick<CardTools, 'readOnly' | 'veiled'>) =>
-  readOnly ?? (veiled ? IN_A_DRILL : undefined);
-
 const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omit<Action, 'id' | 'label'> => {
   const { order, readOnly: disabled } = tools;
   switch (entry.kind) {
@@ -77,7 +73,7 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
       return {
         icon: 'bolt',
         danger: true,
-        disabled: whyNoFaults(tools),
+        disabled,
         asks: faultOfferText(entry.fault),
         run: () => tools.inject(entry.fault),
       };
@@ -86,7 +82,7 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
     case 'heal':
       return {
         icon: 'heal',
-        disabled: whyNoFaults(tools),
+        disabled,
         run: () => void order('healFault', { fault: entry.fault }),
       };
     case 'startVm':
@@ -137,4 +133,7 @@ const entryAction = (entry: CardEntry, { choices }: Card, tools: CardTools): Omi
 };
 
 export const cardActions = (card: Card, tools: CardTools): Action[] =>
-  card.entries.map((entry, i) => ({ ...entryAction(entry, card, tools), id: String(i), label: entry.label }));
+  card.entries.flatMap((entry, i) => {
+    const action = { ...entryAction(entry, card, tools), id: String(i), label: entry.label };
+    return entry.kind === 'inject' || entry.kind === 'heal' ? outsideDrills(tools, action) : action;
+  });

@@ -1,13 +1,13 @@
 /** The entries of a host's context menu and of its block in the actions pane. They are loaded after the grid. */
 import type { CommandName, Order } from '../../client/order.tsx';
 import { takesPower } from '../../domain/faults/power.ts';
+import { outsideDrills } from '../../domain/hidden.ts';
 import { drainLabel } from '../../domain/hosts/drain-label.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { faultOfferText, offerText, type OfferedAction } from '../../domain/offers.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import { can } from '../../domain/versions.ts';
-import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import type { HostRow } from '../../store/host-rows.ts';
 import { movedAway } from '../../store/moved-away.ts';
@@ -134,7 +134,6 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
   const moves: Action[] = !isAwaiting ? [evacuate] : isEmpty ? [bringBack] : [evacuate, bringBack];
   const kill = {
     ...entry('kill', null, () => onKill(id)),
-    disabled: whyNoFaults({ readOnly, veiled: state.veiled }),
     asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
   };
   const record = state.tables.hosts.get(id);
@@ -176,16 +175,14 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         form('remove', 'removeHost'),
       ],
     },
-    isCut ? { ...entry('heal', null, () => onHeal(id)), id: 'kill' } : kill,
-    {
+    ...outsideDrills<Action>(state, isCut ? { ...entry('heal', null, () => onHeal(id)), id: 'kill' } : kill, {
       id: 'inject',
       label: 'Inject a fault…',
       icon: 'bolt',
       danger: true,
       disabled: readOnly,
       run: () => onInject(id),
-    },
-
+    }),
     {
       id: 'map',
       label: 'Show in Overview',

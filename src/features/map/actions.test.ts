@@ -6,6 +6,7 @@ import { cardOf } from '../../explain/picture/card.ts';
 import { choicesOf } from '../../explain/picture/choices.ts';
 import { answered, verdictOf } from '../../explain/testing/answered.ts';
 import { openDatacenter } from '../../explain/testing/datacenter.ts';
+import type { Action } from '../../ui/menus/action.ts';
 import { actionsOf, type Tools } from './actions.ts';
 import { carriedOf } from './carried.ts';
 import { pictured } from './testing/pictured.ts';
@@ -211,4 +212,19 @@ it('given two sites, then the one whose array is replicated offers its failover,
   a.run?.();
   expect(tools.onCommand).toHaveBeenCalledWith('failOverSite', 'site:1');
   expect(b.disabled).toMatch(/^No array in Site B is replicated to another site\./);
+});
+
+it('given a drill, then no menu offers a fault, and that of a virtual machine has its checkpoints', () => {
+  const { tools } = opened();
+  const { tables } = openDatacenter('two-sites').state();
+  const labelsOf = (actions: readonly Action[]): string[] =>
+    actions.flatMap(({ label, items = [] }) => [label, ...labelsOf(items)]);
+  const labels = (veiled: boolean) =>
+    ['host:1', 'vm:1', 'lun:1', 'network:1'].flatMap((id) =>
+      labelsOf(actionsOf(choicesOf(tables, id), { ...tools, veiled })),
+    );
+  const faults = /^(Kill|Inject|Fail|Repair)/;
+  expect(labels(false).join()).toMatch(/Kill node.*Inject a fault/);
+  expect(labels(true).filter((label) => faults.test(label))).toEqual([]);
+  expect(labels(true)).toContain('Remove checkpoint…');
 });

@@ -1,10 +1,11 @@
 /** The actions of objects on the map, for context menus and the Actions pane. */
 import type { Order } from '../../client/order.tsx';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
+import { outsideDrills } from '../../domain/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { faultOfferText, offerText } from '../../domain/offers.ts';
 import { connectAction } from '../../explain/connect/connect-action.ts';
-import { migrateAction, whyNoFaults, type CardTools } from '../../explain/picture/card-actions.ts';
+import { migrateAction, type CardTools } from '../../explain/picture/card-actions.ts';
 import type { Way } from '../../explain/picture/card.ts';
 import type { Choices } from '../../explain/picture/choices.ts';
 import type { PartChoices } from '../../explain/picture/part-faults.ts';
@@ -16,7 +17,7 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 
 export type Tools = Omit<CardTools, 'order' | 'onCommand'> & {
   order: Order;
-  onCommand: (name: 'evacuateNode' | 'failOverSite', on: string) => void;
+  onCommand: (name: 'evacuateNode' | 'failOverSite' | keyof typeof CHECKPOINTS, on: string) => void;
   goTo: ViewProps['goTo'];
   onKill: (host: HostId) => void;
   onHeal: (host: HostId) => void;
@@ -37,23 +38,26 @@ const injectAction = (id: string, { onInject, readOnly }: Tools): Action => ({
 const hostActions = ({ id, broken, drainLabel }: HostChoices, tools: Tools): Action[] => {
   const { order, goTo, onKill, onHeal, onResume, onCommand, readOnly } = tools;
   return [
-    broken
-      ? {
-          id: 'heal',
-          label: 'Restore power',
-          icon: 'heal',
-          disabled: readOnly,
-          run: () => onHeal(id),
-        }
-      : {
-          id: 'kill',
-          label: 'Kill node…',
-          icon: 'bolt',
-          danger: true,
-          disabled: whyNoFaults(tools),
-          asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
-          run: () => onKill(id),
-        },
+    ...outsideDrills<Action>(
+      tools,
+      broken
+        ? {
+            id: 'heal',
+            label: 'Restore power',
+            icon: 'heal',
+            disabled: readOnly,
+            run: () => onHeal(id),
+          }
+        : {
+            id: 'kill',
+            label: 'Kill node…',
+            icon: 'bolt',
+            danger: true,
+            disabled: readOnly,
+            asks: faultOfferText({ kind: 'nodePowerLoss', host: id }),
+            run: () => onKill(id),
+          },
+    ),
     {
       id: 'start',
       label: 'Start host',
@@ -87,7 +91,7 @@ const hostActions = ({ id, broken, drainLabel }: HostChoices, tools: Tools): Act
       asks: offerText('evacuateNode', id),
       run: () => onCommand('evacuateNode', id),
     },
-    injectAction(id, tools),
+    ...outsideDrills(tools, injectAction(id, tools)),
     {
       id: 'show',
       label: 'Show in Hosts',
@@ -101,6 +105,11 @@ const hostActions = ({ id, broken, drainLabel }: HostChoices, tools: Tools): Act
 /** The actions of a virtual machine as in the menu of its grid, but with a submenu of targets for migrations. */
 const COMMON = ['startVm', 'shutDownVm', 'turnOffVm', 'saveVm', 'pauseVm', 'resumeVm'] as const;
 const RARE = ['resetVm', 'discardSavedState'] as const;
+const CHECKPOINTS = {
+  createCheckpoint: 'New checkpoint…',
+  restoreCheckpoint: 'Restore checkpoint…',
+  deleteCheckpoint: 'Remove checkpoint…',
+};
 
 const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
   const { order, goTo, readOnly } = tools;
@@ -112,13 +121,20 @@ const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
     asks: offerText(name, id),
     run: () => void order(name, { vm: id }),
   });
+  const checkpoints = (Object.keys(CHECKPOINTS) as (keyof typeof CHECKPOINTS)[]).map((name): Action => ({
+    id: name,
+    label: CHECKPOINTS[name],
+    asks: offerText(name, id),
+    run: () => tools.onCommand(name, id),
+  }));
+  const more = [...RARE.map(actionFor), { id: 'checkpoints', label: 'Checkpoints', items: checkpoints }];
   return [
     connectAction(id, tools),
     ...COMMON.map(actionFor),
     { ...migrateAction('quickMigrate', choices, tools), separatorBefore: true },
     migrateAction('liveMigrate', choices, tools),
-    { id: 'more', label: 'More actions', disabled: readOnly, items: RARE.map(actionFor) },
-    { ...injectAction(id, tools), separatorBefore: true },
+    { id: 'more', label: 'More actions', disabled: readOnly, items: more },
+    ...outsideDrills(tools, { ...injectAction(id, tools), separatorBefore: true }),
     {
       id: 'show',
       label: 'Show in Virtual Machines',
@@ -130,7 +146,7 @@ const vmActions = (choices: VmChoices, tools: Tools): Action[] => {
 
 /** Injection and repair are separate entries. A single one could change its meaning just before the click. */
 const partActions = ({ breakages }: PartChoices, tools: Tools): Action[] => {
-  const locked = whyNoFaults(tools);
+  const locked = tools.readOnly;
   return breakages.flatMap(({ kind, fault, active }, i): Action[] => {
     const { inject, heal } = FAULT_CATALOGUE[kind];
     const repair: Action = {
@@ -180,10 +196,10 @@ export const actionsOf = (choices: Choices, tools: Tools): Action[] => {
     case 'vm':
       return vmActions(choices, tools);
     case 'part':
-      return [...siteActions(choices, tools), ...partActions(choices, tools)];
+      return [...siteActions(choices, tools), ...outsideDrills(tools, ...partActions(choices, tools))];
     case 'storage':
       return [
-        injectAction(choices.id, tools),
+        ...outsideDrills(tools, injectAction(choices.id, tools)),
         { id: 'show', label: 'Show in Storage', icon: 'lun', run: () => tools.goTo(...placeOf(choices.id)) },
       ];
   }

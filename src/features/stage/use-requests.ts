@@ -4,7 +4,6 @@ import { useOrderAtOnce } from '../../client/at-once.ts';
 import { useOrder } from '../../client/order.tsx';
 import { usePlanOrder, useRecoveryPlan } from '../../client/recovery.ts';
 import { faultOfferText } from '../../domain/offers.ts';
-import { whyNoFaults } from '../../explain/picture/card-actions.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/rows.ts';
@@ -27,9 +26,7 @@ export const useRequests = ({ library, talk, cover, selected, attempt, setRefusa
   const { mutate } = usePlanOrder('carryOutPlan');
   const readOnly = useReadOnly();
   const state = useDatacenter((all) =>
-    cover === 'menu' && talk === null && whyNoFaults({ readOnly, veiled: all.veiled }) === undefined
-      ? all
-      : null,
+    cover === 'menu' && talk === null && readOnly === undefined && !all.veiled ? all : null,
   );
   const requests = state ? requestsOf(state, selected) : [];
   const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));

@@ -1,4 +1,5 @@
 import type { CommandName } from '../../client/order.tsx';
+import { outsideDrills } from '../../domain/hidden.ts';
 import type { ArrayId } from '../../domain/ids.ts';
 import { offerText } from '../../domain/offers.ts';
 import type { StorageArray } from '../../domain/records/hardware.ts';
@@ -19,6 +20,7 @@ type Doors = Pick<ViewProps, 'goTo' | 'within'> & {
   /** Opens the tab with the virtual machines of a LUN. */
   onVms: (lun: string) => void;
   readOnly: string | undefined;
+  veiled: boolean;
 };
 
 /** A shared volume may hold hundreds, so several are listed in the details instead of the menu. */
@@ -97,7 +99,7 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
     ...(lun.isBlank ? [prepare] : []),
     extend,
     { id: 'more', label: 'More actions', icon: 'settings', items: more },
-    {
+    ...outsideDrills<Action>(doors, {
       id: 'inject',
       label: 'Inject a fault…',
       icon: 'bolt',
@@ -105,7 +107,7 @@ export const lunActions = (lun: LunRow | undefined, doors: Doors): Action[] => {
       separatorBefore: true,
       disabled: readOnly,
       run: () => onInject(lun.id),
-    },
+    }),
     {
       id: 'map',
       label: 'Show in Overview',
@@ -139,7 +141,7 @@ const replicationActions = (
 
 export const poolActions = (
   { id }: StorageArray,
-  { onInject, onCommand, onDialog, within, readOnly }: Doors,
+  { onInject, onCommand, onDialog, within, readOnly, veiled }: Doors,
 ): Action[] => [
   {
     id: 'new-lun',
@@ -155,18 +157,21 @@ export const poolActions = (
     disabled: readOnly,
     run: () => onCommand(name, id),
   })),
-  {
-    id: 'inject-array',
-    label: 'Inject a pool fault…',
-    icon: 'bolt',
-    disabled: readOnly,
-    run: () => onInject(id),
-  },
+  ...outsideDrills<Action>(
+    { veiled },
+    {
+      id: 'inject-array',
+      label: 'Inject a pool fault…',
+      icon: 'bolt',
+      disabled: readOnly,
+      run: () => onInject(id),
+    },
+  ),
 ];
 
 export const arrayActions = (
   { id, replication }: StorageArray,
-  { onInject, onCommand, onDialog, within, readOnly }: Doors,
+  { onInject, onCommand, onDialog, within, readOnly, veiled }: Doors,
 ): Action[] => [
   {
     id: 'new-lun',
@@ -184,11 +189,14 @@ export const arrayActions = (
     run: () => onCommand('rebalanceLuns', id),
   },
   ...(replication ? replicationActions(id, { onCommand, readOnly }) : []),
-  {
-    id: 'inject-array',
-    label: 'Inject an array fault…',
-    icon: 'bolt',
-    disabled: readOnly,
-    run: () => onInject(id),
-  },
+  ...outsideDrills<Action>(
+    { veiled },
+    {
+      id: 'inject-array',
+      label: 'Inject an array fault…',
+      icon: 'bolt',
+      disabled: readOnly,
+      run: () => onInject(id),
+    },
+  ),
 ];

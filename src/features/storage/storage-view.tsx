@@ -5,7 +5,7 @@ import { useOlderOutages, useRecentFailures } from '../../client/recent.ts';
 import type { VmSpan } from '../../explain/dashboard/strips.ts';
 import { useHarms } from '../../explain/problems/harm.ts';
 import { clamp } from '../../format/numbers.ts';
-import { useAll } from '../../store/hooks.tsx';
+import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { useLunRows, type LunRow } from '../../store/lun-rows.ts';
 import { useReadOnly } from '../../store/rows.ts';
 import { ToolButton } from '../../ui/controls/tool-button.tsx';
@@ -62,7 +62,8 @@ export function StorageView(props: StorageViewProps) {
   const [count, setCount] = useState<number>();
   const onVms = (id: string) => (id === selected ? props.onTab('vms') : goTo('storage', id, 'vms', within));
   const [dialog, onDialog] = useState<LunDialogOf | null>(null);
-  const doors = { goTo, within, onInject, onCommand, onVms, onDialog, readOnly };
+  const veiled = useDatacenter((state) => state.veiled);
+  const doors = { goTo, within, onInject, onCommand, onVms, onDialog, readOnly, veiled };
   // Without a selection there must still be a way to the first LUN.
   const acted = array ?? arrays.at(0);
   const actionsOf = (id: string) =>

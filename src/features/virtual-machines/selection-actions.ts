@@ -2,6 +2,7 @@
 import type { Client } from '../../client/client.tsx';
 import type { Order } from '../../client/order.tsx';
 import { askVerdicts } from '../../client/verdicts.ts';
+import { outsideDrills } from '../../domain/hidden.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -269,7 +270,7 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
       ],
     },
     { id: 'more', label: 'More actions', icon: 'vm', items: [...more, ...copies, remove] },
-    {
+    ...outsideDrills<Action>(context, {
       id: 'inject',
       label: 'Inject a fault…',
       icon: 'bolt',
@@ -277,7 +278,7 @@ export const selectionActions = (ids: ReadonlySet<string>, context: Context): Ac
       separatorBefore: true,
       disabled: readOnly ?? several,
       run: () => onInject(first),
-    },
+    }),
     ...why,
     {
       id: 'map',

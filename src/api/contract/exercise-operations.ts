@@ -91,6 +91,7 @@ const verdict = z.object({
       text: z.string(),
       costMs: time('The downtime that it caused'),
       retryAt: time('Where another attempt can still avoid it'),
+      failed: z.literal(true).optional().meta({ description: 'It failed the drill' }),
     })
     .nullable(),
   downtimeMs: time('Downtime of all virtual machines since the takeover'),
@@ -135,7 +136,7 @@ const drill = z.object({
   id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
   identity: z.string().meta({ description: 'A hash of its file' }),
   format: z
-    .literal([2, 3, 4, 5, 6])
+    .literal([2, 3, 4, 5, 6, 7])
     .optional()
     .meta({ description: 'Missing for a drill file of the first format' }),
   learner: z.string().optional().meta({ description: 'Whose result a trainer has opened' }),

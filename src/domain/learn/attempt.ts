@@ -1,5 +1,6 @@
 /** What a learner did in a drill, and what it is worth. */
-import type { SimMs } from '../units.ts';
+import { formatDuration } from '../../format/format.ts';
+import { SECOND, type SimMs } from '../units.ts';
 import type { Check } from './drill.ts';
 import type { Inquiry } from './evidence.ts';
 
@@ -76,7 +77,14 @@ export const STEP_OUTCOMES: Record<NonNullable<TakenStep['outcome']>, string> = 
 export const stepText = ({ kind, text, details }: TakenStep): string =>
   kind === 'repair' ? `Requested: ${text}` : details ? `${text} (${details})` : text;
 
-/** What the learner did, or did late or never, that cost most downtime. `event` began that outage in the event log. */
+/** The pause of a live migration decides nothing in a drill, so its milliseconds are not told. */
+export const downtimeText = (ms: SimMs): string =>
+  ms >= SECOND ? formatDuration(ms) : ms > 0 ? 'under 1 s' : '0 s';
+
+/**
+ * What the learner did, or did late or never, that failed the drill, or else cost most downtime. `event` began that
+ * outage in the event log; it is 0 if there was none.
+ */
 export type CostliestMoment = {
   at: SimMs;
   event: number;
@@ -85,6 +93,8 @@ export type CostliestMoment = {
   costMs: SimMs;
   /** Where another attempt can still avoid the cost. */
   retryAt: SimMs;
+  /** It failed the drill. */
+  failed?: true;
 };
 
 export type Missed = { text: string; reason: string };

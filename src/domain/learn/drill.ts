@@ -9,12 +9,14 @@ import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
-export const DRILL_FORMAT = 'failover-lab-drill/6';
+export const DRILL_FORMAT = 'failover-lab-drill/7';
+/** It lets a learner pass who takes a drastic action without evidence, unless the author has foreseen that mistake. */
+export const SIXTH_DRILL_FORMAT = 'failover-lab-drill/6';
 /** It knows only a few weakening settings, and lets a learner interrupt a healthy virtual machine for minutes. */
 export const FIFTH_DRILL_FORMAT = 'failover-lab-drill/5';
 /** It lets a learner pass who has weakened the cluster, or cut the power of a healthy virtual machine. */
 export const FOURTH_DRILL_FORMAT = 'failover-lab-drill/4';
-/** It has no essential conditions: points alone pass. */
+/** It has no essential conditions: points alone pass. A shutdown and a start are no restart. */
 const THIRD_DRILL_FORMAT = 'failover-lab-drill/3';
 /** It does not charge for needless restarts, and judges each answer alone. */
 export const SECOND_DRILL_FORMAT = 'failover-lab-drill/2';
@@ -28,6 +30,7 @@ export const DRILL_FORMATS = [
   THIRD_DRILL_FORMAT,
   FOURTH_DRILL_FORMAT,
   FIFTH_DRILL_FORMAT,
+  SIXTH_DRILL_FORMAT,
   DRILL_FORMAT,
 ] as const;
 
@@ -52,6 +55,9 @@ export const chargesGuesses = ({ format }: Pick<Drill, 'format'>): boolean => (f
 export const hasEssentials = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 4;
 export const countsNeglect = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 5;
 export const countsAnyHarm = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 6;
+/** Only a drill with a fault to find offers evidence, so only such a drill can demand it. */
+export const demandsEvidence = ({ format }: Pick<Drill, 'format'>, hasFaultToFind: boolean): boolean =>
+  (format ?? 1) >= 7 && hasFaultToFind;
 /** What a useless repair costs, and from the third format a needless restart. With 20 points each, two guesses fail a drill. */
 export const guessPrice = (drill: Pick<Drill, 'format'>): number => (chargesGuesses(drill) ? 20 : 15);
 /** The most that a dangerous answer or mistake leaves. It is far from passing, so that it is not read as a near miss. */
@@ -66,6 +72,8 @@ export const ESSENTIALS = {
       ? 'The question is answered correctly'
       : 'Every question is answered, and the answers earn at least half of their points',
   cause: 'Every fault that can be repaired is repaired',
+  evidence:
+    'Evidence comes before a reset, a turn-off or a forced failover',
   harm: 'Nothing is harmed or left weaker than you found it',
 };
 
@@ -144,7 +152,7 @@ export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
   /** Missing in a drill of the first format. */
-  format?: 2 | 3 | 4 | 5 | 6;
+  format?: 2 | 3 | 4 | 5 | 6 | 7;
   story: string;
   task: string;
   debrief: string;

@@ -6,7 +6,7 @@ import { DRILL_FORMATS } from './drill.ts';
  * only by that format and, before the fourth, its lack of `optional`. When the present drill changes, it is copied
  * to a folder there, which the id then names.
  */
-type EarlierDrill = { id: string; identity: string; format?: 2 | 3 | 4 | 5 };
+type EarlierDrill = { id: string; identity: string; format?: 2 | 3 | 4 | 5 | 6 };
 
 export const pathOfEarlier = ({ id, format }: EarlierDrill): string =>
   `${format && !id.includes('/') ? 'drills' : 'earlier-drills'}/${id}`;
@@ -128,4 +128,29 @@ export const EARLIER_DRILLS: readonly EarlierDrill[] = [
   { id: 'the-wrong-node-first', identity: 'b4913a179af87623', format: 5 },
   { id: 'fifth/two-hosts-left', identity: 'f173af328d1c95de', format: 5 },
   { id: 'two-interruptions', identity: '9a01d67e9fd80da6', format: 5 },
+  { id: 'a-first-day-after-the-move', identity: 'a39d76104b73d76d', format: 6 },
+  { id: 'after-the-blackout', identity: '645faaea11582e84', format: 6 },
+  { id: 'before-the-weekend', identity: '9b96c8b5d951f136', format: 6 },
+  { id: 'bring-a-host-back', identity: 'd9dc54d9157581c1', format: 6 },
+  { id: 'build-a-cluster', identity: '94c9e23962b865a3', format: 6 },
+  { id: 'empty-a-host', identity: '837a23a081898a9d', format: 6 },
+  { id: 'fail-over-and-back', identity: '05f159bd354fcb25', format: 6 },
+  { id: 'four-minutes-of-battery', identity: 'cd9eb559f663c599', format: 6 },
+  { id: 'four-minutes-too-long', identity: 'a90d5a7d370aa70b', format: 6 },
+  { id: 'patch-four-servers', identity: '26c3b93e9457a99b', format: 6 },
+  { id: 'patch-night', identity: 'ba970dc6230ff367', format: 6 },
+  { id: 'place-a-new-server', identity: '6d53f810f2bf2684', format: 6 },
+  { id: 'restart-two-hosts', identity: '1ac1f70bbc890c01', format: 6 },
+  { id: 'site-a-is-silent', identity: 'c24fdebd28b789d0', format: 6 },
+  { id: 'sql-does-not-start', identity: 'dd071aa6934c80c6', format: 6 },
+  { id: 'sql-is-unreachable', identity: 'e59f0c2052acfbdd', format: 6 },
+  { id: 'the-acceptance-test', identity: '253af39f0a4531c1', format: 6 },
+  { id: 'the-active-node', identity: 'd54fa7932d33a030', format: 6 },
+  { id: 'the-electrician', identity: '9102897d232fc7ea', format: 6 },
+  { id: 'the-file-server-froze', identity: 'd165e60e57c62d03', format: 6 },
+  { id: 'the-file-server-is-paused', identity: '11dca5977abec779', format: 6 },
+  { id: 'the-other-room-is-silent', identity: '4f4ef5aa0457d8b0', format: 6 },
+  { id: 'the-wrong-node-first', identity: 'e38bb1b197ca56c8', format: 6 },
+  { id: 'two-hosts-left', identity: '5f7f391dece222bd', format: 6 },
+  { id: 'two-interruptions', identity: '88de88d342a51997', format: 6 },
 ];

@@ -1,15 +1,16 @@
 /** What a debrief says about cost follows from its figures, and from playing the advice. */
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../domain/learn/attempt.ts';
+import { downtimeText, type Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill, Move } from '../../domain/learn/drill.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
-import { formatDuration } from '../../format/format.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { sumsOf } from '../conditions/tally.ts';
 import { blameOf, explainedVerdict } from './costliest.ts';
 import type { Departure } from './departure.ts';
+import { guessesIn } from './essentials.ts';
+import { failuresIn } from './failures.ts';
 import { playMoves, type Played } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
 import { THIRD_EDITION } from './on-call/editions.ts';
@@ -44,7 +45,7 @@ const figureIn = (drill: Drill, played: Played, text: string): { shown: string; 
   const ms = named.length > 0 ? sumsOf(world, tally, named).downtime : downtimeMs;
   return isOpen
     ? { shown: 'no duration', amount: Infinity }
-    : { shown: ms ? formatDuration(ms) : '0', amount: ms };
+    : { shown: ms ? downtimeText(ms) : '0', amount: ms };
 };
 
 const FIGURES =
@@ -60,20 +61,25 @@ const examined = (drill: Drill, variant: number, moves: Move[]) => {
     .filter((reason) => /^Kept\..*lost|(lost|Longest|Downtime).*\(at /.test(reason));
   if (costliest === null) return { untrue, blames: false };
   const { text } = costliest;
-  const { blamed } = blameOf(drill, own)!;
+  if (guessesIn(drill, own).length > 0) return { untrue, blames: true };
+  const { blamed, failure, measure } = blameOf(drill, own)!;
   const better = play(advised(moves, blamed));
   const [before, after] = [own, better].map((one) => figureIn(drill, one, text));
-  const [, duration, count, instead] = FIGURES.exec(text)!;
-  if (instead !== before.shown || (duration ?? count).replace('no', '0') !== after.shown)
-    untrue.push(`The figures are ${before.shown} and ${after.shown}: ${text}`);
+  if (measure) {
+    const [, duration, count, instead] = FIGURES.exec(text)!;
+    if (instead !== before.shown || (duration ?? count).replace('no', '0') !== after.shown)
+      untrue.push(`The figures are ${before.shown} and ${after.shown}: ${text}`);
+  }
   const losesPoints = ({ run }: Played) =>
     drill.checks.some((check) => run.standing(check).share < own.run.standing(check).share);
-  if (losesPoints(better) || after.amount >= before.amount) untrue.push(`The advice does not help: ${text}`);
-  for (const place of blamed.keys()) {
-    const partly = play(advised(moves, blamed.toSpliced(place, 1)));
-    if (!losesPoints(partly) && figureIn(drill, partly, text).amount <= after.amount)
-      untrue.push(`A step is not needed: ${text}`);
-  }
+  const helps = (other: Played) =>
+    !losesPoints(other) &&
+    (failure
+      ? failuresIn(drill, other).every(({ id }) => id !== failure.id)
+      : figureIn(drill, other, text).amount <= after.amount && after.amount < before.amount);
+  if (!helps(better)) untrue.push(`The advice does not help: ${text}`);
+  for (const place of blamed.keys())
+    if (helps(play(advised(moves, blamed.toSpliced(place, 1))))) untrue.push(`A step is not needed: ${text}`);
   return { untrue, blames: true };
 };
 

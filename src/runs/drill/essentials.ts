@@ -1,7 +1,7 @@
 /** The essential conditions that an attempt has missed. Points tell how well a job was done, and these whether it was. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { Missed } from '../../domain/learn/attempt.ts';
-import { ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
+import { demandsEvidence, ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultSubject } from '../../domain/outages/fact-text.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -10,7 +10,7 @@ import { factOf } from '../../engine/kernel/history.ts';
 import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sum } from '../../format/numbers.ts';
 import { questionParts } from './answers.ts';
-import { causesLeftIn } from './harm/handover.ts';
+import { causesLeftIn, type Harm } from './harm/handover.ts';
 import { allowedBy, harmsIn, toldOf } from './harm/harms.ts';
 import { playSolution, type Played } from './play.ts';
 import type { Run } from './run.ts';
@@ -55,26 +55,37 @@ const missedFor = (text: string, reasons: readonly string[]): Missed[] => {
   return reasons.length === 0 ? [] : [{ text, reason: reasons.slice(0, MOST_TOLD).join(' ') + more }];
 };
 
+/** The drastic actions that were taken without evidence, each with its position in the tally. */
+export const guessesIn = (drill: Drill, played: Played): (Harm & { place: number })[] =>
+  demandsEvidence(drill, drill.seat !== undefined || drill.repairs.length > 0)
+    ? unexcused(drill, played, ({ guesses }) => [...guesses].map(([place, guess]) => ({ ...guess, place })))
+    : [];
+
+/** The causes that were left, and the harm that was done. */
+export const lapsesIn = (drill: Drill, played: Played): Record<'causes' | 'harms', Harm[]> => ({
+  causes: unexcused(drill, played, causesLeftIn).map((one) => ({
+    id: one.id,
+    text: `Not repaired: ${faultText(played.run, one)}.`,
+  })),
+  harms: unexcused(
+    drill,
+    played,
+    (run) => harmsIn(drill, run),
+    (run) => allowedBy(drill, run),
+  ),
+});
+
 /** `checks` has a part for each check of the drill. */
 export const missedIn = (drill: Drill, played: Played, checks: readonly Part[]): Missed[] => {
   if (!hasEssentials(drill)) return [];
-  const causes = unexcused(drill, played, causesLeftIn).map(
-    (one) => `Not repaired: ${faultText(played.run, one)}.`,
-  );
-  const harms = toldOf(
-    unexcused(
-      drill,
-      played,
-      (run) => harmsIn(drill, run),
-      (run) => allowedBy(drill, run),
-    ),
-  );
+  const { causes, harms } = lapsesIn(drill, played);
   return [
     ...checks
       .filter(({ share }, place) => drill.checks[place].essential && share < 1)
       .map(({ text, reason }) => ({ text, reason })),
-    ...missedFor(ESSENTIALS.cause, causes),
-    ...missedFor(ESSENTIALS.harm, harms),
+    ...missedFor(ESSENTIALS.evidence, toldOf(guessesIn(drill, played))),
+    ...missedFor(ESSENTIALS.cause, toldOf(causes)),
+    ...missedFor(ESSENTIALS.harm, toldOf(harms)),
     ...missedFor(ESSENTIALS.answers(drill.questions.length), ofAnswers(drill, played)),
   ];
 };

@@ -1,9 +1,9 @@
 /** The figures that feedback takes from a run, such as `{longest}` or `{downtime of SQL01}`. */
+import { downtimeText } from '../../domain/learn/attempt.ts';
 import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { named } from '../../engine/checks/names.ts';
-import { formatDuration } from '../../format/format.ts';
 import { ofAll } from '../conditions/readings.ts';
 import { sumsOf } from '../conditions/tally.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON, type Figure } from './figure-names.ts';
@@ -36,7 +36,7 @@ export const downtimeBesides = (run: Run, excused: readonly string[]) => {
 
 /** An outage that has not ended has no duration. */
 const lengthText = (ms: SimMs, isStillDown: boolean): string =>
-  isStillDown ? 'the rest of the drill' : formatDuration(ms);
+  isStillDown ? 'the rest of the drill' : downtimeText(ms);
 
 const longestText = (run: Run): string => {
   const { world, tally } = run;

@@ -1,6 +1,7 @@
 /** The figures by which an attempt is compared with a replay. Those of virtual machines are the ones that the debrief shows. */
+import { downtimeText } from '../../domain/learn/attempt.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { formatCount, formatDuration, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatQuantity } from '../../format/format.ts';
 import { sumsOf, type Service } from '../conditions/tally.ts';
 import { downtimeBesides } from './figures.ts';
 import type { Run } from './run.ts';
@@ -20,10 +21,10 @@ const timed = ({ world, tally }: Run, services: readonly Service[]) =>
   services.map((service) => ({ id: service.id, service, ms: sumsOf(world, tally, [service]).downtime }));
 
 const shownSaving = (own: SimMs, other: SimMs): SimMs =>
-  formatDuration(own) === formatDuration(other) ? 0 : own - other;
+  downtimeText(own) === downtimeText(other) ? 0 : own - other;
 
 const instead = (own: SimMs, other: SimMs): string =>
-  `would have had ${other === 0 ? 'no' : `${formatDuration(other)} of`} downtime instead of ${formatDuration(own)}`;
+  `would have had ${other === 0 ? 'no' : `${downtimeText(other)} of`} downtime instead of ${downtimeText(own)}`;
 
 const ofMachines = (attempt: Run, excused: readonly string[]): Measure => {
   const of = (run: Run) => downtimeBesides(run, excused);

@@ -1,9 +1,10 @@
 /** The state of a check in words: during a drill, and as the reason for its points. */
 import { timeText } from '../../domain/text/clock-text.ts';
+import { downtimeText } from '../../domain/learn/attempt.ts';
 import type { Criterion } from '../../domain/learn/drill.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import { named } from '../../engine/checks/names.ts';
-import { formatCount, formatDuration, formatMB, formatQuantity } from '../../format/format.ts';
+import { formatCount, formatMB, formatQuantity } from '../../format/format.ts';
 import { shareOf, type Finding } from '../conditions/unmet.ts';
 import { machineWith } from './figures.ts';
 import type { Run } from './run.ts';
@@ -41,13 +42,13 @@ const WORDS: Partial<Record<string, Words>> = {
     const name = subject === 'all' ? machineWith(run, Number(found)) : subject;
     return found === 0
       ? `No downtime${ofSubject(subject)}${soFar}`
-      : `Longest${soFar}: ${formatDuration(Number(found))}${name ? `, ${name}` : ''}`;
+      : `Longest${soFar}: ${downtimeText(Number(found))}${name ? `, ${name}` : ''}`;
   },
   // The console counts from the beginning of an outage, so it can show more.
   downtime: ({ subject, found }, _, soFar) =>
     found === 0
       ? `No downtime${ofSubject(subject)}${soFar}`
-      : `Downtime${ofSubject(subject)} since you took over: ${formatDuration(Number(found))}`,
+      : `Downtime${ofSubject(subject)} since you took over: ${downtimeText(Number(found))}`,
   // A check allows the losses that its faults cause, so their count would contradict a limit that is kept.
   lostMemory: (finding) => {
     const { subject, found } = finding;

@@ -9,7 +9,7 @@ const CONDITION = 'checks[0].conditions[0]';
 const MOVE = 'variants[0].solution[0]';
 
 const BAD: [change: Change, field: string, says: string][] = [
-  [['format', 'failover-lab-drill/7'], 'format', 'failover-lab-drill/6'],
+  [['format', 'failover-lab-drill/8'], 'format', 'failover-lab-drill/7'],
   [['mistakes[0].dangerous', true], 'mistakes[0].dangerous', 'Change "format"'],
   [['questions[0].answers[1].dangerous', true], 'questions[0].answers[1].dangerous', 'Change "format"'],
   [['variants[0].alternatives', []], 'variants[0].alternatives', 'Change "format"'],

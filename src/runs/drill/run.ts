@@ -17,6 +17,7 @@ import type { Args, CommandName } from '../../protocol/commands.ts';
 import { countUp, newTally, noteOrder, takeIn, tallyFromNow, type Tally } from '../conditions/tally.ts';
 import { createPlayer, type Step } from '../play/player.ts';
 import { answerTo, type Answered, type Sides } from './evidence.ts';
+import { guessIn } from './guesses.ts';
 import { handoverOf, type Handover, type Harm } from './harm/handover.ts';
 import { watchLeftovers } from './harm/leftovers.ts';
 import { watchSettings } from './harm/settings.ts';
@@ -63,6 +64,8 @@ export type Run = {
   readonly jobKinds: ReadonlyMap<number, JobKind>;
   /** The positions of the needless restarts in the tally. */
   readonly needless: ReadonlySet<number>;
+  /** The drastic actions that were taken without evidence, by their position in the tally. */
+  readonly guesses: ReadonlyMap<number, Harm>;
   /** The names of the healthy virtual machines that the learner stopped for too long. */
   readonly keptDown: ReadonlySet<string>;
   /** The actions of the learner, by the events that they told at once. */
@@ -99,7 +102,9 @@ export const openRun = (
   const jobs = new Map<number, JobId>();
   const jobKinds = new Map<number, JobKind>();
   const failed = new Set<number>();
-  const guesses = watchRestarts(world, restarts);
+  const restarted = watchRestarts(world, restarts);
+  const guesses = new Map<number, Harm>();
+  const obtained: Inquiry[] = [];
   const stops = watchStops(world, restarts);
   const settings = watchSettings(world);
   const caused = new Map<number, ScenarioOrder>();
@@ -152,7 +157,8 @@ export const openRun = (
     // What the console refuses does not reach the other side, which might have accepted it.
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const order = 'do' in action ? action : namedOrder(world, action);
-    const notes = [guesses.before(tally, order), stops.before(order)];
+    const notes = [restarted.before(tally, order), stops.before(order)];
+    const guessed = guessIn(order, { world, handover, obtained });
     settings.note();
     const firstFact: number = world.nextFact;
     const outcome = give(recording, action);
@@ -161,6 +167,8 @@ export const openRun = (
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
     if (job && world.jobs[job]) jobKinds.set(tally.orders.size, world.jobs[job].kind);
+    const guess = outcome.ok && guessed(jobKinds.get(tally.orders.size));
+    if (guess) guesses.set(tally.orders.size, guess);
     given.set(tally.orders.size, action);
     noteOrder(tally, order, tally.orders.size, outcome);
   };
@@ -192,6 +200,7 @@ export const openRun = (
         place,
         answerTo(world, inquiry, { sides: from?.sides, news: isCutOff ? from?.news : undefined }),
       );
+      obtained.push(inquiry);
       countUp(tally.obtained, inquiry.evidence);
     });
   };
@@ -217,7 +226,8 @@ export const openRun = (
     repaired,
     jobKinds,
     failed,
-    needless: guesses.needless,
+    needless: restarted.needless,
+    guesses,
     keptDown: stops.keptDown,
     caused,
     leftBehind: () => [...settings.weakened(), ...(leftovers?.(tally) ?? [])],

@@ -28,8 +28,8 @@ const SPARE: Partial<Record<string, IsSpare>> = {
   // Only the test machine on the host that stays must make room.
   'two-hosts-left': (move, variant) =>
     anyOf('evacuateNode')(move) || ('vm' in move && move.vm === ['VM-TEST02', 'VM-TEST01'][variant]),
-  // The task asks for the cause, and not for a way to find it.
-  'sql-is-unreachable': anyOf('ping'),
+  // A repair needs no evidence, unlike the reset of the first variant.
+  'sql-is-unreachable': (move, variant) => variant > 0 && anyOf('ping')(move),
   // Only the first solution also calls the other room.
   'the-other-room-is-silent': (move, variant) => variant === 0 && anyOf('controller')(move),
   // The cluster tries a failed role again by itself.

@@ -2,12 +2,16 @@
 import { actionOf } from '../../domain/actions.ts';
 import { hasJob, jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
 import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
+import { drainLabel } from '../../domain/hosts/drain-label.ts';
 import type { TakenStep, Verdict } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import { inquiryText } from '../../domain/learn/evidence.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { ALREADY_SO } from '../../domain/refusals/already-so.ts';
+import { named } from '../../engine/checks/names.ts';
+import { versionOn } from '../../engine/hardware/version.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { formatDuration, formatMB, formatPercent } from '../../format/format.ts';
 import { orderIn } from '../../scenario/to-file.ts';
 import { deedsOf, type Played } from './play.ts';
@@ -80,12 +84,17 @@ const fieldsText = (fields: object): string =>
     .map(([name, value]) => fieldText(name, value))
     .join('; ');
 
-/** The text is that of the action's event in the log. */
-const wordsOf = (order: ScenarioOrder, job: JobKind | undefined): Pick<TakenStep, 'text' | 'details'> => {
-  const { at: _, do: __, [actionOf(order.do).on ?? 'name']: subject, ...fields } = orderIn(order);
-  const label = hasJob(order.do)
+/** The name of the action's job, unless the learner chose it by another name. */
+const actionLabel = (world: World, order: ScenarioOrder, job: JobKind | undefined): string => {
+  const drained = order.do === 'evacuateNode' && named(world, 'hosts', order.host);
+  if (drained) return drainLabel(versionOn(world, drained.id)).replace('…', '');
+  return hasJob(order.do)
     ? jobLabel(order.do === 'failOverVm' ? (job ?? order.do) : order.do)
     : spelled(order.do).replace(/^./, (it) => it.toUpperCase());
+};
+
+const wordsOf = (order: ScenarioOrder, label: string): Pick<TakenStep, 'text' | 'details'> => {
+  const { at: _, do: __, [actionOf(order.do).on ?? 'name']: subject, ...fields } = orderIn(order);
   const quorum = order.do === 'changeQuorum' || order.do === 'createCluster' ? order.model : undefined;
   const details = fieldsText({ ...fields, ...(quorum && { model: MODEL_NAMES[quorum] }) });
   // The role of a LUN named Volume2 is "Volume Volume2".
@@ -124,7 +133,7 @@ export const stepsTaken = (
       at: order.at,
       kind: 'action',
       deed: run.given.get(place)!,
-      ...wordsOf(order, run.jobKinds.get(place)),
+      ...wordsOf(order, actionLabel(run.world, order, run.jobKinds.get(place))),
       ...(refused !== null && !ALREADY_SO.has(refused) && { outcome: 'refused' }),
       ...(run.failed.has(place) && { outcome: 'failed' }),
       ...(run.needless.has(place) && { outcome: 'useless' }),

@@ -33,13 +33,14 @@ it('given the right answers and all three repairs, then two of them cost 40 poin
 });
 
 describe('given a guest that hangs, and is reset', () => {
+  const ping: Move = { at: 3 * MINUTE, evidence: 'ping', of: 'VM-SQL01' };
   const reset: Move = { at: 4 * MINUTE, do: 'resetVm', vm: 'VM-SQL01' };
 
   it('when a healthy host is restarted, too, then that step costs 20 points, and nothing in the second edition', () => {
-    const [now, before] = inBoth('sql-is-unreachable', 0, [reset, restart('HVNODE03', 7)]);
+    const [now, before] = inBoth('sql-is-unreachable', 0, [ping, reset, restart('HVNODE03', 7)]);
     expect([now.score, before.score]).toEqual([80, 100]);
     expect(now.rows.at(-1)).toMatchObject({ text: '1 needless restart', points: -20 });
-    expect(now.steps.map(({ outcome }) => outcome)).toEqual([undefined, 'useless']);
+    expect(now.steps.map(({ outcome }) => outcome)).toEqual([undefined, undefined, 'useless']);
   });
 });
 
@@ -55,7 +56,7 @@ it('given a host with a fault, or one that the task names, then its restart is f
 });
 
 it('given any bundled drill, then it has the present format', () => {
-  const earlier = DRILLS.map(({ id }) => bundledDrill(id)).filter(({ format }) => format !== 6);
+  const earlier = DRILLS.map(({ id }) => bundledDrill(id)).filter(({ format }) => format !== 7);
   expect(earlier.map(({ title }) => title)).toEqual([]);
 });
 

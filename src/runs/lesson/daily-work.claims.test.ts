@@ -54,7 +54,7 @@ checkClaims('maintenance-and-patching', [
   told('advice', 'Drain it yourself anyway, so that you see whether every machine has left.'),
   told(
     'pointer',
-    'This console also calls that Evacuate node: in jobs, debriefs and Search, and in the menus of 2008 and 2008 R2.',
+    'This console also calls that Evacuate node: in jobs and Search, and in the menus of 2008 and 2008 R2.',
   ),
   on(
     ['2008R2', '2025'],

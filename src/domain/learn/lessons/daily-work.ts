@@ -45,7 +45,7 @@ export const maintenanceAndPatching: Lesson = {
   why: `Three actions sound alike:
 
 - *Pause node* lets the machines of a node keep running, but no other machine can fail over to it.
-- *Drain roles* pauses the node and moves its machines away. This console also calls that *Evacuate node*: in jobs, debriefs and Search, and in the menus of 2008 and 2008 R2.
+- *Drain roles* pauses the node and moves its machines away. This console also calls that *Evacuate node*: in jobs and Search, and in the menus of 2008 and 2008 R2.
 - *Start maintenance mode* belongs to Virtual Machine Manager. Since 2008 R2, it moves the machines by live migration, or saves them. Since 2012 R2, it also pauses the node. In 2008, it can only save the machines, so they are unavailable.
 
 To patch a cluster, take one host at a time: drain, install, restart, check the event log, resume. Continue only when the node is Up again. A paused node keeps its vote.

@@ -1,6 +1,7 @@
 import { DEFAULT_OS, OS_NAMES } from '../../../domain/cluster-os.ts';
 import {
   countsAnyHarm,
+  demandsEvidence,
   LONGEST_INTERRUPTION,
   chargesGuesses,
   countsNeglect,
@@ -56,6 +57,7 @@ function WhatCounts({ drill }: { drill: ShownDrill }) {
     ...checks.filter(({ essential }) => essential),
     ...asked(ESSENTIALS.answers(questions.length)),
     ...(repairs.length + work.length > 0 ? [{ text: ESSENTIALS.cause }] : []),
+    ...(demandsEvidence(drill, drill.evidenceKinds.length > 0) ? [{ text: ESSENTIALS.evidence }] : []),
     { text: ESSENTIALS.harm },
   ];
   return (

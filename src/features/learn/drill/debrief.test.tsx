@@ -9,14 +9,15 @@ import { Downtime, Score } from './debrief.tsx';
 afterEach(cleanup);
 
 it.each([
-  [18, 0, ['Your downtime', 'Par']],
+  [18, 0, ['Your downtime', 'Par (the solution)']],
   [0, 0, []],
+  [0, 664, []],
   [9, 3_000, ['Your downtime']],
 ])(
   'given %i of 18 points for the goal and %i ms of downtime, then the figures are %j',
   (points, downtimeMs, names) => {
     const verdict = { rows: [{ kind: 'goal', points, of: 18 }], downtimeMs, parMs: 12_000 } as Verdict;
-    const { container } = render(<Downtime verdict={verdict} format={3} />);
+    const { container } = render(<Downtime verdict={verdict} />);
     expect([...container.querySelectorAll('dt')].map(({ textContent }) => textContent)).toEqual(names);
   },
 );
@@ -47,7 +48,7 @@ it.each([0, 1_000])(
   (ms) => {
     const applications = [{ name: 'SQL', downtime: '39 s' }];
     const verdict = { rows: [], downtimeMs: ms, parMs: ms, applications } as unknown as Verdict;
-    const { container } = render(<Downtime verdict={verdict} format={3} />);
+    const { container } = render(<Downtime verdict={verdict} />);
     expect(container.textContent).toMatch(/^The application of SQL was unavailable for 39 s\./);
   },
 );

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { useExerciseOrder } from '../../../client/exercise.ts';
-import type { Missed, Verdict, VerdictRow } from '../../../domain/learn/attempt.ts';
+import { downtimeText, type Missed, type Verdict, type VerdictRow } from '../../../domain/learn/attempt.ts';
 import { FULL_SCORE, guessPrice, PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import type { Debrief as Judged, ShownDrill } from '../../../domain/learn/exercise.ts';
-import type { SimMs } from '../../../domain/units.ts';
-import { formatCount, formatDuration } from '../../../format/format.ts';
+import { SECOND, type SimMs } from '../../../domain/units.ts';
+import { formatCount } from '../../../format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { StatusBadge, StatusShape } from '../../../ui/controls/status-badge.tsx';
@@ -13,8 +13,8 @@ import { Marked, Prose } from '../prose.tsx';
 import { Figure, PageTop, Section } from './section.tsx';
 import { StepsTaken } from './steps-taken.tsx';
 
-const downtimeText = (ms: number, stillDown?: number): string =>
-  stillDown ? `${formatCount(stillDown)} still down` : ms === 0 ? '0 s' : formatDuration(ms);
+const totalText = (ms: number, stillDown?: number): string =>
+  stillDown ? `${formatCount(stillDown)} still down` : downtimeText(ms);
 
 const recordText = ({ isRetry, learner }: ShownDrill, isStored: boolean): string => {
   if (learner !== undefined) return `In this debrief, “you” is ${learner}.`;
@@ -25,7 +25,7 @@ const recordText = ({ isRetry, learner }: ShownDrill, isStored: boolean): string
 };
 
 /** Doing nothing can cause less downtime than the task does, so only a learner who reached the goals sees the par. */
-export function Downtime({ verdict, format }: { verdict: Verdict; format: ShownDrill['format'] }) {
+export function Downtime({ verdict }: { verdict: Verdict }) {
   const { rows, downtimeMs, parMs, stillDown, parStillDown, applications = [] } = verdict;
   const hasPar = rows.every(({ kind, points, of }) => kind !== 'goal' || points === of);
   const ofApplications = applications.map(({ name, downtime }) => (
@@ -33,22 +33,14 @@ export function Downtime({ verdict, format }: { verdict: Verdict; format: ShownD
       The application of {name} was unavailable for <strong>{downtime}</strong>.
     </p>
   ));
-  if (downtimeMs + (hasPar ? parMs : 0) === 0) return ofApplications;
+  if (Math.max(downtimeMs, hasPar ? parMs : 0) < SECOND) return ofApplications;
   return (
     <>
       {ofApplications}
       <dl className="drill-figures" data-small>
-        <Figure name="Your downtime">{downtimeText(downtimeMs, stillDown)}</Figure>
-        {hasPar && <Figure name="Par">{downtimeText(parMs, parStillDown)}</Figure>}
+        <Figure name="Your downtime">{totalText(downtimeMs, stillDown)}</Figure>
+        {hasPar && <Figure name="Par (the solution)">{totalText(parMs, parStillDown)}</Figure>}
       </dl>
-      <p className="drill-detail">
-        All virtual machines together{applications.length > 0 && ', without applications of guest clusters'},
-        since you took over
-        {format && ', except any that the solution leaves off'}.{' '}
-        {hasPar
-          ? 'The par is that of the model solution, which is not always the fastest way.'
-          : 'Reach all goals to compare it with the model solution.'}
-      </p>
     </>
   );
 }
@@ -94,7 +86,7 @@ export function Score({ verdict, drill }: { verdict: Verdict; drill: ShownDrill 
         {recordText(drill, trouble !== 'blocked')}
       </p>
       {missed && <MissedEssentials missed={missed} />}
-      <Downtime verdict={verdict} format={drill.format} />
+      <Downtime verdict={verdict} />
     </PageTop>
   );
 }
@@ -190,7 +182,9 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
       />
       {passed && lesson}
       {costliest && (
-        <Section title="The moment that cost most">
+        <Section
+          title={costliest.failed ? 'The moment that cost most' : 'The moment that cost most downtime'}
+        >
           <p>{costliest.text}</p>
           <div className="drill-buttons">
             <Button onClick={() => onShow(costliest.at)}>Show me</Button>
@@ -202,8 +196,8 @@ export function Debrief({ drill, debrief: { verdict, text }, onShow, children }:
           </div>
           {isOwn && (
             <p className="drill-detail">
-              The try begins at {clockText(costliest.retryAt)}, while this extra downtime can still be
-              avoided. Its score is not recorded.
+              The try begins at {clockText(costliest.retryAt)}, while this can still be avoided. Its score is
+              not recorded.
             </p>
           )}
         </Section>

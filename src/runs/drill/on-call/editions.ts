@@ -1,7 +1,14 @@
 /** A result names its night by an identity, which every word of the file changes. So each released edition stays as it is. */
-import { FIFTH_DRILL_FORMAT, FOURTH_DRILL_FORMAT, SECOND_DRILL_FORMAT } from '../../../domain/learn/drill.ts';
+import {
+  FIFTH_DRILL_FORMAT,
+  FOURTH_DRILL_FORMAT,
+  SECOND_DRILL_FORMAT,
+  SIXTH_DRILL_FORMAT,
+} from '../../../domain/learn/drill.ts';
 import { FIRST_EDITION } from './first-edition.ts';
 import { MOST_NAMED, PRESENT_EDITION, restartLimit, type Edition } from './night-file.ts';
+
+export const SIXTH_EDITION: Edition = { ...PRESENT_EDITION, format: SIXTH_DRILL_FORMAT };
 
 export const FIFTH_EDITION: Edition = { ...PRESENT_EDITION, format: FIFTH_DRILL_FORMAT };
 
@@ -17,6 +24,7 @@ export const SECOND_EDITION: Edition = {
 /** The newest first. */
 export const EDITIONS = [
   PRESENT_EDITION,
+  SIXTH_EDITION,
   FIFTH_EDITION,
   FOURTH_EDITION,
   THIRD_EDITION,

@@ -11,7 +11,7 @@ import { sampleSize } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
 import { tryOut } from '../trial.ts';
-import { FIFTH_EDITION, FOURTH_EDITION, SECOND_EDITION, THIRD_EDITION } from './editions.ts';
+import { FIFTH_EDITION, FOURTH_EDITION, SECOND_EDITION, SIXTH_EDITION, THIRD_EDITION } from './editions.ts';
 import { FIRST_EDITION } from './first-edition.ts';
 import type { Edition } from './night-file.ts';
 import { nightFile } from './night.ts';
@@ -63,9 +63,14 @@ describe('given a night in which the application on VM-DC01 has crashed', () => 
   const { takeoverMs: at, scenario } = drill;
   const verdictOn = (...moves: Move[]) => judge(drill, attemptOf(drill, 0, moves, []));
   const reset = (vm: string): Move => ({ at: at + 20 * SECOND, do: 'resetVm', vm });
+  const ping: Move = { at, evidence: 'ping', of: 'VM-DC01' };
+
+  it('when it is reset without a ping, then the night is failed', () => {
+    expect([verdictOn(reset('VM-DC01')).score, verdictOn(ping, reset('VM-DC01')).score]).toEqual([60, 100]);
+  });
 
   it('when its repair is requested, and a reset comes first, then the request was right and costs nothing', () => {
-    expect(verdictOn({ at, repair: 'appCrash:VM-DC01' }, reset('VM-DC01'))).toMatchObject({
+    expect(verdictOn({ at, repair: 'appCrash:VM-DC01' }, ping, reset('VM-DC01'))).toMatchObject({
       score: 100,
       repairs: [{ outcome: 'overtaken' }],
     });
@@ -74,7 +79,7 @@ describe('given a night in which the application on VM-DC01 has crashed', () => 
   it('when repairs do not end before the drill, then only the useless one costs points, and only at the end', () => {
     const late = scenario.untilMs - 2 * SECOND;
     const useless = { at: late, repair: requestFor('nodePowerLoss', scenario.hosts[0].name) };
-    const attempt = attemptOf(drill, 0, [reset('VM-DC01'), useless], []);
+    const attempt = attemptOf(drill, 0, [ping, reset('VM-DC01'), useless], []);
     expect([createJudge(drill).live(attempt, late + SECOND).score, judge(drill, attempt).score]).toEqual([
       100, 80,
     ]);
@@ -117,9 +122,10 @@ describe('given nights in the three nodes', () => {
     expect(now.missed).toMatchObject([{ reason: 'Not repaired: HVNODE02 lost its virtual network.' }]);
   });
 
-  it('when one is drawn in the fourth or fifth edition, then it is the drill that released results name', () => {
+  it('when one is drawn in the fourth, fifth or sixth edition, then it is the drill that released results name', () => {
     expect(nightIn(datacenter, 7, FOURTH_EDITION).identity).toBe('dbc8a7eb96309f80');
     expect(nightIn(datacenter, 7, FIFTH_EDITION).identity).toBe('78b0a0e89cdc40ab');
+    expect(nightIn(datacenter, 7, SIXTH_EDITION).identity).toBe('db5f1822692a0e91');
   });
 
   it('when they are drawn in the third edition, then they are the drills that released results name', () => {

@@ -188,6 +188,7 @@ describe('given a lost site', () => {
     press('Escape');
     press('Escape');
     expect(screen.getAllByRole('region').map((region) => region.getAttribute('aria-label'))).toEqual([
+      'Stories',
       'Stage',
     ]);
   });

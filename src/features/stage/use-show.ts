@@ -40,6 +40,12 @@ const useSelection = (given: string | null, owner: unknown) => {
   return [own.id, (id: string | null) => setOwn({ given, owner, id })] as const;
 };
 
+const useCover = (offersStories = false) => {
+  const isIntact = useDatacenter(({ veiled, tables }) => !veiled && tables.faults.size === 0);
+  const hasNews = useDerived(currentOutage) !== null;
+  return useState<'black' | 'menu' | 'amounts' | null>(offersStories && isIntact && !hasNews ? 'menu' : null);
+};
+
 export const useShow = ({ library, selected: inConsole, offersStories, onClose }: PresentationProps) => {
   const story = useStory(library);
   const { talk } = story;
@@ -58,11 +64,7 @@ export const useShow = ({ library, selected: inConsole, offersStories, onClose }
     talk ? null : inConsole,
     position?.aside?.whatIf === null ? talk : position?.scene,
   );
-  const isIntact = useDatacenter(({ veiled, tables }) => !veiled && tables.faults.size === 0);
-  const hasNews = useDerived(currentOutage) !== null;
-  const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(
-    offersStories && isIntact && !hasNews ? 'menu' : null,
-  );
+  const [cover, setCover] = useCover(offersStories);
   /** The id of the menu entry that a clicker would choose; null for the first one. */
   const [cursor, setCursor] = useState<string | null>(null);
   /** The title of the only section that the menu shows; null: all. */

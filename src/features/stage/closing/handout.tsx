@@ -34,8 +34,10 @@ export function Handout({ talk: { story }, hour }: { talk: Talk; hour: number | 
         ))}
       </ul>
       <p>
-        Simulated by Failover Lab. Prices are estimates before tax, with purchases spread over their term, and
-        include licenses, support and operation. Get a quote before you decide.
+        Simulated by Failover Lab. An outage costs only the work that stops, and less outside office hours.
+        The average year counts all kinds of failure, and restarts for updates. Prices are estimates before
+        tax, with purchases spread over their term, and include licenses, support and operation. Get a quote
+        before you decide.
       </p>
     </article>
   );

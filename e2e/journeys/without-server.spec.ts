@@ -53,7 +53,6 @@ test('given a visit, when the server is stopped, updated and replaced, then each
   page,
   context,
 }) => {
-  test.setTimeout(120_000);
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   const first = await startServer(DIST);

@@ -50,6 +50,10 @@ const yearOf = ({ designs: [rival, own], avoided }: Insurance, hour: number) => 
 const whoseHour = ({ workingHour, hourFrom }: Insurance, hour: number): string =>
   hour === workingHour ? WHOSE_HOUR[hourFrom] : 'your choice';
 
+/** Only a part of all work stops, and less of it at night, so a reader needs this to get from the hour to the loss. */
+const worthText = (hours: number): string =>
+  `= ${hours.toLocaleString('en-US', { maximumSignificantDigits: 3 })} full hours`;
+
 /** Everything that the closing board says, if a working hour costs `hour`. */
 export const closingAt = (insurance: Insurance, hour: number) => {
   const { currency, designs, outages, odds, note } = insurance;
@@ -62,11 +66,12 @@ export const closingAt = (insurance: Insurance, hour: number) => {
       price: amount(designs[i].perYear),
       extra: i === 0 ? '' : `${amount(extra)} ${extra < 0 ? 'less' : 'more'}`,
       loss: amount(outage.workingHours * hour),
+      worth: worthText(outage.workingHours),
     })),
     hour: amount(hour),
     whose: whoseHour(insurance, hour),
     odds,
-    average: `In an average year, ${designs[1].phrase} would ${saved < 0 ? 'add' : 'avoid'} ${amount(saved)} of losses.`,
+    average: `In an average year, with all failures and updates, ${designs[1].phrase} would ${saved < 0 ? 'add' : 'avoid'} ${amount(saved)} of losses.`,
     note,
   };
 };

@@ -24,6 +24,11 @@ const IN_CARD = /^(Arrow(Up|Down)|Escape|Tab)$/;
 const isIn = ({ target }: KeyboardEvent, selector: string): boolean =>
   Boolean((target as Partial<Element>).closest?.(selector));
 
+/** A card and a slider that have the focus take some keys themselves. */
+const isTakenBy = (event: KeyboardEvent): boolean =>
+  (isIn(event, '.picture-card') && IN_CARD.test(event.key)) ||
+  (isIn(event, '.closing-slider') && event.key.startsWith('Arrow'));
+
 /** In the open datacenter, the first arrow key goes into the picture. That takes the further ones itself. */
 const enterPicture = (event: KeyboardEvent, screen: Window): void => {
   if (isIn(event, '.stage-targets button, .picture-card')) return;
@@ -61,7 +66,7 @@ export const useKeys = (show: Show, commands: Commands, menu: readonly Section[]
       if (event.key === 'Escape') screen.document.querySelector<HTMLElement>('.stage-screen')?.focus();
       return;
     }
-    if (!hasModifier && isIn(event, '.picture-card') && IN_CARD.test(event.key)) return;
+    if (!hasModifier && isTakenBy(event)) return;
     if (!hasModifier && isOnStage && !talk && cover === null && event.key.startsWith('Arrow'))
       return enterPicture(event, screen);
     // The shortcuts of the console, such as Undo, would change a datacenter that is not shown.

@@ -29,7 +29,10 @@ const coarse = (now: SimMs): SimMs => now - (now % roundStep(now / 2_000));
 /** Returns a lane for each branch; an empty one until the outline has it. */
 export const useLanes = (outline: Outline | undefined, isExact = true): BranchLane[] => {
   const current = useDatacenter((state) => state.branch);
-  const now = useDatacenter((state) => (isExact ? presentOf(state) : coarse(presentOf(state))));
+  // While the clock stands, rounding would hide the actions of this instant, and Undo with them.
+  const now = useDatacenter((state) =>
+    isExact || state.transport.mode === 'paused' ? presentOf(state) : coarse(presentOf(state)),
+  );
   return useDatacenter((state) => state.branches).map((info) => {
     const lane = outline?.lanes.find(({ branch }) => branch === info.id) ?? { ...QUIET, branch: info.id };
     return { ...(info.id === current ? until(lane, now) : lane), ...info, isCurrent: info.id === current };

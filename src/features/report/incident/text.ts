@@ -54,7 +54,7 @@ const statusOf = ({ servicesDown, problems, spare }: Present): Value[] => {
 };
 
 const outageFigure = ({ longest }: Report): Figure => ({
-  label: 'Longest outage',
+  label: 'Longest machine outage',
   value: longest ? lengthText(longest.ms, longest.isOpen) : 'None',
   caption: [longest?.name, longest?.planned && 'planned', longest?.isOpen && 'still down']
     .filter(Boolean)

@@ -57,7 +57,7 @@ export function ClosingBoard({ insurance, hour = insurance.workingHour, onHour }
         </p>
         <b>Price a year</b> <b>This one outage</b>
       </div>
-      {said.rows.map(({ name, detail, waited, price, extra, loss }, i) => (
+      {said.rows.map(({ name, detail, waited, price, extra, loss, worth }, i) => (
         <section key={name} className="closing-row" aria-label={name}>
           <h2>
             {name} <small>{detail}</small>
@@ -75,7 +75,7 @@ export function ClosingBoard({ insurance, hour = insurance.workingHour, onHour }
             <span className="ui-visually-hidden">Price a year</span> <b>{price}</b> <small>{extra}</small>
           </p>
           <p data-label="This one outage" data-tone="error">
-            <span className="ui-visually-hidden">This one outage</span> <b>{loss}</b>
+            <span className="ui-visually-hidden">This one outage</span> <b>{loss}</b> <small>{worth}</small>
           </p>
         </section>
       ))}

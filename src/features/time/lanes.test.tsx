@@ -10,7 +10,7 @@ it('given a clock that stands between two seconds, then the closed strip ends at
   const { after, state, store } = consoleOf(createEngine(datacenter({ nodes: 2, vmsPerNode: 1 })));
   after(61_234);
   state();
-  store.setState({ branches: [{ id: 'main', name: 'Main', forkedAt: 0 }] });
+  store.setState({ branch: 'main', branches: [{ id: 'main', name: 'Main', forkedAt: 0 }] });
   const { result } = renderHook(() => useLanes(undefined, false), {
     wrapper: ({ children }) => <DatacenterProvider store={store}>{children}</DatacenterProvider>,
   });

@@ -122,7 +122,14 @@ const isTakenOver = (name: RateName, money: Money): boolean => {
 };
 
 /** `world` is at rest, and stays unchanged. `hasStandby`: an assumed one, whose takeover is played as an early repair. */
-type Subject = { world: World; things: Things; mostHosts?: number; hasStandby?: boolean };
+type Subject = {
+  world: World;
+  things: Things;
+  mostHosts?: number;
+  hasStandby?: boolean;
+  /** Their loss is not played. */
+  idleSites?: readonly string[];
+};
 
 export const playsOf = (subject: Subject, measure: Measure): Play[] => {
   const [{ world, things, mostHosts = MOST_HOSTS.any }, { money, machines }] = [subject, measure];
@@ -132,7 +139,9 @@ export const playsOf = (subject: Subject, measure: Measure): Play[] => {
     // Beside days of rebuilding, the time that machines need to boot does not count.
     if (name === 'siteDestroyed' && things.site.length === 1)
       return { name, standsFor: 0, play: () => totalOutage(world, name, measure) };
-    const all = things[RATES[name].per].filter((on) => name !== 'witnessFails' || needsWitness(world, on));
+    const all = things[RATES[name].per].filter(
+      (on) => !subject.idleSites?.includes(on) && (name !== 'witnessFails' || needsWitness(world, on)),
+    );
     const repairMs = takesOver ? Math.round(money.standbyMinutes * MINUTE) : rates[name].repairMs;
     const play = (failure: Failure, perYear: number): Harm => {
       if (!takesOver)

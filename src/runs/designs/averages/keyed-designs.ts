@@ -126,6 +126,12 @@ const withoutIdleHosts = (world: World): Things => {
   return { ...thingsIn(world), host, 'computer with local disks': host };
 };
 
+/** Nor does that of their site: an administrator would end the replication before its logs fill the volume. */
+const idleSitesOf = ({ sites, hosts, vms }: World): string[] =>
+  Object.keys(sites).filter((site) =>
+    Object.values(vms).every(({ lastHost }) => hosts[lastHost].site !== site),
+  );
+
 /** A design that the version cannot run is left out, except the standby: without Hyper-V Replica, its copies are assumed. */
 export const keyedOthers = (base: World, { open }: Baseline, measure: Measure): Keyed[] => {
   const own = withOnly(base, open);
@@ -145,7 +151,13 @@ export const keyedOthers = (base: World, { open }: Baseline, measure: Measure): 
     if (hasStandby) for (const { hosts } of design.pools) hosts.push({ ...hosts[0] });
     const mostHosts = row.nodes ? MOST_HOSTS.ofEvenClusters : MOST_HOSTS.any;
     const plays = playsOf(
-      { world, things: row.nodes ? thingsIn(world) : withoutIdleHosts(world), mostHosts, hasStandby },
+      {
+        world,
+        things: row.nodes ? thingsIn(world) : withoutIdleHosts(world),
+        mostHosts,
+        hasStandby,
+        idleSites: row.nodes ? [] : idleSitesOf(world),
+      },
       { ...measure, machines: new Set(availableIn(world)) },
     );
     all.push({ key: row.key, ...nameOf(row, design), design, plays });

@@ -72,8 +72,7 @@ export const ESSENTIALS = {
       ? 'The question is answered correctly'
       : 'Every question is answered, and the answers earn at least half of their points',
   cause: 'Every fault that can be repaired is repaired',
-  evidence:
-    'Evidence comes before a reset, a turn-off or a forced failover',
+  evidence: 'Evidence comes before a reset, a turn-off or a forced failover',
   harm: 'Nothing is harmed or left weaker than you found it',
 };
 

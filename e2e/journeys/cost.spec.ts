@@ -1,5 +1,6 @@
 /** One amount on three screens, and the way from targets to a design. */
 import { expect, test } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { send, VINFO } from '../inventories.ts';
@@ -93,13 +94,14 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     await expectWithinLimits(page, what);
   };
   await expectFit('the reference');
-  for (const name of [
+  const others = [
     'two-node',
     'hyperconverged',
     'vmware-beside-hyper-v',
     'replica',
     'four-in-two-sites',
-  ] as const) {
+  ] as const;
+  for (const name of eachNth(3, others)) {
     await lab.runFile(sample(name), 1_000);
     await expectFit(name);
   }

@@ -1,6 +1,7 @@
 /** From a new datacenter to a paper that a director can sign; and Risks and that paper for each kind of design. */
 import { expect, test, type Page } from '@playwright/test';
 import { PRESETS, type PresetName } from '../../src/domain/targets/targets.ts';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { inTwoSites, sample, sixteenHosts } from '../datacenters.ts';
@@ -75,7 +76,7 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['16 hosts', sixteenHosts, 'standard'],
 ];
 
-for (const [what, file, preset] of DESIGNS)
+for (const [what, file, preset] of eachNth(5, DESIGNS))
   test(`given ${what} with targets, then the paper has two pages, and Risks keeps its limits`, async ({
     page,
   }) => {

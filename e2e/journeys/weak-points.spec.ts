@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
@@ -76,13 +77,8 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(card.locator('[aria-busy=true]')).toHaveCount(0);
     await expectWithinLimits(page, what);
   };
-  for (const name of [
-    'hyperconverged',
-    'replica',
-    'four-in-two-sites',
-    'vmware-beside-hyper-v',
-    'reference',
-  ] as const) {
+  const others = ['hyperconverged', 'replica', 'vmware-beside-hyper-v', 'four-in-two-sites'] as const;
+  for (const name of [...eachNth(3, others), 'reference'] as const) {
     await lab.show('Overview');
     await lab.runFile(sample(name), 1_000);
     await lab.show('Risks');

@@ -3,6 +3,7 @@ import type { HostId, VmId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions.ts';
 import { networkBetween, subnetsOn } from '../cluster/membership/routes.ts';
 import { vmsOf } from '../cluster/resources/resource.ts';
+import { lacksNetworkFor } from '../hardware/network.ts';
 import { versionOn } from '../hardware/version.ts';
 import { offersWhatItUses } from '../hyperv/processors.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -82,8 +83,8 @@ export const checkLive = (world: ReadWorld, vm: VmId, to: HostId): Check =>
     () => isLiveCapable(world, vm),
     () => processorsFit(world, vm, to),
     () =>
-      world.hosts[to].guestNetwork
-        ? null
-        : refuse('network-not-there', 'to', { vm: world.vms[vm].name, host: world.hosts[to].name }),
+      lacksNetworkFor(world.hosts[to], world.vms[vm])
+        ? refuse('network-not-there', 'to', { vm: world.vms[vm].name, host: world.hosts[to].name })
+        : null,
     () => sharesSubnet(world, vm, to),
   );

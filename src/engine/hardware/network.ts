@@ -33,6 +33,10 @@ export const hasSubnetOf = (
   { subnet }: ReadWorld['vms'][string],
 ): boolean => subnet === null || addressWorks(subnet, guestSubnetsOn(world, host));
 
+/** An adapter that is disconnected needs no virtual network. */
+export const lacksNetworkFor = (host: HostAsRead, vm: ReadWorld['vms'][string]): boolean =>
+  !host.guestNetwork && adapterObstacle(vm) !== 'disconnected';
+
 /** Is this virtual machine reached on this host? */
 export const reachesGuest = (world: ReadWorld, host: HostAsRead, vm: ReadWorld['vms'][string]): boolean =>
   // A test failover has no users, and needs no network (R-1811).

@@ -7,7 +7,7 @@ import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
 import { limitedRefusal } from '../../../domain/vmware/limits.ts';
 import type { Load } from '../../../domain/load/utilisation.ts';
 import { can } from '../../../domain/versions.ts';
-import { lacksIso } from '../../../domain/machines/vm-devices.ts';
+import { adapterObstacle, lacksIso } from '../../../domain/machines/vm-devices.ts';
 import { formatCount, formatMB, formatQuantity } from '../../../format/format.ts';
 import { isActiveNode } from '../../cluster/resources/resource.ts';
 import { hasSubnetOf } from '../../hardware/network.ts';
@@ -107,6 +107,7 @@ const hardware = ({ site: { world }, host }: Placement, vm: Candidate): Reasons 
 };
 
 const network = ({ site: { world }, host }: Placement, { id, name }: Candidate): Reasons => {
+  if (id !== null && adapterObstacle(world.vms[id]) === 'disconnected') return [];
   if (id !== null && !hasSubnetOf(world, host, world.vms[id]))
     return [warns('virtualNetwork', `${host.name} is not on the subnet ${world.vms[id].subnet} of ${name}.`)];
   if (host.guestNetwork && host.guestLink) return [];

@@ -1,7 +1,7 @@
 /** What a VMotion needs at its start, and what breaks it on the way (R-924, R-925). */
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
-import { hasSubnetOf } from '../../hardware/network.ts';
+import { hasSubnetOf, lacksNetworkFor } from '../../hardware/network.ts';
 import { volumeObstacle } from '../../hardware/shared-volume.ts';
 import { freeMemoryMB } from '../../hardware/free-memory.ts';
 import { hasProcessorsFor } from '../../hyperv/processors.ts';
@@ -24,7 +24,7 @@ export const sameHypervisor = (vm: Machine, host: Host, field = 'to'): Check =>
 export const whyNotThere = (world: ReadWorld, vm: Machine, to: Host): string | null => {
   if (!isUp(to)) return `${to.name} is ${to.power.kind === 'on' ? 'shutting down' : 'not running'}`;
   if (volumeObstacle(world, vm, to.id) !== null) return `${to.name} cannot reach its datastore`;
-  return to.guestNetwork ? null : `its virtual network does not exist on ${to.name}`;
+  return lacksNetworkFor(to, vm) ? `its virtual network does not exist on ${to.name}` : null;
 };
 
 const whyUnfit = (world: ReadWorld, vm: Machine, to: Host): string | null => {

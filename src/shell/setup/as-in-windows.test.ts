@@ -1,4 +1,5 @@
 /** What a learner types while building a cluster or a replica has the outcome that it has in Windows, or says how that differs. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { openShell } from '../testing/shell-lab.ts';
 
@@ -112,6 +113,16 @@ describe('the disks of a cluster', () => {
       /^WARNING: Windows would refuse .* Add-ClusterDisk first\. Cluster Disk 1$/,
     );
   });
+
+  it.each(['before-the-weekend', 'the-electrician', 'the-wrong-node-first'])(
+    'given the line for a witness disk that the drill %s teaches, then Windows would run it, too',
+    async (id) => {
+      const drill = readFileSync(`public/drills/${id}.json`, 'utf8');
+      const [line] = /Set-ClusterQuorum -DiskWitness [^"]+/.exec(drill)!;
+      const run = await after(CLUSTER);
+      expect(await run(`(${line}).QuorumResource.Name`)).toBe('Cluster Disk 1');
+    },
+  );
 
   it('given a renamed disk and network, then later commands take the new names, which stay unique', async () => {
     const run = await after(CLUSTER);

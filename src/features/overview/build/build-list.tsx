@@ -1,5 +1,6 @@
 /** The steps that are left until bare hosts are a cluster, and then the faults that test it. */
 import { BUILD_STEPS, buildJobIn, doneSteps, type BuildStep } from '../../../explain/advice/build-steps.ts';
+import { useDatacenter } from '../../../store/hooks.tsx';
 import { useTables } from '../../../store/use-tables.ts';
 import { useReadOnly } from '../../../store/rows.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -12,6 +13,7 @@ const STEPS = Object.keys(BUILD_STEPS) as BuildStep[];
 export function BuildList({ onStep }: { onStep: (step: BuildStep) => void }) {
   const tables = useTables();
   const readOnly = useReadOnly();
+  const isPaused = useDatacenter(({ transport }) => transport.mode === 'paused');
   const [done, job] = [doneSteps(tables), buildJobIn(tables)];
   // A LUN that is added later does not begin the build again.
   const current = done.machine ? undefined : STEPS.find((step) => !done[step]);
@@ -32,6 +34,9 @@ export function BuildList({ onStep }: { onStep: (step: BuildStep) => void }) {
             : `${BUILD_STEPS[current]}…`}
         </b>
       </button>
+      {job && isPaused && (
+        <p className="ui-muted">The simulation is paused. Resume it (Ctrl+Space) to go on.</p>
+      )}
       <ol className="build-list">
         {STEPS.map((step) => (
           <li key={step} aria-current={step === current ? 'step' : undefined}>

@@ -90,6 +90,17 @@ it.each([/Shared Volume/, /cluster disk/])(
   },
 );
 
+it('given a paused clock, when the cluster is being created, then the list says why it waits', async () => {
+  const { show } = opened();
+  await take(/^Set up the hosts/, /^Two paths/);
+  await take(/^Create the LUNs/);
+  await take(/^Format the disks/);
+  press(/^Create the cluster/);
+  expect(screen.queryByText(/^The simulation is paused/)).toBeNull();
+  show({ transport: { mode: 'paused', speed: 1, reached: 1 } });
+  expect(screen.getByText(/^The simulation is paused/).textContent).toContain('Resume it');
+});
+
 it('given files on a disk of one host, when that host loses power, then the machine stays down', async () => {
   const { survives } = await built(/^Two paths/, /disk of HVNODE01/);
   expect(await survives(/^Cut the power of HVNODE01/)).toBe(false);

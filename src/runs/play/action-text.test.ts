@@ -7,7 +7,20 @@ it('given a change of cost figures, then it is named as in the list of events', 
   expect(actionText(entry, String)).toBe('Change cost figures');
 });
 
-it('given an action on a LUN, then the abbreviation keeps its capitals', () => {
-  const entry = { at: 0, name: 'presentLun', args: { cluster: 'cluster:1' } } as unknown as JournalEntry;
-  expect(actionText(entry, () => 'HVCLUSTER01')).toBe('Present LUN: HVCLUSTER01');
-});
+const NAMES: Record<string, string> = {
+  'cluster:1': 'HVCLUSTER01',
+  'lun:1': 'Witness',
+  'host:1': 'HVNODE01',
+};
+
+it.each([
+  ['presentLun', { lun: 'lun:1', cluster: 'cluster:1' }, 'Present LUN: Witness'],
+  ['createCluster', { name: 'NEW', nodes: ['host:1'], lun: 'lun:1' }, 'Create cluster: NEW'],
+  ['createVm', { name: 'VM-NEW', host: 'host:1' }, 'Create: VM-NEW'],
+])(
+  'given %s with several objects, then it is named by the one that it changes or creates',
+  (name, args, text) => {
+    const entry = { at: 0, name, args } as unknown as JournalEntry;
+    expect(actionText(entry, (id) => NAMES[id])).toBe(text);
+  },
+);

@@ -1,4 +1,5 @@
 /** An action of the journal in the words of the user. */
+import { actionOf, isAction } from '../../domain/actions.ts';
 import { repairText } from '../../domain/diagnosis/plan-text.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../domain/faults.ts';
 import type { AnyId, FaultId } from '../../domain/ids.ts';
@@ -20,6 +21,15 @@ const VERBS: Partial<Record<JournalEntry['name'], string>> = {
 /** Finds a fault that was active: the action that heals it has only its id. */
 export type FaultOf = (id: FaultId) => Fault | undefined;
 
+/** The object of the action; without one, what it creates, or else the first object that it names. */
+const subjectOf = ({ name, args }: JournalEntry, nameOf: NameOf): string | undefined => {
+  const given = args as Partial<Record<string, string>>;
+  const action = isAction(name) ? actionOf(name) : undefined;
+  if (!action?.on && given.name) return given.name;
+  const id = [action?.on ?? '', ...SUBJECTS].map((field) => given[field]).find(Boolean);
+  return id && nameOf(id as AnyId);
+};
+
 /** Such as `Quick migrate: VM-SQL01`, or `Restore power to HVNODE02`. */
 export const actionText = (entry: JournalEntry, nameOf: NameOf, faultOf?: FaultOf): string => {
   const healed = entry.name === 'healFault' && faultOf?.(entry.args.fault);
@@ -28,8 +38,6 @@ export const actionText = (entry: JournalEntry, nameOf: NameOf, faultOf?: FaultO
     return `${FAULT_CATALOGUE[entry.args.fault.kind].label}: ${faultSubject(entry.args.fault, nameOf)}`;
   const words = entry.name.replace(/Vm$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   const verb = VERBS[entry.name] ?? words[0].toUpperCase() + words.slice(1).replace(/\blun\b/, 'LUN');
-  const subject = SUBJECTS.map((field) => (entry.args as Partial<Record<string, AnyId>>)[field]).find(
-    Boolean,
-  );
-  return subject ? `${verb}: ${nameOf(subject)}` : verb;
+  const subject = subjectOf(entry, nameOf);
+  return subject ? `${verb}: ${subject}` : verb;
 };

@@ -175,7 +175,7 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await tab.expectText(sentence).toBe('HVNODE02 has no power.');
     await tab.photograph('stage');
     await tab.type(KEYS.escape);
-    await tab.click('.stage-menu nav button', 'A dead node');
+    await tab.click('.stage-menu nav button', 'The four-minute wait');
     await tab.expectText('.stage-menu').toBe('');
     await tab.expectText(sentence).toMatch(/^(?!HVNODE02 has no power)./);
   });

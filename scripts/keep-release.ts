@@ -3,7 +3,9 @@
  * Run `npm run released:store` first: one of its saved files is what `resume` is given.
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { classFiles } from '../e2e/class.ts';
 import { readPlace, VIEWS } from '../src/app/routing/routing.ts';
+import { AGENDA_FORMAT } from '../src/domain/learn/agenda.ts';
 import { scenarioOf } from '../src/domain/learn/drill.ts';
 import { progressText } from '../src/domain/learn/progress.ts';
 import { QUESTIONS } from '../src/features/questions/questions.ts';
@@ -57,6 +59,16 @@ writeCopy(release, 'learner-files', {
     drills: { 'empty-a-host': 90 },
     watched: ['story-a-dead-node'],
   }),
+});
+
+const ownDrill = { ...(JSON.parse(textOf('public/drills/empty-a-host.json')) as object), title: 'Our drill' };
+writeCopy(release, 'class-files', {
+  agenda: JSON.stringify({
+    format: AGENDA_FORMAT,
+    title: 'An afternoon',
+    items: ['why-quorum', 'sql-is-unreachable', ownDrill],
+  }),
+  handIn: Object.values(classFiles())[0],
 });
 
 const datacenters = [

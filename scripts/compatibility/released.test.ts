@@ -10,6 +10,7 @@ import { parseScenarioText } from '../../src/scenario/parse.ts';
 import { readDrill } from '../../src/runs/drill/read.ts';
 import { drillJson } from '../../src/runs/drill/testing/drills.ts';
 import { readStory, withDatacenter } from '../../src/runs/story/read.ts';
+import { readAgenda } from '../../src/runs/trainer/agenda-file.ts';
 import { readResult } from '../../src/runs/trainer/result-file.ts';
 import { apiBreaks, type ApiDocument } from './api-breaks.ts';
 import { commandLineBreaks, outcomeOf } from './command-lines.ts';
@@ -113,6 +114,16 @@ describe.each(releasesWith('learner-files'))('given the files that a learner sav
     const { lessons, drills } = JSON.parse(progress) as Record<string, unknown>;
     expect(readResult(JSON.parse(result))).toMatchObject({ ok: true, result: { learner, score, attempt } });
     expect(readProgress(progress)).toMatchObject({ ok: true, progress: { lessons, drills } });
+  });
+});
+
+describe.each(releasesWith('class-files'))('given the files of a class that used %s', (release) => {
+  it('when they are read, then the agenda has all its items, and what was handed in is whole', () => {
+    const { agenda, handIn } = readCopy(release, 'class-files');
+    const { title, items } = JSON.parse(agenda) as { title: string; items: unknown[] };
+    const named = items.map((item) => (typeof item === 'string' ? item : (expect.any(String) as unknown)));
+    expect(readAgenda(JSON.parse(agenda))).toMatchObject({ ok: true, title, items: named });
+    expect(readResult(JSON.parse(handIn))).toMatchObject({ ok: true, result: JSON.parse(handIn) as object });
   });
 });
 

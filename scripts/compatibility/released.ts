@@ -20,6 +20,8 @@ type Copies = {
   drills: Record<string, string>;
   /** The texts of the two files that a learner saves. */
   'learner-files': { result: string; progress: string };
+  /** The texts of a trainer's agenda, and of the file that a learner hands in for it. */
+  'class-files': { agenda: string; handIn: string };
   /** Where each address after the `#` led, and the ids that `#question=` accepted. */
   addresses: { places: Record<string, Place>; questions: string[] };
   'command-lines': CommandLines;

@@ -122,6 +122,22 @@ const SHIPPED: readonly Fixture[] = [
     until: MINUTE + 20 * SECOND,
   },
   {
+    name: 'troubles-in-which-nothing-dies',
+    file: shipped('reference', [
+      { at: '10s', do: 'injectFault', fault: 'arraySlow', array: 'MD3000i', percent: 40 },
+      { at: '20s', do: 'injectFault', fault: 'hostSlow', host: 'HVNODE02', percent: 50 },
+      { at: '30s', do: 'injectFault', fault: 'checkpointLeft', vm: 'VM-FS01' },
+      { at: '50s', do: 'injectFault', fault: 'dataEncrypted', vm: 'VM-SQL01' },
+    ]),
+    checkpointAt: MINUTE,
+    until: MINUTE + 20 * SECOND,
+  },
+  {
+    name: 'live-migrations-are-refused',
+    file: () => fileAt('scenarios/a-host-refuses-live-migrations/case.json'),
+    until: 2 * MINUTE + 30 * SECOND,
+  },
+  {
     name: 'services-and-money-are-changed',
     file: shipped('reference', [
       { at: '10s', do: 'configureMoney', employees: 80, currency: '€' },

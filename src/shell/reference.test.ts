@@ -1,6 +1,7 @@
 /**
  * The parameters of the commonest cmdlets, from the syntax in Microsoft's reference for Windows Server 2022 and 2025
- * (MicrosoftDocs/windows-powershell-docs), without the common parameters.
+ * (MicrosoftDocs/windows-powershell-docs) and for PowerShell 5.1 (MicrosoftDocs/PowerShell-Docs), without the common
+ * parameters.
  */
 import { expect, it } from 'vitest';
 import { COMMANDS } from './commands.ts';
@@ -41,6 +42,8 @@ const REFERENCE = {
   'Get-ClusterOwnerNode': `Resource Group ResourceType ${IN_CLUSTER}`,
   'Set-ClusterOwnerNode': `Resource Group Owners ${IN_CLUSTER}`,
   'Get-ClusterSharedVolume': `Name ${IN_CLUSTER}`,
+  'Add-ClusterSharedVolume': `Name ${IN_CLUSTER}`,
+  'Remove-ClusterSharedVolume': `Name ${IN_CLUSTER} ${ASKING}`,
   'Move-ClusterSharedVolume': `Name Node Wait ${IN_CLUSTER}`,
   'Invoke-CauRun': `MaxFailedNodes MaxRetriesPerNode NodeOrder PreUpdateScript PostUpdateScript ConfigurationName
     RequireAllNodesOnline WarnAfter StopAfter RebootTimeoutMinutes SeparateReboots EnableFirewallRules FailbackMode
@@ -73,6 +76,17 @@ const REFERENCE = {
   'Get-ClusterAvailableDisk': `Disk All ${IN_CLUSTER}`,
   'Add-ClusterDisk': IN_CLUSTER,
   'Add-ClusterServerRole': `DnsName NetworkNameName Storage StaticAddress IgnoreNetwork Name Wait ${IN_CLUSTER}`,
+  'Get-WindowsFeature': 'Name Vhd ComputerName Credential LogPath',
+  'Install-WindowsFeature': `Name Restart IncludeAllSubFeature IncludeManagementTools Source ComputerName Credential
+    LogPath Vhd ConfigurationFilePath ${ASKING}`,
+  'Get-Service':
+    'Name DisplayName InputObject ComputerName DependentServices RequiredServices Include Exclude',
+  'Start-Service': `Name DisplayName InputObject PassThru Include Exclude ${ASKING}`,
+  'Set-Service': `Name InputObject ComputerName DisplayName Description StartupType Status PassThru ${ASKING}`,
+  'Set-Disk':
+    'Number InputObject Path UniqueId IsOffline IsReadOnly Signature Guid PartitionStyle CimSession',
+  'Get-Partition': `DiskNumber PartitionNumber DriveLetter UniqueId DiskId Offset Disk Volume StorageSubSystem
+    CimSession`,
   'New-IscsiTargetPortal': LOGON,
   'Connect-IscsiTarget': `NodeAddress IsPersistent IsMultipathEnabled ReportToPnP ${LOGON}`,
   'Get-IscsiTarget': 'NodeAddress IscsiConnection IscsiSession IscsiTargetPortal InitiatorPort CimSession',

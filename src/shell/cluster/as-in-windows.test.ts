@@ -41,6 +41,14 @@ describe('given three nodes of 2022', () => {
     expect(await run('Suspend-ClusterNode HVNODE01 -WhatIf')).not.toContain('WARNING');
   });
 
+  it('when a new virtual machine is named with -VM, then it gets its role', async () => {
+    const { run } = openShell('three-nodes', 'firstNode');
+    await run(
+      String.raw`New-VM APP 1GB -NewVHDSizeBytes 20GB -NewVHDPath C:\ClusterStorage\Volume1\app.vhdx`,
+    );
+    expect(await run('(Add-ClusterVirtualMachineRole -VM APP).Name')).toBe('APP');
+  });
+
   it('when a node is drained to a named one, then it owns nothing, and its drain is Completed', async () => {
     const { run } = openShell('three-nodes');
     await run('Stop-VM -Name VM-WEB02');

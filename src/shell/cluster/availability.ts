@@ -73,7 +73,7 @@ const add = cmdlet({
     VMName: {
       type: 'string',
       position: 0,
-      aliases: ['VirtualMachine'],
+      aliases: ['VirtualMachine', 'VM'],
       completes: 'vms',
       pipeline: 'property',
     },

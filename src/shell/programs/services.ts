@@ -6,6 +6,7 @@ import { cmdlet, objectType } from '../connection/definitions.ts';
 import type { Shown } from '../connection/records.ts';
 import { NotSimulated } from '../language/errors.ts';
 import type { PsObject } from '../language/object-type.ts';
+import { refusedInWindows } from '../language/unlike-windows.ts';
 import { enumType } from '../language/values.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
 import { failure } from '../setup/hosts.ts';
@@ -65,6 +66,14 @@ const servicesFor = ({ Name, DisplayName }: Wanted) =>
     throw new NotSimulated(`The service '${pattern}' is not simulated. Only ClusSvc, MSiSCSI and vmms are.`);
   });
 
+const NAME = {
+  type: 'string',
+  list: true,
+  position: 0,
+  aliases: ['ServiceName'],
+  pipeline: 'string',
+} as const;
+
 const getService = cmdlet({
   name: 'Get-Service',
   aliases: ['gsv'],
@@ -73,7 +82,7 @@ const getService = cmdlet({
     'Gets the cluster service, the iSCSI service and the Virtual Machine Management service of hosts. No other is simulated.',
   example: 'Get-Service ClusSvc -ComputerName HVNODE02',
   parameters: {
-    Name: { type: 'string', list: true, position: 0, aliases: ['ServiceName'] },
+    Name: NAME,
     DisplayName: { type: 'string', list: true },
     ComputerName: COMPUTER_NAME,
   },
@@ -99,35 +108,54 @@ const getService = cmdlet({
   },
 });
 
+const PIPED = { type: 'object', list: true, accepts: [SERVICE], pipeline: 'value' } as const;
+const PassThru = { type: 'switch' } as const;
+
+/** A service object in first position keeps its host. Taken as a name, it would mean the local service. */
 const ON_SERVICES = {
-  Name: { type: 'string', list: true, position: 0, aliases: ['ServiceName'] },
-  InputObject: { type: 'object', accepts: [SERVICE], pipeline: 'value' },
+  Name: NAME,
+  DisplayName: { type: 'string', list: true },
+  InputObject: { ...PIPED, position: 0 },
+  PassThru,
 } as const;
+
+type Choice = Wanted & { InputObject: readonly PsObject[] | undefined };
 
 const chosen = async (
   call: ProgramCall,
   command: string,
-  args: Wanted & { InputObject: PsObject | undefined },
+  args: Choice,
+  computer?: string,
 ): Promise<Omit<Service, 'isRunning'>[]> => {
-  if (args.InputObject) return [args.InputObject.data as Service];
-  if (!args.Name) throw failure('Name the service, or pipe it to the command.', '');
-  const host = await localHost(call, command);
+  if (args.InputObject) return args.InputObject.map(({ data }) => data as Service);
+  if (!args.Name && !args.DisplayName) throw failure('Name the service, or pipe it to the command.', '');
+  const host = await (computer === undefined
+    ? localHost(call, command)
+    : windowsHost(call, command, computer));
   return servicesFor(args).map((it) => ({ ...it, host }));
 };
 
-const switchService = async (
-  call: ProgramCall,
-  service: Omit<Service, 'isRunning'>,
-  shouldRun: boolean,
-): Promise<void> => {
-  const [c, { name, title, host }] = [call.context, service];
-  if ((await isRunning(c, service)) === shouldRun || !(await call.shouldProcess(title))) return;
+const switchService = async (c: Connection, service: Omit<Service, 'isRunning'>, shouldRun: boolean) => {
+  const { name, host } = service;
+  if ((await isRunning(c, service)) === shouldRun) return;
   // The cluster service has started once it runs, whether or not it finds its cluster.
   if (name === 'ClusSvc' && shouldRun) await c.act('startClusterService', { host: host.id });
   else if (name === 'ClusSvc') await c.run('stopClusterService', { host: host.id });
   else if (name === 'MSiSCSI' && shouldRun) await c.run('startIscsiService', { host: host.id });
   else throw new NotSimulated(`${shouldRun ? 'Starting' : 'Stopping'} ${name} is not simulated.`);
 };
+
+/** Gives each service the status, if there is one, and writes the service for -PassThru. */
+const changeServices = (
+  call: ProgramCall,
+  services: readonly Omit<Service, 'isRunning'>[],
+  how: { Status: 'Running' | 'Stopped' | undefined; PassThru: boolean },
+) =>
+  forEach(call, services, async (it) => {
+    if (!(await call.shouldProcess(it.title))) return;
+    if (how.Status) await switchService(call.context, it, how.Status === 'Running');
+    if (how.PassThru) await call.write(SERVICE.of({ ...it, isRunning: await isRunning(call.context, it) }));
+  });
 
 const startService = cmdlet({
   name: 'Start-Service',
@@ -136,12 +164,13 @@ const startService = cmdlet({
   summary: 'Starts the cluster service or the iSCSI service of a host.',
   example: 'Invoke-Command -ComputerName HVNODE01 { Start-Service MSiSCSI }',
   parameters: ON_SERVICES,
-  notSimulated: ['DisplayName', 'PassThru'],
+  exclusive: [['Name', 'DisplayName']],
+  notSimulated: ['Include', 'Exclude'],
   changes: true,
-  outputs: [],
+  outputs: [SERVICE],
   check: (args) => void servicesFor(args),
   run: async (args, call) =>
-    forEach(call, await chosen(call, 'Start-Service', args), (it) => switchService(call, it, true)),
+    changeServices(call, await chosen(call, 'Start-Service', args), { ...args, Status: 'Running' }),
 });
 
 const stopService = cmdlet({
@@ -151,26 +180,41 @@ const stopService = cmdlet({
   summary: 'Stops the cluster service of a node.',
   example: 'Get-Service ClusSvc -ComputerName HVNODE02 | Stop-Service',
   parameters: { ...ON_SERVICES, Force: { type: 'switch', help: 'Always applies.' } },
-  notSimulated: ['DisplayName', 'PassThru', 'NoWait'],
+  exclusive: [['Name', 'DisplayName']],
+  notSimulated: ['Include', 'Exclude', 'NoWait'],
   changes: true,
-  outputs: [],
+  outputs: [SERVICE],
   check: (args) => void servicesFor(args),
   run: async (args, call) =>
-    forEach(call, await chosen(call, 'Stop-Service', args), (it) => switchService(call, it, false)),
+    changeServices(call, await chosen(call, 'Stop-Service', args), { ...args, Status: 'Stopped' }),
 });
 
 const setService = cmdlet({
   name: 'Set-Service',
   module,
-  summary: 'Accepts the startup type Automatic, which every service has here once it was started.',
+  summary:
+    'Starts or stops a service. Accepts the startup type Automatic, which every service has here once it was started.',
   example: 'Set-Service MSiSCSI -StartupType Automatic',
-  parameters: { ...ON_SERVICES, StartupType: { type: 'string', mandatory: true } },
-  notSimulated: ['Status', 'ComputerName', 'DisplayName', 'Description', 'PassThru'],
-  outputs: [],
-  async run(args, call) {
-    await chosen(call, 'Set-Service', args);
-    if (args.StartupType.toLowerCase() !== 'automatic')
+  parameters: {
+    Name: { ...NAME, aliases: ['ServiceName', 'SN'] },
+    InputObject: PIPED,
+    StartupType: { type: 'string', aliases: ['StartMode', 'SM', 'ST'] },
+    Status: { type: 'string', values: ['Running', 'Stopped', 'Paused'] },
+    ComputerName: COMPUTER_NAME,
+    PassThru,
+  },
+  notSimulated: ['DisplayName', 'Description'],
+  changes: true,
+  outputs: [SERVICE],
+  async run({ StartupType = 'Automatic', Status, ...args }, call) {
+    if (StartupType.toLowerCase() !== 'automatic')
       throw new NotSimulated('Only the startup type Automatic is simulated.');
+    if (Status === 'Paused') throw new NotSimulated('Pausing a service is not simulated.');
+    if (args.Name && (args.Name.length > 1 || args.Name.some(hasWildcard)))
+      await call.warning(refusedInWindows('Name one service, without wildcards.'));
+    await forEach(call, args.ComputerName ?? [undefined], async (computer) =>
+      changeServices(call, await chosen(call, 'Set-Service', args, computer), { ...args, Status }),
+    );
   },
 });
 

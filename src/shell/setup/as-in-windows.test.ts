@@ -64,6 +64,63 @@ describe('the files of a new virtual machine', () => {
   });
 });
 
+describe('the services of two bare hosts', () => {
+  const STATUS = '"$((Get-Service MSiSCSI -ComputerName HVNODE01, HVNODE02).Status)"';
+
+  it.each([
+    ['Start-Service (Get-Service MSiSCSI -ComputerName HVNODE02)', 'Stopped Running'],
+    ['Start-Service -InputObject (Get-Service MSiSCSI -Cn HVNODE01, HVNODE02)', 'Running Running'],
+    ['Get-Service MSiSCSI -ComputerName HVNODE02 | Start-Service', 'Stopped Running'],
+    ["'MSiSCSI' | Start-Service", 'Running Stopped'],
+    ["Start-Service -DisplayName 'Microsoft iSCSI*'", 'Running Stopped'],
+    ['"$((Start-Service MSiSCSI -PassThru).Status):"', 'Running: Running Stopped'],
+    ["('vmms' | Get-Service).Name", 'vmms Stopped Stopped'],
+    ['Set-Service MSiSCSI -Status Running -ComputerName HVNODE02', 'Stopped Running'],
+    ['Set-Service MSiSCSI -StartMode Automatic', 'Stopped Stopped'],
+    ["'MSiSCSI' | Set-Service -StartupType Automatic -PassThru | Start-Service", 'Running Stopped'],
+  ])('when %s is run, then the output and the iSCSI services read %s', async (input, printed) => {
+    const run = await after('1');
+    expect(await run(`${input}; ${STATUS}`)).toBe(printed);
+  });
+
+  it.each([
+    ['MSiSCSI -Status Running -WhatIf', /^What if: .* Stopped Stopped$/],
+    ['MSiSCSI, vmms -StartupType Automatic', /^WARNING: Windows would refuse .* Stopped Stopped$/],
+    ['MSi* -StartupType Automatic', /^WARNING: Windows would refuse .* Stopped Stopped$/],
+    ['MSiSCSI -Status Paused', /^Pausing a service is not simulated/],
+  ])('when Set-Service is given %s, then it prints %s', async (options, printed) => {
+    const run = await after('1');
+    expect(await run(`Set-Service ${options}; ${STATUS}`)).toMatch(printed);
+  });
+
+  it('when the cluster service of the other node is stopped as an object, then the local one keeps running', async () => {
+    const run = await after(`${CLUSTER}; $other = Get-Service ClusSvc -ComputerName HVNODE02`);
+    expect(await run('Stop-Service $other; "$((Get-Service ClusSvc -Cn $both).Status)"')).toBe(
+      'Running Stopped',
+    );
+  });
+});
+
+describe('the features and blank disks of a bare host', () => {
+  it.each([
+    ["('Multipath-IO' | Get-WindowsFeature).Name", /^Multipath-IO$/],
+    ['(Get-WindowsFeature Hyper-V -LogPath a.log).Name', /^WARNING: -LogPath has no effect .* Hyper-V$/],
+    ['Set-Disk -InputObject (Get-Disk) -IsOffline $false; (Get-Disk).IsOffline', /^False False$/],
+    [
+      'Set-Disk 1 -IsOffline $false -IsReadOnly $false; (Get-Disk).IsOffline',
+      /^WARNING: Windows would refuse .* separate commands\. False True$/,
+    ],
+    [
+      'Set-Disk 1, 2 -IsOffline $false; (Get-Disk).IsOffline',
+      /^WARNING: Windows would refuse .* one -Number.* False False$/,
+    ],
+    ['Get-Partition -DiskNumber 1 -DriveLetter E', /^WARNING: Windows would refuse .* only one of/],
+  ])('when %s is run, then it prints %s', async (input, printed) => {
+    const run = await after(`${LOG_ON}; 1, 2 | % { New-LabLun "Disk$_" 100GB }`);
+    expect(await run(input)).toMatch(printed);
+  });
+});
+
 describe('the disks of a cluster', () => {
   it('given a node without a session, then no disk is available', async () => {
     const run = await after(`${FEATURE}; ${LOG_ON}; ${disks(1)}; New-Cluster LAB -Node $both -NoStorage`);

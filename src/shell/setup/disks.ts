@@ -1,13 +1,14 @@
 /** The cmdlets that list and prepare the LUNs of a bare array. */
 import { hasReached, type DiskStep } from '../../domain/hosts/bare.ts';
 import { LETTERS } from '../../domain/storage/drive-letters.ts';
+import { forEach } from '../cluster/acting.ts';
 import { named } from '../cluster/scope.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { megabytes } from '../hyper-v/settings.ts';
 import { NotSimulated } from '../language/errors.ts';
 import type { PsObject } from '../language/object-type.ts';
-import { ignored } from '../language/unlike-windows.ts';
+import { ignored, refusedInWindows } from '../language/unlike-windows.ts';
 import { wildcard } from '../language/wildcard.ts';
 import type { ProgramCall } from '../programs/arguments.ts';
 import { MODULE as module } from '../storage/objects.ts';
@@ -140,19 +141,27 @@ export const DISK_SETUP_CMDLETS = [
       Number: NUMBERS,
       IsOffline: { type: 'boolean' },
       IsReadOnly: { type: 'boolean' },
-      ...PIPED,
+      InputObject: { ...PIPED.InputObject, list: true },
+      CimSession,
     },
     notSimulated: [...BY_ID, 'PartitionStyle', 'Signature', 'Guid'],
     changes: 'labOnly',
     outputs: [],
-    run: (args, call) =>
-      onDisks(call, args, args.Number, async (disk) => {
-        if (args.IsOffline || args.IsReadOnly)
-          throw new NotSimulated(
-            'Making a disk offline or read-only is not simulated. A cluster also takes a disk that is online.',
-          );
-        if (args.IsOffline === false && isOffline(disk)) await prepare(call, disk, 'online');
-      }),
+    async run(args, call) {
+      if (args.IsOffline !== undefined && args.IsReadOnly !== undefined)
+        await call.warning(refusedInWindows('Set -IsOffline and -IsReadOnly in separate commands.'));
+      if (args.Number && args.Number.length > 1)
+        await call.warning(refusedInWindows('Give one -Number, or pipe the disks from Get-Disk.'));
+      await forEach(call, args.InputObject ?? [undefined], (InputObject) =>
+        onDisks(call, { ...args, InputObject }, args.Number, async (disk) => {
+          if (args.IsOffline || args.IsReadOnly)
+            throw new NotSimulated(
+              'Making a disk offline or read-only is not simulated. A cluster also takes a disk that is online.',
+            );
+          if (args.IsOffline === false && isOffline(disk)) await prepare(call, disk, 'online');
+        }),
+      );
+    },
   }),
   cmdlet({
     name: 'Initialize-Disk',
@@ -219,12 +228,15 @@ export const DISK_SETUP_CMDLETS = [
       InputObject: { ...PIPED.InputObject, accepts: [DISK, VOLUME], aliases: ['Disk', 'Volume'] },
       CimSession,
     },
-    notSimulated: ['PartitionNumber'],
+    notSimulated: ['PartitionNumber', 'UniqueId', 'DiskId', 'Offset', 'StorageSubSystem'],
     outputs: [PARTITION],
-    run: (args, call) =>
-      onDisks(call, args, args.DiskNumber ?? args.DriveLetter ?? 'all', async (disk) => {
+    async run(args, call) {
+      if (args.DiskNumber && args.DriveLetter)
+        await call.warning(refusedInWindows('Use only one of -DiskNumber and -DriveLetter.'));
+      await onDisks(call, args, args.DiskNumber ?? args.DriveLetter ?? 'all', async (disk) => {
         if (hasReached(disk.lun, 'partitioned')) await call.write(PARTITION.of(disk));
-      }),
+      });
+    },
   }),
   cmdlet({
     name: 'Get-Volume',

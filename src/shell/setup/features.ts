@@ -68,6 +68,7 @@ const RESULT = objectType<{ added: Feature[] }>({
 const Name = { type: 'string', list: true, position: 0 } as const;
 const ON_HOST = {
   ComputerName: { type: 'string', aliases: ['Cn'], completes: 'hosts' },
+  LogPath: ignored('string', 'No log is written.'),
   ...CREDENTIAL,
 } as const;
 
@@ -77,8 +78,8 @@ export const FEATURE_CMDLETS = [
     module,
     summary: 'Shows whether a host has Hyper-V, Failover Clustering and Multipath I/O.',
     example: 'Get-WindowsFeature Failover-Clustering -ComputerName HVNODE01',
-    parameters: { Name, ...ON_HOST },
-    notSimulated: ['Vhd', 'LogPath'],
+    parameters: { Name: { ...Name, pipeline: 'value' }, ...ON_HOST },
+    notSimulated: ['Vhd'],
     outputs: [FEATURE],
     check: (args) => void featuresNamed(args.Name),
     run: (args, call) =>
@@ -102,7 +103,6 @@ export const FEATURE_CMDLETS = [
       IncludeManagementTools: { type: 'switch', help: 'Every host has the tools already.' },
       IncludeAllSubFeature: { type: 'switch', help: 'Always applies.' },
       Source: ignored('any', 'Every host has the files already.'),
-      LogPath: ignored('string', 'No log is written.'),
       Restart: { type: 'switch', help: 'No restart is needed here, although a real server may ask for one.' },
       ...ON_HOST,
     },

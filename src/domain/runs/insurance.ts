@@ -51,7 +51,10 @@ const whoseHour = ({ workingHour, hourFrom }: Insurance, hour: number): string =
   hour === workingHour ? WHOSE_HOUR[hourFrom] : 'your choice';
 
 /** Only a part of all work stops, and less of it at night, so a reader needs this to get from the hour to the loss. */
-const worthText = (hours: number): string => `= ${Number(hours.toPrecision(3))} full hours`;
+const worthText = (hours: number): string =>
+  hours < 1
+    ? `= ${Number((60 * hours).toPrecision(3))} full minutes`
+    : `= ${Number(hours.toPrecision(3))} full hours`;
 
 /** Everything that the closing board says, if a working hour costs `hour`. */
 export const closingAt = (insurance: Insurance, hour: number) => {

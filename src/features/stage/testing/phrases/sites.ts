@@ -19,7 +19,7 @@ export const SITES: Phrases = [
   [/users notice nothing|users work again|users wait up to/, (s) => s.users('working')],
   [/no work is lost|loses no further work/, (s) => s.says('This move loses no work')],
   [
-    /Site A is lost/,
+    /Site A is lost|a fire destroys Site A/,
     (s) =>
       s
         .all('[data-kind=site][data-state=failed]')

@@ -232,6 +232,12 @@ const ofStage = ({ vm, shown: { stage, tile } }: Case, condition: VmCondition): 
   return { 'machine on the stage': stage.state === tile.state, 'users on the stage': stage.users === users };
 };
 
+/** While it is down, the stage leaves a machine in its lost site, although the other site may own its group already. */
+const isLeftInLostSite = ({ vm, world, shown: { stage } }: Case): boolean => {
+  const { site } = world.hosts[vm.lastHost];
+  return stage?.host === vm.lastHost && vm.phase.kind === 'off' && Boolean(site && world.sites[site].down);
+};
+
 const ofMachine = (one: Case, condition: VmCondition): string[] => {
   const { vm, shown } = one;
   const { row, tile, list, stage, cmdlet, isCountedDown } = shown;
@@ -247,9 +253,8 @@ const ofMachine = (one: Case, condition: VmCondition): string[] => {
     'machine in PowerShell':
       cmdlet.status === (row.status === 'Failed' ? 'Stopped' : row.status) &&
       HYPER_V_PHASES[hyperVState(cmdlet)].includes(vm.phase.kind),
-    'host of a machine': [row.place, tile.host, cmdlet.host, stage?.host ?? place].every(
-      (it) => it === place,
-    ),
+    'host of a machine': [row.place, tile.host, cmdlet.host].every((it) => it === place),
+    'host of a machine on the stage': (stage?.host ?? place) === place || isLeftInLostSite(one),
   };
   return untrue(
     statements,

@@ -1,6 +1,6 @@
 /** An analysis of weak points as text, and as lines of JSON. */
 import { sentences } from '../domain/diagnosis/wording.ts';
-import { isSingle, type Analysis, type WeakPoint } from '../domain/weak-points/analysis.ts';
+import { isSingle, stopsNothing, type Analysis, type WeakPoint } from '../domain/weak-points/analysis.ts';
 import { appliedLists } from '../domain/weak-points/applied.ts';
 import { caveatsText } from '../domain/weak-points/caveats.ts';
 import { checksOf } from '../domain/weak-points/checks.ts';
@@ -17,7 +17,7 @@ import { marginsOf } from '../domain/weak-points/margin.ts';
 import { originOf, originText } from '../domain/weak-points/origins.ts';
 import { questionsOf } from '../domain/weak-points/questions.ts';
 import { scriptOf } from '../domain/weak-points/script.ts';
-import { caseTitle, cellText, KIND_LABELS, whyText } from '../domain/weak-points/text.ts';
+import { caseTitle, cellText, freezeClause, KIND_LABELS, whyText } from '../domain/weak-points/text.ts';
 import {
   clusterSummaries,
   supportLines,
@@ -92,18 +92,20 @@ const failureLines = (analysis: Analysis): string[] => {
     const cell = analysis.cells[place];
     if (!cell || !(isSingle(one) || cell.verdict === 'unknown')) return [];
     const mark = originOf(analysis, one, cell.reasons) === 'assumed' ? ' (assumed)' : '';
-    return { one, cell, mark, isQuiet: cell.verdict === 'unaffected' && cell.remark === null };
+    return { one, cell, mark, isQuiet: stopsNothing(cell) && cell.remark === null };
   });
-  const quiet = Map.groupBy(
-    played.filter(({ isQuiet }) => isQuiet),
-    ({ one, mark }) => KIND_LABELS[one.kind].toLowerCase() + mark,
-  );
-  const counts = Array.from(quiet, ([kind, { length }]) => `${formatCount(length)} × ${kind}`);
+  const countedLine = (freezes: boolean) => {
+    const quiet = played.filter(({ isQuiet, cell }) => isQuiet && freezes === (cell.frozen !== undefined));
+    const byKind = Map.groupBy(quiet, ({ one, mark }) => KIND_LABELS[one.kind].toLowerCase() + mark);
+    const counts = Array.from(byKind, ([kind, { length }]) => `${formatCount(length)} × ${kind}`);
+    const clause = freezeClause(quiet.map(({ cell }) => cell));
+    return counts.length > 0 ? `Nothing goes down${clause}: ${counts.join(', ')}.` : [];
+  };
   return [
     ...played.flatMap(({ one, cell, mark, isQuiet }) =>
       isQuiet ? [] : `${caseTitle(one)}${mark}: ${cellText(cell)}`,
     ),
-    ...(counts.length > 0 ? [`Nothing goes down: ${counts.join(', ')}.`] : []),
+    ...[true, false].flatMap(countedLine),
   ];
 };
 

@@ -93,6 +93,8 @@ export type Cell = {
   machines: DownedMachine[];
   /** The same for the applications of guest clusters. */
   applications: Downed[];
+  /** The other machines, which keep running but wait for their disks. */
+  frozen?: { machines: number; longestMs: SimMs };
   /** Why machines stay down, the highly available ones first. */
   reasons: Reason[];
   failover?: Failover;
@@ -241,14 +243,18 @@ export type FindWeakPoints = (
 export const staysDown = ({ downtimeMs }: Downed): boolean => downtimeMs === null;
 
 /** The longest downtime of those that come back; 0 if there are none. */
-export const longestMs = (downed: readonly Downed[]): SimMs =>
+export const longestMs = (downed: readonly Pick<Downed, 'downtimeMs'>[]): SimMs =>
   downed.reduce((longest, { downtimeMs }) => Math.max(longest, downtimeMs ?? 0), 0);
 
-export const lossOf = ({ machines, applications, failover }: Cell): Loss => ({
+export const lossOf = ({ machines, applications, failover, frozen }: Cell): Loss => ({
   down: machines.filter(staysDown).length || applications.filter(staysDown).length,
-  longestMs: longestMs([...machines, ...applications]),
+  longestMs: Math.max(longestMs([...machines, ...applications]), frozen?.longestMs ?? 0),
   ...(failover && { failover }),
 });
+
+/** At most, machines are frozen for a while. */
+export const stopsNothing = ({ verdict, machines, applications }: Cell): boolean =>
+  verdict !== 'unknown' && machines.length + applications.length === 0;
 
 /** The played cases of some kinds. One that could not be played counts as not played. */
 export const playedOf = ({ cases, cells }: Analysis, isWanted: (one: Case) => boolean) =>

@@ -69,6 +69,15 @@ const backText = (back: readonly Downed[]): string =>
     ? `${back[0].name} is down for ${downtimeText(longestMs(back))}.`
     : `${machinesCount(back.length)} are down for up to ${downtimeText(longestMs(back))}.`;
 
+const frozenText = ({ machines, longestMs: ms }: NonNullable<Cell['frozen']>, isMore: boolean): string =>
+  `${isMore ? `${formatCount(machines)} more` : machinesCount(machines)} ${machines === 1 ? 'is frozen for' : 'are frozen for up to'} ${downtimeText(ms)}.`;
+
+/** What follows the statement that some failures stop nothing: ", but machines are frozen for up to 5 s". */
+export const freezeClause = (cells: readonly Cell[]): string => {
+  const ms = cells.reduce((most, { frozen }) => Math.max(most, frozen?.longestMs ?? 0), 0);
+  return ms > 0 ? `, but machines are frozen for up to ${downtimeText(ms)}` : '';
+};
+
 /** "up to 5 min of work". */
 export const lostWorkText = (failover: Failover): string => lossText(failover, Infinity);
 
@@ -82,7 +91,7 @@ export const lostDisksText = (cells: readonly (Cell | null)[]): string => {
 };
 
 /** What goes down and for how long, in whole sentences. */
-export const cellText = ({ verdict, machines, applications, failover, remark }: Cell): string => {
+export const cellText = ({ verdict, machines, applications, failover, frozen, remark }: Cell): string => {
   const down = (isProtected: boolean) =>
     machines.filter((it) => staysDown(it) && it.isHighlyAvailable === isProtected).map(({ name }) => name);
   const [lost, apart, back] = [down(true), down(false), machines.filter((it) => !staysDown(it))];
@@ -92,6 +101,7 @@ export const cellText = ({ verdict, machines, applications, failover, remark }: 
     lost.length > 0 && `${stayDownText(lost)}.`,
     back.length > 0 && backText(back),
     apart.length > 0 && `Not highly available: ${stayDownText(apart)}.`,
+    frozen && frozenText(frozen, machines.length > 0),
     ...applications.map(applicationText),
     failover && !failover.missingDisks && failoverText(failover),
     remark,

@@ -1,12 +1,6 @@
 /** All cells of an analysis as a list for a spreadsheet. */
 import { SECOND } from '../../domain/units.ts';
-import {
-  longestMs,
-  staysDown,
-  type Analysis,
-  type Case,
-  type Cell,
-} from '../../domain/weak-points/analysis.ts';
+import { lossOf, staysDown, type Analysis, type Case, type Cell } from '../../domain/weak-points/analysis.ts';
 import { caveatsText } from '../../domain/weak-points/caveats.ts';
 import { originLabel } from '../../domain/weak-points/origins.ts';
 import { cellText, KIND_LABELS, verdictLabel, whyText } from '../../domain/weak-points/text.ts';
@@ -33,7 +27,7 @@ const COLUMNS: GridColumn<Row>[] = [
   { id: 'result', title: 'Result', value: ({ cell }) => (cell ? verdictLabel(cell) : NOT_YET) },
   ofCell('Virtual machines that go down', ({ machines }) => machines.length),
   ofCell('Virtual machines that stay down', ({ machines }) => machines.filter(staysDown).length),
-  ofCell('Longest outage that ends (s)', (cell) => Math.round(longestMs(downedIn(cell)) / SECOND)),
+  ofCell('Longest outage that ends (s)', (cell) => Math.round(lossOf(cell).longestMs / SECOND)),
   ofCell('What happens', cellText),
   ofCell('What stays down', (cell) =>
     downedIn(cell)

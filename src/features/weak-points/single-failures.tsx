@@ -3,6 +3,7 @@ import { memo, useState } from 'react';
 import { listed } from '../../domain/text/listed.ts';
 import {
   isSingle,
+  stopsNothing,
   type Analysis,
   type Case,
   type CaseKind,
@@ -12,6 +13,7 @@ import {
   caseTitle,
   cellText,
   downtimeText,
+  freezeClause,
   KIND_LABELS,
   VERDICT_LABELS,
   whyText,
@@ -71,7 +73,8 @@ type KindProps = { kind: CaseKind; places: readonly number[]; analysis: Analysis
 
 function Kind({ kind, places, analysis: { cases, cells }, watch }: KindProps) {
   const [isOpen, setOpen] = useState(false);
-  const quiet = places.filter((place) => cells[place]?.verdict === 'unaffected');
+  const quiet = places.filter((place) => cells[place] && stopsNothing(cells[place]));
+  const freezes = freezeClause(quiet.map((place) => cells[place]!));
   const isMany = kind !== 'host' && places.length > MOST_QUIET;
   const waiting = isMany ? places.filter((place) => cells[place] === null) : [];
   const canFold = isMany && quiet.length > MOST_QUIET;
@@ -100,10 +103,10 @@ function Kind({ kind, places, analysis: { cases, cells }, watch }: KindProps) {
             </button>
           </th>
           <td>
-            {VERDICT_LABELS.unaffected}
+            {VERDICT_LABELS[freezes ? 'recovers' : 'unaffected']}
             {quiet.some((place) => cells[place]!.caveats.length > 0) && ASSUMED}
           </td>
-          <td>Nothing goes down.</td>
+          <td>Nothing goes down{freezes}.</td>
         </tr>
       )}
       {canFold && isOpen && quiet.map(rowAt)}

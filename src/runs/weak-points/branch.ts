@@ -3,7 +3,8 @@
  * refused action marks the case as not played.
  */
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
-import type { Outage } from '../../domain/records/virtual-machines.ts';
+import { NO_FREEZES, withFreezes } from '../../domain/outages/freezes.ts';
+import type { Outage, ShownOutage } from '../../domain/records/virtual-machines.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { ScenarioOrder } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -19,8 +20,8 @@ import { wiring } from '../../engine/wiring/wiring.ts';
 import { createPlayer, type Player, type Step } from '../play/player.ts';
 import { KINDS } from '../../domain/records.ts';
 
-/** An outage of a virtual machine, or of the application of a guest cluster. */
-export type Gap = Pick<Outage, 'from' | 'to'> & { of: VmId | GuestClusterId };
+/** An outage of a virtual machine, or of the application of a guest cluster. `isFreeze`: the machine never stopped. */
+export type Gap = Pick<Outage, 'from' | 'to'> & { of: VmId | GuestClusterId; isFreeze: boolean };
 
 /** The engine did not accept an action of a case. */
 export class Refused extends Error {}
@@ -88,21 +89,27 @@ export class Branch {
     return [...this.#changed].flatMap((id) => (Object.hasOwn(this.world.vms, id) ? this.world.vms[id] : []));
   }
 
-  /** The outages that last beyond an instant. The pause of a live migration is none: load balancing causes those anyway. */
+  /**
+   * The outages that last beyond an instant, with their frozen time. The pause of a live migration is none: load balancing
+   * causes those anyway.
+   */
   gapsAfter(at: SimMs): Gap[] {
     const { outages, guestClusters, history } = this.world;
-    const lasting = [...this.changedMachines(), ...Object.values(guestClusters)];
+    const open = this.changedMachines().flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
+    // A freeze always ends, at the latest in an outage.
+    const freezes = (outages.freezes ?? NO_FREEZES).filter(({ to }) => to !== null);
     const isPause = ({ planned, to, because }: Outage) =>
       planned &&
       to !== null &&
       ['livePaused', 'vmotionPaused'].includes(factOf(history, because)?.kind ?? '');
-    return [
-      ...outages.past.map((it) => ({ ...it, of: it.vm })),
+    const all: (ShownOutage & { of: string })[] = [
+      ...withFreezes([...outages.past, ...open], freezes).map((it) => ({ ...it, of: it.vm })),
       ...(outages.others ?? []).filter(({ role }) => role === undefined),
-      ...lasting.flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
-    ].flatMap((it) =>
+      ...Object.values(guestClusters).flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
+    ];
+    return all.flatMap((it) =>
       (it.to ?? Infinity) > Math.max(at, it.from) && !isPause(it)
-        ? { of: it.of as Gap['of'], from: it.from, to: it.to }
+        ? { of: it.of as Gap['of'], from: it.from, to: it.to, isFreeze: it.frozenUntil === it.to }
         : [],
     );
   }

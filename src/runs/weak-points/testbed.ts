@@ -5,6 +5,7 @@ import type { SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import {
   isSingle,
+  longestMs,
   staysDown,
   type Case,
   type Cell,
@@ -32,12 +33,13 @@ const verdictOf = ({
   machines,
   applications,
   failover,
-}: Pick<Cell, 'machines' | 'applications' | 'failover'>): Verdict => {
+  frozen,
+}: Pick<Cell, 'machines' | 'applications' | 'failover' | 'frozen'>): Verdict => {
   if (applications.some(staysDown) || machines.some((it) => it.isHighlyAvailable && staysDown(it)))
     return 'down';
   if (machines.some(staysDown)) return 'unprotected';
   if (failover?.missingDisks) return 'losesDisks';
-  return machines.length + applications.length > 0 ? 'recovers' : 'unaffected';
+  return frozen || machines.length + applications.length > 0 ? 'recovers' : 'unaffected';
 };
 
 const downtimeOf = (gaps: readonly Gap[], failsAt: SimMs): SimMs | null =>
@@ -165,9 +167,16 @@ export class Testbed {
         this.world.now,
         `The datacenter had not come to rest ${formatDuration(world.now - failsAt)} after the failure, so the play has no result.`,
       );
-    const hit = [...Map.groupBy(this.#gapsOf(branch, failsAt), ({ of }) => of)]
-      .map(([id, gaps]) => ({ id, downtimeMs: downtimeOf(gaps, failsAt) }))
-      .sort((a, b) => numberOf(a.id) - numberOf(b.id));
+    const waiting = Array.from(
+      Map.groupBy(this.#gapsOf(branch, failsAt), ({ of }) => of),
+      ([id, gaps]) => ({
+        id,
+        downtimeMs: downtimeOf(gaps, failsAt),
+        stops: gaps.some(({ isFreeze }) => !isFreeze),
+      }),
+    );
+    const hit = waiting.filter(({ stops }) => stops).sort((a, b) => numberOf(a.id) - numberOf(b.id));
+    const frozen = waiting.filter(({ stops }) => !stops);
     const { vms, guestClusters } = this.world;
     const hitMachines = hit.flatMap(({ id, downtimeMs }) =>
       id in vms ? { id: id as VmId, downtimeMs } : [],
@@ -185,6 +194,7 @@ export class Testbed {
       ),
       reasons: withCauses(reasonsOf(world, down), evidence, one),
       ...(failover && { failover }),
+      ...(frozen.length > 0 && { frozen: { machines: frozen.length, longestMs: longestMs(frozen) } }),
     };
     const lastPath =
       one.kind === 'path' && down.length === 0

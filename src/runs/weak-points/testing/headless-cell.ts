@@ -28,19 +28,30 @@ const run = (file: Scenario, untilMs: number) => {
   return result;
 };
 
-const gapsIn = (file: Scenario, untilMs: number) =>
-  new Map(
-    outagesInTrace(file, untilMs, run(file, untilMs)).map(({ name, outages }) => [
-      name,
-      outages.filter(
+/** A trace has no frozen time, so that is read from the records at the end of the run. */
+const gapsIn = (file: Scenario, untilMs: number) => {
+  const result = run(file, untilMs);
+  const { world } = result.engine;
+  const stops = outagesInTrace(file, untilMs, result).flatMap(({ name, outages }) =>
+    outages
+      .filter(
         ({ from, to, by }) =>
           to !== from && !(to !== null && by.every((it) => OF_LIVE_MIGRATION.includes(it))),
-      ),
-    ]),
+      )
+      .map(({ from, to }) => ({ name, from, to, stops: true })),
   );
+  const freezes = (world.outages.freezes ?? []).map(({ vm, from, to }) => ({
+    name: world.vms[vm]?.name,
+    from,
+    to,
+    stops: false,
+  }));
+  return Map.groupBy([...stops, ...freezes], ({ name }) => name);
+};
 
 /** What a cell claims, in the form in which it is compared. */
-export const claimsOf = ({ machines, reasons, applications }: Cell) => ({
+export const claimsOf = ({ machines, reasons, applications, frozen }: Cell) => ({
+  frozen,
   downtimes: Object.fromEntries(machines.map(({ name, downtimeMs }) => [name, downtimeMs])),
   why: Object.fromEntries(reasons.flatMap(({ vms, label }) => vms.map((name) => [name, label]))),
   applicationsDown: applications.filter(({ downtimeMs }) => downtimeMs === null).map(({ name }) => name),
@@ -54,15 +65,19 @@ export const headlessCells = (file: Scenario, startsAt: number, lastAt: number) 
   return ({ orders, failsAt, endsAt }: Cell): ReturnType<typeof claimsOf> => {
     const played = { ...file, orders: [...file.orders, ...orders] };
     const gaps = gapsIn(played, endsAt + LONGER_MS);
-    const downtimes = available.flatMap(({ name }) => {
+    const waits = available.flatMap(({ name }) => {
       const comesAnyway = (at: number) =>
         anyway.get(name)?.some(({ from, to }) => from <= at && at < (to ?? Infinity));
       const own = (gaps.get(name) ?? []).filter(
         ({ from, to }) => (to ?? Infinity) > failsAt && !comesAnyway(from),
       );
       const ms = own.reduce((sum, { from, to }) => sum + (to ?? Infinity) - Math.max(from, failsAt), 0);
-      return own.length === 0 ? [] : [[name, ms === Infinity ? null : ms] as const];
+      return own.length === 0 ? [] : { name, ms, stops: own.some(({ stops }) => stops) };
     });
+    const downtimes = waits
+      .filter(({ stops }) => stops)
+      .map(({ name, ms }) => [name, ms === Infinity ? null : ms] as const);
+    const frozenMs = waits.flatMap(({ ms, stops }) => (stops ? [] : ms));
     const down = downtimes.flatMap(([name, ms]) => (ms === null ? name : []));
     const end = down.length > 0 || file.guestClusters?.length ? run(played, endsAt).engine.world : start;
     const diagnosis = diagnose(end);
@@ -73,6 +88,8 @@ export const headlessCells = (file: Scenario, startsAt: number, lastAt: number) 
       ({ id, outage }) => outage && !start.guestClusters[id].outage,
     );
     return {
+      frozen:
+        frozenMs.length > 0 ? { machines: frozenMs.length, longestMs: Math.max(...frozenMs) } : undefined,
       downtimes: Object.fromEntries(downtimes),
       why: Object.fromEntries(why.filter(([name]) => down.includes(name))),
       applicationsDown: lost.map(({ name }) => name),

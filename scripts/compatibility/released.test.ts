@@ -121,7 +121,8 @@ describe.each(releasesWith('class-files'))('given the files of a class that used
   it('when they are read, then the agenda has all its items, and what was handed in is whole', () => {
     const { agenda, handIn } = readCopy(release, 'class-files');
     const { title, items } = JSON.parse(agenda) as { title: string; items: unknown[] };
-    const named = items.map((item) => (typeof item === 'string' ? item : (expect.any(String) as unknown)));
+    const identity: unknown = expect.any(String);
+    const named = items.map((item) => (typeof item === 'string' ? item : identity));
     expect(readAgenda(JSON.parse(agenda))).toMatchObject({ ok: true, title, items: named });
     expect(readResult(JSON.parse(handIn))).toMatchObject({ ok: true, result: JSON.parse(handIn) as object });
   });

@@ -94,7 +94,7 @@ export type Cell = {
   /** The same for the applications of guest clusters. */
   applications: Downed[];
   /** The other machines, which keep running but wait for their disks. */
-  frozen?: { machines: number; longestMs: SimMs };
+  frozen?: Downed[];
   /** Why machines stay down, the highly available ones first. */
   reasons: Reason[];
   failover?: Failover;
@@ -243,12 +243,12 @@ export type FindWeakPoints = (
 export const staysDown = ({ downtimeMs }: Downed): boolean => downtimeMs === null;
 
 /** The longest downtime of those that come back; 0 if there are none. */
-export const longestMs = (downed: readonly Pick<Downed, 'downtimeMs'>[]): SimMs =>
+export const longestMs = (downed: readonly Downed[]): SimMs =>
   downed.reduce((longest, { downtimeMs }) => Math.max(longest, downtimeMs ?? 0), 0);
 
-export const lossOf = ({ machines, applications, failover, frozen }: Cell): Loss => ({
+export const lossOf = ({ machines, applications, failover, frozen = [] }: Cell): Loss => ({
   down: machines.filter(staysDown).length || applications.filter(staysDown).length,
-  longestMs: Math.max(longestMs([...machines, ...applications]), frozen?.longestMs ?? 0),
+  longestMs: longestMs([...machines, ...applications, ...frozen]),
   ...(failover && { failover }),
 });
 

@@ -69,12 +69,15 @@ const backText = (back: readonly Downed[]): string =>
     ? `${back[0].name} is down for ${downtimeText(longestMs(back))}.`
     : `${machinesCount(back.length)} are down for up to ${downtimeText(longestMs(back))}.`;
 
-const frozenText = ({ machines, longestMs: ms }: NonNullable<Cell['frozen']>, isMore: boolean): string =>
-  `${isMore ? `${formatCount(machines)} more` : machinesCount(machines)} ${machines === 1 ? 'is frozen for' : 'are frozen for up to'} ${downtimeText(ms)}.`;
+const frozenText = (frozen: readonly Downed[], isMore: boolean): string => {
+  const time = downtimeText(longestMs(frozen));
+  if (frozen.length === 1) return `${frozen[0].name} is frozen for ${time}.`;
+  return `${isMore ? `${formatCount(frozen.length)} more` : machinesCount(frozen.length)} are frozen for up to ${time}.`;
+};
 
 /** What follows the statement that some failures stop nothing: ", but machines are frozen for up to 5 s". */
 export const freezeClause = (cells: readonly Cell[]): string => {
-  const ms = cells.reduce((most, { frozen }) => Math.max(most, frozen?.longestMs ?? 0), 0);
+  const ms = longestMs(cells.flatMap(({ frozen = [] }) => frozen));
   return ms > 0 ? `, but machines are frozen for up to ${downtimeText(ms)}` : '';
 };
 

@@ -132,7 +132,7 @@ const readerOf = (testbed: Testbed, kind: FailureKind) => {
     const down = cell.machines.filter(staysDown).map(({ name }) => vms.get(name)!);
     const busy = waits || hit.length === 0 || kind === 'patching' ? 0 : busyAfter(failure);
     const reaction = isLocal || kind === 'host' ? 'standbyMinutes' : 'siteDecisionMinutes';
-    const longestMs = hit.reduce((most, one) => Math.max(most, timeOf(one)), cell.frozen?.longestMs ?? 0);
+    const longestMs = [...hit, ...(cell.frozen ?? [])].reduce((most, one) => Math.max(most, timeOf(one)), 0);
     const some =
       down.length > 0 && down.length < cell.machines.length ? `${down.length} of ${vms.size} machines` : null;
     return {

@@ -5,7 +5,6 @@ import type { SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import {
   isSingle,
-  longestMs,
   staysDown,
   type Case,
   type Cell,
@@ -167,17 +166,18 @@ export class Testbed {
         this.world.now,
         `The datacenter had not come to rest ${formatDuration(world.now - failsAt)} after the failure, so the play has no result.`,
       );
-    const waiting = Array.from(
-      Map.groupBy(this.#gapsOf(branch, failsAt), ({ of }) => of),
-      ([id, gaps]) => ({
+    const waiting = [...Map.groupBy(this.#gapsOf(branch, failsAt), ({ of }) => of)]
+      .map(([id, gaps]) => ({
         id,
         downtimeMs: downtimeOf(gaps, failsAt),
-        stops: gaps.some(({ isFreeze }) => !isFreeze),
-      }),
-    );
-    const hit = waiting.filter(({ stops }) => stops).sort((a, b) => numberOf(a.id) - numberOf(b.id));
-    const frozen = waiting.filter(({ stops }) => !stops);
+        stops: gaps.some((it) => !it.isFreeze),
+      }))
+      .sort((a, b) => numberOf(a.id) - numberOf(b.id));
     const { vms, guestClusters } = this.world;
+    const hit = waiting.filter(({ stops }) => stops);
+    const frozen = waiting.flatMap(({ id, downtimeMs, stops }) =>
+      stops ? [] : { name: vms[id].name, downtimeMs },
+    );
     const hitMachines = hit.flatMap(({ id, downtimeMs }) =>
       id in vms ? { id: id as VmId, downtimeMs } : [],
     );
@@ -194,7 +194,7 @@ export class Testbed {
       ),
       reasons: withCauses(reasonsOf(world, down), evidence, one),
       ...(failover && { failover }),
-      ...(frozen.length > 0 && { frozen: { machines: frozen.length, longestMs: longestMs(frozen) } }),
+      ...(frozen.length > 0 && { frozen }),
     };
     const lastPath =
       one.kind === 'path' && down.length === 0

@@ -27,8 +27,9 @@ export type Row = Members & {
 };
 
 /**
- * A shared part, such as a switch, belongs to each cluster whose machines its loss takes down, and to all that have a
- * running host if it takes none down. A pair from two clusters belongs to both if it is worse than its single failures.
+ * A shared part, such as a switch, belongs to each cluster whose machines its loss takes down, or else freezes, and to all
+ * that have a running host if it does neither. A pair from two clusters belongs to both if it is worse than its single
+ * failures.
  */
 const placesOf = ({ cases, cells, weakPoints }: Analysis, { hosts, machines }: Members): number[] => {
   const weak = new Set(weakPoints.flatMap((it) => it.cases));
@@ -36,7 +37,8 @@ const placesOf = ({ cases, cells, weakPoints }: Analysis, { hosts, machines }: M
   const isOwn = (one: Case, place: number): boolean => {
     const own = one.hosts.filter((host) => hosts.has(host)).length;
     if (one.hosts.length > 0) return own === one.hosts.length || (own > 0 && weak.has(place));
-    const hit = cells[place]?.machines ?? [];
+    const { machines: down = [], frozen = [] } = cells[place] ?? {};
+    const hit = down.length > 0 ? down : frozen;
     return hit.length === 0 ? isUp : hit.some(({ name }) => machines.has(name));
   };
   return [...cases.keys()].filter((place) => isOwn(cases[place], place));

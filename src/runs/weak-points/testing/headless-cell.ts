@@ -50,7 +50,7 @@ const gapsIn = (file: Scenario, untilMs: number) => {
 };
 
 /** What a cell claims, in the form in which it is compared. */
-export const claimsOf = ({ machines, reasons, applications, frozen }: Cell) => ({
+export const claimsOf = ({ machines, reasons, applications, frozen = [] }: Cell) => ({
   frozen,
   downtimes: Object.fromEntries(machines.map(({ name, downtimeMs }) => [name, downtimeMs])),
   why: Object.fromEntries(reasons.flatMap(({ vms, label }) => vms.map((name) => [name, label]))),
@@ -77,7 +77,7 @@ export const headlessCells = (file: Scenario, startsAt: number, lastAt: number) 
     const downtimes = waits
       .filter(({ stops }) => stops)
       .map(({ name, ms }) => [name, ms === Infinity ? null : ms] as const);
-    const frozenMs = waits.flatMap(({ ms, stops }) => (stops ? [] : ms));
+    const frozen = waits.flatMap(({ name, ms, stops }) => (stops ? [] : { name, downtimeMs: ms }));
     const down = downtimes.flatMap(([name, ms]) => (ms === null ? name : []));
     const end = down.length > 0 || file.guestClusters?.length ? run(played, endsAt).engine.world : start;
     const diagnosis = diagnose(end);
@@ -88,8 +88,7 @@ export const headlessCells = (file: Scenario, startsAt: number, lastAt: number) 
       ({ id, outage }) => outage && !start.guestClusters[id].outage,
     );
     return {
-      frozen:
-        frozenMs.length > 0 ? { machines: frozenMs.length, longestMs: Math.max(...frozenMs) } : undefined,
+      frozen,
       downtimes: Object.fromEntries(downtimes),
       why: Object.fromEntries(why.filter(([name]) => down.includes(name))),
       applicationsDown: lost.map(({ name }) => name),

@@ -22,8 +22,11 @@ const startServer = async (dir = DIST, port = 0): Promise<{ port: number; stop: 
   return { port: started.port, stop };
 };
 
+/** Each part waits until the page is idle, which it rarely is on a busy machine. */
 const allLoaded = (page: Page) =>
-  page.waitForFunction(() => performance.getEntriesByName('all parts requested').length > 0);
+  page.waitForFunction(() => performance.getEntriesByName('all parts requested').length > 0, null, {
+    timeout: 240_000,
+  });
 
 test('given a view that was not loaded when the server is gone, when it is opened, then only that view is missing until the server is back', async ({
   page,

@@ -4,7 +4,7 @@ import type { HostId } from '../domain/ids.ts';
 import type { PeriodCost } from '../domain/money/period-cost.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { StoryAmounts } from '../domain/replay/story.ts';
-import type { WorkStatus } from '../domain/services/work.ts';
+import type { UsedService, WorkStatus } from '../domain/services/work.ts';
 import type { Sliced } from '../lib/slices.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { Frame } from './frames.ts';
@@ -19,6 +19,8 @@ export type SeekableRun = {
   measure: (figure: string, since?: SimMs) => { value: string; amount: number };
   /** At the instant of the last frame. */
   work: () => WorkStatus;
+  /** The services of the design whose virtual machines began on these hosts, at the instant of the last frame. */
+  servicesOn: (hosts: readonly HostId[]) => UsedService[];
   /** The cost of the incident whose downtime the frames show. */
   incidentCost: () => PeriodCost;
   /** The forecast for a power loss of the host, as of the last frame before the first slice runs. */

@@ -65,8 +65,8 @@ export function FlowLayer({ marks, speed }: LayerProps) {
       </svg>
       <Signs signs={signs} speed={speed} />
       <svg className="flow-piles">
-        {piles.map(({ of, tone, dots }) => (
-          <g key={of} className={`flow-${tone}`} data-pile={of}>
+        {piles.map(({ of, tone, dots }, place) => (
+          <g key={place} className={`flow-${tone}`} data-pile={of}>
             {dots.map(({ x, y }, i) => (
               <circle key={i} cx={x} cy={y} r={DOT_RADIUS} />
             ))}

@@ -37,6 +37,7 @@ const boardAt = (board: Board, { scene, at, figures }: TalkPosition): Board => {
 
 export function Scenery({ position, work, selected, onPick, onHour }: SceneryProps) {
   const services = useStableValue((position ? position.work : work)?.services);
+  const designs = useStableValue(position?.designs);
   const outage = useDerived(currentOutage);
   const now = useDatacenter(({ at }) => at);
   const lastFaultAt = useDatacenter(
@@ -61,6 +62,7 @@ export function Scenery({ position, work, selected, onPick, onHour }: SceneryPro
           newsSince,
           isLive: position === null,
           services,
+          designs,
         }}
         speed={position?.speed}
         onPick={onPick}

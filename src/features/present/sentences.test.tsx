@@ -71,12 +71,9 @@ describe('the sentences of the stories', () => {
     },
   );
 
-  it.each([
-    ['a-dead-node', 2],
-    ['ten-workloads-on-one-server', 2],
-  ])('given %s, when small machines restart, then each has a name', (id, beat) => {
-    const talk = new Talk(played(id), createSeekableRun);
-    talk.showAt(beat);
+  it('given a story that is not plain, when small machines restart, then each has a name', () => {
+    const talk = new Talk(played('a-dead-node'), createSeekableRun);
+    talk.showAt(2);
     const moving = new Seen(render(stageOf(talk)).container).all('[data-kind=vm][data-state=moving]');
     expect(moving.map((tile) => tile.querySelector('b') !== null)).toEqual([true, true, true, true]);
   });

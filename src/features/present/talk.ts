@@ -11,7 +11,9 @@ import type { PlayedStory, Scene, WhatIf } from '../../domain/replay/story.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { withStore, type CreateSeekableRun } from '../../store/compare/seekable-run-store.ts';
 import { countersOf, type Counter } from './counters.ts';
+import { designsIn } from './designs.ts';
 import { SENTENCE_MS, stepOf } from './pace.ts';
+import type { DesignServices } from './picture/panel.ts';
 
 type Shown = {
   beat: number;
@@ -31,8 +33,13 @@ type Shown = {
   isWaiting?: boolean;
 };
 
-/** `work` is null in a scene that does not show people and their services. */
-export type TalkPosition = Shown & { figures: Counter[]; work: WorkStatus | null };
+export type TalkPosition = Shown & {
+  figures: Counter[];
+  /** The work of the whole datacenter; null in a scene for which that means nothing, such as a board or a comparison. */
+  work: WorkStatus | null;
+  /** Set in a story that compares designs. */
+  designs: DesignServices[] | undefined;
+};
 
 /** The Film speed of a story while nothing is in progress. */
 const WAITING_SPEED = 20;
@@ -53,19 +60,15 @@ export const withHour = (scene: Scene, hour: number | undefined): Scene => {
 
 export const isClosing = ({ insurance, board }: Scene): boolean => insurance !== undefined && !board;
 
-const projected = (shown: Shown, { money, beats }: PlayedStory): TalkPosition => {
+const projected = (shown: Shown, story: PlayedStory): TalkPosition => {
+  const { money, beats } = story;
   const { seekableRun, scenario, at } = shown;
   const scene = withHour(shown.scene, shown.hour);
   seekableRun.show(at);
   // Designs side by side have no services in common, unless the story prices or defines them.
   const hasServices =
     money !== null || scenario.services?.length || beats.every(({ camera }) => camera.sides.length < 2);
-  const hasPeople =
-    hasServices &&
-    scene.camera.sides.length < 2 &&
-    !scene.camera.hasMemory &&
-    !scene.board &&
-    !scene.insurance;
+  const hasPeople = hasServices && scene.camera.sides.length < 2 && !scene.board && !scene.insurance;
   // A plain picture with people shows no figures of machines unless the story names them.
   const isBare = hasPeople && scene.camera.isPlain && scene.figures.length === 0;
   const figures = isBare ? [] : countersOf(shown, seekableRun.measure, money !== null);
@@ -74,6 +77,7 @@ const projected = (shown: Shown, { money, beats }: PlayedStory): TalkPosition =>
     scene,
     figures,
     work: hasPeople ? seekableRun.work() : null,
+    designs: designsIn(scene, story, seekableRun),
     isPlaying: shown.isPlaying && at < scene.to,
   };
 };

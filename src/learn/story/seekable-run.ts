@@ -5,8 +5,10 @@
  */
 import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { periodCost } from '../../engine/business/money/cost.ts';
+import { servicesOfDesign } from '../../engine/answers/design-services.ts';
 import { workIn } from '../../engine/answers/work.ts';
 import { updateTally } from '../../replay/conditions/tally.ts';
+import type { HostId } from '../../domain/ids.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/replay/story.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -44,6 +46,9 @@ export const createSeekableRun = (
   marks?: readonly SimMs[],
 ): SeekableRun => {
   let run = newRun(scenario, money);
+  const homes = Object.values(run.take.engine.world.vms).map(({ id, lastHost }) => ({ id, home: lastHost }));
+  const vmsOf = (hosts: readonly HostId[]) =>
+    new Set(homes.flatMap(({ id, home }) => (hosts.includes(home) ? id : [])));
   if (!marks) run.player.runUntil(scenario.untilMs);
   let seq = 0;
   const frameAt = (at: SimMs): Frame => {
@@ -70,6 +75,7 @@ export const createSeekableRun = (
     measure: (figure, since) => measuredNow(figure, run.take, since),
     incidentCost: () => runToCompletion(periodCost(withFrozenTime(run.take.engine.world), {})),
     work: () => runToCompletion(workIn(withFrozenTime(run.take.engine.world))),
+    servicesOn: (hosts) => runToCompletion(servicesOfDesign(run.take.engine.world, vmsOf(hosts))),
     powerLoss: (host) =>
       onSnapshot(run.take.engine.world, (world) => forecastAction(world, { action: 'nodePowerLoss', host })),
     marks: marks ?? [...run.marks],

@@ -48,7 +48,9 @@ const throughStreet = ({ port, stop, piled }: Routed, { lanes }: FlowPlaces): Po
   const { bay, approach } = stop!;
   const end =
     piled > 0 ? { x: rightOf(bay) - FLOOR, y: bottomOf(bay) - FLOOR } : { x: bay.x, y: bay.y + bay.h / 2 };
-  return [port, { x: port.x, y: lanes.waiting }, ...approach, { x: approach.at(-1)!.x, y: end.y }, end];
+  // The stop may belong to a layout below this one, whose waiting lane is another.
+  const lane = [port.x, approach[0].x].map((x) => ({ x, y: lanes.waiting }));
+  return [port, ...lane, ...approach.slice(1), { x: approach.at(-1)!.x, y: end.y }, end];
 };
 
 const alongLane = ({ port, vm }: Routed, { lanes, taps, hostOf }: FlowPlaces): Point[] => {

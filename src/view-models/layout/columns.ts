@@ -91,10 +91,10 @@ const leastWidthOf = ({ groups }: Zone, context: Context): number =>
   Math.max(...groups.map((group) => widthOf(group, Math.min(2, group.hosts.length), context)));
 
 /** Places the sites side by side if each has enough room, and otherwise gives each the whole width. */
-export const zoneColumns = (structure: Structure, width: number, measures: Measures) => {
+export const zoneColumns = (structure: Structure, { x, w }: Span, measures: Measures) => {
   const { zones } = structure;
   const context = { measures, widths: hostWidthsOf(structure, measures) };
-  const whole = { x: measures.margin, w: width - 2 * measures.margin };
+  const whole = { x: x + measures.margin, w: w - 2 * measures.margin };
   const weights = zones.map(({ groups }) => clamp(sum(groups.map(({ hosts }) => hosts.length)), 2, 4));
   const beside = divide(whole, weights, measures.between);
   const areStacked = zones.length > 1 && zones.some((zone, i) => beside[i].w < leastWidthOf(zone, context));

@@ -240,17 +240,26 @@ const withWitnessBetween = (structure: Structure): { owner: HostGroup | undefine
 
 const WITNESS_HEIGHT = 50;
 
-export const layoutOf = (whole: Structure, size: Size, measures: Measures): PictureLayout => {
+/**
+ * `room` has a corner if the layout is one of several in a picture. The `w` and `h` of the result are its right and its
+ * bottom edge.
+ */
+export const layoutOf = (whole: Structure, room: Size | Box, measures: Measures): PictureLayout => {
+  const box = { x: 0, y: 0, ...room };
   const moved = withWitnessBetween(whole);
-  const beside = zoneColumns(moved.structure, size.w, measures);
-  const { zones: columns, areStacked } = beside.areStacked ? zoneColumns(whole, size.w, measures) : beside;
+  const beside = zoneColumns(moved.structure, box, measures);
+  const { zones: columns, areStacked } = beside.areStacked ? zoneColumns(whole, box, measures) : beside;
   const structure = areStacked ? whole : moved.structure;
-  const row = serviceRowOf(structure.services, { x: measures.margin, w: size.w - 2 * measures.margin });
+  const row = serviceRowOf(
+    structure.services,
+    { x: box.x + measures.margin, w: box.w - 2 * measures.margin },
+    box.y,
+  );
   const hasLane = structure.services !== null || structure.switches.length > 0;
-  const top = hasLane ? row.lanes.working + BELOW_LANE : 2;
+  const top = hasLane ? row.lanes.working + BELOW_LANE : box.y + 2;
   const bottom = Math.min(6, measures.margin);
   const stacks = areStacked ? [columns] : columns.map((zone) => [zone]);
-  const { context, height, seating } = fitHeight(stacks, size.h - top - bottom, structure, measures);
+  const { context, height, seating } = fitHeight(stacks, bottomOf(box) - top - bottom, structure, measures);
   const placing = { ...context, waitingY: row.lanes.waiting };
   const zones = stacks.flatMap((stack) => {
     const hostHeight = hostHeightIn(stack, height, context);
@@ -268,7 +277,7 @@ export const layoutOf = (whole: Structure, size: Size, measures: Measures): Pict
   const lineY = zones[0].groups[0].line.y;
   return {
     ...row,
-    w: size.w,
+    w: rightOf(box),
     h: top + height + bottom,
     zones,
     areStacked,
@@ -283,7 +292,7 @@ export const layoutOf = (whole: Structure, size: Size, measures: Measures): Pict
             text: moved.owner.witness!,
             of: moved.owner,
           },
-    switches: switchBoxesOf(zones, row.lanes.working, size.w - measures.margin, placing),
+    switches: switchBoxesOf(zones, row.lanes.working, rightOf(box) - measures.margin, placing),
     seating,
     hasCopies: context.extras.hasCopies,
     measures,

@@ -15,9 +15,11 @@ const LANES: Lanes = { waiting: 72, working: 90 };
 const WITHOUT_SERVICES: Lanes = { waiting: 0, working: 14 };
 
 /** `services` is null for a picture without the row. */
-export const serviceRowOf = (services: number | null, span: Span): ServiceRowLayout => {
-  if (services === null) return { tiles: [], lanes: WITHOUT_SERVICES };
+export const serviceRowOf = (services: number | null, span: Span, top = 0): ServiceRowLayout => {
+  const { waiting, working } = services === null ? WITHOUT_SERVICES : LANES;
+  const lanes = { waiting: top + waiting, working: top + working };
+  if (services === null) return { tiles: [], lanes };
   const fitting = clamp(Math.floor((span.w + TILE.gap) / (TILE.minWidth + TILE.gap)), TILES.min, TILES.max);
   const columns = divideEvenly(span, Math.min(services, fitting), TILE.gap);
-  return { tiles: columns.map((column) => ({ ...column, y: TILE.top, h: TILE.h })), lanes: LANES };
+  return { tiles: columns.map((column) => ({ ...column, y: top + TILE.top, h: TILE.h })), lanes };
 };

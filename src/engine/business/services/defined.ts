@@ -65,6 +65,13 @@ const candidatesIn = (world: ReadWorld): MemberCandidate[] => [
 export const servicesIn = (world: ReadWorld): Service[] =>
   world.services ?? servicesByRole(candidatesIn(world));
 
+/** Returns the services as they would be if the datacenter had only these virtual machines. Defined services do not change. */
+export const servicesAmong = (world: ReadWorld, vms: ReadonlySet<MemberId>): Service[] => {
+  const isAmong = ({ id, replaces = [] }: MemberCandidate) =>
+    Object.hasOwn(world.servers, id) || [id, ...replaces].some((one) => vms.has(one));
+  return world.services ?? servicesByRole(candidatesIn(world).filter(isAmong));
+};
+
 export const isPresent = ({ until }: Service): boolean => until === undefined;
 
 /** Returns the current services with all machines whose outages count, which an edit must preserve. */

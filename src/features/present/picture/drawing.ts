@@ -11,23 +11,23 @@ import { conversionIn } from './conversions.ts';
 import { withCopies } from './copies.ts';
 import { floorPlan } from './floor-plan.ts';
 import { framing } from './framing.ts';
+import { groupsOf } from './groups.ts';
 import type { Size } from '../../../view-models/layout/geometry.ts';
 import type { FlowMarks } from '../../../view-models/flow/marks.ts';
 import { awaitedIn } from '../../../view-models/flow/places.ts';
-import type { ServiceTile } from '../../../view-models/flow/service-tiles.ts';
 import type { PictureLayout } from '../../../view-models/layout/layout.ts';
 import { fitting, fromPixels, BAY_WIDTH, PIXEL, SHAPE } from './geometry.ts';
 import { backupMarks, journeysOf } from './journeys.ts';
 import { chipsAlong, labelOf, type Chip, type StageMarks, type Wire } from './marks.ts';
 import { networkOf, shareMarks } from './network.ts';
-import { panelOf, isBare, type PlacedPanel, type StageView } from './panel.ts';
+import { isBare, type PlacedPanel, type StageView } from './panel.ts';
 import { replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { serversOf, type StageServer } from './servers.ts';
 import { pathsOf, arrayBoxesOf, type ArrayBox } from './storage.ts';
 import { tieMarks } from './ties.ts';
 import { withTwoWriters } from './two-writers.ts';
 import { voteLabels } from './votes.ts';
-import { marksOf, workOf } from './work.ts';
+import { marksOf, workOf, type StageWork } from './work.ts';
 
 export type DrawnPanel = PlacedPanel & {
   servers: StageServer[];
@@ -37,12 +37,11 @@ export type DrawnPanel = PlacedPanel & {
   chips: Chip[];
 };
 
-/** `layout` and `marks` are in pixels, and all else in the stage's units. */
+/** The layouts of `rows`, and `marks`, are in pixels, and all else in the stage's units. */
 export type Drawing = {
   panels: DrawnPanel[];
   size: Size;
-  layout: PictureLayout;
-  tiles: ServiceTile[];
+  rows: StageWork[];
   marks: FlowMarks;
 };
 
@@ -54,7 +53,7 @@ export const WIDE: Size = { w: 167, h: 68 };
 
 /** Returns the switches on the work lane. One that two panels share is drawn by the first. */
 const switchChips = (
-  { switches }: PictureLayout,
+  switches: PictureLayout['switches'],
   panel: PlacedPanel,
   panels: readonly PlacedPanel[],
 ): Chip[] =>
@@ -67,14 +66,14 @@ const switchChips = (
 
 /** What all panels share, or what lies between them. */
 type Shared = {
-  layout: PictureLayout;
+  switches: PictureLayout['switches'];
   panels: PlacedPanel[];
   voters: Instant['voters'];
   conversion: ReturnType<typeof conversionIn>;
   replicas: ReplicaMarks[];
 };
 
-const draw = (panel: PlacedPanel, { layout, panels, voters, conversion, replicas }: Shared): DrawnPanel => {
+const draw = (panel: PlacedPanel, { switches, panels, voters, conversion, replicas }: Shared): DrawnPanel => {
   const servers = serversOf(panel, voters.find(({ id }) => id === panel.cluster)?.voters ?? []);
   const copies = withCopies(arrayBoxesOf(panel), panel);
   const { shelves, ...writers } = withTwoWriters(panel, copies.shelves);
@@ -84,7 +83,7 @@ const draw = (panel: PlacedPanel, { layout, panels, voters, conversion, replicas
   );
   const ties = panel.parts.ties.map((tie) => tieMarks(tie, servers));
   const arriving = conversion?.target === panel ? [conversion] : [];
-  const onWorkLane = layout.switches.map(({ id }) => id);
+  const onWorkLane = switches.map(({ id }) => id);
   // If the quiet line is full, the last labels are dropped.
   const marks: Partial<StageMarks>[] = [
     { labels: voteLabels(panel, servers) },
@@ -105,7 +104,7 @@ const draw = (panel: PlacedPanel, { layout, panels, voters, conversion, replicas
     wires: [...marks, journeys].flatMap(({ wires = [] }) => wires),
     ties: [...ties.flatMap(({ wires = [] }) => wires), ...arriving.map(({ wire }) => wire)],
     chips: [
-      ...switchChips(layout, panel, panels),
+      ...switchChips(switches, panel, panels),
       ...chipsAlong(
         panel.plan.lanes,
         journeys.wires,
@@ -136,25 +135,19 @@ const framesOf = (state: DatacenterState, outage: CurrentOutage | null, { camera
 };
 
 export const drawingOf = ({ state, outage, voters }: Instant, whole: StageView, room: Size): Drawing => {
-  const frames = framesOf(state, outage, whole);
-  const hosts = frames.flatMap((frame) => frame.hosts);
-  // A drill hides the hosts of a service, so all services are shown.
-  const services = (whole.services ?? []).filter(
-    (it) => state.veiled || it.hosts.some((id) => hosts.includes(id)),
-  );
-  const contents = frames.map((frame) => panelOf(frame, state, { ...whole, services }));
-  const { layout, plans } = floorPlan(contents, room);
-  const work = workOf(contents[0], layout);
-  const awaited = awaitedIn(work.flow, layout);
-  const placed = contents.map((panel, i) => ({ ...panel, plan: plans[i], awaited }));
+  const groups = groupsOf(framesOf(state, outage, whole), state, whole);
+  const { layouts, plans } = floorPlan(groups, room);
+  const rows = groups.map(([first], i) => workOf(first, layouts[i]));
+  const awaited = rows.flatMap(({ flow, layout }) => awaitedIn(flow, layout));
+  const placed = groups.flat().map((panel, i) => ({ ...panel, plan: plans[i], awaited }));
   const shared = {
-    layout,
+    switches: layouts.flatMap(({ switches }) => switches),
     panels: placed,
     voters,
     conversion: conversionIn(placed),
     replicas: replicaMarksIn(placed),
   };
   const panels = placed.map((panel) => draw(panel, shared));
-  const size = { w: room.w, h: layout.h * PIXEL };
-  return { panels, size, layout, tiles: work.tiles, marks: marksOf(work, panels, layout) };
+  const size = { w: room.w, h: Math.max(...layouts.map(({ h }) => h)) * PIXEL };
+  return { panels, size, rows, marks: marksOf(rows, panels) };
 };

@@ -14,7 +14,7 @@ import {
 import { layoutOf, type PictureLayout, type ZoneLayout } from '../../../view-models/layout/layout.ts';
 import { FULL, TARGET, type Measures, type Zone } from '../../../view-models/layout/structure.ts';
 import { flowsBetween } from '../../../view-models/picture/replica-flows.ts';
-import { around, fromPixels, PIXEL } from './geometry.ts';
+import { around, fromPixels, PIXEL, toPixels } from './geometry.ts';
 import type { HostArea } from './host-areas.ts';
 import { hasPeople, isBare, type StagePanel } from './panel.ts';
 
@@ -83,24 +83,34 @@ const zonesOf = ({ rooms, arrays, view }: StagePanel): Zone[] => {
   }));
 };
 
-const measuresOf = (panels: readonly StagePanel[], room: Size): Measures => {
+const isUpright = ({ w, h }: Size): boolean => w < 1.2 * h;
+
+/**
+ * Returns the heights of the headings. That of a single panel stands above its services. Panels that share a row of
+ * services have theirs below it.
+ */
+const headingsOf = (panels: readonly StagePanel[]): { above: number; below: number } => {
+  const isNeeded = panels[0].view.camera.detail === 'downtime' || panels.some(({ label }) => label !== '');
+  const height = isNeeded ? LENGTHS.heading : 0;
+  return panels.length === 1 ? { above: height, below: 0 } : { above: 0, below: height };
+};
+
+const measuresOf = (panels: readonly StagePanel[], room: Size, isNarrow: boolean): Measures => {
   const [{ view, state, hosts }] = panels;
   const rooms = panels.flatMap((panel) => panel.rooms);
-  const isPortrait = room.w < 1.2 * room.h;
   const isSpacious =
-    !isPortrait && (panels.length === 1 || flowsBetween(state.tables, hosts, panels[1].hosts).length > 0);
+    !isNarrow && (panels.length === 1 || flowsBetween(state.tables, hosts, panels[1].hosts).length > 0);
   const gap = isSpacious ? LENGTHS.wideGap : LENGTHS.narrowGap;
-  const hasHeading =
-    !hasPeople(view) || view.camera.detail === 'downtime' || panels.some(({ label }) => label !== '');
+  const { below } = headingsOf(panels);
   const hasRooms = rooms.some(hasOwnWalls);
   return {
     ...STAGE,
     margin: hasPeople(view) || hasRooms ? STAGE.margin : 1,
     // A gap as wide as the picture stacks the panels.
-    between: isPortrait && panels.length > 1 ? room.w / PIXEL : gap,
+    between: isNarrow && panels.length > 1 ? room.w / PIXEL : gap,
     groupGap: gap,
-    heading: (hasHeading ? LENGTHS.heading : 0) + (hasRooms ? LENGTHS.room : 0),
-    isTopClosed: hasHeading || rooms.some(({ kind }) => kind === 'room'),
+    heading: below + (hasRooms ? LENGTHS.room : 0),
+    isTopClosed: below > 0 || rooms.some(({ kind }) => kind === 'room'),
   };
 };
 
@@ -110,7 +120,12 @@ const hasDiskRow = ({ view, rooms }: StagePanel): boolean => {
   return hasPeople(view) ? isAsked && !rooms.some(({ site }) => site) : isAsked || !view.camera.isPlain;
 };
 
-const layoutFor = (panels: readonly StagePanel[], zones: Zone[], room: Size): PictureLayout => {
+const layoutFor = (
+  panels: readonly StagePanel[],
+  zones: Zone[],
+  room: Box,
+  measures: Measures,
+): PictureLayout => {
   const [{ view }] = panels;
   const switches = panels.flatMap(({ parts }) => parts.switches.filter(({ carriesWork }) => carriesWork));
   const structure = {
@@ -123,7 +138,8 @@ const layoutFor = (panels: readonly StagePanel[], zones: Zone[], room: Size): Pi
     widest: { host: 0, machine: 0 },
     disks: { count: 1, shown: panels.every(hasDiskRow) },
   };
-  return layoutOf(structure, { w: room.w / PIXEL, h: room.h / PIXEL }, measuresOf(panels, room));
+  const [box, { above }] = [toPixels(room), headingsOf(panels)];
+  return layoutOf(structure, { ...box, y: box.y + above, h: box.h - above }, measures);
 };
 
 const shelvesIn = ({ arrays, groups }: ZoneLayout): Shelf[] =>
@@ -138,7 +154,7 @@ const shelvesIn = ({ arrays, groups }: ZoneLayout): Shelf[] =>
     }),
   }));
 
-const planOf = (panel: StagePanel, zones: readonly ZoneLayout[], { heading = 0 }: Measures): FloorPlan => {
+const planOf = (panel: StagePanel, zones: readonly ZoneLayout[], headingY: number): FloorPlan => {
   const groups = zones.flatMap((zone) => zone.groups.map((group) => ({ ...group, zone })));
   const { room, wall } = LENGTHS;
   const rooms = groups.map(({ box, zone }, i) => {
@@ -147,7 +163,7 @@ const planOf = (panel: StagePanel, zones: readonly ZoneLayout[], { heading = 0 }
   });
   const top = around(zones.map(({ box }) => box));
   return {
-    heading: fromPixels({ ...top, y: top.y - heading, h: LENGTHS.heading }),
+    heading: fromPixels({ ...top, y: headingY, h: LENGTHS.heading }),
     rooms: rooms.map(fromPixels),
     lanes: groups.map(({ box, line }) =>
       fromPixels({ ...box, y: bottomOf(box), h: line.y + TARGET / 2 - bottomOf(box) }),
@@ -179,18 +195,30 @@ const toOneScale = (plans: FloorPlan[]): FloorPlan[] => {
   return plans.map((plan) => ({ ...plan, cells: plan.cells.map(scaled) }));
 };
 
-/** The layout is taller than `room` only if it must be. */
+/**
+ * Returns a layout for each group of panels, and a plan for each panel. The groups share the room equally: side by side, or
+ * above each other on an upright screen. They are taller than `room` only if they must be.
+ */
 export const floorPlan = (
-  panels: readonly StagePanel[],
+  groups: readonly (readonly StagePanel[])[],
   room: Size,
-): { layout: PictureLayout; plans: FloorPlan[] } => {
-  const zones = panels.map(zonesOf);
-  const layout = layoutFor(panels, zones.flat(), room);
-  const plans = panels.map((panel, i) => {
-    const first = zones.slice(0, i).flat().length;
-    return planOf(panel, layout.zones.slice(first, first + zones[i].length), layout.measures);
+): { layouts: PictureLayout[]; plans: FloorPlan[] } => {
+  const isPortrait = isUpright(room);
+  const share = isPortrait ? { ...room, h: room.h / groups.length } : { ...room, w: room.w / groups.length };
+  const layouts: PictureLayout[] = [];
+  const plans = groups.flatMap((panels, place) => {
+    const corner = isPortrait ? { x: 0, y: (layouts.at(-1)?.h ?? 0) * PIXEL } : { x: place * share.w, y: 0 };
+    const measures = measuresOf(panels, share, isPortrait || groups.length > 1);
+    const zones = panels.map(zonesOf);
+    const layout = layoutFor(panels, zones.flat(), { ...corner, ...share }, measures);
+    layouts.push(layout);
+    return panels.map((panel, i) => {
+      const first = zones.slice(0, i).flat().length;
+      const own = layout.zones.slice(first, first + zones[i].length);
+      return planOf(panel, own, panels.length === 1 ? corner.y / PIXEL : own[0].box.y - measures.heading!);
+    });
   });
-  return { layout, plans: panels[0].view.camera.hasMemory ? toOneScale(plans) : plans };
+  return { layouts, plans: groups[0][0].view.camera.hasMemory ? toOneScale(plans) : plans };
 };
 
 /** Returns the route from a host down to `y`, at `x` or from its middle. It passes lower rows beside the host. */

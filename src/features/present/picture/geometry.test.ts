@@ -32,17 +32,21 @@ const thingOf = (name: string, box: Box, ...holds: (string | undefined)[]): Thin
 });
 
 /** Returns what stands side by side in the picture, and what stands inside its hosts. */
-const thingsIn = ({ panels, tiles, layout }: Drawing) => {
+const thingsIn = ({ panels, rows }: Drawing) => {
   const servers = panels.flatMap((panel) => panel.servers);
   const shelves = panels.flatMap((panel) => panel.shelves);
   const pools = shelves.filter(({ array }) => array.pool);
   const isOfTie = (kind?: string) => kind === 'tie';
   return {
     outer: [
-      ...tiles.map(({ key, title }, i) => thingOf(title, fromPixels(layout.tiles[i]), key)),
-      ...layout.zones.flatMap(({ zone, label }) =>
-        label ? thingOf(zone.site!.name, fromPixels(label), zone.site!.id) : [],
+      ...rows.flatMap(({ tiles, layout }) =>
+        tiles.map(({ key, title }, i) => thingOf(title, fromPixels(layout.tiles[i]), key)),
       ),
+      ...rows
+        .flatMap(({ layout }) => layout.zones)
+        .flatMap(({ zone, label }) =>
+          label ? thingOf(zone.site!.name, fromPixels(label), zone.site!.id) : [],
+        ),
       ...servers.map(({ name, box, machines }) =>
         thingOf(name, box, ...machines.map(({ vm }) => vm.id), ...pools.map(({ array }) => array.id)),
       ),
@@ -135,20 +139,30 @@ const faultsIn = (drawing: Drawing): string[] => {
   ];
 };
 
-const placesOf = ({ layout, panels }: Drawing): string =>
-  JSON.stringify([layout.tiles, panels.map(({ plan }) => plan)]);
+const placesOf = ({ rows, panels }: Drawing): string =>
+  JSON.stringify([rows.map(({ layout }) => layout.tiles), panels.map(({ plan }) => plan)]);
 
-const faultsOfBeat = (talk: Talk, beat: number, { from, to, camera }: Scene): string[] => {
+const faultsOfBeat = (talk: Talk, beat: number, { from, to, camera, board, insurance }: Scene): string[] => {
+  const isPicture = !board && !insurance;
   const films = INSTANTS.map((share) => {
     talk.showAt(beat, Math.round(from + share * (to - from)));
-    const { seekableRun, work } = talk.position.getState();
+    const { seekableRun, work, designs } = talk.position.getState();
     const instant = { state: seekableRun.store.getState(), outage: null, voters: voters(seekableRun.store) };
-    const view = { camera, selected: null, newsSince: from, isLive: false, services: work?.services };
+    const view = {
+      camera,
+      selected: null,
+      newsSince: from,
+      isLive: false,
+      services: work?.services,
+      designs,
+    };
     return Object.values(SCREENS).map((size) => drawingOf(instant, view, size));
   });
   return Object.keys(SCREENS).flatMap((screen, i) => {
     const drawings = films.map((all) => all[i]);
     const whole = new Set(drawings.map(placesOf)).size > 1 ? ['the layout changes'] : [];
+    if (isPicture && drawings.some(({ rows }) => rows.some(({ tiles }) => tiles.length === 0)))
+      whole.push('the picture has no people');
     if (screen !== 'phone' && drawings[0].size.h > SCREENS[screen].h + 0.01)
       whole.push('the picture scrolls');
     return [...new Set([...whole, ...drawings.flatMap(faultsIn)])].map(

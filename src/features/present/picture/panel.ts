@@ -20,6 +20,9 @@ import type { StageFrame } from './framing.ts';
 import { machineOf, type StageMachine } from './machines.ts';
 import { hostAreasOf, type HostArea } from './host-areas.ts';
 
+/** One of the designs that a story compares, with the services of its own people. */
+export type DesignServices = { hosts: readonly HostId[]; services: readonly UsedService[] };
+
 /**
  * Outages that ended after `newsSince` are still shown as good news. `isLive` marks the open datacenter, where anything
  * can be broken.
@@ -31,6 +34,8 @@ export type StageView = {
   isLive: boolean;
   /** With services, the picture is about people and their work. */
   services?: readonly UsedService[] | undefined;
+  /** Takes the place of `services` in a story that compares designs. */
+  designs?: readonly DesignServices[] | undefined;
 };
 
 export const hasPeople = ({ services = [] }: StageView): boolean => services.length > 0;

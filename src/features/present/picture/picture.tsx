@@ -2,6 +2,7 @@
 import { Fragment, useRef } from 'react';
 import { outagePhases } from '../../../view-models/outages/outage-phases.ts';
 import { currentOutage } from '../../../view-models/outages/outage.ts';
+import { hostsIn } from '../../../view-models/layout/layout.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { useDerived } from '../../../store/selectors/rows.ts';
 import { voters } from '../../../store/selectors/clusters/voters.ts';
@@ -9,8 +10,8 @@ import { PhaseBar } from '../../../ui/controls/phase-bar.tsx';
 import { FlowLayer } from '../../../components/work-flow/flow-layer.tsx';
 import { ServiceRow } from '../../../components/work-flow/service-row.tsx';
 import { drawingOf, type DrawnPanel } from './drawing.ts';
-import { measure, placed } from './geometry.ts';
-import { Heading, machinesPerPerson, SideFrames, Walls } from './heading.tsx';
+import { measure, PIXEL, placed } from './geometry.ts';
+import { Heading, SideFrames, Walls } from './heading.tsx';
 import type { StageView } from './panel.ts';
 import { ServerBox } from './server-box.tsx';
 import { Piled } from './shapes.tsx';
@@ -31,9 +32,9 @@ const explainedIn = ({ view: { camera }, machines }: DrawnPanel) => {
   return isAsked && focus[0].pastOutages.length > 0 && !focus[0].outage ? focus[0] : null;
 };
 
-function Top({ panel, each }: { panel: DrawnPanel; each: number }) {
+function Top({ panel }: { panel: DrawnPanel }) {
   const vm = explainedIn(panel);
-  if (!vm) return <Heading panel={panel} each={each} />;
+  if (!vm) return <Heading panel={panel} />;
   return (
     <div className="stage-steps" style={placed(panel.plan.heading)}>
       <PhaseBar label={`Downtime of ${vm.name}`} phases={outagePhases(vm, vm.pastOutages[0], panel.state)} />
@@ -49,20 +50,27 @@ export function Picture({ view, speed, onPick }: PictureProps) {
     voters: useDerived(voters),
   };
   const { zoom, ...room } = useSize(ref);
-  const { panels, size, layout, tiles, marks } = drawingOf(instant, view, room);
-  const each = machinesPerPerson(panels);
-  const inPixels = { zoom, width: layout.w, height: Math.floor(layout.h) };
-  return (
-    <div ref={ref} className="stage-picture" data-people={tiles.length > 0 || undefined}>
-      {tiles.length > 0 && (
+  const { panels, size, rows, marks } = drawingOf(instant, view, room);
+  const inPixels = { zoom, width: size.w / PIXEL, height: Math.floor(size.h / PIXEL) };
+  const staffed = rows.filter(({ tiles }) => tiles.length > 0);
+  // A row of services is read out with the first panel that it covers.
+  const rowOf = ({ hosts }: DrawnPanel) => {
+    const row = staffed.find(({ layout }) => hosts.includes(hostsIn(layout)[0].id));
+    return (
+      row && (
         <div className="stage-flow" style={inPixels}>
-          <ServiceRow tiles={tiles} boxes={layout.tiles} measure={measure} />
+          <ServiceRow tiles={row.tiles} boxes={row.layout.tiles} measure={measure} />
         </div>
-      )}
+      )
+    );
+  };
+  return (
+    <div ref={ref} className="stage-picture" data-people={staffed.length > 0 || undefined}>
       <Piled value={marks.piles.map(({ of }) => of)}>
         {panels.map((panel) => (
           <div key={panel.hosts[0]} className="stage-panel">
-            <Top panel={panel} each={each} />
+            <Top panel={panel} />
+            {rowOf(panel)}
             {panel.rooms.map((room, i) => (
               <Fragment key={room.hosts[0]}>
                 {(room.kind !== 'open' || panel.plan.rows > 1) && (

@@ -29,7 +29,7 @@ export type StageServer = HostCell &
     row: HostRow;
     cause: DrawnCause | undefined;
     machines: StageMachine[];
-    /** The host is dead, and the work that waits for its machines lies beside its name. */
+    /** The work that waits for the host's machines lies beside its name, because it is dead or draws them as memory. */
     hasBay: boolean;
     tiles: Tile[];
     keptMB: number;
@@ -155,7 +155,7 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): StageSe
       cause,
       ...(cause === 'site' && { words: ['Lost'] }),
       machines,
-      hasBay: isDead && machines.some(({ vm }) => panel.awaited.includes(vm.id)),
+      hasBay: (isDead || hasMemory) && machines.some(({ vm }) => panel.awaited.includes(vm.id)),
       isOff: host.power.kind !== 'on',
       replicas: replicaTexts(copies.get(host.id)),
       free: host.power.kind === 'on' && tellsMemory ? row.free : '',

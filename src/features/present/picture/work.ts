@@ -12,7 +12,8 @@ import type { Wire } from './marks.ts';
 import { isBare, type StagePanel } from './panel.ts';
 import { bayOf, type StageServer } from './servers.ts';
 
-export type StageWork = { tiles: ServiceTile[]; flow: Flow };
+/** A row of services, and the flow of their work through a layout. */
+export type StageWork = { tiles: ServiceTile[]; flow: Flow; layout: PictureLayout };
 
 const MEMORY = { squares: 5, periodMs: 3_000 };
 
@@ -22,7 +23,7 @@ export const workOf = ({ state, view }: StagePanel, layout: PictureLayout): Stag
   const isBrief = isBare(view) && all.every(({ tone }) => tone === 'error');
   const tiles = isBrief ? all.map((tile) => ({ ...tile, notes: [] })) : all;
   const hosts = hostsIn(layout).map(({ id }) => id);
-  return { tiles, flow: flowOf(state, tiles, hosts) };
+  return { tiles, flow: flowOf(state, tiles, hosts), layout };
 };
 
 const machinesIn = (server: StageServer): PlacedMachine[] =>
@@ -41,16 +42,23 @@ const squaresOn = ({ points, isStream }: Wire) =>
     periodMs: MEMORY.periodMs,
   });
 
-export const marksOf = (
-  { tiles, flow }: StageWork,
-  panels: readonly DrawnPanel[],
-  layout: PictureLayout,
-): FlowMarks => {
+export const marksOf = (rows: readonly StageWork[], panels: readonly DrawnPanel[]): FlowMarks => {
   const machines = panels.flatMap(({ servers }) => servers.flatMap(machinesIn));
-  const keys = tiles.map(({ key }) => key);
+  const places = rows.map(({ layout }) => {
+    const own = machines.filter(({ host }) => hostsIn(layout).some(({ id }) => id === host));
+    return flowPlacesOf(layout, own);
+  });
+  // Work follows a machine that has moved to the other design.
+  const stops = new Map(places.flatMap((one) => [...one.stops]));
   return joinMarks([
-    workMarks(flow, keys, flowPlacesOf(layout, machines)),
-    { signs: isBare(panels[0].view) ? [] : heartbeatSigns(flow.beats, layout) },
+    ...rows.flatMap(({ tiles, flow, layout }, i) => [
+      workMarks(
+        flow,
+        tiles.map(({ key }) => key),
+        { ...places[i], stops },
+      ),
+      { signs: isBare(panels[0].view) ? [] : heartbeatSigns(flow.beats, layout) },
+    ]),
     { signs: panels.flatMap(({ wires }) => wires.flatMap(squaresOn)) },
   ]);
 };

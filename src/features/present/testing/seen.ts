@@ -76,11 +76,6 @@ export class Seen {
     return { from: lengthOf(one, 'left'), to: lengthOf(one, 'left') + lengthOf(one, 'width') };
   }
 
-  /** The number of waiting users above the picture. */
-  get crowd(): number {
-    return this.all('.stage-users [data-users=waiting]').length;
-  }
-
   get panels(): Seen[] {
     return this.all('.stage-panel').map((one) => new Seen(one));
   }
@@ -90,7 +85,7 @@ export class Seen {
     const all = this.all('.stage-panel');
     const side = ['left', 'right'].indexOf(name.toLowerCase());
     const isNamed = (one: Element) =>
-      one.querySelector('h2')?.textContent.toLowerCase().includes(name.toLowerCase());
+      one.querySelector('h2, .stage-room b')?.textContent.toLowerCase().includes(name.toLowerCase());
     return new Seen(side < 0 ? all.find(isNamed) : all[side]);
   }
 
@@ -101,9 +96,6 @@ export class Seen {
 
   /** Whether all users above the picture are working, or any are waiting. */
   users(are: 'working' | 'waiting'): boolean {
-    return (
-      this.has(`:is(.stage-users, .flow-row) [data-users=${are}]`) &&
-      (are === 'waiting' || !this.users('waiting'))
-    );
+    return this.has(`.flow-row [data-users=${are}]`) && (are === 'waiting' || !this.users('waiting'));
   }
 }

@@ -58,7 +58,7 @@ export const SIDES: Phrases = [
       s.panel('left').waiting === n &&
       s.panel('right').waiting === m &&
       s.panel('left').count('vm', 'failed') === n &&
-      s.panel('left').crowd * m === s.panel('right').crowd * n,
+      onBothSides(s, (side) => side.users('waiting')),
   ],
   [/on the left, all # must move/, (s, { n }) => s.panel('left').count('vm', 'moving') === n],
   [/on the left, # machines are still unavailable/, (s, { n }) => s.panel('left').waiting === n],

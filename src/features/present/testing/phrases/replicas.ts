@@ -19,6 +19,7 @@ export const REPLICAS: Phrases = [
   ],
   [/(?:a server crashes\. seven hours later, )?Site A burns down/, (s) => s.count('host', 'failed') === 2],
   [/Site A is lost\. The replicas are intact, but stay off/, (s) => s.waiting === 3 && hasReplicas(s)],
+  [/the machines run again/, (s) => s.panel('replica').working === 3],
   [/a person starts the replicas/, (s) => s.panel('replica').count('vm', 'moving') === 3],
   [
     /the last (.*) of work never reached Site B/,

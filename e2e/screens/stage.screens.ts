@@ -37,6 +37,16 @@ tour('stage: the open datacenter', async ({ page, lab, look }) => {
       ),
       8_000,
     ],
+    ['slow', withOrders(sample('reference'), fault('arraySlow', { array: 'MD3000i', percent: 10 })), 120_000],
+    [
+      'restore',
+      withOrders(
+        { ...reference, until: '2h' },
+        { at: '1s', do: 'backUpVm', vm: 'VM-WEB01' },
+        { at: '1h', do: 'restoreVm', vm: 'VM-WEB01' },
+      ),
+      3_660_000,
+    ],
     ['no-room', withOrders(small, powerLoss('HVNODE01')), 90_000],
     ['long-names', longNames(withOrders(sample('reference'), powerLoss('HVNODE02'))), 9_500],
     ['many-silent', withOrders(manyMachines(), powerLoss('HVNODE02')), 7_500],

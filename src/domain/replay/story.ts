@@ -135,5 +135,11 @@ export type StoryAmounts = {
 
 export type StoryCard = { title: string; takes: string; audience: string; shows: string };
 
-/** `scenario` is that of the first beat. It has the actions of its beats as timed actions, and the amounts as its figures. */
-export type PlayedStory = StoryCard & { scenario: Scenario; money: StoryAmounts | null; beats: Beat[] };
+export type PlayedStory = StoryCard & {
+  /** That of the first beat. It has the actions of its beats as timed actions, and the amounts as its figures. */
+  scenario: Scenario;
+  money: StoryAmounts | null;
+  beats: Beat[];
+  /** Some beat shows two sides, even if it has not been played yet. */
+  isComparison: boolean;
+};

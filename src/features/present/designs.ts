@@ -7,10 +7,9 @@ import type { DesignServices } from './picture/panel.ts';
 /** Returns undefined if the story is about one design, or if the scene has a board in place of the picture. */
 export const designsIn = (
   { camera, board, insurance }: Scene,
-  { beats }: PlayedStory,
+  { isComparison }: PlayedStory,
   run: ReturnType<typeof withStore>,
 ): DesignServices[] | undefined => {
-  const isComparison = beats.some((beat) => beat.camera.sides.length > 1);
   if (!isComparison || board || insurance) return undefined;
   return framing(run.store.getState().tables, camera, []).map(({ hosts }) => ({
     hosts,

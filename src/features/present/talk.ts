@@ -61,13 +61,12 @@ export const withHour = (scene: Scene, hour: number | undefined): Scene => {
 export const isClosing = ({ insurance, board }: Scene): boolean => insurance !== undefined && !board;
 
 const projected = (shown: Shown, story: PlayedStory): TalkPosition => {
-  const { money, beats } = story;
+  const { money, isComparison } = story;
   const { seekableRun, scenario, at } = shown;
   const scene = withHour(shown.scene, shown.hour);
   seekableRun.show(at);
   // Designs side by side have no services in common, unless the story prices or defines them.
-  const hasServices =
-    money !== null || scenario.services?.length || beats.every(({ camera }) => camera.sides.length < 2);
+  const hasServices = money !== null || scenario.services?.length || !isComparison;
   const hasPeople = hasServices && scene.camera.sides.length < 2 && !scene.board && !scene.insurance;
   // A plain picture with people shows no figures of machines unless the story names them.
   const isBare = hasPeople && scene.camera.isPlain && scene.figures.length === 0;

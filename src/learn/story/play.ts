@@ -148,5 +148,7 @@ export const playStory = (
   const beats = playedBeats.map(({ beat, take }) => ({ ...beat, scenario: scenarios[take] }));
   const { title, audience = '', shows = '' } = file;
   const scenario = beats.at(0)?.scenario ?? scenarios[0];
-  return { story: { title, takes: file.takes ?? '', audience, shows, scenario, money, beats }, ...findings };
+  const isComparison = file.beats.some((beat) => (beat.camera?.sides.length ?? 0) > 1);
+  const card = { title, takes: file.takes ?? '', audience, shows };
+  return { story: { ...card, scenario, money, beats, isComparison }, ...findings };
 };

@@ -57,7 +57,7 @@ const nodesFor = ({ world }: Testbed, { overload, shown }: FailureOutcome): FixC
   };
 };
 
-/** Returns for each imported cluster the nodes that bring its processors within the limits, and then the memory. */
+/** Returns for each cluster the nodes that bring its processors within the limits, and then the memory. */
 const withinLimits = (testbed: Testbed, file: Scenario): FixCandidate[] =>
   loadsIn(testbed).flatMap((load) => {
     const { name, hosts } = load;

@@ -40,9 +40,9 @@ export const usageOf = ({ hosts, machines, os, spares }: ClusterLoad): Usage => 
 export const exceededIn = (usage: Usage) =>
   (['load', 'vcpus', 'memory'] as const).filter((part) => usage[part] > LIMITS[part]);
 
-/** Returns the clusters of an import whose hosts were read. An assumed load does not count. */
+/** Returns the clusters and what they carry. In an import, hosts and loads that were assumed do not count. */
 export const loadsIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
-  if (!imported || assumes(imported, 'hosts', 'host-size', 'missing-machines')) return [];
+  if (assumes(imported, 'hosts', 'host-size', 'missing-machines')) return [];
   const isKnown = ({ id }: WorkloadVm) =>
     world.vms[id].load?.processors !== undefined || !assumes(imported, 'load');
   const running = machinesIn(world, imported)
@@ -62,7 +62,7 @@ export const loadsIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>
 export const excessIn = (testbed: Testbed, isOnVmware: boolean) =>
   loadsIn(testbed)
     .flatMap((load) => {
-      const used = testbed.imported!.evidence.find(
+      const used = testbed.imported?.evidence.find(
         (it) => isOnVmware && it.topic === 'vmware' && it.cluster === load.name,
       );
       const usage = usageOf(load);

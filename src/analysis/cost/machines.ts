@@ -12,24 +12,35 @@ import type { ImportFindings } from '../../domain/risks/analysis.ts';
 import { listedAmounts } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import { presentServices } from '../../engine/business/services/defined.ts';
+import { usualDemandMB } from '../../engine/hyperv/memory.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { isUnsized } from './invented.ts';
 
 /**
- * A virtual machine as a workload, with its peak memory and processors (zero if it is off). `diskMB` is the space of
+ * A virtual machine as a workload, with its planned memory and peak processors (zero if it is off). `diskMB` is the space of
  * its files.
  */
 export type WorkloadVm = DesignWorkload & { settings: Omit<ScenarioVm, 'on' | 'luns'> };
 
-export const peakMB = (vm: Vm): number => {
-  if (vm.dynamicMemory === null) return guaranteedMB(vm);
-  const { demandMB, bufferPercent, maximumMB } = vm.dynamicMemory;
-  return Math.max(
-    vm.ramMB,
-    Math.min(maximumMB, Math.ceil(Math.max(...demandMB) * (1 + bufferPercent / 100))),
-  );
-};
+/**
+ * Returns the memory that hosts are sized for. With Dynamic Memory, that is the usual demand and its buffer, which is what
+ * an export shows as assigned. The limit on a host's memory leaves room for the changes of a day.
+ */
+export const plannedMB = (world: World, vm: Vm): number =>
+  vm.dynamicMemory === null
+    ? guaranteedMB(vm)
+    : assignedForMB(vm.ramMB, {
+        ...vm.dynamicMemory,
+        demandMB: usualDemandMB(world, vm.id, vm.dynamicMemory),
+      });
+
+/** Returns the memory that a machine with Dynamic Memory gets for a demand, if its host has enough. */
+export const assignedForMB = (
+  startupMB: number,
+  { demandMB, bufferPercent, maximumMB }: NonNullable<ScenarioVm['dynamicMemory']>,
+): number =>
+  Math.max(startupMB, Math.min(maximumMB, Math.round((demandMB ?? 0) * (1 + bufferPercent / 100))));
 
 /**
  * Returns the space that a copy of the disk takes. With checkpoints or a parent, only the newest file's use is
@@ -45,7 +56,7 @@ export const disksMB = (vm: Vm): number =>
   );
 
 /** Returns a machine's settings without its ties to the old hosts or storage, such as owners and pass-through disks. */
-const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): WorkloadVm['settings'] => {
+const settingsOf = (world: World, vm: Vm, runs: boolean): WorkloadVm['settings'] => {
   const {
     name,
     guest,
@@ -58,7 +69,6 @@ const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): WorkloadVm['setti
     load,
     dynamicMemory,
   } = vm;
-  const demands = dynamicMemory?.demandMB ?? [];
   return {
     name,
     guest,
@@ -71,7 +81,7 @@ const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): WorkloadVm['setti
     ...(load && { load }),
     dynamicMemory: dynamicMemory && {
       ...dynamicMemory,
-      demandMB: Math.round(sumOf(demands, (mb) => mb) / demands.length),
+      demandMB: usualDemandMB(world, vm.id, dynamicMemory),
     },
     checkHeartbeat: vm.checkHeartbeat,
     usedMB: Math.min(ramMB, vm.usedMB),
@@ -84,7 +94,7 @@ const settingsOf = ({ groups }: World, vm: Vm, runs: boolean): WorkloadVm['setti
     state: runs ? 'running' : 'off',
     preferredOwners: [],
     possibleOwners: [],
-    antiAffinity: vm.group === null || vm.guestCluster ? [] : [...groups[vm.group].antiAffinity],
+    antiAffinity: vm.group === null || vm.guestCluster ? [] : [...world.groups[vm.group].antiAffinity],
     autoStart: true,
     persistent: true,
     failoverThreshold: null,
@@ -118,8 +128,8 @@ export const machinesIn = (world: World, imported: ImportFindings | undefined): 
     const runs = !stopped.has(vm);
     return {
       ...workload,
-      ...(runs ? { ramMB: peakMB(vm) } : { ramMB: 0, processors: 0 }),
-      diskMB: disksMB(vm) + peakMB(vm),
+      ...(runs ? { ramMB: plannedMB(world, vm) } : { ramMB: 0, processors: 0 }),
+      diskMB: disksMB(vm) + plannedMB(world, vm),
       settings: settingsOf(world, vm, runs),
     };
   });

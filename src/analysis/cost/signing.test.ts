@@ -55,6 +55,98 @@ describe('what the files say is read', () => {
     expect(decisionOf(result)!.findOut).toContain('the platform of the hosts');
   });
 
+  const ownHosts = (own: Row): Row[] =>
+    ['h0', 'h1', 'h2'].map((name) => ({
+      'Host name': name,
+      Cluster: 'Main',
+      Sockets: 2,
+      'RAM (GB)': 256,
+      ...own,
+    }));
+
+  it.each(['Peak CPU Load %', 'CPU % max', 'cpu_peak_pct', 'Max. processor usage', 'CPU usage P95'])(
+    'given averages and the column %s, then nothing is signed until the user says which load counts',
+    async (heading) => {
+      const hosts = ownHosts({ Cores: 24, 'Avg CPU Load %': 10, [heading]: 60 });
+      const loadWith = async (answer: Row) => {
+        const { yours } = await proposalFor(
+          await imported(machineRows(6, 3), hosts, { ...WIRING, ...answer }),
+        );
+        const isAsked = yours.design.findOut.some((fact) => fact.includes('peaks'));
+        return [yours.design.clusters![0].margin!.processors.share!.toFixed(2), isAsked];
+      };
+      expect(await loadWith({})).toEqual(['0.15', true]);
+      if (heading.startsWith('Peak')) {
+        expect(await loadWith({ 'peak-load': 'peak' })).toEqual(['0.90', false]);
+        expect(await loadWith({ 'peak-load': 'average' })).toEqual(['0.15', false]);
+      }
+    },
+  );
+
+  it.each(['Cores each', 'Cœurs par processeur', 'Kerne je Sockel', 'cores_per_cpu'])(
+    'given two sockets and 12 under %s, then a host has 24 cores',
+    async (heading) => {
+      const { inventory } = await designOf([
+        sheetOf(machineRows(3, 3)),
+        sheetOf(ownHosts({ [heading]: 12 })),
+      ]);
+      expect(inventory.hosts.map(({ cores }) => cores)).toEqual([24, 24, 24]);
+    },
+  );
+
+  it('given the Windows of the hosts, and states in an unknown language, then the one is read and the others are asked for', async () => {
+    const machines = ['Käynnissä', 'Käynnissä', 'Sammutettu'].map((word, i) => ({
+      Name: `srv${i}`,
+      'RAM (GB)': 8,
+      Host: `h${i}`,
+      Power: word,
+    }));
+    const { scenario } = await designOf(
+      [sheetOf(machines), sheetOf(ownHosts({ OS: 'Windows Server 2019 Datacenter' }))],
+      { 'state Käynnissä': 'on', 'state Sammutettu': 'off' },
+    );
+    expect([scenario.clusters[0].os, ...scenario.vms.map(({ state }) => state)]).toEqual([
+      '2019',
+      'running',
+      'running',
+      'off',
+    ]);
+    expect(scenario.assumptions!.map(({ topic }) => topic)).not.toContain('power-state');
+  });
+
+  it.each([28, 32, 36])(
+    'given six machines with %i GB assigned, then Dynamic Memory leads to the same order as static memory',
+    async (gigabytes) => {
+      const orderWith = async (isDynamic: boolean) => {
+        const machines = Array.from({ length: 6 }, (_, i) => ({
+          ComputerName: `h${i % 2}`,
+          VMName: `srv${i}`,
+          State: 'Running',
+          ProcessorCount: 2,
+          DynamicMemoryEnabled: String(isDynamic),
+          MemoryStartup: (isDynamic ? 2 : gigabytes) * 2 ** 30,
+          MemoryAssigned: gigabytes * 2 ** 30,
+          IsClustered: 'True',
+        }));
+        const hosts = ownHosts({ Cores: 24, 'CPU usage %': 10 }).slice(0, 2);
+        const { scenario } = await designOf([sheetOf(machines), sheetOf(hosts)], {
+          ...WIRING,
+          witness: 'disk',
+        });
+        return orderIn(await proposalFor(scenario));
+      };
+      expect(await orderWith(true)).toEqual(await orderWith(false));
+    },
+  );
+
+  it('given a file that cannot be read, which leaves the present hosts unjudged, then no other design is signed', async () => {
+    const hosts = hostRows(12, { '# CPU': 2, '# Cores': 64, 'CPU usage %': 1 });
+    const files = [sheetOf(machineRows(4, 4)), sheetOf(hosts), HA_ON, 'Datastore,Free\nA,4 TB\n'];
+    const result = await proposalFor((await designOf(files, { ...WIRING, reading: 'yes' })).scenario);
+    expect(result.yours.cells.host!.status).toBe('unknown');
+    expect(decisionOf(result)!.findOut).toContain('what the files leave open about our present hosts');
+  });
+
   it('given the resources of Proxmox, then the paper names that platform', async () => {
     const [memory, nodes] = [2 ** 37, ['a', 'b']];
     const resources = nodes.flatMap((node) => [

@@ -110,6 +110,7 @@ const OF_MACHINES: Dependence[] = [
   [(it) => it.assumed('memory'), 'the memory of the machines'],
   [(it) => it.assumed('vcpus'), 'the processors of the machines'],
   [(it) => it.assumed('load'), 'how busy the processors are'],
+  [(it) => it.assumed('peak-load'), 'whether the peaks of the processors come at the same time'],
   [
     (it) => countOf('hardware', it.baseline) && (it.buysSpace || it.isProposed || it.assumed('vsan')),
     disksText,

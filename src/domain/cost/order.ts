@@ -7,9 +7,16 @@ import type { BillLine } from './table.ts';
 
 export type OrderStep = { verb: string; items: string[] };
 
+/** Whether the files leave open if the present hosts meet a target. Smaller designs with them are then not tried. */
+const isOwnUnknown = ({ yours, alreadyOwned }: Recommendation): boolean =>
+  alreadyOwned &&
+  !yours.design.isProposed &&
+  yours.missed.some((row) => yours.cells[row]!.status === 'unknown');
+
 /** Each item completes "Find out …". Unless there is none, the paper is a budget and has no line to sign. */
 export const findOutFor = (best: DesignColumn, result: Recommendation): string[] => [
   ...best.design.findOut,
+  ...(isOwnUnknown(result) ? ['what the files leave open about our present hosts'] : []),
   ...(isTie(best, result) ? ['VMware’s quote: staying and moving cost about the same'] : []),
 ];
 

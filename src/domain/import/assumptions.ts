@@ -85,6 +85,8 @@ export const ASSUMPTION_TOPICS = [
   'reading',
   /** The memory of `hosts`, which are in no cluster. */
   'single-host-size',
+  /** The processors are as busy as on average, although the files show higher peaks. */
+  'peak-load',
 ] as const;
 
 export type AssumptionTopic = (typeof ASSUMPTION_TOPICS)[number];

@@ -48,6 +48,7 @@ const CAVEATS: Record<AssumptionTopic, { concerns: AppliesTo } & ({ assumed: str
   drives: { concerns: losesHosts, assumed: 'which drives are cluster disks' },
   disks: { concerns: () => false, assumed: 'the datastores of further disks' },
   load: { concerns: () => false, assumed: 'processor use' },
+  'peak-load': { concerns: () => false, assumed: 'the peaks of processor use' },
   cores: { concerns: () => false, assumed: 'the cores of the hosts' },
   vcpus: { concerns: () => false, assumed: 'the processors of virtual machines' },
   'single-host-size': { concerns: () => false, assumed: 'the memory of single hosts' },

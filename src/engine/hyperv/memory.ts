@@ -14,6 +14,7 @@ import { guaranteedMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
 import { can } from '../../domain/versions/versions.ts';
 import { vmHost } from '../../domain/machines/vm-status.ts';
+import { sum } from '../../lib/format/numbers.ts';
 import { freeMemoryMB, memoryOf } from '../hardware/free-memory.ts';
 import { freeSpaceMB } from '../hardware/lun-space.ts';
 import { versionOn } from '../hardware/version.ts';
@@ -122,6 +123,19 @@ export const holdFor = (ctx: Ctx, vm: Vm, phase: VmPhase): void =>
 const SPREAD = 0.2;
 const HOURS = 24;
 
+const demandFactor = (seed: ReadWorld['seed'], id: VmId, hour: number): number =>
+  1 - SPREAD + 2 * SPREAD * keyedRandom(seed, 'memoryDemand', id, hour);
+
+/** Returns the demand around which `withDemand` has varied the hours of a machine's day. */
+export const usualDemandMB = (
+  { seed }: Pick<ReadWorld, 'seed'>,
+  id: VmId,
+  { demandMB }: DynamicMemory,
+): number =>
+  demandMB.length === 1
+    ? demandMB[0]
+    : Math.round(sum(demandMB) / sum(demandMB.map((_, hour) => demandFactor(seed, id, hour))));
+
 /** Adds a day of memory demand to the settings. It is drawn once for each hour, so that it depends on nothing else. */
 export const withDemand = (
   { seed, timing }: Pick<ReadWorld, 'seed' | 'timing'>,
@@ -131,8 +145,6 @@ export const withDemand = (
 ): DynamicMemory => ({
   ...memorySettingsOf(settings),
   demandMB: timing.jitter
-    ? Array.from({ length: HOURS }, (_, hour) =>
-        Math.round(defaultMB * (1 - SPREAD + 2 * SPREAD * keyedRandom(seed, 'memoryDemand', id, hour))),
-      )
+    ? Array.from({ length: HOURS }, (_, hour) => Math.round(defaultMB * demandFactor(seed, id, hour)))
     : [defaultMB],
 });

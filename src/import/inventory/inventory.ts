@@ -137,6 +137,7 @@ export type InventoryHost = {
   assignedProcessors?: number | null;
   memoryUsedPercent: number | null;
   cpuUsedPercent?: number | null;
+  cpuPeakPercent?: number | null;
   /**
    * The storage paths to each volume. An adapter works if one of its paths does. `array`: the storage's vendor and
    * model.
@@ -172,6 +173,8 @@ export type InventoryMachine = {
   name: string;
   /** `saved` includes suspended. */
   power: 'on' | 'off' | 'saved' | 'paused' | null;
+  /** The state as the files write it, if that is a word that we do not know. */
+  powerWord?: string;
   /** The current memory, or the startup memory if the machine is not running. Never 0. */
   memoryMB: number | null;
   /** null: its memory is static, or the files do not say. */
@@ -179,6 +182,7 @@ export type InventoryMachine = {
   processors: number | null;
   /** As a share of its own processors. */
   cpuUsedPercent?: number | null;
+  cpuPeakPercent?: number | null;
   /** As a share of all processors of its host, as Hyper-V shows it. Omitted below 1 %. */
   hostCpuPercent?: number;
   /** The name of one of the hosts. Also null if the files name a host that their list of hosts lacks. */

@@ -35,6 +35,7 @@ const withMemory = (things: string, memoryMB: number | null): string =>
 export const totalsText = (inventory: Inventory): string => {
   const totals = totalsOf(inventory);
   const unsized = totals.hostMemoryMB && inventory.hosts.filter(({ memoryMB }) => memoryMB === null).length;
+  const stateless = inventory.machines.filter(({ power }) => !power).length;
   const hosts = totals.hosts
     ? withMemory(formatQuantity(totals.hosts, 'host'), totals.hostMemoryMB)
     : 'no hosts';
@@ -44,6 +45,7 @@ export const totalsText = (inventory: Inventory): string => {
     unsized && `No size is given for ${formatCount(unsized)} of the hosts.`,
     totals.poweredOn !== null &&
       `Powered on: ${withMemory(formatCount(totals.poweredOn), totals.poweredOnMemoryMB)}.`,
+    totals.poweredOn !== null && stateless > 0 && `No state is given for ${formatCount(stateless)} more.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -68,6 +68,7 @@ export const clusterQuestions = (groups: readonly InventoryGroup[], notes: Conve
     {
       key: 'witness',
       isDetail: pairs.length === 0,
+      decidesPrice: pairs.length > 0,
       label: 'Witness',
       because:
         pairs.length > 0

@@ -13,6 +13,7 @@ import { groupsOf, knownOs, platformOf, withPlatform, type InventoryGroup } from
 import { hostsOf, shortNames, withCores } from './hosts.ts';
 import { findStandIns, machineOf, type ConversionContext } from './machines.ts';
 import { labelOf, ConversionNotes } from './notes.ts';
+import { withPeaks, withStateWords } from './open-readings.ts';
 import { aboutOf, partsOf, type DatacenterPart } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { mayMove, settingsOf, withoutPhysical } from './settings.ts';
@@ -120,7 +121,7 @@ export const convert = (
   const all = groupsOf(inventory, notes);
   const chosen = all.filter(({ key }) => !choices.leftOut.includes(key));
   const volumes = new Map(inventory.volumes.map((volume) => [volume.name, volume]));
-  const listed = withoutPhysical(withPlatform(chosen, notes), notes);
+  const listed = withPeaks(withStateWords(withoutPhysical(withPlatform(chosen, notes), notes), notes), notes);
   const groups = withUnlisted(listed, volumes, notes).map((it) => withCores(it, listed.length > 1, notes));
   const context = { notes, volumes, settings: settingsOf(groups, volumes, notes) };
   const parts = withinLimits(allParts(groups, context), notes);

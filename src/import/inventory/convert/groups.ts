@@ -1,5 +1,5 @@
 /** Sorts the hosts and machines of an inventory into clusters, and one group of stand-alone hosts. */
-import { OS_KEYS, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
+import { OS_KEYS, OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
 import type { Inventory, InventoryCluster, InventoryHost, InventoryMachine, Platform } from '../inventory.ts';
 import type { ConversionNotes } from './notes.ts';
 
@@ -73,7 +73,7 @@ export const groupsOf = (
 
 /** The version that the files give for a group: that of the cluster, or else of its oldest host. */
 export const knownOs = ({ cluster, hosts }: InventoryGroup): ClusterOs | undefined =>
-  cluster?.os ?? OS_KEYS.find((os) => hosts.some((host) => host.os === os));
+  cluster?.os ?? OS_KEYS.find((os) => hosts.some((host) => host.os === os || host.product === OS_NAMES[os]));
 
 /** Returns null if neither the files nor the user name the platform, as with a plain list. */
 export const platformOf = ({ cluster, hosts, machines, platform }: InventoryGroup): Platform | null =>

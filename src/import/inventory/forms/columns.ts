@@ -245,9 +245,14 @@ export const LIVE_OPTICS_SHEETS = {
       Peak Memory Usage (KiB)`,
   },
   'ESX Performance': {
-    read: { name: 'Host; Host Name', cpuUsed: 'Average CPU %', used: 'Average Memory %' },
+    read: {
+      name: 'Host; Host Name',
+      cpuUsed: 'Average CPU %',
+      cpuPeak: 'Peak CPU %',
+      used: 'Average Memory %',
+    },
     needs: ['name', 'cpuUsed'],
-    unchecked: { 'peak load': 'Peak CPU %; Peak CPU (GHz); Peak Memory %; Peak Memory (MiB)' },
+    unchecked: { 'peak load': 'Peak CPU (GHz); Peak Memory %; Peak Memory (MiB)' },
     irrelevant: `Datacenter; vCenter; Cluster; Average CPU (GHz); Average Memory (MiB); Peak IOPS; Average IOPS; 95% IOPS;
       Peak Throughput MB/s; Avg Throughput MB/s`,
   },

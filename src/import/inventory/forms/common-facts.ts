@@ -16,14 +16,21 @@ const membershipIn = (cluster: string | null, { hasColumn, isList }: RowContext)
   return { cluster: standalone ? null : cluster, standalone };
 };
 
+/** A peak stands for the use if the table has nothing else. */
+const processorUseIn = ({ cpuUsed, cpuPeak }: Record<'cpuUsed' | 'cpuPeak', number | null>) => ({
+  cpuUsedPercent: cpuUsed ?? cpuPeak,
+  ...(cpuPeak !== null && { cpuPeakPercent: cpuPeak }),
+});
+
 export const machineIn = (row: TableRecord<typeof MACHINE_FIELDS>, at: RowContext): MachineFact => ({
   origin: at.origin,
   place: at.place,
   name: row.name!,
   power: at.meaning(row.power, POWER),
+  ...(row.power !== null && lookUp(row.power, POWER) === undefined && { powerWord: row.power }),
   memoryMB: wholeMB(row.memory),
   processors: row.processors || null,
-  cpuUsedPercent: row.cpuUsed,
+  ...processorUseIn(row),
   host: row.host,
   ...membershipIn(row.cluster, at),
   system: row.system,
@@ -60,7 +67,7 @@ export const hostIn = (row: TableRecord<typeof HOST_FIELDS>, at: RowContext): Ho
     ...processorsIn(row, at.meaning(row.hyperthreading, TRUTH)),
     processorModel: row.model,
     product: productIn(row.version) ?? (isVmware ? productIn(`ESXi ${row.version}`) : null),
-    cpuUsedPercent: row.cpuUsed,
+    ...processorUseIn(row),
     memoryUsedPercent: row.memoryUsed,
   };
 };

@@ -78,7 +78,7 @@ type HostPartFact = Partial<
   Pick<InventoryHost, 'paths' | 'switches' | 'portGroups' | 'drives' | 'isSilent'>
 > & {
   host: string;
-  use?: Pick<InventoryHost, 'cpuUsedPercent' | 'memoryUsedPercent'>;
+  use?: Pick<InventoryHost, 'cpuUsedPercent' | 'cpuPeakPercent' | 'memoryUsedPercent'>;
   /** The row is a template that was left out, but that the host may count. */
   isTemplate?: true;
   /** The row is a running vCenter agent that was left out, but that the host may count. */

@@ -18,10 +18,13 @@ const SIZED = 'total|size|capacity|installed|physical|configured';
 const GIVEN = 'vm|guest|virtual|assigned|allocated|provisioned|configured';
 const RAM = 'memory|ram|mem|arbeitsspeicher|hauptspeicher|memoire|memoria|geheugen';
 const CPU = 'cpus?|processors?|prozessor(en)?|processeurs?';
-const CORES = 'cores?|kerne';
+const CORES = 'cores?|kerne|c(oe|œ)urs?';
+const PER = 'per|pro|par|por|je';
+const SOCKET = 'cpu|proc(essor|esseur)?|prozessor|socket|sockel';
 const STORAGE = 'disk|storage|hdd|festplatte|disque';
 const USE = 'use|usage|used|load|util|utili[sz]ation|busy|auslastung';
 const AVERAGE = 'avg|average|mean';
+const PEAK = 'peak|max(imum)?|p9\\d|9\\d(th)?(percentile)?|spitze';
 const PERCENT = 'percent(age)?|pct';
 const SYSTEM = 'os|operatingsystem|betriebssystem';
 
@@ -42,11 +45,21 @@ const SHARED = {
     opposite: NOT_USED,
     amount: { ...WHOLE_PERCENT, max: 100 },
   },
+  cpuPeak: {
+    label: 'Peak processor use',
+    // Without a word for use or a percentage, "Max CPU" can be a number of processors.
+    headings: [
+      words([PEAK, `(${CPU})(${USE}|${PERCENT})`], PERCENT),
+      words([CPU, `(${PEAK})(${USE}|${PERCENT})`], PERCENT),
+    ],
+    opposite: NOT_USED,
+    amount: { ...WHOLE_PERCENT, max: 100 },
+  },
 } as const satisfies TableFields;
 
 export const CORES_EACH = {
   label: 'Cores per processor',
-  headings: words(`(${CORES})(per|pro)?(virtual|v)?(cpu|processor|socket|sockel)`, COUNTED),
+  headings: words(`(${CORES})((${PER})?(virtual|v)?(${SOCKET})|each)`, COUNTED),
   amount: COUNT,
 } as const satisfies TableField;
 
@@ -127,7 +140,7 @@ export const HOST_FIELDS = {
   name: {
     label: 'Name',
     headings: [
-      '(esxi?|hyperv|hypervisor)?(host|node)(name)?',
+      '(esxi?|hyperv|hypervisor)?(host|node)(name)?|esxi?server|pscomputername|hote',
       ...MACHINE_FIELDS.name.headings.slice(1),
       'esxi?|hypervisor',
     ],
@@ -136,7 +149,7 @@ export const HOST_FIELDS = {
   cores: {
     label: 'Cores',
     headings: words(`(${CPU})?(${CORES})`, `${COUNTED}|physical|host`),
-    opposite: FREE,
+    opposite: `${FREE}|each|(${PER}) (${SOCKET})`,
     amount: COUNT,
   },
   coresEach: CORES_EACH,

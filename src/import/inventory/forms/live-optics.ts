@@ -39,7 +39,6 @@ const hostsOf = (platform: Platform | null, isOwn: (clues: HeadingClues) => bool
     },
   });
 
-/** Reads only averages: the peaks of two hosts need not coincide, so their sum means nothing. */
 const performance = form({
   title: 'Live Optics performance',
   sheet: LIVE_OPTICS_SHEETS['ESX Performance'],
@@ -50,10 +49,12 @@ const performance = form({
   fields: {
     name: { label: 'Host', headings: 'host(name)?' },
     cpuUsed: { label: 'Average CPU %', headings: 'averagecpupercent', amount: USE_PERCENT },
+    cpuPeak: { label: 'Peak CPU %', headings: 'peakcpupercent', amount: USE_PERCENT },
     used: { label: 'Average Memory %', headings: 'averagememorypercent', amount: USE_PERCENT },
   },
-  read: ({ name, cpuUsed, used }, { facts }) => {
-    facts.hostParts.push({ host: name!, use: { cpuUsedPercent: cpuUsed, memoryUsedPercent: used } });
+  read: ({ name, cpuUsed, cpuPeak, used }, { facts }) => {
+    const use = { cpuUsedPercent: cpuUsed, cpuPeakPercent: cpuPeak, memoryUsedPercent: used };
+    facts.hostParts.push({ host: name!, use });
   },
 });
 

@@ -54,6 +54,8 @@ const NEEDS: Record<'machines' | 'hosts', Record<string, Need>> = {
     ...SHARED_NEEDS,
     memory: [ofHosts('memoryMB'), isSize, /mem|ram/],
     cores: [ofHosts('cores'), isCount, /core|cpu/],
+    // Beside the sockets, a column of cores can be that of each socket, so it is offered for both.
+    coresEach: [(it) => it.hosts.some(({ cores, sockets }) => !cores && sockets), isCount, /core/],
     sockets: [ofHosts('sockets'), isCount, /socket/],
     version: [ofHosts('product'), (value) => /\d\.\d|\b20\d\d\b/.test(value), /version/],
     memoryUsed: [ofHosts('memoryUsedPercent'), isPercent, /mem|ram/],

@@ -52,6 +52,8 @@ const machineOf = (fact: MachineFact, stored: MachineStorage, merging: MergeCont
     system: fact.system ?? null,
     diskMB: fact.diskMB ?? null,
     usedDiskMB: fact.usedDiskMB ?? null,
+    ...(fact.cpuPeakPercent && { cpuPeakPercent: fact.cpuPeakPercent }),
+    ...(fact.powerWord && !fact.power && { powerWord: fact.powerWord }),
     ...(fact.hostCpuPercent && { hostCpuPercent: fact.hostCpuPercent }),
     ...(fact.hasRawDisk && { hasRawDisk: true }),
     ...(fact.origin.platform === 'vmware' && { isOfVmware: true }),

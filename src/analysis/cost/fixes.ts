@@ -134,8 +134,8 @@ const combined = (settings: FixCandidate, parts: readonly FixCandidate[][]): Fix
     .map(joined);
 
 /**
- * Returns the candidate on the fewest nodes that suffice, plus `spares`. An import may also get a variant that adds
- * memory in order to remove more nodes.
+ * Returns the candidate on the fewest nodes that suffice, plus `spares`. With a spare, it may also get a variant that
+ * adds memory in order to remove more nodes.
  */
 const onFewerHosts = (
   fixCandidate: FixCandidate,
@@ -153,7 +153,7 @@ const onFewerHosts = (
       fixCandidateOf(...fewerHosts(fixedFile, testbed, { spares, minGB }).filter((it) => !grows(it))),
     ]);
   };
-  const sizes = testbed.imported && memoryToShrink(fixedFile, testbed);
+  const sizes = spares > 0 ? memoryToShrink(fixedFile, testbed) : null;
   return [shrunk(fixCandidate), ...(sizes?.size ? [shrunk(withMemory(fixCandidate, sizes), sizes)] : [])];
 };
 

@@ -4,9 +4,13 @@ import { conditionsOf } from '../../domain/cost/assumed.ts';
 import { PRESETS } from '../../domain/cost/targets.ts';
 import { decisionOf, verdictOf } from '../../domain/cost/text.ts';
 import { verdictsOf } from '../../domain/risks/verdicts.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { buildWorld } from '../../engine/build.ts';
 import { keyedRandomSequence } from '../../engine/kernel/random.ts';
+import { productDatacenter } from '../../testing/product-datacenters.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
+import { revised } from '../risks/fixes.ts';
+import { importedIn } from '../risks/imported.ts';
 import { singlesOf } from '../risks/testing/analyze.ts';
 import { designOf } from '../risks/testing/inventories.ts';
 import { Testbed } from '../risks/testbed.ts';
@@ -156,6 +160,13 @@ describe('what the files say is read', () => {
     const { findOut } = pricedIn((await designOf([JSON.stringify(resources)])).scenario).designs[0];
     expect(findOut.join()).toMatch(/leaving Proxmox(?!.*the platform)/);
   });
+});
+
+it('given a datacenter that is no import, when its hosts get memory to keep the limits, then it does not become one', () => {
+  const fixes = [{ kind: 'memory', cluster: 'HVCLUSTER01', gigabytes: 768 } as const];
+  const fixed = revised(productDatacenter('three-nodes'), { repairs: false, changes: [], fixes });
+  expect(fixed).toMatchObject({ hosts: [{ ramMB: 786_432 }, {}, {}] });
+  expect(importedIn(buildWorld(fixed as Scenario), fixed as Scenario)).toBeUndefined();
 });
 
 describe('what was invented is not owned', () => {

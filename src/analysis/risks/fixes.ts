@@ -248,7 +248,10 @@ export const revised = (
     const reason = takeFix(design, fix);
     if (reason) return { reason };
   }
-  const fixed = fixes.length > 0 ? design : original;
+  // Even empty lists would mark the file as an import.
+  const unmarked =
+    (original.assumptions ?? original.evidence) ? {} : { assumptions: undefined, evidence: undefined };
+  const fixed: Scenario = fixes.length > 0 ? { ...design, ...unmarked } : original;
   const changed = applyAfterFixes(fixed, original.hosts, changes);
   if ('reason' in changed) return changed;
   const read = parseScenario(

@@ -284,8 +284,18 @@ export class Lab {
   async restorePower(name: string): Promise<void> {
     await this.show('Overview');
     const button = this.page.getByRole('button', { name: `Restore power: ${name}` });
+    // Beside other problems, the repair is in the fold.
+    const fold = this.page.getByRole('button', { name: /^\d+ more problems?$/, expanded: false });
+    await button.or(fold).first().waitFor();
+    if (await fold.isVisible()) await fold.click();
     await button.click();
     await button.waitFor({ state: 'hidden' });
+  }
+
+  /** Opens the recovery plan from the one button of the Overview. */
+  async openPlan(): Promise<Locator> {
+    await this.page.locator('[data-next-step]', { hasText: /…$/ }).click();
+    return this.page.getByRole('dialog', { name: 'Recovery plan' });
   }
 
   /** Starts an action that has no dialog to close, and waits until it is accepted: `advance` could overtake it. */

@@ -41,7 +41,8 @@ test('given a Linux guest, when its properties change and it is deleted, then ea
       /VM-WIKI.*MAC address/,
     );
     await expect(lab.available).toContainText(/15\s*of\s16/);
-    await lab.ordered(() => page.getByRole('button', { name: 'Carry out the plan' }).click());
+    const plan = await lab.openPlan();
+    await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan' }).click());
     await lab.advance(60_000);
     await expect(lab.available).toContainText(/16\s*of\s16/);
   });

@@ -21,7 +21,7 @@ test('given only a keyboard, when a node is killed and healed, then it works and
   await expect.poll(async () => (await focus(page)).label).toMatch(/^HVNODE04/);
   await tabTo(page, ({ label }) => label === 'Restore power: HVNODE04');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'What is wrong' }).getByText('is starting')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'What to do' }).getByText('is starting')).toBeVisible();
 });
 
 test('given only a keyboard, when views, panes, time and a context menu are used, then each is reached', async ({

@@ -10,7 +10,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');
   const cluster = page.getByRole('button', { name: /^Quorum of/ });
-  const plan = page.getByRole('region', { name: 'Recovery plan' });
+  const toDo = page.getByRole('region', { name: 'What to do' });
   const dialog = page.getByRole('dialog', { name: /Kill node/ });
   const expectSurvived = async (votes: string, sentence: string) => {
     await expect(page.getByRole('main').getByText(/available again after/)).toBeVisible();
@@ -70,6 +70,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(
       'only 2 of 5 votes, and 3 are needed: HVNODE01, HVNODE02 and HVNODE03 have no power',
     );
+    const plan = await lab.openPlan();
     await expect(plan.getByRole('listitem')).toHaveText([
       /^Restore power to HVNODE02/,
       /^Restore power to HVNODE01/,
@@ -82,11 +83,11 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await lab.ordered(() =>
       plan.getByRole('button', { name: 'Only this step: Restore power to HVNODE02' }).click(),
     );
-    await expect(plan).toContainText('will be back');
+    await expect(plan).toBeHidden();
     await lab.advance(minutes * 60_000);
     await expect(lab.available).toContainText(/16\s*of\s16/);
-    await expect(plan).toContainText('Protection will be restored');
-    await expect(plan).not.toContainText('will be back');
+    await expect(toDo).toContainText('Protection will be restored');
+    await expect(toDo).not.toContainText('will be back');
   });
 
   await test.step('the dialog and the remedy restore power', async () => {
@@ -94,8 +95,6 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
     await lab.actIn('All Hosts', 'Kill a node');
     await lab.ordered(() => dialog.getByRole('button', { name: 'Restore power: HVNODE03' }).click());
     await dialog.getByRole('button', { name: 'Close' }).click();
-    await lab.show('Overview');
-    await expect(plan).toBeHidden();
     await lab.restorePower('HVNODE01');
     await lab.advance(1_200_000);
     await expect(lab.healthyHosts).toHaveCount(4);

@@ -60,10 +60,10 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await lab.injectChosen('lose site', { Site: 'Site A' }, 'Take down Site A');
     await lab.advance(2 * MINUTE);
     await lab.show('Overview');
-    const plan = page.getByRole('region', { name: 'Recovery plan' });
-    await expect(plan).toContainText(/A failover to the replicas? .* of\swork/);
+    const band = page.getByRole('region', { name: 'What is happening' });
+    await expect(page.getByRole('region', { name: 'What to do' })).toContainText('Slower than the failover');
     const failOver = async () => {
-      await plan.getByRole('button', { name: 'Fail over to the replicas…' }).click();
+      await band.getByRole('button', { name: 'Fail over to the replicas…' }).click();
       await expect(dialog.getByRole('region', { name: 'Forecast' })).toContainText('Work lost');
       await confirm('Fail over 5 virtual machines');
       await expect(page.getByRole('button', { name: /^A\d, .*Former primar/ })).toHaveCount(3);
@@ -113,9 +113,9 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
 
   await test.step('the plan takes the others home', async () => {
     await lab.show('Overview');
-    const plan = page.getByRole('region', { name: 'Recovery plan' });
-    await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan', exact: true }).click());
+    await lab.ordered(() => page.getByRole('button', { name: /^Turn off all 4/ }).click());
     await lab.advance(10 * MINUTE);
+    const plan = await lab.openPlan();
     await expect(plan).toContainText('will be home, with a copy in the other site');
     await lab.ordered(() => plan.getByRole('button', { name: 'Carry out the plan and risk data' }).click());
     await lab.advance(8 * 60 * MINUTE);

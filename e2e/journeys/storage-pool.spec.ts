@@ -46,9 +46,14 @@ test('given two new servers with a pool, when the second is stopped while the fi
   });
 
   await test.step('the plan keeps its promise', async () => {
-    const plan = page.getByRole('region', { name: 'Recovery plan' });
+    const plan = await lab.openPlan();
     await expect(plan.getByRole('listitem').first()).toHaveText(/^Start HVNODE01/);
-    await lab.ordered(() => plan.getByRole('button').first().click());
+    await lab.ordered(() =>
+      plan
+        .getByRole('button', { name: /^Only this step/ })
+        .first()
+        .click(),
+    );
     await lab.advance(60 * MINUTE);
     await expect(lab.available).toContainText(/6\s*of\s6/);
     await expect(lab.healthyHosts).toHaveCount(2);

@@ -38,7 +38,7 @@ tour('changing machines: a new MAC address, and Delete', async ({ page, lab, loo
   const start = { at: '6s', do: 'startVm', vm };
   const failover = { ...powerLoss('HVNODE04'), at: '3m' };
   await lab.runFile(withOrders(sample('reference'), off, dynamic, start, failover), 600_000);
-  await page.getByRole('button', { name: 'Carry out the plan' }).waitFor();
+  await page.locator('[data-next-step]').waitFor();
   await look('new-mac-overview');
   await lab.show(VIEW);
   await lab.select(VIEW, vm);

@@ -46,7 +46,6 @@ const arrayDown = { at: '5s', do: 'injectFault', fault: 'arrayDown', array: 'MD3
 const corrupt = { at: '5s', do: 'injectFault', fault: 'vmConfigCorrupt', vm: 'VM-SQL01' };
 
 tour('overview: recovery plan', async ({ page, lab, look }) => {
-  const plan = page.getByRole('region', { name: 'Recovery plan' });
   const files = {
     'one-step': noQuorum,
     'several-steps': withOrders(sample('reference'), corrupt, arrayDown),
@@ -54,16 +53,18 @@ tour('overview: recovery plan', async ({ page, lab, look }) => {
   for (const [name, file] of Object.entries(files)) {
     await lab.runFile(file, 600_000);
     await lab.show('Overview');
-    await plan.getByRole('button', { name: 'Carry out the plan' }).waitFor();
+    await page.locator('[data-next-step]').waitFor();
     await look(`overview-plan-${name}`);
   }
+  await (await lab.openPlan()).getByRole('listitem').first().waitFor();
+  await look('overview-plan-dialog');
 });
 
 tour('overview: many clusters', async ({ page, lab, look }) => {
   const file = benchFile({ hosts: 80, vms: 480 });
   const { name } = file.hosts.at(-1)!;
   await lab.runFile(withOrders(file, powerLoss(name)), 46_000);
-  await expect(page.getByRole('region', { name: 'What is wrong' })).toContainText(name);
+  await expect(page.getByRole('region', { name: 'What to do' })).toContainText(name);
   await look('overview-many-clusters');
 });
 

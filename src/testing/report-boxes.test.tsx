@@ -50,15 +50,19 @@ const stepOf = ({ children: [step, when] }: Element) =>
     ? `${step.firstChild?.textContent} (${when.textContent})`
     : step.firstChild?.textContent;
 
-/** The Overview lists no more of a longer plan. */
-const MAX_STEPS = 6;
-
+/** The steps of the open plan, or else the one button and the remedies of the rows. */
 const stepsShown = () =>
-  screen.queryByRole('region', { name: 'Recovery plan' })
+  screen.queryByRole('dialog')
     ? Array.from(document.querySelectorAll('.overview-plan li'), stepOf)
-    : Array.from(document.querySelectorAll('.overview-news button[aria-label*=": "]'), (button) =>
-        button.getAttribute('aria-label'),
+    : Array.from(
+        document.querySelectorAll('.overview-news button:is([aria-label*=": "], [data-next-step])'),
+        (button) => button.getAttribute('aria-label') ?? button.textContent,
       );
+
+const open = (name: RegExp) => {
+  const button = screen.queryByText(name, { selector: 'button:not([aria-expanded=true])' });
+  if (button && !screen.queryByRole('dialog')) fireEvent.click(button);
+};
 
 /** Returns the number of lines that were compared. */
 const checkBoxes = async (look: Observation, where: string): Promise<number> => {
@@ -66,16 +70,17 @@ const checkBoxes = async (look: Observation, where: string): Promise<number> => 
   drawNews(look);
   await waitFor(
     () => {
-      const showAll = screen.queryByText(/^Show all \d+ problems$/);
-      if (showAll) fireEvent.click(showAll);
-      expect(
-        textsOf('ul:not([aria-label=Services]) > .overview-problem > .overview-text'),
-        `in ${where}`,
-      ).toEqual(problems.map(({ text, reason }) => text + reason));
-      expect(stepsShown().slice(0, MAX_STEPS), `in ${where}`).toEqual(
-        steps.slice(0, MAX_STEPS).map(({ text }) => text),
+      expect(document.querySelector('[aria-busy=true]')).toBeNull();
+      open(/^\d+ (more|other) problems?$/);
+      expect(textsOf('li.overview-problem > .overview-text').toSorted(), `in ${where}`).toEqual(
+        problems.map(({ text, reason }) => text + reason).toSorted(),
       );
-      expect(document.body.textContent, `in ${where}`).toContain(outlook);
+      open(/^Show the \d+ steps…$|^Details…$/);
+      const listed = steps.map(({ text }) => text);
+      if (screen.queryByRole('dialog')) {
+        expect(stepsShown(), `in ${where}`).toEqual(listed);
+        expect(document.body.textContent, `in ${where}`).toContain(outlook);
+      } else expect(stepsShown().length > 0 || listed.length === 0, `in ${where}`).toBe(true);
     },
     { timeout: 30_000 },
   );

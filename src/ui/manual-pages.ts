@@ -31,6 +31,7 @@ export const MANUAL_PAGES = {
     'Take service or application offline',
   ],
   'console.html#search': ['Search'],
+  'console.html#the-recovery-plan': ['Recovery plan'],
   'console.html#views': ['Jobs', 'Events', 'Outages'],
   'console.html#your-own-datacenters': ['New datacenter', 'Change datacenter', 'Open', 'Start over'],
   'cost.html': ['Cost'],

@@ -1,9 +1,11 @@
 /** Requests for the recovery plan. */
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { DescribedPlan } from '../../domain/outages/recovery-plan.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { useStore } from '../../store/hooks.tsx';
 import { call, type CallOptions } from './call.ts';
 import { useClient } from './client.tsx';
-import { newKey } from './commands.ts';
+import { newKey, usePlaybackControl } from './commands.ts';
 import type { ApiProblem } from './problem.ts';
 import { useAnswer, type CurrentAnswer } from './use-current.ts';
 
@@ -22,4 +24,17 @@ export const usePlanMutation = <N extends 'carryOutPlan' | 'stopPlan'>(name: N) 
     onError: (problem) => report?.(problem),
     onSettled: () => queries.invalidateQueries(),
   });
+};
+
+/** Returns a function that advances the clock to a time, and lets it run on if it was running. */
+export const useSkipTo = () => {
+  const store = useStore();
+  const { mutateAsync: control } = usePlaybackControl();
+  const skip = async (until: SimMs) => {
+    const { at, transport } = store.getState();
+    await control({ kind: 'advance', ms: Math.max(1, until - at) });
+    if (transport.mode === 'playing') await control({ kind: 'play' });
+  };
+  // The mutation has already reported a refusal.
+  return (until: SimMs): Promise<void> => skip(until).catch(() => undefined);
 };

@@ -193,6 +193,11 @@ const plan = z
       'The virtual machines that are unavailable for a while apart from the recovery, as in a failback',
     ),
     outlook: z.string(),
+    effect: described(z.string(), 'The main result of the steps, in short, and the machines that stay down'),
+    helpsMachines: described(
+      z.boolean(),
+      'Whether the steps bring virtual machines back, bring them back sooner, or keep them up',
+    ),
     failover: described(
       failover.nullable(),
       'A site failover that would help, with the arguments of failOverSite. Carrying out the plan does not start it',

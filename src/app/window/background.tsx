@@ -1,6 +1,6 @@
 /** The window's background hooks and secondary parts. Startup does not wait for them. */
 import { useLostReview } from '../../features/import/lost-review.ts';
-import { useRequestedForm } from '../../store/window/requested-form.ts';
+import { useRequestedForm, type RequestedForm } from '../../store/window/requested-form.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useCutInput } from '../../ui/input/cut-input.ts';
 import { useCutText } from '../../ui/text/cut-text.ts';
@@ -27,6 +27,11 @@ const Explanations = lazyComponent(async () => (await import('./explanations.tsx
 const Stopped = lazyComponent(async () => (await import('../errors/stopped.tsx')).Stopped);
 const FocusTip = lazyComponent(async () => (await import('../../ui/text/focus-tip.tsx')).FocusTip);
 
+const dialogOf = (form: RequestedForm): OpenedDialog => {
+  if ('on' in form) return { kind: 'orders', what: 'everything', ...form };
+  return form.command === 'migrate' ? { kind: 'migrate', ...form } : { kind: 'replicas', ...form };
+};
+
 type BackgroundProps = {
   route: Route;
   go: (next: Partial<Route>) => void;
@@ -43,9 +48,7 @@ export function Background({ route, go, files, onOpen, onSave }: BackgroundProps
   useUnknownRoute(route, go);
   useViewFocus(route);
   usePasted(route, onOpen);
-  useRequestedForm((form) =>
-    onOpen('on' in form ? { kind: 'orders', what: 'everything', ...form } : { kind: 'replicas', ...form }),
-  );
+  useRequestedForm((form) => onOpen(dialogOf(form)));
   useLoadAhead();
   useTimeAway();
   useCutText();

@@ -60,8 +60,17 @@ const OF_CONNECTIONS: ReadonlySet<Fault['kind']> = new Set([
   'hostStorageLoss',
 ]);
 
+/**
+ * Reconnecting counts as help: the last machine may be back no sooner, but a machine that lacks only a connection
+ * continues at once.
+ */
+export const helpsMachines = ({ steps, back, protection }: WholePlan): boolean =>
+  steps.length > 0 ||
+  protection.quickens ||
+  (back.length > 0 && protection.steps.some(({ fault }) => fault && OF_CONNECTIONS.has(fault.kind)));
+
 const backText = (plan: WholePlan, textContext: TextContext): string => {
-  const { awaited, steps, at, servedAt, protection } = plan;
+  const { awaited, at, servedAt, protection } = plan;
   const unnoticed = new Set(plan.unnoticed);
   const [interrupted, back] = [plan.interrupted, plan.back].map((vms) =>
     vms.filter((vm) => !unnoticed.has(vm)),
@@ -70,10 +79,7 @@ const backText = (plan: WholePlan, textContext: TextContext): string => {
   const within = `within ${approximateTimeText((firstBackAt ?? (servedAt > at ? servedAt : plan.backAt)) - at)}`;
   const anyway =
     protection.steps.length > 0 ? `${within}, with or without the plan` : `automatically ${within}`;
-  // Reconnecting counts as help: the last machine may be back no sooner, but a machine that lacks only a connection
-  // continues at once.
-  const reconnects = protection.steps.some(({ fault }) => fault && OF_CONNECTIONS.has(fault.kind));
-  const when = steps.length > 0 || protection.quickens || reconnects ? within : anyway;
+  const when = helpsMachines(plan) ? within : anyway;
   const later = machinesText(interrupted, textContext);
   if (awaited.length === 0) {
     if (interrupted.length > 0 && plan.isOfWork)
@@ -288,15 +294,28 @@ export const inTestText = (vms: readonly VmId[], textContext: TextContext): stri
     ? ''
     : `${machinesText(vms, textContext)} cannot fail over until you stop ${vms.length === 1 ? 'its test failover' : 'their test failovers'}.`;
 
+const NOT_TRIED = 'Too many virtual machines are affected to try a plan on a copy of the datacenter.';
+
+const sparedText = ({ spared, back }: WholePlan, textContext: TextContext): string =>
+  spared.length > 0
+    ? `The plan keeps ${machinesText(spared, textContext, back.length > 0)} from going down.`
+    : '';
+
+/** The main result of the plan, for the line below its button, and the machines that stay down. */
+export const planEffectText = (plan: WholePlan, textContext: TextContext): string => {
+  if (!plan.isTried) return NOT_TRIED;
+  const isAside = plan.awaited.length > 0 && plan.protection.steps.length > 0 && !helpsMachines(plan);
+  const main = isAside
+    ? 'The recovery does not wait for this.'
+    : backText(plan, textContext) || sparedText(plan, textContext) || protectionText(plan, textContext);
+  return sentences(main, lostText(plan, textContext));
+};
+
 /** What the plan achieves, and what it cannot. */
 export const planForecastText = (plan: WholePlan, textContext: TextContext): string => {
-  if (!plan.isTried)
-    return 'Too many virtual machines are affected to try a plan on a copy of the datacenter.';
-  const { spared } = plan;
+  if (!plan.isTried) return NOT_TRIED;
   const [back, lost] = [backText(plan, textContext), lostText(plan, textContext)];
-  const staying =
-    spared.length > 0 &&
-    `The plan keeps ${machinesText(spared, textContext, plan.back.length > 0)} from going down.`;
+  const staying = sparedText(plan, textContext);
   const isIdle =
     plan.keptDown.length + plan.steps.length + plan.protection.steps.length + plan.protection.left.length ===
     0;

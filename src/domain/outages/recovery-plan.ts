@@ -203,6 +203,10 @@ export type DescribedPlan = Pick<
   mendedAt: SimMs;
   disturbed: VmId[];
   outlook: string;
+  /** The main result of the steps, in short, and the machines that stay down. */
+  effect: string;
+  /** Whether the steps bring virtual machines back, bring them back sooner, or keep them up. */
+  helpsMachines: boolean;
   /** The forecast for the warnings, by their ids. `isOpen`: it is unknown whether all others end. */
   protection?:
     | { isRestored: boolean; isOpen: boolean; remaining: string[]; offline: string[]; unchanged: string[] }

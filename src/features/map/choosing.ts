@@ -5,4 +5,5 @@ export { cardOf } from '../../view-models/picture/card.ts';
 export { choicesOf } from '../../view-models/picture/choices.ts';
 export { actionsOf } from './actions.ts';
 export { carriedOf, firstMovable, migrationKindFor } from './carried.ts';
+export { mostNeededFirst } from './most-needed.ts';
 export { ServiceCard } from './service-card.tsx';

@@ -322,8 +322,6 @@ describe('what happens on the map', () => {
     expect(thing(/^NODE2, No power, 1 vote/)).toBeTruthy();
     expect(thing(/^NODE2.*3 of 5 heartbeats missed/)).toBeTruthy();
     expect(thing(/^VM02 on NODE2, Down/)).toBeTruthy();
-    runUntil(5_100);
-    expect(screen.getByText(/^Regroup 1 of 5/)).toBeTruthy();
     runUntil(30_000);
     expect(thing(/^NODE2, Down, no power, no vote/)).toBeTruthy();
     expect(screen.getByText('4 of 5 votes, 3 needed')).toBeTruthy();

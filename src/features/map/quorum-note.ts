@@ -2,21 +2,13 @@
 import { elapsedText } from '../../view-models/outages/recovery.ts';
 import type { ClusterId } from '../../domain/ids.ts';
 import { witnessName } from '../../domain/clusters/quorum.ts';
-import type { Cluster, Component, RegroupStage } from '../../domain/records/failover-cluster.ts';
+import type { Cluster, Component } from '../../domain/records/failover-cluster.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 import { formatDuration, formatQuantity } from '../../lib/format/format.ts';
 import type { ClusterHealth } from '../../store/selectors/clusters/cluster-health.ts';
 import type { PartState } from '../../view-models/picture/part-state.ts';
 
 type Span = { since: number; until: number };
-
-const STAGES: Record<RegroupStage, string> = {
-  opening: 'Regroup 1 of 5: finding the nodes that respond',
-  closing: 'Regroup 2 of 5: comparing the results',
-  pruning: 'Regroup 3 of 5: choosing the remaining nodes',
-  cleanup1: 'Regroup 4 of 5: canceling work of lost nodes',
-  cleanup2: 'Regroup 5 of 5: publishing the new membership',
-};
 
 const componentOf = (cluster: Cluster, { components }: Pick<Tables, 'components'>): Component | undefined =>
   cluster.component === null ? undefined : components.get(cluster.component);
@@ -28,7 +20,6 @@ const textOf = (cluster: Cluster, component: Component | undefined, now: number)
   if (component === undefined)
     return cluster.formWait ? `Waiting for the witness vote, ${elapsed(cluster.formWait, now)}` : '';
   const { phase } = component;
-  if (phase.kind === 'regrouping') return STAGES[phase.stage];
   return phase.kind === 'arbitrating'
     ? `Arbitrating for the ${witnessName(cluster.quorumModel)}, ${elapsed(phase, now)}`
     : '';

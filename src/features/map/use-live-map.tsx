@@ -7,7 +7,6 @@ import { useMemo, useState, type ComponentProps } from 'react';
 import { useClient } from '../../api/client/client.tsx';
 import { useWork } from '../../api/client/impact.ts';
 import { useRunAction } from '../../api/client/run-action.tsx';
-import { isServing } from '../../domain/machines/vm-status.ts';
 import { useInject } from '../../view-models/film/first-failover.ts';
 import { useConnect, useConnection } from '../../store/window/connection.ts';
 import { useTables } from '../../store/use-tables.ts';
@@ -171,9 +170,8 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
           },
     /** Connects to a virtual machine, preferably one that can move and has had no outage yet. */
     offerConnect: async () => {
-      const all = [...store.getState().tables.vms.values()];
-      const spared = all.filter((vm) => isServing(vm) && vm.pastOutages.length === 0);
-      const ids = (spared.length > 0 ? spared : all).map(({ id }) => id);
+      const all = [...store.getState().tables.vms.keys()];
+      const ids = (await choosing?.mostNeededFirst(client, store.getState().tables)) ?? all;
       const movable = await choosing?.firstMovable(client, ids);
       tools.onConnect(ids.find((id) => id === movable) ?? ids[0]);
     },

@@ -3,22 +3,23 @@
  * content.
  */
 import { useState } from 'react';
-import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
+import { useDerived } from '../../store/selectors/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn } from '../../ui/layout/column.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { DialogPart, Part } from '../../ui/loading/part.tsx';
-import { News, RemedyButton, useNews, type NewsProps } from './news.tsx';
+import { News, useNews, type NewsProps } from './news.tsx';
 import { FirstButton, firstHostToFail } from './overview-band.tsx';
+import { QuickerWay } from './quicker-way.tsx';
 
+const StepButton = lazyComponent(async () => (await import('./step-button.tsx')).StepButton);
 const Sheet = lazyComponent(async () => (await import('../../ui/layout/sheet.tsx')).Sheet);
 
 export function Foot(props: NewsProps) {
-  const { isWrong, showsPlan, isResult, only, hasHistory, isBuilding } = useNews();
+  const { isWrong, isAway, mayHaveStep, isResult, hasHistory, isBuilding } = useNews();
   const [isOpen, setOpen] = useState(false);
   const isFirst = useDerived(firstHostToFail) !== undefined;
-  const hasFirstButton = useIsColumn() && isFirst;
-  const readOnly = useReadOnly();
+  const isColumn = useIsColumn();
   const close = () => setOpen(false);
   const closing =
     <A extends unknown[]>(run: (...args: A) => void) =>
@@ -26,29 +27,16 @@ export function Foot(props: NewsProps) {
       close();
       run(...args);
     };
-  const title = isResult
-    ? 'More to try'
-    : showsPlan
-      ? 'What to do'
-      : isWrong
-        ? 'What is wrong'
-        : isBuilding
-          ? 'Next step'
-          : null;
+  const title = isResult ? 'More to try' : isWrong || isAway ? 'What to do' : isBuilding ? 'Next step' : null;
   return (
     <div className="overview-foot">
-      {hasFirstButton && <FirstButton />}
-      {isResult && (
-        <Button look="primary" icon="screen" disabled={readOnly !== undefined} onClick={props.onConnect}>
-          Connect to a machine
-        </Button>
-      )}
-      {title !== null && <Button onClick={({ detail }) => detail < 2 && setOpen(true)}>{title}</Button>}
-      {only && !isResult && (
-        <Part name="The repair" look="line" loading={null}>
-          <RemedyButton trouble={only} onResume={props.onResume} />
+      {isColumn && (isFirst ? <FirstButton /> : <QuickerWay />)}
+      {mayHaveStep && (
+        <Part name="The next step" look="line" loading={null}>
+          <StepButton onResume={props.onResume} isQuiet={isBuilding} />
         </Part>
       )}
+      {title !== null && <Button onClick={({ detail }) => detail < 2 && setOpen(true)}>{title}</Button>}
       {title === null && hasHistory && <Button onClick={() => props.onTab('time')}>Details</Button>}
       {isOpen && title !== null && (
         <DialogPart title={title} onClose={close}>

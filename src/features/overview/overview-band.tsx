@@ -1,10 +1,9 @@
 /** The headline band. In an untouched datacenter, it offers a failover with one click. */
 import { useState } from 'react';
 import { useRunAction } from '../../api/client/run-action.tsx';
-import { isFirstResult, isUntouched, useInject } from '../../view-models/film/first-failover.ts';
+import { isUntouched, useInject } from '../../view-models/film/first-failover.ts';
 import { Band, useHeadline } from '../../components/headline-band.tsx';
 import type { Headline } from '../../view-models/headline/headline.ts';
-import { SiteButton } from '../../components/site-button.tsx';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
@@ -12,6 +11,7 @@ import { stableValue } from '../../store/memo/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
 import { useServiceProblems } from '../../api/client/impact.ts';
+import { QuickerWay } from './quicker-way.tsx';
 import { useTolerated } from './use-tolerated.ts';
 
 /**
@@ -28,8 +28,6 @@ export const firstHostToFail = stableValue(
   },
 );
 
-export const firstResult = stableValue(isFirstResult);
-
 const welcome = (isTouch: boolean): Headline => ({
   tone: 'calm',
   sentence: 'A simulated Hyper-V cluster. Break it.',
@@ -45,7 +43,7 @@ export function OverviewBand() {
   const baseHeadline = isFirst && headline.tone === 'calm' ? welcome(isTouch) : tolerated;
   return (
     <Band headline={baseHeadline}>
-      <SiteButton />
+      {!isColumn && <QuickerWay />}
       {/* A datacenter can start with a warning, which must not hide the button for its first failover. */}
       {!isColumn && headline.tone !== 'error' && <FirstButton />}
       {/* The first screen has no room for one more control. */}

@@ -57,10 +57,13 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }) => {
 
 const region = (name: string) => within(screen.getByRole('region', { name }));
 const isShown = (name: string) => screen.queryByRole('region', { name }) !== null;
+const pane = () => within(screen.getByRole('region', { name: /^What (to do|is wrong)$/ }));
 const problems = () =>
-  region('What is wrong')
+  pane()
     .getAllByRole('listitem')
     .map((line) => line.textContent);
+const unfold = () => fireEvent.click(pane().getByRole('button', { name: /^\d+ more problems?$/ }));
+const blueButtons = () => Array.from(document.querySelectorAll('.ui-primary'), (it) => it.textContent);
 const lookCloser = async (link: string) => {
   fireEvent.click(region('Look closer').getByRole('button', { name: link }));
   await screen.findByRole('tablist');
@@ -137,36 +140,52 @@ describe('before anything happened', () => {
 });
 
 describe('a failover', () => {
-  it('given a node just killed, then it is wrong, and its machines are not listed again', () => {
+  it('given a node just killed, then the pane has one cause and one button, which turns blue when all work again', async () => {
     const { killNode, runUntil } = opened();
     killNode('NODE2');
-    runUntil(3_000);
-    expect(problems()).toEqual(['NODE2 has no power']);
-    expect(region('What to do').queryByText(/under way/)).toBeNull();
     runUntil(20_000);
+    await pane().findByText('The recovery does not wait for this.');
+    expect(problems()).toEqual(['NODE2 has no power']);
     expect(
-      region('What to do').getByText('The restart is under way. The cause still needs a repair.'),
-    ).toBeTruthy();
+      pane()
+        .getAllByRole('button')
+        .map(({ textContent }) => textContent),
+    ).toEqual(['1 active fault', 'NODE2', 'Restore power']);
+    expect(blueButtons()).toEqual([]);
+    runUntil(600_000);
+    await pane().findByText(/^Protection will be restored within/);
+    expect(blueButtons()).toEqual(['Restore power']);
   });
 
-  it.each(['wide', 'narrow'])(
-    'given an outage beside another fault in a %s window, then only its row offers the repair',
-    async (width) => {
-      const wide = matchMedia;
-      if (width === 'narrow')
-        vi.stubGlobal('matchMedia', (query: string) => wide(query.includes('max-width') ? 'all' : query));
-      const { engine, runUntil } = opened();
-      accepted(engine, 'injectFault', { fault: { kind: 'patchDrift', host: hostNamed(engine, 'NODE1') } });
-      accepted(engine, 'injectFault', { fault: { kind: 'blueScreen', host: hostNamed(engine, 'NODE2') } });
-      runUntil(20_000);
-      if (width === 'narrow') fireEvent.click(screen.getByRole('button', { name: 'What is wrong' }));
-      await within(await screen.findByRole('region', { name: 'What is wrong' })).findByRole('button', {
-        name: /: NODE1$/,
-      });
-      expect(document.querySelectorAll('[aria-label$=": NODE1"]')).toHaveLength(1);
-      expect(screen.queryByText(/needs a repair|restart is under way/)).toBeNull();
-    },
-  );
+  it('given two faults, then the second is folded, and the button opens the steps', async () => {
+    const { engine, killNode, runUntil } = opened();
+    killNode('NODE2');
+    runUntil(300_000);
+    killNode('NODE3');
+    runUntil(600_000);
+    const button = await pane().findByRole('button', { name: 'Show the 2 steps…' });
+    expect(problems()).toHaveLength(1);
+    unfold();
+    expect(problems()).toEqual(
+      expect.arrayContaining(['NODE2 has no powerRestore power', 'NODE3 has no powerRestore power']),
+    );
+    fireEvent.click(button);
+    const dialog = within(await screen.findByRole('dialog', { name: 'Recovery plan' }));
+    fireEvent.click(dialog.getByRole('button', { name: 'Only this step: Restore power to NODE3' }));
+    await waitFor(() => expect(engine.world.hosts[hostNamed(engine, 'NODE3')].power.kind).toBe('booting'));
+    expect(screen.queryByRole('dialog')).toBeNull();
+  });
+
+  it('given a narrow window, then the one button stands below the picture', async () => {
+    const wide = matchMedia;
+    vi.stubGlobal('matchMedia', (query: string) => wide(query.includes('max-width') ? 'all' : query));
+    const { killNode, runUntil } = opened();
+    killNode('NODE2');
+    runUntil(600_000);
+    expect(
+      (await screen.findByRole('button', { name: 'Restore power: NODE2' })).closest('.overview-foot'),
+    ).not.toBeNull();
+  });
 
   it('given the first failover is over, then its result and three next steps stay until the next action', async () => {
     const { engine, killNode, runUntil, show, versions } = opened();
@@ -253,20 +272,18 @@ describe('a failover', () => {
     await waitFor(() => expect(engine.world.hosts[hostNamed(engine, 'NODE3')].power.kind).toBe('booting'));
   });
 
-  it('given quorum lost, then the cluster is what is wrong first, and the reason for the rule is told', () => {
+  it('given quorum lost, then the pane names the cause, and folds what the headline says', async () => {
     const { killNode, runUntil } = opened({ nodes: 2, vmsPerNode: 1, quorumModel: 'NM' });
     killNode('NODE2');
     runUntil(10_000);
-    const lines = region('What is wrong').getAllByRole('listitem');
-    expect(lines[0]?.textContent).toContain(
-      'CLUSTER1 has only 1 of 2 votes, and 2 are needed: NODE2 has no power.',
-    );
-    expect(
-      lines.some((line) =>
-        line.textContent?.includes('NODE1 has no running cluster service: the service restarts in'),
-      ),
-    ).toBe(true);
-    expect(region('What to do').getByText(/^Without quorum, the cluster service stops/)).toBeTruthy();
+    await pane().findByRole('button', { name: 'Restore power: NODE2' });
+    expect(problems()).toEqual(['NODE2 has no power']);
+    expect(blueButtons()).toEqual(['Restore power']);
+    unfold();
+    expect(problems()[1]).toContain('CLUSTER1 has only 1 of 2 votes, and 2 are needed: NODE2 has no power.');
+    expect(problems().join()).toContain('NODE1 has no running cluster service: the service restarts in');
+    fireEvent.click(pane().getByRole('button', { name: 'Details…' }));
+    expect(await screen.findByText(/^Without quorum, the cluster service stops/)).toBeTruthy();
   });
 
   it('given what happened, then the latest events stand newest first with their Windows ids', async () => {
@@ -291,6 +308,7 @@ describe('the witness', () => {
     const { engine, runUntil } = opened();
     accepted(engine, 'injectFault', { fault: { kind: 'witnessDiskFail', cluster: 'cluster:1' } });
     runUntil(420_000);
+    fireEvent.click(await screen.findByRole('button', { name: 'Show the 2 steps…' }));
     expect(await screen.findByText(/^Bring the witness of .* online$/)).toBeTruthy();
   });
 
@@ -298,7 +316,7 @@ describe('the witness', () => {
     const { killNode, runUntil } = opened();
     killNode('NODE1');
     runUntil(7_000);
-    expect(region('What is wrong').queryByText(/witness/)).toBeNull();
+    expect(pane().queryByText(/witness|more problem/)).toBeNull();
   });
 });
 
@@ -324,7 +342,7 @@ describe('jobs', () => {
     const { engine, show } = opened();
     accepted(engine, 'pauseNode', { host: hostNamed(engine, 'NODE4') });
     show();
-    const [line] = region('What is wrong').getAllByRole('listitem');
+    const [line] = pane().getAllByRole('listitem');
     expect(line?.textContent).toContain('NODE4 is paused: no virtual machine can move to it');
     expect(within(line!).getByRole('img', { name: 'Information' })).toBeTruthy();
   });
@@ -346,6 +364,7 @@ it('given replicas, when their link is cut, then they are listed beside the link
   const { engine, runUntil, goTo } = opened(scenario);
   accepted(engine, 'injectFault', { fault: { kind: 'siteLinkLoss', siteLink: 'siteLink:1' } });
   runUntil(960_000);
+  unfold();
   fireEvent.click(await screen.findByRole('button', { name: 'The replicas of 5 virtual machines' }));
   expect(problems()).toHaveLength(2);
   expect(goTo).toHaveBeenCalledWith('virtual-machines', 'vm:1', 'replication');

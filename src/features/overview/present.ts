@@ -8,11 +8,11 @@ import { weakestOf } from '../../view-models/headline/headline.ts';
 import { whenText } from '../../view-models/problems/plan-offer.ts';
 import type { DatacenterProblem } from '../../view-models/problems/problem.ts';
 import { currentProblems } from '../../view-models/problems/problems.ts';
+import { needsPlan, outlookOf } from '../../view-models/problems/to-do.ts';
 import { clusterHealthIn } from '../../store/selectors/clusters/cluster-health.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { namesOf } from '../../store/hooks.tsx';
 import { toleranceLabel } from './figures.tsx';
-import { onlyRemedyIn, situation } from './news.tsx';
 import { isListed } from './problems.ts';
 import { remedyLabel } from './remedies.ts';
 import { spareOf, clusterConditionOf, weakestEsxOf } from './spare-nodes.ts';
@@ -44,18 +44,17 @@ const stepsIn = async (
     }));
     return { steps, outlook: 'The plan is being carried out.' };
   }
-  const now = situation(store);
-  // Without a plan, the Overview shows a button beside each problem that has a remedy.
+  // Where the plan has no step, the Overview offers the remedies of the problems.
   const buttons = problems.flatMap(({ name, remedy }): ReportLine[] =>
     remedy ? [{ text: `${remedyLabel(remedy, tables)}: ${name}`, reason: '' }] : [],
   );
-  if (!now.hasSteps || onlyRemedyIn(now, problems)) return { steps: buttons, outlook: '' };
+  if (!needsPlan(store.getState())) return { steps: buttons, outlook: '' };
   const plan = await call(apiFetch, 'recoveryPlan', { view });
   const steps = plan.stages.map((stage) => {
     const when = whenText(stage, plan);
     return { text: when ? `${stage.text} (${when})` : stage.text, reason: stage.risk ?? '' };
   });
-  return { steps: steps.length > 0 ? steps : buttons, outlook: plan.outlook };
+  return { steps: steps.length > 0 ? steps : buttons, outlook: outlookOf(plan) };
 };
 
 /** Reads the store before it awaits any answer, because a running simulation keeps changing. */

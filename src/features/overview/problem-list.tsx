@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { actionsOf } from '../../view-models/problems/remedy.ts';
 import type { ProblemRemedy, DatacenterProblem } from '../../view-models/problems/problem.ts';
 import type { HostId } from '../../domain/ids.ts';
@@ -16,34 +15,22 @@ import { focusSentence } from './overview-band.tsx';
 import { routeOfProblem, remedyLabel } from './remedies.ts';
 import { requestForm } from '../../store/window/requested-form.ts';
 
-/** More rows would push everything else out of view. */
-const MAX_PROBLEMS = 4;
-
-type Resuming = { onResume: (host: HostId) => void };
-type ListProps = Pick<ViewProps, 'goTo'> & Resuming & { hasRemedies: boolean };
+export type Resuming = { onResume: (host: HostId) => void };
+type ListProps = Pick<ViewProps, 'goTo'> & Resuming & { hasRemedy: (problem: DatacenterProblem) => boolean };
 
 export function ProblemList({ problems, ...props }: ListProps & { problems: readonly DatacenterProblem[] }) {
-  const [showsAll, showAll] = useState(false);
-  const first = problems.filter(({ isPinned }, i) => i < MAX_PROBLEMS || isPinned);
   return (
-    <>
+    problems.length > 0 && (
       <ul>
-        {(showsAll ? problems : first).map((trouble) => (
+        {problems.map((trouble) => (
           <ProblemLine key={trouble.id} trouble={trouble} {...props} />
         ))}
       </ul>
-      {problems.length > first.length && (
-        <p className="overview-row">
-          <LinkButton onClick={() => showAll(!showsAll)}>
-            {showsAll ? 'Show fewer problems' : `Show all ${problems.length} problems`}
-          </LinkButton>
-        </p>
-      )}
-    </>
+    )
   );
 }
 
-function ProblemLine({ trouble, goTo, hasRemedies, onResume }: ListProps & { trouble: DatacenterProblem }) {
+function ProblemLine({ trouble, goTo, hasRemedy, onResume }: ListProps & { trouble: DatacenterProblem }) {
   const clock = useClockText();
   const redacted = useDatacenter((state) => state.veiled);
   const { name, text, severity, since, reason } = trouble;
@@ -54,35 +41,39 @@ function ProblemLine({ trouble, goTo, hasRemedies, onResume }: ListProps & { tro
         <LinkButton onClick={() => goTo(...routeOfProblem(trouble, redacted))}>{name}</LinkButton> {text}
         {reason && <span className="overview-reason">{reason}</span>}
       </span>
-      {hasRemedies && <RemedyButton trouble={trouble} onResume={onResume} />}
+      {hasRemedy(trouble) && <RemedyButton trouble={trouble} onResume={onResume} />}
     </li>
   );
 }
 
-export function RemedyButton({
-  trouble: { name, remedy },
-  onResume,
-}: Resuming & { trouble: DatacenterProblem }) {
+/** Returns a function that applies a remedy, or opens its dialog. */
+export const useRemedy = (onResume: Resuming['onResume']) => {
   const runAction = useRunAction();
   const store = useStore();
+  return async (remedy: ProblemRemedy): Promise<void> => {
+    if (remedy.name === 'resumeNode') return onResume(remedy.args.host);
+    if (remedy.name === 'resyncReplication')
+      return requestForm({ command: remedy.name, on: remedy.args.array });
+    await runInSequence(runAction, actionsOf(remedy, store.getState().tables));
+  };
+};
+
+function RemedyButton({ trouble: { name, remedy }, onResume }: Resuming & { trouble: DatacenterProblem }) {
+  const applyRemedy = useRemedy(onResume);
   const readOnly = useReadOnly();
   const label = useDatacenter(({ tables }) => remedy && remedyLabel(remedy, tables));
-  const repair = async (chosen: ProblemRemedy) => {
-    focusSentence();
-    if (chosen.name === 'resumeNode') return onResume(chosen.args.host);
-    if (chosen.name === 'resyncReplication')
-      return requestForm({ command: chosen.name, on: chosen.args.array });
-    await runInSequence(runAction, actionsOf(chosen, store.getState().tables));
-  };
   return (
     remedy && (
       <Button
         disabled={readOnly !== undefined}
         title={readOnly}
         aria-label={`${label}: ${name}`}
-        // Ignores the second click of a double-click. In one column, this button replaces `FirstButton` between the two
-        // clicks.
-        onClick={({ detail }) => detail < 2 && void repair(remedy)}
+        // Ignores the second click of a double-click, because the next row moves up between the two clicks.
+        onClick={({ detail }) => {
+          if (detail > 1) return;
+          focusSentence();
+          void applyRemedy(remedy);
+        }}
       >
         {label}
       </Button>

@@ -3,8 +3,7 @@
  * failover that the plan names.
  */
 import type { RunAction } from '../../api/client/run-action.tsx';
-import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
-import { timeLeftText, sentences } from '../../domain/diagnosis/wording.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { DescribedPlan } from '../../domain/outages/recovery-plan.ts';
 import { losesAnything, lossText } from '../../domain/replication/loss.ts';
 import { hasPlan } from '../../view-models/outages/down.ts';
@@ -14,9 +13,9 @@ import {
   replicaFailoverActions,
   TRYING,
 } from '../../view-models/problems/plan-offer.ts';
+import { nextStepText } from '../../view-models/problems/to-do.ts';
 import { underWayIn } from '../../view-models/advice/under-way.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { nameOfIn } from '../../store/name-of.ts';
 import { missingIn } from '../../store/selectors/vms/never-started.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { hasReplicasIn } from '../../store/selectors/vms/vm-rows.ts';
@@ -38,13 +37,6 @@ export const BRING_BACK = 'Bring back';
 export const RUN_PLAN_LABEL = 'Carry out the plan';
 
 const MAX_STEPS = 3;
-
-/** Describes the next step of the running plan, or returns null if none is running. */
-export const nextStepText = ({ planned, tables, at }: DatacenterState): string | null => {
-  if (planned.length === 0) return null;
-  const [{ text }] = stagesOf(planned, { nameOf: nameOfIn(tables) });
-  return `The plan is being carried out. Next step, in ${timeLeftText(planned[0].at - at)}: ${text}.`;
-};
 
 /**
  * Returns why no plan is offered, and so none has to be made, or null. Starting another would end or undo the work in

@@ -6,7 +6,7 @@ import { Bar } from '../../ui/controls/bar.tsx';
 import { formatCount } from '../../lib/format/format.ts';
 import type { TalkPosition, Talk } from './talk.ts';
 import type { PresentationState } from './use-presentation.ts';
-import { nextStepText } from './recovery-offers.ts';
+import { nextStepText } from '../../view-models/problems/to-do.ts';
 
 const speedText = (speed: number | 'max', isFilm: boolean): string =>
   speed === 'max' ? 'Maximum' : `${isFilm && speed < 1_000 ? 'Film ' : ''}${formatCount(speed)}×`;

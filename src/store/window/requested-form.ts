@@ -1,13 +1,14 @@
 /** Lets any view ask the window to open the form of a setting or an action, which only the window can do. */
 import { useEffect, useEffectEvent } from 'react';
 import { createStore } from 'zustand';
-import type { ArrayId, ClusterId, SiteId, VmId } from '../../domain/ids.ts';
+import type { ArrayId, ClusterId, HostId, SiteId, VmId } from '../../domain/ids.ts';
 
 export type RequestedForm =
   | { command: 'configureHeartbeat'; on: ClusterId }
   | { command: 'configureGroup'; on: VmId }
   | { command: 'failOverSite'; on: SiteId }
   | { command: 'resyncReplication'; on: ArrayId }
+  | { command: 'migrate'; vms: VmId[]; to: HostId }
   | { command: 'failOverVm'; vms: VmId[]; replica: 'unplanned' | 'former'; connect: VmId[] | undefined };
 
 const requested = createStore<{ form: RequestedForm | null }>(() => ({ form: null }));

@@ -98,6 +98,44 @@ it('given a replica without its network, when the failover of the plan is chosen
   window.close();
 });
 
+it('given the first failover, when the one button is pressed again and again, then the host gets its machines back', async () => {
+  const { worker } = await after('reference', { kind: 'nodePowerLoss', host: 'host:2' });
+  const window = await openWindow(worker, '#/overview');
+  for (const label of ['Restore power', 'Skip the wait', 'Bring machines back…']) {
+    const blue = [...document.querySelectorAll('.ui-primary')];
+    expect(blue.map(({ textContent }) => textContent)).toEqual([label]);
+    expect(within(screen.getByRole('region', { name: 'Try next' })).getAllByRole('button')).toHaveLength(3);
+    fireEvent.click(blue[0]);
+    await window.settle();
+  }
+  expect((await screen.findByRole('dialog')).textContent).toMatch(/4\svirtual machines.*HVNODE02/);
+  window.close();
+});
+
+it('given a lost site with replicas, then the failover is the blue button, in the band', async () => {
+  const { worker } = await after('replica', { kind: 'siteLoss', site: 'site:1' });
+  const window = await openWindow(worker, '#/overview');
+  expect(
+    Array.from(document.querySelectorAll('.ui-primary'), (it) => [
+      it.textContent,
+      it.closest('.headline') !== null,
+    ]),
+  ).toEqual([['Fail over to the replicas…', true]]);
+  expect(screen.getByRole('region', { name: 'What to do' }).textContent).toContain(
+    'Slower than the failover.',
+  );
+  window.close();
+});
+
+it('given the first failover, when the visitor connects to a machine, then it is the one that most services need', async () => {
+  const { worker } = await after('reference', { kind: 'nodePowerLoss', host: 'host:2' });
+  const window = await openWindow(worker, '#/overview');
+  fireEvent.click(screen.getByRole('button', { name: /^Connect to a machine/ }));
+  await window.settle();
+  expect((await screen.findByRole('region', { name: /^Connect/ })).textContent).toContain('VM-SQL01');
+  window.close();
+});
+
 const VIEWS = { host: 'hosts', lun: 'storage', vm: 'virtual-machines' };
 const SAMPLES = ['two-node', 'two-sites', 'hyperconverged', 'replica', 'r2-shared-volumes'];
 

@@ -25,6 +25,17 @@ export const isFirstResult = (state: DatacenterState): boolean =>
   faultEvents(state) === 1 &&
   [...state.tables.faults.values()].some(({ fault }) => fault.kind === 'nodePowerLoss');
 
+/** Whether the first failover is over, and nothing has been done since but to repair the host and move machines. */
+export const isAfterFirstFailover = ({ exercise, incidents, tables, facts }: DatacenterState): boolean => {
+  if (exercise !== null || typeof incidents.failure?.to !== 'number' || (facts[0]?.id ?? 1) > 1) return false;
+  const injected = facts.filter(({ kind }) => kind === 'faultInjected');
+  return (
+    injected.length === 1 &&
+    facts.some(({ kind, cause }) => kind === 'hostPowerLost' && cause === injected[0].id) &&
+    [...tables.jobs.values()].every(({ kind }) => kind === 'quickMigrate' || kind === 'liveMigrate')
+  );
+};
+
 /**
  * Returns a function that injects a fault, and turns on Film speed for the first power loss. A clock that the user, a
  * lesson or the API has set is left alone.

@@ -1,9 +1,11 @@
 /** The diagnosis and the recovery plan with their texts, for the API and the command line. */
 import { namingFields } from '../../../domain/actions.ts';
 import {
+  helpsMachines,
   inTestText,
   leftDownIn,
   lostIn,
+  planEffectText,
   planForecastText,
   replicaFailoverOptionText,
   siteFailoverOptionText,
@@ -37,7 +39,7 @@ import { textContextIn } from '../diagnosis/text-context.ts';
 import { type World, numberOf } from '../../kernel/world.ts';
 import { distinctNameIn, nameIn } from '../../checks/names.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
-import { costlyMaintenanceIn } from './maintenance.ts';
+import { costlyStopsIn } from './costly-stops.ts';
 import { heldByTests, replicaWayIn, siteWayIn, blockedWayText } from './other-site.ts';
 import { planRecovery } from './plan.ts';
 import { mayNeed } from './plays.ts';
@@ -124,7 +126,7 @@ const growthText = (world: World, step: RecoveryStep): string =>
   step.name === 'extendLun' ? checkpointGrowthText(world.luns[step.args.lun], (vm) => world.vms[vm]) : '';
 
 export function* describePlan(world: World): Sliced<DescribedPlan> {
-  const plan = yield* withProtection(world, yield* planRecovery(world, yield* costlyMaintenanceIn(world)));
+  const plan = yield* withProtection(world, yield* planRecovery(world, yield* costlyStopsIn(world)));
   const siteWay = yield* siteWayIn(world, plan);
   const replicaWay = yield* replicaWayIn(world, plan);
   yield;
@@ -152,6 +154,8 @@ export function* describePlan(world: World): Sliced<DescribedPlan> {
       betterBackupText(world, replicaWay.back),
     ),
   };
+  const homeText = home && wayHomeText(home, words);
+  const testText = inTestText(heldByTests(world, plan), words);
   return {
     at,
     isTried,
@@ -168,15 +172,17 @@ export function* describePlan(world: World): Sliced<DescribedPlan> {
       seen && planForecastText(seen, words),
       ...steps.map((step) => restoreText(world, step, steps)),
       ...new Set(steps.map((step) => growthText(world, step))),
-      home && wayHomeText(home, words),
+      homeText,
       !home &&
         protection.isAway &&
         (yield* laterWayText(world, steps, Math.max(backAt, protection.mendedAt), words)),
       failover && failover.text,
       replicaFailover?.text,
       !siteWay && !replicaWay && (yield* blockedWayText(world, plan)),
-      inTestText(heldByTests(world, plan), words),
+      testText,
     ),
+    effect: sentences(seen && planEffectText(seen, words), homeText, testText),
+    helpsMachines: helpsMachines(plan),
     ...(seen && isTried && { protection: protectionClaim(seen) }),
     failover,
     ...(replicaFailover && { replicaFailover }),

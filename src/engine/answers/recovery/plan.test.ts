@@ -56,7 +56,7 @@ describe('the recovery plan', () => {
 
   it('given an array that is off, then it is turned on first, and a machine that was saved on purpose is not started', () => {
     const lab = openDatacenter('reference');
-    accepted(lab.engine, 'saveVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
+    accepted(lab.engine, 'saveVm', { vm: vmNamed(lab.engine, 'VM-WEB02') });
     lab.after(3 * MINUTE);
     inject(lab.engine, { kind: 'arrayDown', array: 'array:1' });
     lab.after(5 * MINUTE);
@@ -89,14 +89,25 @@ describe('the recovery plan', () => {
 
   it('given a machine that was shut down, then every plan names it, and does not say that none is waiting', () => {
     const lab = openDatacenter('reference');
-    accepted(lab.engine, 'shutDownVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
+    accepted(lab.engine, 'shutDownVm', { vm: vmNamed(lab.engine, 'VM-WEB02') });
     lab.after(5 * MINUTE);
     kill(lab.engine, 'HVNODE02');
-    const named = 'The plan has no step for VM-SQL01, which was taken down on purpose.';
+    const named = 'The plan has no step for VM-WEB02, which was taken down on purpose.';
     expect(planOf(lab).outlook).toContain(named);
     lab.after(10 * MINUTE);
     expect(planOf(lab).outlook).toContain(named);
     expect(planOf(lab).outlook).not.toContain('No virtual machine');
+  });
+
+  it('given a machine that was shut down although services need it, then the plan starts it, even beside a lost one', () => {
+    const lab = openDatacenter('cloud-witness');
+    inject(lab.engine, { kind: 'dataEncrypted', vm: vmNamed(lab.engine, 'VM-LNX01') });
+    accepted(lab.engine, 'shutDownVm', { vm: vmNamed(lab.engine, 'VM-SQL01') });
+    lab.after(5 * MINUTE);
+    const { texts, outlook, effect } = planOf(lab);
+    expect(texts).toEqual(['Start VM-SQL01']);
+    expect(outlook).not.toContain('no step for');
+    expect(effect).toMatch(/^VM-SQL01 will be back within .* No repair brings back VM-LNX01\./);
   });
 
   it('given a machine that is shutting down while its site is about to lose quorum, then it is not started', () => {

@@ -176,10 +176,9 @@ function* bestOf(planner: Planner, repairs: RecoveryOptions['repairs']): Sliced<
  * more machines, not to avoid migration pauses.
  */
 function* withoutRisk(planner: Planner, world: World, needed: readonly VmId[]): Sliced<Attempt | null> {
-  const ends = Array.from(new Set(needed.map((vm) => world.vms[vm].lastHost)), (host): PlanAction => ({
-    name: 'stopMaintenanceMode',
-    args: { host },
-  }));
+  const ends = [...new Set(needed.map((vm) => world.vms[vm].lastHost))]
+    .filter((host) => world.hosts[host].maintenance !== null)
+    .map((host): PlanAction => ({ name: 'stopMaintenanceMode', args: { host } }));
   const all = [...ends, ...repairsIn(world), ...omissionsIn(world)];
   const emptied = runningJobs(world).flatMap(({ kind, host }) => (EMPTYING.has(kind) ? host : []));
   const gentle = all.filter((it) => it.name !== 'resumeNode' || !emptied.includes(it.args.host));
@@ -382,7 +381,7 @@ function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
 const hasFailedSince = (vm: Vm | undefined, at: SimMs): boolean =>
   [vm?.outage, ...(vm?.pastOutages ?? [])].some((it) => it && !it.planned && it.from > at);
 
-/** `needed` lists virtual machines to bring back even though maintenance mode stopped them. */
+/** `needed` lists virtual machines to bring back even though they were stopped on purpose. */
 export function* planRecovery(world: World, needed: readonly VmId[] = []): Sliced<RecoveryPlan> {
   const { now: at } = world;
   const { clusters, machines } = diagnose(world);

@@ -1,6 +1,7 @@
 /** Finds the virtual machines that left a host because of a failure or maintenance, and have not returned. */
 import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import type { SimEventId, HostId, VmId } from '../../../domain/ids.ts';
+import type { Host } from '../../../domain/records/hardware.ts';
 import type { Migration } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -72,3 +73,12 @@ const drivenAway = (host: HostId, { tables, facts }: State): VmId[] => {
 export const movedAway = (host: HostId, state: State): VmId[] => [
   ...new Set([...migratedAway(host, state.tables), ...drivenAway(host, state)]),
 ];
+
+/** Returns the hosts that have joined their cluster again, or that a job has returned to service. */
+export const hostsBackIn = ({ tables, facts }: State): Host[] => {
+  const joined = new Set(facts.flatMap(({ kind, ids }) => (kind === 'nodeJoined' ? ids.node : [])));
+  const resumed = new Set(
+    [...tables.jobs.values()].flatMap(({ kind, host }) => (BACK.includes(kind) ? host : [])),
+  );
+  return [...tables.hosts.values()].filter(({ id, node }) => resumed.has(id) || (node && joined.has(node)));
+};

@@ -1,5 +1,5 @@
 /** The expected figures of the Overview, and of the views of services, outages and storage. */
-import { approximateTimeText, timeLeftText } from '../../../domain/diagnosis/wording.ts';
+import { timeLeftText } from '../../../domain/diagnosis/wording.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
 import { formatCount, formatDuration, formatMB, formatPercent } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
@@ -40,7 +40,7 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
       const text = readText();
       const { total, perHour, currency, isGrowing } = ask('cost', {});
       const leftMs = lastStartMs(given);
-      const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
+      const plan = /Show the \d+ steps/.test(text) ? ask('recoveryPlan', {}) : null;
       const isAlone = Object.keys(world.clusters).length === 1;
       return {
         ...ofWork(given),
@@ -53,10 +53,8 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
           `can lose|${ask('tolerance', { cluster })!.nodes} `,
         'last start':
           leftMs !== null && text.includes('again within') && `again within about ${timeLeftText(leftMs)}.`,
-        outlook: plan?.outlook,
-        steps: plan?.stages.map(({ text: step, isReady, steps: [{ at }] }) =>
-          isReady || at === plan.at ? step : `${step}*after about ${approximateTimeText(at - plan.at)}`,
-        ),
+        outlook: plan?.effect,
+        steps: plan && `Show the ${plan.stages.length} steps`,
       };
     },
   },

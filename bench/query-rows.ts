@@ -57,6 +57,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
     })),
   },
   restartForecast: { host },
+  jobForecast: { job: 'job:1' },
   tolerance: { cluster },
   actionForecast: { action: 'nodePowerLoss', host },
   moveForecast: { vm, to: 'host:40', transfer: null, lun: null, newLunMB: null },

@@ -49,7 +49,7 @@ test('given bare hosts, when a cluster is built on the screen, then it survives 
     await take('Create the LUNs');
     await take('Format the disks');
     await take('Create the cluster', /^Witness disk/);
-    await lab.advance(120_000);
+    await steps.getByRole('button', { name: 'Skip the wait' }).click();
     await take('Add a virtual machine', /Cluster Shared Volume/);
     await lab.advance(1_800_000);
     await expect(lab.available).toContainText(/1\sof\s1/);

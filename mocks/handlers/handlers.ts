@@ -202,8 +202,19 @@ const reads = {
     if (!found.ok) return linkProblem(found, view);
     return 'because' in found.value ? refused({ ...found.value, field: 'node' }) : { body: found.value };
   },
-  validation: async ({ link, params: { cluster }, view }) => {
-    const found = await link.ask('validation', { cluster }, view);
+  jobForecast: async ({ link, params: { job }, view }) => {
+    const found = await link.ask('jobForecast', { job }, view);
+    if (!found.ok) return linkProblem(found, view);
+    return found.value
+      ? { body: found.value }
+      : refused({ ok: false, because: 'unknown-job', field: 'job', facts: { id: job } });
+  },
+  validation: async ({ link, params: { cluster }, query, view }) => {
+    const newcomers = query.newcomer;
+    // The proposal refuses a host that is unknown, off, or already a node.
+    const alone = newcomers && (await link.ask('clusterProposal', { nodes: newcomers }, view));
+    if (alone?.ok && 'because' in alone.value) return refused({ ...alone.value, field: 'newcomer' });
+    const found = await link.ask('validation', { cluster, newcomers }, view);
     return found.ok ? ofCluster(cluster, found.value) : linkProblem(found, view);
   },
   tolerance: async ({ link, params: { cluster }, view }) => {

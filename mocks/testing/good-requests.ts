@@ -304,6 +304,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   actionForecast: { path: '/action-forecast?action=restartHost&host=host:2' },
   verdicts: { path: '/verdicts?offer=startVm+vm:1-3&offer=quickMigrate+vm:1+host:1-2' },
   tolerance: { path: '/clusters/cluster:1/tolerance' },
+  jobForecast: { path: '/jobs/job:1/forecast' },
   restartForecast: { path: '/hosts/host:2/restart-forecast' },
   departures: { path: '/hosts/host:2/departures?machines=save' },
   performance: { path: '/performance?key=memory|host:2&key=vms|running&from=0' },

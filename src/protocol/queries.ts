@@ -225,6 +225,8 @@ type BasicQueries = {
   series: { args: { keys: MeasuredKey[]; fromMs: SimMs; toMs: SimMs }; answer: Series[] };
   departures: { args: { host: HostId; machines: DepartureChoice }; answer: Departures | null };
   /** If the host lost power now; null: there is no such host. */
+  /** `endsAt` is null if the job takes more than four hours. The answer is null if there is no such job. */
+  jobForecast: { args: { job: JobId }; answer: { endsAt: SimMs | null } | null };
   restartForecast: { args: { host: HostId } & ForecastPrecision; answer: RestartForecast[] | null };
   /** Null: there is no such cluster. */
   tolerance: { args: { cluster: ClusterId }; answer: Tolerance | null };
@@ -273,8 +275,11 @@ type BasicQueries = {
   };
   /** A virtual machine's current share of its host's memory; null if there is no such machine. */
   memory: { args: { vm: VmId }; answer: MemoryState | null };
-  /** The report of "Validate This Cluster"; null: there is no such cluster. */
-  validation: { args: { cluster: ClusterId }; answer: ValidationReport | null };
+  /** The report of "Validate This Cluster", with hosts that are to be added; null: there is no such cluster. */
+  validation: {
+    args: { cluster: ClusterId; newcomers?: HostId[] | undefined };
+    answer: ValidationReport | null;
+  };
   /** null: there is no such cluster. */
   clusterUpdates: { args: { cluster: ClusterId }; answer: ClusterUpdates | null };
   updateForecast: { args: UpdateSettings & { cluster: ClusterId }; answer: UpdateForecast };

@@ -7,7 +7,7 @@ import { lunId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 
-const { nodes } = shapeOf(ACTIONS.createCluster.fields);
+export const { nodes } = shapeOf(ACTIONS.createCluster.fields);
 
 export const clusterProposal = operation({
   method: 'GET',

@@ -32,9 +32,9 @@ import {
   precision,
   warnings,
 } from './forecast.ts';
-import { clusterId, hostId, vmId } from './ids.ts';
+import { clusterId, hostId, jobId, simMs, vmId } from './ids.ts';
 import { clusterMembers } from './cluster-members.ts';
-import { clusterProposal } from './cluster-proposal.ts';
+import { clusterProposal, nodes } from './cluster-proposal.ts';
 import { datacenterSchema, eventSchema, runSchema } from './management.ts';
 import { moveForecast } from './move-forecast.ts';
 import { loadOperations } from './load.ts';
@@ -163,6 +163,12 @@ const reads = {
     summary:
       'Results of cluster validation, as the Validate a Configuration Wizard would report them now, and of additional checks of best practices. Nothing is changed',
     params: z.strictObject({ cluster: clusterId }),
+    query: z.strictObject({
+      newcomer: nodes.optional().meta({
+        description:
+          'A stand-alone host to test together with the nodes; repeat the parameter for each. The category Cluster Configuration is then left out',
+      }),
+    }),
     answer: { status: 200, schema: validationSchema },
   }),
   departures: operation({
@@ -200,6 +206,17 @@ const reads = {
     answer: {
       status: 200,
       schema: z.object({ items: z.array(restartSchema), total: z.int(), next: z.null() }),
+    },
+  }),
+  jobForecast: operation({
+    method: 'GET',
+    path: '/jobs/{job}/forecast',
+    tag: 'Jobs',
+    summary: 'When a job will end if no other action is taken',
+    params: z.strictObject({ job: jobId }),
+    answer: {
+      status: 200,
+      schema: z.object({ endsAt: simMs.nullable().meta({ description: 'null: not within four hours' }) }),
     },
   }),
   tolerance: operation({

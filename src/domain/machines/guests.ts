@@ -214,3 +214,12 @@ const CORE_APPS: readonly AppKey[] = [
 /** Whether a guest has a full installation that its application does not need. */
 export const couldRunServerCore = ({ guest, app }: { guest: GuestKey; app: AppKey }): boolean =>
   guest === 'windows-2008-full' && CORE_APPS.includes(app);
+
+/**
+ * The guest of a new virtual machine without a source. Generation 2 cannot boot the 2008 guest, so it gets the oldest
+ * guest that it can boot, or one that can resize its memory.
+ */
+export const defaultGuest = (generation: number | null | undefined, hasLiveMemory: boolean): GuestKey => {
+  if (generation !== 2) return 'windows-2008-full';
+  return hasLiveMemory ? 'windows-2016' : 'windows-2012-r2';
+};

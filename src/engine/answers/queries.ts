@@ -44,6 +44,7 @@ import { currentIncident, incidents } from './incident-list.ts';
 import { outages, why } from './outage-list.ts';
 import { checkedRatings, placementAnswers } from '../manage/placement/settings.ts';
 import { roleSettings } from '../manage/roles/settings.ts';
+import { forecastJobEnd } from './forecast/job-end.ts';
 import { forecastDeployment } from './forecast/deployment.ts';
 import { recentDowntime, recentFailures } from './recent.ts';
 import { diagnosisInSlices, describePlan } from './recovery/describe.ts';
@@ -133,6 +134,7 @@ const slow = {
   siteFailoverForecast: (world, args) => forecastFailover(world, args, playDiagnosed),
   moveForecast: forecastMove,
   deploymentForecast: forecastDeployment,
+  jobForecast: forecastJobEnd,
   restartForecast: (world, { host, mayBeRough }) => forecastRestarts(world, host, mayBeRough),
   tolerance: (world, { cluster }) => toleranceOf(world, cluster),
   updateForecast: forecastUpdate,
@@ -170,7 +172,7 @@ const quick: Omit<QuickAnswers, keyof typeof slow> = {
   targets: targetsIn,
   costForecast,
   ...lifecycleQueries,
-  validation: (world, { cluster }) => validate(world, cluster),
+  validation: (world, { cluster, newcomers }) => validate(world, cluster, newcomers),
   ...infrastructureQueries,
   clusterUpdates: (world, { cluster }) => clusterUpdates(world, cluster),
   proSettings: ({ clusters }, { cluster }) =>

@@ -41,6 +41,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['actionForecast', { action: 'restartHost', host }],
     ['actionForecast', { action: 'nodePowerLoss', host }],
     ['restartForecast', { host }],
+    ['jobForecast', { job: 'job:1' }],
     ['tolerance', { cluster }],
     ['updateForecast', { cluster, updates: 'next', afterward: 'stay' }],
     ['loadHistory', { of: host, period: 'hour' }],

@@ -22,6 +22,7 @@ import {
 import { startNodes } from './nodes.ts';
 import { Cluster, Force, IgnoreNetwork, name, piped, Wait } from './parameters.ts';
 import { clusterIn, clusterNamed, clustersIn, hostNamed } from './scope.ts';
+import { availableDisks } from './disks.ts';
 import { select } from './select.ts';
 import { GROUPS, NODES } from './sources.ts';
 import { CLUSTER } from './types/cluster.ts';
@@ -63,10 +64,8 @@ export const createCluster = async (
 ): Promise<ClusterItem> => {
   const nodes: HostId[] = [];
   for (const host of hosts) nodes.push((await hostNamed(c, host)).id);
-  const proposal = hasStorage
-    ? await c.read('clusterProposal', { query: { node: nodes } })
-    : { lun: null, luns: [] };
-  const lun = nodes.length > 1 ? proposal.lun : null;
+  const hasWitness = hasStorage && nodes.length > 1;
+  const lun = hasWitness ? (await c.read('clusterProposal', { query: { node: nodes } })).lun : null;
   await c.run('createCluster', {
     name: cluster,
     nodes,
@@ -75,9 +74,10 @@ export const createCluster = async (
     ignoreFailedTests: true,
   });
   const created = await clusterNamed(c, cluster);
-  for (const id of proposal.luns)
-    if (id !== lun && (await c.table('luns')).get(id)?.diskNumber)
-      await c.run('presentLun', { lun: id, cluster: created.id });
+  const disks = hasStorage ? await availableDisks(c, created) : [];
+  // Only a disk of a bare array has a number. Other LUNs are not presented to the hosts until an action does so.
+  for (const { id, diskNumber } of disks.toSorted((a, b) => a.sizeMB - b.sizeMB))
+    if (diskNumber) await c.run('presentLun', { lun: id, cluster: created.id });
   return created;
 };
 

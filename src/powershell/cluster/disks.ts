@@ -63,6 +63,16 @@ const seenByAll = async (c: Connection, of: ClusterItem) => {
   };
 };
 
+/** Returns the formatted LUNs that nothing uses, and that all nodes see unless `includesUnseen` is set. */
+export const availableDisks = async (c: Connection, of: ClusterItem, includesUnseen = false) => {
+  const ofGuests = new Set((await c.list('guestClusters')).map(({ lun }) => lun));
+  const isSeen = await seenByAll(c, of);
+  return (await c.list('luns'))
+    .filter((lun) => lun.kind === 'plain' && lun.cluster === null && lun.reservedBy === null && !lun.lost)
+    .filter(({ id, vms, blank }) => !blank && vms.length === 0 && !ofGuests.has(id))
+    .filter((lun) => includesUnseen || isSeen(lun));
+};
+
 const getAvailable = cmdlet({
   name: 'Get-ClusterAvailableDisk',
   module: MODULE,
@@ -79,12 +89,9 @@ const getAvailable = cmdlet({
     const c = call.context;
     const of = await clusterIn(call, args);
     await runningCluster(c, of);
-    const ofGuests = new Set((await c.list('guestClusters')).map(({ lun }) => lun));
-    const [isSeen, requested] = [await seenByAll(c, of), args.Disk?.data as Disk | undefined];
-    return (await c.list('luns'))
-      .filter((lun) => lun.kind === 'plain' && lun.cluster === null && lun.reservedBy === null && !lun.lost)
-      .filter(({ id, vms, blank }) => !blank && vms.length === 0 && !ofGuests.has(id))
-      .filter((lun) => (args.All || isSeen(lun)) && lun.id === (requested?.lun ?? lun).id)
+    const requested = args.Disk?.data as Disk | undefined;
+    return (await availableDisks(c, of, args.All))
+      .filter((lun) => lun.id === (requested?.lun ?? lun).id)
       .map((lun) => AVAILABLE_DISK.of({ of, lun: c.ref('luns', lun), name: clusterDiskName(lun) }));
   },
 });

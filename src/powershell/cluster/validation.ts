@@ -72,13 +72,19 @@ const testsOf = async (
   const hosts = await Promise.all((args.Node ?? []).map((name) => hostNamed(c, name)));
   if (hosts.length > 0 && hosts.every(({ cluster }) => cluster === null))
     return (await c.read('clusterProposal', { query: { node: hosts.map(({ id }) => id) } })).validation.tests;
-  if (hosts.some(({ cluster }) => cluster !== hosts[0].cluster))
-    throw new NotSimulated('-Node with hosts inside and outside of a cluster is not simulated.');
+  const members = hosts.filter(({ cluster }) => cluster !== null);
+  if (members.some(({ cluster }) => cluster !== members[0].cluster))
+    throw new NotSimulated('-Node with nodes of different clusters is not simulated.');
   const { id, name, nodes } = await c.record(
-    await clusterIn(call, hosts.length > 0 ? { Cluster: hosts[0].name } : args),
+    await clusterIn(call, members.length > 0 ? { Cluster: members[0].name } : args),
   );
-  if (hosts.length > 0 && hosts.length < nodes.length) await call.warning(`All nodes of ${name} are tested.`);
-  return (await c.read('validation', { params: { cluster: id } })).tests;
+  if (members.length > 0 && members.length < nodes.length)
+    await call.warning(`All nodes of ${name} are tested.`);
+  const newcomer = hosts.flatMap((host) => (host.cluster === null ? host.id : []));
+  if (newcomer.length > 0)
+    await call.warning('With a host that is not a node yet, the tests of Cluster Configuration are not run.');
+  const query = newcomer.length > 0 ? { newcomer } : {};
+  return (await c.read('validation', { params: { cluster: id }, query })).tests;
 };
 
 export const testCluster = cmdlet({

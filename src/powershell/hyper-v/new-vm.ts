@@ -1,6 +1,8 @@
 /** New-VM. A virtual machine keeps all of its files on one LUN here, so the cmdlet warns wherever Windows would place them otherwise. */
 import { lacks } from '../../domain/hosts/bare.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { defaultGuest, GUESTS } from '../../domain/machines/guests.ts';
+import { formatMB } from '../../lib/format/format.ts';
 import { folderOfVolume } from '../../domain/storage/volume-paths.ts';
 import { can } from '../../domain/versions/versions.ts';
 import type { Connection } from '../connection/connection.ts';
@@ -88,6 +90,16 @@ async function checkSwitchOn(c: Connection, host: Host | null, name: string): Pr
     throw failure(`${host.name} has no virtual switch. Create one with New-VMSwitch.`, host.name);
 }
 
+/** Windows would create an empty disk of any size. Here a guest is installed on it, so it gets at least that room. */
+async function diskSizeFor(c: Connection, wantedMB: number, generation: number | undefined): Promise<number> {
+  const versions = [...(await c.list('clusters')), ...(await c.list('hosts'))].map(({ os }) => os);
+  const guest = defaultGuest(
+    generation,
+    versions.some((os) => can(os, 'liveMemory')),
+  );
+  return wantedMB > 0 ? Math.max(wantedMB, GUESTS[guest].installedMB) : wantedMB;
+}
+
 export const newVm = hyperVCmdlet({
   name: 'New-VM',
   summary:
@@ -138,6 +150,8 @@ export const newVm = hyperVCmdlet({
     const { configuration, disk } = locationsOf(c, host, args);
     const volume = await volumeFor(c, on, disk);
     const [isShared, warning] = [await needsRole(c, volume), await misplaced(c, on, volume, configuration)];
+    const wantedMB = megabytes('NewVHDSizeBytes', args.NewVHDSizeBytes)!;
+    const diskMB = await diskSizeFor(c, wantedMB, args.Generation);
     const outcome = await change(
       call,
       {},
@@ -146,7 +160,7 @@ export const newVm = hyperVCmdlet({
         host,
         lun: volume?.id ?? null,
         ramMB: megabytes('MemoryStartupBytes', args.MemoryStartupBytes),
-        diskMB: megabytes('NewVHDSizeBytes', args.NewVHDSizeBytes),
+        diskMB,
         diskType: 'dynamic',
         ...(args.Generation === 2 && { generation: 2 }),
         highlyAvailable: isShared,
@@ -159,6 +173,10 @@ export const newVm = hyperVCmdlet({
     const machine = args.SwitchName === undefined && (await machineById(c, id));
     if (machine) await disconnectAdapters(call, machine);
     if (warning) await call.warning(warning);
+    if (diskMB > wantedMB)
+      await call.warning(
+        `The disk has ${formatMB(diskMB)} instead of ${formatMB(wantedMB)}, because a guest is installed on every new disk here.`,
+      );
     if (isShared)
       await call.warning(
         `${args.Name} was made highly available, because only clustered virtual machines are simulated on its volume.`,

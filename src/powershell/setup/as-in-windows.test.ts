@@ -317,3 +317,53 @@ describe('Hyper-V Replica', () => {
     expect(await run(input)).toBe(printed);
   });
 });
+
+describe('the steps of common walkthroughs', () => {
+  it('given a label for a new volume, then the volume has it and is found by it, with a word on how long', async () => {
+    const run = await after(
+      `${CONNECTED}; New-LabLun Raw 50GB; Initialize-Disk 1; New-Partition 1 -UseMaximumSize -DriveLetter F`,
+    );
+    expect(await run('Format-Volume F -NewFileSystemLabel Archive')).toMatch(
+      /Only this session.* F Archive NTFS/,
+    );
+    expect(await run('(Get-Volume -FileSystemLabel Arch*).DriveLetter')).toBe('F');
+  });
+
+  it('given a disk that is too small for a witness, then a new cluster takes it as an ordinary disk', async () => {
+    const small = 'New-LabLun Small 64MB; Initialize-Disk 3; New-Partition 3 -UseMaximumSize | Format-Volume';
+    const run = await after(`${CONNECTED}; ${disks(2)}; ${small}; New-Cluster LAB -Node $both`);
+    expect(await run('(Get-Disk).IsClustered')).toBe('True True True');
+  });
+
+  it('given a cluster and a host that is not set up, when both are validated, then the findings name the newcomer', async () => {
+    const run = await after(`${CONNECTED}; New-Cluster LAB -Node $both -NoStorage`);
+    expect(await run('Test-Cluster -Node $both')).not.toContain('HVNODE03');
+    expect(await run('Test-Cluster -Node HVNODE01, HVNODE02, HVNODE03')).toMatch(
+      /HVNODE03 has no iSCSI session/,
+    );
+  });
+
+  it.each(['reference', 'hyperconverged', 'two-sites', 'three-nodes'])(
+    'given an evicted node in %s, then it can be validated with the nodes that remain',
+    async (sample) => {
+      const run = await after('$all = @((Get-ClusterNode).Name); Suspend-ClusterNode $all[-1]', sample);
+      await run(
+        'Get-ClusterGroup | ? OwnerNode -eq $all[-1] | Move-ClusterGroup -Node $all[0]; Stop-ClusterNode $all[-1]; Remove-ClusterNode $all[-1] -Force; Clear-ClusterNode $all[-1] -Force',
+      );
+      expect(await run('Test-Cluster -Node $all')).toMatch(/not a node yet.* Success/);
+    },
+  );
+
+  it.each([1, 2])(
+    'given a tiny disk in generation %i, then it is enlarged, and the role can be added',
+    async (generation) => {
+      const run = await after(VOLUME);
+      expect(
+        await run(
+          `New-VM APP 1GB ${generation} -Path ${CSV} -NewVHDPath ${CSV}\\a.vhdx -NewVHDSizeBytes 100MB`,
+        ),
+      ).toMatch(/The disk has [\d.]+ GB instead of 100 MB/);
+      expect(await run('(Add-ClusterVirtualMachineRole APP).Name')).toMatch(/APP$/);
+    },
+  );
+});

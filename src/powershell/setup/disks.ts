@@ -14,7 +14,17 @@ import type { ProgramCall } from '../programs/arguments.ts';
 import { MODULE as module } from '../storage/objects.ts';
 import { CimSession, failure, onHosts, type Host } from './hosts.ts';
 import { SESSION } from './iscsi.ts';
-import { DISK, disksOf, isOffline, PARTITION, Size, VOLUME, type Disk } from './seen-disks.ts';
+import {
+  DISK,
+  disksOf,
+  isOffline,
+  PARTITION,
+  Size,
+  VOLUME,
+  type Disk,
+  labelOf,
+  volumeLabels,
+} from './seen-disks.ts';
 
 type Choice = { CimSession: readonly string[] | undefined; InputObject?: PsObject | undefined };
 
@@ -253,7 +263,10 @@ export const DISK_SETUP_CMDLETS = [
     outputs: [VOLUME],
     run: (args, call) =>
       onDisks(call, args, args.DriveLetter ?? 'all', async (disk) => {
-        if (hasReached(disk.lun, 'partitioned') && !disk.isDuplicate && isNamed(disk, args.FileSystemLabel))
+        const isWanted =
+          isNamed(disk, args.FileSystemLabel) ||
+          args.FileSystemLabel!.some((it) => wildcard(it)(labelOf(disk, call.context)));
+        if (hasReached(disk.lun, 'partitioned') && !disk.isDuplicate && isWanted)
           await call.write(VOLUME.of(disk));
       }),
   }),
@@ -266,7 +279,7 @@ export const DISK_SETUP_CMDLETS = [
       DriveLetter: { ...BY_LETTER, position: 0 },
       InputObject: { ...PIPED.InputObject, accepts: [PARTITION, VOLUME], aliases: ['Partition'] },
       FileSystem: { type: 'string' },
-      NewFileSystemLabel: ignored('string', 'A volume has the name of its LUN.'),
+      NewFileSystemLabel: { type: 'string', help: 'Only this session keeps the label.' },
       AllocationUnitSize: ignored('integer', NO_LAYOUT),
       UseLargeFRS: ignored('switch', NO_LAYOUT, false),
       ShortFileNameSupport: ignored('boolean', NO_LAYOUT),
@@ -281,7 +294,15 @@ export const DISK_SETUP_CMDLETS = [
       onDisks(call, args, args.DriveLetter, async (disk) => {
         if (FileSystem.toUpperCase() !== 'NTFS')
           throw new NotSimulated(`${FileSystem} is not simulated on a LUN. Use NTFS.`);
-        for (const done of await prepare(call, disk, 'formatted')) await call.write(VOLUME.of(done));
+        for (const done of await prepare(call, disk, 'formatted')) {
+          if (args.NewFileSystemLabel !== undefined) {
+            volumeLabels(call.context).set(done.lun.id, args.NewFileSystemLabel);
+            await call.warning(
+              `Only this session keeps the label. Elsewhere, the volume is named ${done.lun.name}.`,
+            );
+          }
+          await call.write(VOLUME.of(done));
+        }
       }),
   }),
 ];

@@ -5,6 +5,7 @@ import { pathsOf, sessionPorts } from '../../domain/storage/fabrics.ts';
 import { usedBytes } from '../cluster/types/volume.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
+import { drafts } from '../connection/drafts.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { NotSimulated } from '../language/errors.ts';
 import type { Host } from './hosts.ts';
@@ -38,6 +39,11 @@ export const Size = ({ lun }: Disk) => lun.sizeMB * 2 ** 20;
 const DriveLetter = ({ lun }: Disk) => lun.letter;
 const fileSystemOf = ({ lun }: Disk) => (lun.blank ? '' : lun.kind === 'csv' ? 'CSVFS' : 'NTFS');
 
+/** The labels that Format-Volume gave, by LUN. The datacenter does not store them. */
+export const volumeLabels = drafts<string>();
+export const labelOf = ({ lun }: Disk, c: Connection): string =>
+  lun.blank ? '' : (volumeLabels(c).get(lun.id) ?? lun.name);
+
 export const DISK = objectType<Disk>({
   name: `${CIM}Disk`,
   properties: {
@@ -64,7 +70,7 @@ export const VOLUME = objectType<Disk>({
   name: `${CIM}Volume`,
   properties: {
     DriveLetter,
-    FileSystemLabel: ({ lun }) => (lun.blank ? '' : lun.name),
+    FileSystemLabel: labelOf,
     FileSystem: fileSystemOf,
     SizeRemaining: async (disk, c) => Size(disk) - (await usedBytes(c, disk.lun)),
     Size,

@@ -1,7 +1,8 @@
 /** The steps from bare hosts to a clustered virtual machine, and a datacenter's progress through them. */
-import { lacks } from '../../domain/hosts/bare.ts';
+import { isUnfinished, lacks } from '../../domain/hosts/bare.ts';
 import type { Host, Lun } from '../../domain/records/hardware.ts';
 import { sessionPorts } from '../../domain/storage/fabrics.ts';
+import { listed } from '../../domain/text/listed.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
 export const BUILD_STEPS = {
@@ -22,6 +23,17 @@ export const isReady = (host: Host): boolean =>
   !lacks(host, 'clustering') &&
   !lacks(host, 'switch') &&
   (iscsiPorts(host).length === 0 || (sessionPorts(host).length > 0 && !lacks(host, 'claim')));
+
+/** Says which nodes are not fully set up, or that they lack only a second path; null if there are none. */
+export const unfinishedText = (hosts: readonly Host[]): string | null => {
+  const unfinished = hosts.filter((it) => it.node && isUnfinished(it));
+  if (unfinished.length === 0) return null;
+  const names = listed(unfinished.map(({ name }) => name));
+  const [is, has] = unfinished.length === 1 ? ['is', 'has'] : ['are', 'have'];
+  return unfinished.every((it) => isReady(it) && sessionPorts(it).length === 1)
+    ? `${names} ${has} only one path to the array.`
+    : `${names} ${is} not fully set up.`;
+};
 
 /** The LUNs that can hold virtual machines, the largest first. */
 export const dataLuns = ({ luns }: Tables): Lun[] =>

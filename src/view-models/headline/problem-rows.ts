@@ -1,7 +1,7 @@
 /** The headline rules for when no failure is in progress: services that are down, problems, and all is well. */
 import { idOf } from '../../domain/diagnosis/warnings.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
-import { isUnfinished } from '../../domain/hosts/bare.ts';
+import { unfinishedText } from '../advice/build-steps.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { isNeverStarted, isServing } from '../../domain/machines/vm-status.ts';
 import { serviceSentence, type AffectedService } from '../../domain/services/status.ts';
@@ -198,8 +198,8 @@ export const unfinished: HeadlineRule = (situation) => {
   const hosts = [...tables.hosts.values()];
   if (tables.clusters.size === 0 && hosts.some(({ lacks }) => lacks))
     return { tone: 'info', sentence: 'There is no cluster yet.', detail };
-  const host = hosts.find((it) => it.node && isUnfinished(it));
-  return host ? { tone: 'warning', sentence: `${host.name} is not fully set up.`, detail } : null;
+  const sentence = unfinishedText(hosts);
+  return sentence === null ? null : { tone: 'warning', sentence, detail };
 };
 
 /**

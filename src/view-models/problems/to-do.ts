@@ -7,7 +7,7 @@ import { sentences, timeLeftText } from '../../domain/diagnosis/wording.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
 import type { DescribedPlan, RecoveryStage } from '../../domain/outages/recovery-plan.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { same } from '../../lib/same.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
@@ -88,20 +88,28 @@ const isFault = ({ remedy }: DatacenterProblem): boolean => remedy?.name === 'he
 const causeAmong = (problems: readonly DatacenterProblem[]): DatacenterProblem | undefined =>
   problems.find(({ on }) => !on.startsWith('vm:') && !on.startsWith('cluster:')) ?? problems.at(0);
 
-const ofSteps = (plan: DescribedPlan, problems: readonly DatacenterProblem[], tables: Tables): ToDo => {
+/** A lesson or a drill runs its own clock, and the past has no wait to skip. */
+const waitUntil = (until: SimMs, { exercise, past }: DatacenterState): ToDoStep | null =>
+  exercise || past ? null : { kind: 'wait', until };
+
+const ofSteps = (
+  plan: DescribedPlan,
+  problems: readonly DatacenterProblem[],
+  state: DatacenterState,
+): ToDo => {
   const { stages, disturbed, effect } = plan;
   const [stage] = stages;
-  const problem = problems.find((it) => isRemedyOf(stage, it, tables));
+  const problem = problems.find((it) => isRemedyOf(stage, it, state.tables));
   const cause = problem ?? problems.find(isFault) ?? causeAmong(problems);
   const line = sentences(failoverLeads(plan) && 'Slower than the failover.', effect);
+  // A step that is not due for a while is offered when its time has come.
+  const [{ at: dueAt }] = stage.steps;
+  const wait = dueAt > plan.at + MINUTE && waitUntil(dueAt, state);
+  if (wait) return { step: wait, cause, line: sentences(`Next step: ${stage.text}.`, line) };
   if (stages.length > 1 || stage.risk !== null || disturbed.length > 0)
     return { step: { kind: 'plan', stages }, cause, line };
   return { step: problem ? { kind: 'remedy', problem } : { kind: 'stage', stage }, cause, line };
 };
-
-/** A lesson or a drill runs its own clock, and the past has no wait to skip. */
-const waitUntil = (until: SimMs, { exercise, past }: DatacenterState): ToDoStep | null =>
-  exercise || past ? null : { kind: 'wait', until };
 
 /** Returns when the machines are back, or else the warnings have ended; undefined if neither is to come. */
 const endOfWait = ({ at, back, backAt, mendedAt }: DescribedPlan): SimMs | undefined =>
@@ -131,7 +139,7 @@ export const toDoOf = (state: DatacenterState, known: Known): ToDo => {
   const running = nextStepText(state);
   if (running !== null)
     return { step: waitUntil(state.planned[0].at, state), cause: causeAmong(problems), line: running };
-  if (plan && plan.stages.length > 0) return ofSteps(plan, problems, state.tables);
+  if (plan && plan.stages.length > 0) return ofSteps(plan, problems, state);
   const until = plan && endOfWait(plan);
   const wait = until === undefined ? null : waitUntil(until, state);
   return plan && wait

@@ -39,6 +39,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   departures: FORECAST,
   migrationForecast: FORECAST,
   restartForecast: FORECAST,
+  jobForecast: FORECAST,
   tolerance: FORECAST,
   growth: FORECAST,
   updateForecast: FORECAST,

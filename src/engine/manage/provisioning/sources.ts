@@ -1,6 +1,6 @@
 /** Builds the specification of a new virtual machine from an action's source and settings, or refuses them. */
 import type { CloneVm, CreateVm, DeployVm, PlannedDeployment } from '../../../domain/machines/deployment.ts';
-import { GUESTS, type GuestKey } from '../../../domain/machines/guests.ts';
+import { defaultGuest, GUESTS, type GuestKey } from '../../../domain/machines/guests.ts';
 import type { LibraryItemId, LunId, VmId } from '../../../domain/ids.ts';
 import { MEMORY_LIMITS } from '../../../domain/machines/memory-settings.ts';
 import type { LibraryItem, LibraryKind } from '../../../domain/records/library.ts';
@@ -44,7 +44,6 @@ const SECOND_GENERATION = {
   integrationServices: true,
   generation: 2,
 } as const;
-const DEFAULT_SYSTEM = { guest: 'windows-2008-full', app: 'none' } as const;
 
 /** For each field that names a library item: the kinds that it accepts, and their description. */
 const TAKES = {
@@ -139,14 +138,10 @@ const canInstall = (world: ReadWorld, guest: GuestKey): CheckResult => {
   return isTooNew(guest, os) ? refuse('guest-too-new', 'guest', details) : null;
 };
 
-/**
- * Generation 2 cannot boot the default 2008 guest, so it gets the oldest guest that it can boot, or one that can resize
- * its memory.
- */
-const defaultSystem = (world: ReadWorld, { generation }: CreateVm): Blueprint['system'] =>
-  generation === 2
-    ? { guest: can(newestVersion(world), 'liveMemory') ? 'windows-2016' : 'windows-2012-r2', app: 'none' }
-    : DEFAULT_SYSTEM;
+const defaultSystem = (world: ReadWorld, { generation }: CreateVm): Blueprint['system'] => ({
+  guest: defaultGuest(generation, can(newestVersion(world), 'liveMemory')),
+  app: 'none',
+});
 
 const toCreate = (world: ReadWorld, args: CreateVm): VmSpec | Refusal => {
   const unfit = firstOf(

@@ -2,7 +2,7 @@
  * "Validate This Cluster": tests the current state of a cluster. The tests change nothing and use the simulation's own
  * functions, so that a report agrees with what a failover would do.
  */
-import type { ClusterId } from '../../../domain/ids.ts';
+import type { ClusterId, HostId } from '../../../domain/ids.ts';
 import {
   VALIDATION_TESTS,
   worstOf,
@@ -79,8 +79,17 @@ const isListed = (
   (only ?? kind) === kind &&
   versionsOf(outdated === undefined ? scope : { ...scope, unless: undefined }).includes(cluster.os);
 
-export const validate = (world: ReadWorld, id: ClusterId): ValidationReport | null =>
-  Object.hasOwn(world.clusters, id) ? reportOn(validationContextOf(world, id)) : null;
+/** `newcomers` are stand-alone hosts that are to be added. With them, the cluster that is tested does not exist yet. */
+export const validate = (
+  world: ReadWorld,
+  id: ClusterId,
+  newcomers: readonly HostId[] = [],
+): ValidationReport | null => {
+  if (!Object.hasOwn(world.clusters, id)) return null;
+  const context = validationContextOf(world, id);
+  const hosts = [...context.hosts, ...newcomers.map((host) => world.hosts[host])];
+  return reportOn(newcomers.length > 0 ? { ...context, hosts, isDraft: true } : context);
+};
 
 export const reportOn = (context: ValidationContext): ValidationReport => {
   const kind = poolOfCluster(context.world, context.cluster.id) ? 'pool' : 'array';

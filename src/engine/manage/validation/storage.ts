@@ -179,6 +179,15 @@ const multipath: ValidationCheck = ({ hosts }) => {
       ),
     ]);
   const several = paths.filter(({ of }) => of > 1);
+  const halfConnected = hosts.filter(({ nics }) => nics.some(({ session }) => session === 'none'));
+  if (several.length === 0 && halfConnected.length > 0)
+    return checkResult('', [
+      warning(
+        halfConnected,
+        `${names(halfConnected)} ${verb(halfConnected, 'has', 'have')} only one path to the disks. If its network fails, the disks are lost.`,
+        'Install Multipath I/O, and connect the second port for iSCSI.',
+      ),
+    ]);
   if (several.length === 0)
     return notApplicable(
       'Each node has only one path to its disks, so MPIO is not in use. A single broken cable can disconnect all disks of a node.',

@@ -30,6 +30,15 @@ export const remarkOf = ({ check, sameAs }: ResultRow): string =>
     .filter(Boolean)
     .join(' ');
 
+/** The score of the earliest attempt that was handed in. Older files do not count attempts, so their date decides. */
+const firstScoreOf = (results: readonly ResultRow[]): number | undefined =>
+  verifiedScore(
+    results.toSorted(
+      ({ result: a }, { result: b }) =>
+        (a.attempts ?? 0) - (b.attempts ?? 0) || Date.parse(a.savedAt) - Date.parse(b.savedAt),
+    )[0],
+  );
+
 /** Returns a cell's badge for a learner's attempts at a drill, given best first. `says` describes the badge in words. */
 export const badgeOf = (results: readonly ResultRow[]): { status: Status; text: string; says: string } => {
   const [best] = results;
@@ -40,10 +49,11 @@ export const badgeOf = (results: readonly ResultRow[]): { status: Status; text: 
     return { status: 'warning', text: says, says };
   }
   const { passed } = best.check.played!;
-  const says = `${score} points, ${passed ? 'passed' : 'not passed'}`;
-  if (results.some(remarkOf))
-    return { status: 'warning', text: String(score), says: `${says}, with a remark` };
-  return { status: passed ? 'good' : 'error', text: String(score), says };
+  const first = firstScoreOf(results) ?? score;
+  const text = first === score ? String(score) : `${score} (first ${first})`;
+  const says = `${score} points, ${passed ? 'passed' : 'not passed'}${first === score ? '' : `, ${first} at first`}`;
+  if (results.some(remarkOf)) return { status: 'warning', text, says: `${says}, with a remark` };
+  return { status: passed ? 'good' : 'error', text, says };
 };
 
 /** Formats as hours, minutes and seconds, which a spreadsheet reads as a duration. */

@@ -5,7 +5,12 @@ import {
   doneSteps,
   type BuildStep,
 } from '../../../view-models/advice/build-steps.ts';
-import { useDatacenter } from '../../../store/hooks.tsx';
+import { useSkipTo } from '../../../api/client/recovery.ts';
+import { useForecast } from '../../../api/client/use-current.ts';
+import { timeLeftText } from '../../../domain/diagnosis/wording.ts';
+import type { JobId } from '../../../domain/ids.ts';
+import { LinkButton } from '../../../ui/controls/link-button.tsx';
+import { useDatacenter, useNow } from '../../../store/hooks.tsx';
 import { useTables } from '../../../store/use-tables.ts';
 import { useReadOnly } from '../../../store/selectors/rows.ts';
 import { Icon } from '../../../ui/controls/icons.tsx';
@@ -18,7 +23,6 @@ const STEPS = Object.keys(BUILD_STEPS) as BuildStep[];
 export function BuildList({ onStep }: { onStep: (step: BuildStep) => void }) {
   const tables = useTables();
   const readOnly = useReadOnly();
-  const isPaused = useDatacenter(({ transport }) => transport.mode === 'paused');
   const [done, job] = [doneSteps(tables), buildJobIn(tables)];
   // Once the machine exists, a LUN that is added later does not restart the build.
   const current = done.machine ? undefined : STEPS.find((step) => !done[step]);
@@ -39,9 +43,7 @@ export function BuildList({ onStep }: { onStep: (step: BuildStep) => void }) {
             : `${BUILD_STEPS[current]}…`}
         </b>
       </button>
-      {job && isPaused && (
-        <p className="ui-muted">The simulation is paused. Resume it (Ctrl+Space) to go on.</p>
-      )}
+      {job && <TimeLeft job={job.id} />}
       <ol className="build-list">
         {STEPS.map((step) => (
           <li key={step} aria-current={step === current ? 'step' : undefined}>
@@ -50,5 +52,25 @@ export function BuildList({ onStep }: { onStep: (step: BuildStep) => void }) {
         ))}
       </ol>
     </Section>
+  );
+}
+
+function TimeLeft({ job }: { job: JobId }) {
+  const endsAt = useForecast('jobForecast', { params: { job } })?.endsAt ?? null;
+  const now = useNow();
+  const skipTo = useSkipTo();
+  const isPaused = useDatacenter(({ transport }) => transport.mode === 'paused');
+  // A lesson runs its own clock, and the past has no wait to skip.
+  const maySkip = useDatacenter(({ exercise, past }) => !exercise && !past);
+  return (
+    <>
+      {endsAt !== null && endsAt > now && (
+        <p>
+          {timeLeftText(endsAt - now)} left.{' '}
+          {maySkip && <LinkButton onClick={() => void skipTo(endsAt)}>Skip the wait</LinkButton>}
+        </p>
+      )}
+      {isPaused && <p className="ui-muted">The simulation is paused. Resume it (Ctrl+Space) to go on.</p>}
+    </>
   );
 }

@@ -4,6 +4,8 @@ import { afterEach, expect, it } from 'vitest';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { MINUTE } from '../../../domain/units.ts';
+import { validate } from '../../../engine/manage/validation/report.ts';
+import { unfinishedText } from '../../../view-models/advice/build-steps.ts';
 import { accepted } from '../../../engine/testing/run.ts';
 import { productDatacenter } from '../../../testing/product-datacenters.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
@@ -67,7 +69,7 @@ const built = async (paths: RegExp, home: RegExp) => {
     wait(15);
     return isAvailable();
   };
-  return { survives };
+  return { survives, world };
 };
 
 it.each([
@@ -81,6 +83,15 @@ it.each([
   },
 );
 
+it.each([
+  [/^One path/, 'Warning', 'HVNODE01, HVNODE02 and HVNODE03 have only one path to the array.'],
+  [/^Two paths/, 'Success', null],
+])('given %s, then the test of MPIO ends in %s, and the headline agrees', async (paths, result, sentence) => {
+  const { world } = await built(paths, /Shared Volume/);
+  expect(validate(world, 'cluster:1')!.tests.find(({ name }) => name.includes('MPIO'))!.result).toBe(result);
+  expect(unfinishedText(Object.values(world.hosts))).toBe(sentence);
+});
+
 it.each([/Shared Volume/, /cluster disk/])(
   'given files on a %s and a witness, when two hosts lose power in turn, then the machine survives both',
   async (home) => {
@@ -90,13 +101,14 @@ it.each([/Shared Volume/, /cluster disk/])(
   },
 );
 
-it('given a paused clock, when the cluster is being created, then the list says why it waits', async () => {
+it('given a paused clock, when the cluster is being created, then the list says how long it takes, and why it waits', async () => {
   const { show } = opened();
   await take(/^Set up the hosts/, /^Two paths/);
   await take(/^Create the LUNs/);
   await take(/^Format the disks/);
   press(/^Create the cluster/);
   expect(screen.queryByText(/^The simulation is paused/)).toBeNull();
+  expect((await screen.findByText(/left\./)).textContent).toMatch(/^1\smin\s30\ss left\. Skip the wait$/);
   show({ transport: { mode: 'paused', speed: 1, reached: 1 } });
   expect(screen.getByText(/^The simulation is paused/).textContent).toContain('Resume it');
 });

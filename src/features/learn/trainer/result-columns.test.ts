@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import type { ResultRow } from '../../../domain/learn/result.ts';
+import { badgeOf } from './result-columns.ts';
+
+const attempt = (attempts: number, score: number) =>
+  ({
+    result: { attempts, savedAt: '2026-03-02T10:00:00Z' },
+    check: { outcome: 'verified', reason: '', played: { score, passed: score >= 70 } },
+    sameAs: [],
+  }) as unknown as ResultRow;
+
+it('given a failed attempt and then a pass, then the cell shows the best score and the first', () => {
+  expect(badgeOf([attempt(2, 80), attempt(1, 60)])).toEqual({
+    status: 'good',
+    text: '80 (first 60)',
+    says: '80 points, passed, 60 at first',
+  });
+});
+
+it('given a first attempt that stayed the best, then the cell shows one score', () => {
+  expect(badgeOf([attempt(1, 80), attempt(2, 60)]).text).toBe('80');
+});

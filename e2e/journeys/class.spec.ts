@@ -91,7 +91,7 @@ test('given an agenda that a trainer sends as a link, when three learners hand i
     await expect(dialog.getByRole('table', { name: 'Learners and items' }).getByRole('row')).toHaveText([
       `3 learners${DRILL}${LESSON}Build a cluster`,
       MARKUP,
-      /^ada100$/i,
+      /^ada100 \(first 0\)$/i,
       'Bob0',
     ]);
     await expect(dialog.getByRole('table', { name: 'What to go over' })).toContainText(/1\sof\s2.+2$/);

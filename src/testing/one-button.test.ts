@@ -53,7 +53,7 @@ const press = (lab: Opened, step: ToDoStep): void => {
     case 'plan':
       return carryOut(lab, step.stages);
     case 'wait':
-      return void engine.runUntil(step.until);
+      return engine.runUntil(step.until);
     case 'bringBack':
       for (const vm of step.vms) accepted(engine, migrationCommandsOf(vm, tables)[0], { vm, to: step.host });
       while (Object.values(engine.world.jobs).some(({ endedAt }) => endedAt === null)) lab.after(MINUTE);

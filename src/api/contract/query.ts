@@ -11,7 +11,14 @@ export const LIVE_VIEW: View = { branch: 'current', asOf: 'live' };
 export const VIEW_PARAMETERS = ['branch', 'asOf'] as const;
 
 /** Parameters that can be repeated. */
-export const REPEATABLE: ReadonlySet<string> = new Set(['filter', 'key', 'move', 'node', 'offer']);
+export const REPEATABLE: ReadonlySet<string> = new Set([
+  'filter',
+  'key',
+  'move',
+  'node',
+  'newcomer',
+  'offer',
+]);
 
 /** Simulated milliseconds since the start. */
 export const instant = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();

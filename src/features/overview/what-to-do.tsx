@@ -23,7 +23,7 @@ export function WhatToDo({ goTo, onResume, onFaults, isQuiet }: WhatToDoProps) {
   const [showsAll, setShowsAll] = useState(false);
   const faults = useDatacenter(({ tables }) => tables.faults.size);
   if (!step && problems.length === 0 && line === '') return null;
-  // A problem that loses work with every minute is never folded.
+  // A problem that puts data at risk is never folded.
   const shown = problems.filter((it) => it.id === cause?.id || it.isPinned || it.isGrave);
   const folded = problems.filter((it) => !shown.includes(it));
   // Counts the faults only if each has a row. Otherwise rows of other problems would be mistaken for the faults.

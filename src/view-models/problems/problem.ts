@@ -39,7 +39,7 @@ export type DatacenterProblem = ProblemPredicate & {
   /** The row is about virtual machines that are recovering. */
   isRecovering?: true;
   isOfReplica?: true;
-  /** The problem appears even in a short list, because a failover would lose more than an hour of work or a disk. */
+  /** The problem is never folded: a failover would lose more than an hour of work or a disk, or a restart must wait. */
   isPinned?: true;
   /** A warning that comes before all others. */
   isGrave?: true;

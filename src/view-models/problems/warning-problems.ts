@@ -7,6 +7,7 @@ import { FOR_ALL_REPLICAS, type ProblemRemedy, type DatacenterProblem } from './
 import { textContextOf } from '../text-context.ts';
 import { HOUR } from '../../domain/units.ts';
 import { isStuck } from '../outages/down.ts';
+import type { PoolFinding } from '../../domain/pools/diagnosis-text.ts';
 import type { ReplicaFinding } from '../../domain/replica/diagnosis-text.ts';
 
 /**
@@ -55,6 +56,10 @@ const weightOf = (
   ...((why === 'old' || missingDisks !== undefined || at - (lastCopyAt ?? at) > HOUR) && { isPinned: true }),
 });
 
+/** The row of a pool that repairs itself says how long no other server may restart. */
+const isRepairing = ({ why }: PoolFinding & { kind: 'pool' }): boolean =>
+  why === 'stale' || why === 'rebuilding';
+
 export const warningProblems = (state: DatacenterState): DatacenterProblem[] =>
   state.diagnosis.warnings
     .filter((warning) => !repeatsFault(warning))
@@ -70,6 +75,7 @@ export const warningProblems = (state: DatacenterState): DatacenterProblem[] =>
         since: warning.since,
         ...(reason && { reason }),
         ...(warning.kind === 'pool' && warning.why === 'lastCopy' && { isGrave: true as const }),
+        ...(warning.kind === 'pool' && isRepairing(warning) && { isPinned: true as const }),
         ...(warning.kind === 'replica' && weightOf(warning, state)),
         // If there is a fault, its row has the repair, which must come first. Resuming a draining node would end its
         // evacuation.

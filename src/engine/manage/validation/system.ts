@@ -79,9 +79,10 @@ const NO_VMMS = 'The Virtual Machine Management service is not running';
 
 /** The reason why a node cannot take over virtual machines, or null. */
 const missing = ({ world }: ValidationContext, host: Host): string | null => {
-  const { phase, hungUntil } = world.nodes[host.node!];
-  if (phase.kind === 'stopped') return 'The cluster service is not running';
-  if (hungUntil !== null) return 'The cluster service is not responding';
+  // A host that is yet to be added has no cluster service.
+  const node = host.node && world.nodes[host.node];
+  if (node?.phase.kind === 'stopped') return 'The cluster service is not running';
+  if (node && node.hungUntil !== null) return 'The cluster service is not responding';
   return host.vmms === 'stopped' ? NO_VMMS : null;
 };
 

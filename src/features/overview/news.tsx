@@ -1,4 +1,6 @@
 /** The pane beside the picture: what to do, what to try next, and links to the details. */
+import { useServiceProblems } from '../../api/client/impact.ts';
+import { isUnavailable } from '../../domain/services/intervals.ts';
 import type { BuildStep } from '../../view-models/advice/build-steps.ts';
 import { isAfterFirstFailover } from '../../view-models/film/first-failover.ts';
 import { isAwayIn } from '../../view-models/outages/down.ts';
@@ -37,8 +39,10 @@ const situation = stableValue((state: DatacenterState) => ({
 export const useNews = () => {
   const isWrong = useProblems().length > 0;
   const now = useDerived(situation);
+  const areUsersWaiting = useServiceProblems()?.troubled.some((it) => isUnavailable(it) && !it.planned);
+  const isResult = now.isResult && !areUsersWaiting;
   // A healthy datacenter without a history has nothing to do, and does not load the code for it.
-  return { ...now, isWrong, mayHaveStep: isWrong || now.hasHistory || now.isAway };
+  return { ...now, isResult, isWrong, mayHaveStep: isWrong || now.hasHistory || now.isAway };
 };
 
 export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &

@@ -112,6 +112,16 @@ it('given the first failover, when the one button is pressed again and again, th
   window.close();
 });
 
+it('given machines that are back while their users still reconnect, then nothing is blue, and nothing else is suggested', async () => {
+  const { worker, give, wait } = await beginHistory(productDatacenter('reference'), 'what broke');
+  await give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
+  await wait(2 * MINUTE);
+  const window = await openWindow(worker, '#/overview');
+  expect(screen.getByRole('button', { name: 'Restore power: HVNODE02' }).className).not.toContain('primary');
+  expect(screen.queryByRole('region', { name: 'Try next' })).toBeNull();
+  window.close();
+});
+
 it('given a lost site with replicas, then the failover is the blue button, in the band', async () => {
   const { worker } = await after('replica', { kind: 'siteLoss', site: 'site:1' });
   const window = await openWindow(worker, '#/overview');

@@ -28,7 +28,7 @@ import { guessIn } from './guesses.ts';
 import { handoverOf, type Handover, type Harm } from './harm/handover.ts';
 import { watchLeftovers } from './harm/leftovers.ts';
 import { watchSettings } from './harm/settings.ts';
-import { namedAction } from './named-action.ts';
+import { namedAction } from '../../replay/play/named-action.ts';
 import { watchRestarts, type RestartRule } from './restarts.ts';
 import { silenceBeside } from './silence.ts';
 import {

@@ -11,7 +11,7 @@ import { nameIn } from '../../engine/checks/names.ts';
 import { runTimedAction } from '../../engine/wiring/by-name.ts';
 import { timedActionsOf } from '../../engine/random-faults.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
-import { namedAction } from '../drill/named-action.ts';
+import { namedAction } from '../../replay/play/named-action.ts';
 import { createPlayer, type Step } from '../../replay/play/player.ts';
 import { repairOf, repairsFor } from './repairs.ts';
 

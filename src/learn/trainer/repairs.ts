@@ -8,7 +8,7 @@ import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import { namedAction } from '../drill/named-action.ts';
+import { namedAction } from '../../replay/play/named-action.ts';
 
 /** All repairs get the same default duration, so that it reveals nothing. */
 const DEFAULT_REPAIR_MS = MINUTE;

@@ -10,7 +10,7 @@ import type { CommandName } from '../../protocol/commands.ts';
 import type { PlaybackCommand } from '../../protocol/frames.ts';
 import type { LinkError } from '../../protocol/messages.ts';
 import type { TimelineRequestName } from '../../protocol/timeline.ts';
-import { namedAction } from '../../learn/drill/named-action.ts';
+import { namedAction } from '../../replay/play/named-action.ts';
 
 export const PAUSED = { mode: 'paused', speed: 1 } as const;
 

@@ -13,7 +13,7 @@ import type { World } from '../../../engine/kernel/world.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
 import { formatDuration } from '../../../scenario/schema/duration.ts';
 import { toFile } from '../../../scenario/to-file.ts';
-import { namedAction } from '../named-action.ts';
+import { namedAction } from '../../../replay/play/named-action.ts';
 import type { DrillFile } from '../schema.ts';
 import type { Par } from './par.ts';
 import { RELEASED_REPAIRS, repairMsOf, signOf, REPAIR_TASKS, type NightFault } from './night-faults.ts';

@@ -25,6 +25,8 @@ const layers: Record<string, Layer> = {
     folders: [
       'lib/workers',
       'analysis/cost',
+      'analysis/risks',
+      'replay/files',
       'replay/conditions',
       'replay/play',
       'engine',

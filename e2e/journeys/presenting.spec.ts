@@ -1,4 +1,5 @@
 import { expect, test } from '@playwright/test';
+import { PRESETS } from '../../src/domain/cost/targets.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';
@@ -98,7 +99,7 @@ test('given a board, then the talk comes first, has few words, and prints on one
   await expect(stories.first()).toBeFocused();
   const worker = page.waitForEvent('worker', (one) => one.url().includes('story.worker'));
   await stage.press('.');
-  await expect(stage.sentence).toHaveText('200 people work with one server.');
+  await expect(stage.sentence).toHaveText('An example: 200 people work with one server.');
   await worker;
   for (let beat = 1; beat < 9; beat += 1) {
     await settled(page);
@@ -134,5 +135,49 @@ test('given a board, then the talk comes first, has few words, and prints on one
     await stage.press('Enter');
     await stage.screen.getByRole('button', { name: 'The choice' }).click();
     await expect(stage.screen).toContainText('$9,600 your figure');
+    await expect(stage.screen).toContainText('prices of 2025');
+  });
+
+  await test.step('the example leads to Cost, whose figures are unchanged', async () => {
+    await stage.choose('Present your own decision');
+    await expect(page.locator('.cost-outage')).toContainText('our assumption');
+  });
+});
+
+test('given targets, when Cost presents its decision, then the talk prints as slides, and opens again from its file', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await lab.runFile({ ...sample('two-node'), targets: PRESETS.standard.targets, alreadyOwned: true }, 0);
+  await page.evaluate(() => (location.hash = '#/cost'));
+  await page.getByRole('button', { name: 'Present this decision' }).click();
+  const stage = new Stage(page);
+  await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines on 2\shosts/);
+  for (let beat = 1; beat < 8; beat += 1) {
+    await stage.skip();
+    await settled(page);
+    expect.soft(await stage.faults(), `beat ${beat + 1}`).toEqual([]);
+  }
+  await expect(stage.screen).toContainText(/Due now\s*\$650/);
+
+  await test.step('the slides', async () => {
+    await page.evaluate(() => (window.print = () => document.body.setAttribute('data-printed', '')));
+    await stage.choose('Print with notes');
+    await expect(page.locator('body')).toHaveAttribute('data-printed');
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
+    expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(8);
+    expect(pdf).toMatch(/MediaBox \[0 0 960 540\]/);
+  });
+
+  await test.step('the file', async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), stage.choose('Save the story')]);
+    await stage.press('Escape');
+    const [chooser] = await Promise.all([
+      page.waitForEvent('filechooser'),
+      stage.menu.getByRole('button', { name: 'Open your own story' }).click(),
+    ]);
+    await chooser.setFiles(await download.path());
+    await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines/);
   });
 });

@@ -29,6 +29,11 @@ import { beginDrill } from './learn/trainer/begin-drill.ts';
 import { SaveResult } from './learn/trainer/save-result.tsx';
 import { SendAgenda, SendDrill } from './learn/trainer/send.tsx';
 import { createWorkshop } from './learn/trainer/workshop.ts';
+import { tableOf } from '../analysis/cost/table.ts';
+import { savedAtStart } from '../analysis/risks/job.ts';
+import { PRESETS } from '../domain/cost/targets.ts';
+import { talkAbout } from '../learn/story/decision/testing/talks.ts';
+import { Present } from './dialogs/present.tsx';
 import { Report } from './dialogs/report.tsx';
 
 type Lab = Awaited<ReturnType<typeof openMarkedConsole>>;
@@ -188,6 +193,22 @@ const finishedAgenda: Way = async () => {
   return () => press('Hand in');
 };
 
+const talk =
+  (entry: string): Way =>
+  async () => {
+    const job = { saved: savedAtStart((await lab.saved()).scenario) };
+    const { outline } = talkAbout(job, tableOf(job)!, { targets: PRESETS.standard.targets });
+    if (!document.getElementById('root'))
+      document.body.append(Object.assign(document.createElement('div'), { id: 'root' }));
+    await show(
+      <Present files={lab.later} decision={outline} selected={null} onOpen={nothing} onClose={nothing} />,
+    );
+    return async () => {
+      await press(/menu$/i);
+      await press(entry);
+    };
+  };
+
 /** A new kind of export does not compile without its row. The result comes last, because it opens a drill. */
 const WAYS: Record<ExportKind, Record<string, Way>> = {
   datacenter: { Save: async () => async () => void lab.files.save() },
@@ -213,6 +234,8 @@ const WAYS: Record<ExportKind, Record<string, Way>> = {
       return () => press('Print report');
     },
   },
+  storyFile: { 'a decision': talk('Save the story…') },
+  storyPrint: { 'a decision': talk('Print with notes…') },
   listCsv: { Events: list(events, 'Save as CSV'), Assessment: list(assessed, 'Save as CSV') },
   listCopy: { Events: list(events, 'Copy list') },
   script: {

@@ -12,20 +12,32 @@ import { contentOf, refusedFile, type CliEnvironment } from './input.ts';
 const indented = (line: string): string => `  ${line}`;
 
 const closingLines = (insurance: Insurance): string[] => {
-  const { rows, hour, whose, odds, average, note } = closingAt(insurance, insurance.workingHour);
+  const { rows, hour, whose, bought, payment, odds, average, note } = closingAt(
+    insurance,
+    insurance.workingHour,
+  );
   return [
     ...rows.map(
       ({ name, waited, price, loss }) =>
         `${name}: back at work after ${waited}; ${price} a year; this one outage ${loss}`,
     ),
+    `We buy ${bought}: ${payment}`,
     `An hour costs ${hour}: ${whose}`,
     `${odds} ${average} ${note}`.trimEnd(),
   ];
 };
 
 const boardLines = ({ insurance, board }: Pick<Scene, 'insurance' | 'board'>): string[] => {
-  if (!insurance) return [];
-  return board?.rows.map(({ label, cells }) => `${label}: ${cells[0].value}`) ?? closingLines(insurance);
+  if (!board) return insurance ? closingLines(insurance) : [];
+  const { sums = [], columns, rows } = board;
+  return [
+    ...sums.map(({ label, value }) => `${label}: ${value}`),
+    ...(columns ? [columns.join(' | ')] : []),
+    ...rows.map(
+      ({ label, detail, cells }) =>
+        `${label}: ${cells.map(({ value }) => value).join(' | ') || (detail ?? '')}`,
+    ),
+  ];
 };
 
 const sceneLines = ({ from, to, screen, result, figures, ...scene }: Scene, notes: string): string[] =>

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { call } from '../api/client/call.ts';
 import type { OwnMoney } from '../domain/money/money.ts';
+import { roughText } from '../domain/money/amount-text.ts';
 import { closingAt } from '../domain/replay/insurance.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import { HOUR } from '../domain/units.ts';
@@ -39,7 +40,9 @@ it('the stories that show money are all listed here, and none has figures of its
   ]);
   const having = (pattern: RegExp) => texts.flatMap(([id, text]) => (pattern.test(text) ? id : []));
   // The detail `cost` only draws figures as bars. The amounts of boards are compared in learn/story/boards.test.ts.
-  expect(having(/(?<!"detail":)["{](cost|verdict)/)).toEqual([...new Set(FAILURES.map(({ id }) => id))]);
+  expect(having(/(?<!"detail":)["{](cost(?!OfSiteLoss)|verdict)/)).toEqual([
+    ...new Set(FAILURES.map(({ id }) => id)),
+  ]);
   expect(having(/"money"/)).toEqual([]);
 });
 
@@ -85,7 +88,7 @@ it.each([
   [undefined, undefined],
   [20_000, { costOfWorkingHour: 20_000 }],
 ])(
-  'given the talk with the slider at %s, then each outage costs what the Overview and the Report show',
+  'given the talk with the slider at %s, then each outage costs what the Overview and the Report show, rounded',
   async (hour, money) => {
     const { beats } = played(TALK);
     const insurance = beats.at(-1)!.insurance!;
@@ -93,8 +96,9 @@ it.each([
     for (const [i, title] of ['The repair', 'The same failure'].entries()) {
       const { scenario, to } = beats.find((beat) => beat.title === title)!;
       const { figures, report } = await drawn((await opened({ ...scenario, money }, to + 1_000)).look);
-      expect(figures).toContain(`Downtime cost${rows[i].loss} `);
-      expect(report).toContain(`Cost so far: ${rows[i].loss};`);
+      const [, exact] = /Cost so far: \$([\d,]+);/.exec(report)!;
+      expect(figures).toContain(`Downtime cost$${exact} `);
+      expect(roughText(Number(exact.replaceAll(',', '')), '$')).toBe(rows[i].loss);
     }
   },
 );

@@ -1,5 +1,6 @@
 /** The talk for a board beside Plan: it proposes what Plan recommends, at the same price. */
 import { expect, it } from 'vitest';
+import { basisOf, FIGURE_NAMES, FIGURES } from '../domain/money/figures.ts';
 import { rivalsIn } from '../domain/money/plan-text.ts';
 import { averageAt, closingAt } from '../domain/replay/insurance.ts';
 import { PRESETS } from '../domain/cost/targets.ts';
@@ -28,6 +29,7 @@ it('given the company of the talk and the targets Standard, then Plan recommends
   expect(insurance.designs.map(({ perYear }) => perYear)).toEqual(
     [yours, recommended!].map(({ bill }) => Math.round(bill.total / years)),
   );
+  expect(insurance.order).toMatchObject({ now: bills.bought.now, perYear: bills.bought.perYear, years });
 });
 
 it('given the cluster of the talk, then the hour and the losses that it avoids are those of Averages', () => {
@@ -52,6 +54,12 @@ it('given another cost of an hour, then losses follow it, while prices, waits an
     expect.stringMatching(/^On average, no/),
     expect.stringMatching(/^On average, yes/),
   ]);
+});
+
+it('given a price of 2008 among the figures of the presenter, then the talk keeps its prices of 2025', () => {
+  const [early] = FIGURE_NAMES.filter((name) => FIGURES[name].list === 2008);
+  const entered = { figures: { [early]: 8_000 }, amounts: [], basis: basisOf() };
+  expect(played(ID, { entered }).beats.at(-1)!.insurance).toEqual(insurance);
 });
 
 const changed = (beat: number, change: object) => {

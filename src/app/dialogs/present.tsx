@@ -22,13 +22,10 @@ import type { RiskQuery } from '../../features/present/requests.ts';
 const storyFiles = () => import('./story-files.ts');
 
 const FiguresDialog = lazyComponent(
-  async () => (await import('../../features/cost/figures-dialog.tsx')).FiguresDialog,
+  async () => (await import('../../features/cost/figures-dialog.tsx')).StoryFiguresDialog,
 );
 
-const useOpen = (): StoryLibrary['open'] => {
-  const { apiFetch } = useClient();
-  return async (source) => (await storyFiles()).loadStory(source, () => call(apiFetch, 'enteredMoney'));
-};
+const open: StoryLibrary['open'] = async (source, watch) => (await storyFiles()).loadStory(source, watch);
 
 const isStoryAddress = () => /[?&]story=/.test(location.hash);
 
@@ -69,10 +66,10 @@ type PresentProps = Omit<PresentationProps, 'library'> & {
 
 export function Present({ files, onOpen, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
-  const [open, worstParts] = [useOpen(), useWorstParts()];
+  const worstParts = useWorstParts();
   const store = useStore();
   // Closes the stage, which would cover the banner of an internal error. A story plays its own datacenter, and continues.
-  const onStopped = useEffectEvent(() => void (isStoryAddress() || props.onClose()));
+  const onStopped = useEffectEvent(() => void (isStoryAddress() || props.decision || props.onClose()));
   useEffect(
     () =>
       store.subscribe(({ status }, before) => {
@@ -84,6 +81,10 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
     props.onClose();
     onOpen({ kind: 'learn' });
   };
+  const toCost = () => {
+    props.onClose();
+    location.hash = '#/cost';
+  };
   const toConsole = async (scenario: Scenario) => {
     const opened = await (await files()).openAtEnd(scenario).catch(() => NOT_SAVED_ERROR);
     if (!opened.ok) throw new Error(opened.message);
@@ -91,7 +92,7 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
   return (
     <Presentation
       {...props}
-      offersStories={!isStoryAddress()}
+      offersStories={!isStoryAddress() && !props.decision}
       library={{
         stories,
         open,
@@ -100,6 +101,7 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
         worstParts,
         FiguresDialog,
         toConsole,
+        toCost,
         onWatched,
         onEnd: leadsToLearn ? toLearn : undefined,
       }}

@@ -1,19 +1,16 @@
 import { expect, it } from 'vitest';
-import { basisOf } from '../../domain/money/figures.ts';
 import { datacentersOf, fileOf, played } from '../../learn/story/testing/files.ts';
 import { createSeekableRun } from '../../learn/story/seekable-run.ts';
 import { loadStory } from './story-files.ts';
 
 const datacenter = new File(['{ "format": "failover-lab/1" }'], 'datacenter.json');
 
-const unused = () => Promise.reject(new Error('not part of this test'));
-
 it.each([
   ['', 'The file is empty.'],
   ['GIF89a', 'The file is a picture.'],
   ['a,b\n1,2', 'The file is a table (CSV).'],
 ])('given "%s" in place of a story, then a story is asked for', async (content, reason) => {
-  await expect(loadStory([new File([content], 'mine'), datacenter], unused)).rejects.toThrow(
+  await expect(loadStory([new File([content], 'mine'), datacenter])).rejects.toThrow(
     `mine: ${reason} Select a story, a JSON file whose "format" is "failover-lab-story/1", together with its datacenter.`,
   );
 });
@@ -22,10 +19,7 @@ const ID = 'a-dead-node';
 
 const loaded = (story: object) => {
   const files = [...datacentersOf(ID).set('story.json', story)];
-  return loadStory(
-    files.map(([name, content]) => new File([JSON.stringify(content)], name)),
-    async () => ({ figures: {}, amounts: [], basis: basisOf() }),
-  );
+  return loadStory(files.map(([name, content]) => new File([JSON.stringify(content)], name)));
 };
 
 it('given a story, then its first beat comes ahead, and the whole with its marks is as if played in one go', async () => {

@@ -1,21 +1,23 @@
-/** Loads and plays a story, with the figures of the open datacenter. Errors have a message for the presenter. */
-import type { EnteredMoney } from '../../domain/money/money.ts';
-import type { PlayedStory, StoryAmounts } from '../../domain/replay/story.ts';
+/** Loads or writes a story, and plays it. Errors have a message for the presenter. */
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
+import type { PlayedStory, PresenterMoney } from '../../domain/replay/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { same } from '../../lib/same.ts';
-import type { OpenedStory } from '../../features/present/use-story.ts';
-import type { StoryFiles, StoryJobs } from '../../learn/story/answer.ts';
+import type { OpenedStory, StorySource, StoryWatch } from '../../features/present/use-story.ts';
+import type { StoryJobs } from '../../learn/story/answer.ts';
 import { startStoryWorker, type StoryWorker } from '../../learn/story/ask.ts';
-import type { PresenterMoney } from '../../learn/story/open.ts';
+import type { StoryFiles } from '../../learn/story/pack.ts';
+import type { StoryInput } from '../../learn/story/schema.ts';
 import { isStory, STORY_FORMAT, DATACENTER_NEXT_STEPS } from '../../scenario/file-kind.ts';
 import { ONE_OBJECT, readJsonFile } from '../../scenario/json-file.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 
 /** The stage replays a story in the page, which a huge datacenter would freeze. */
-const LARGEST_BYTES = 1_000_000;
+const LARGEST_MB = 8;
 
 const BOTH_FILES = `Select a story, a JSON file whose "format" is "${STORY_FORMAT}", together with its datacenter.`;
+
+const TWO_FILES = 'A story has two files: the story and its datacenter. Select both of them together.';
 
 const fetched = async (path: string): Promise<unknown> => {
   try {
@@ -30,8 +32,10 @@ const fetched = async (path: string): Promise<unknown> => {
 };
 
 const jsonOf = async (file: File): Promise<unknown> => {
-  if (file.size > LARGEST_BYTES)
-    throw new Error(`${file.name}: The file is larger than 1 MB. Use a smaller datacenter or story.`);
+  if (file.size > LARGEST_MB * 1_000_000)
+    throw new Error(
+      `${file.name}: The file is larger than ${LARGEST_MB} MB. Use a smaller datacenter or story.`,
+    );
   const read = readJsonFile(new Uint8Array(await file.arrayBuffer()));
   if (read.ok) return read.file;
   const [{ reason, next }] = read.problems;
@@ -60,36 +64,76 @@ const prepare = async (files: StoryFiles, money: PresenterMoney, { ask, close } 
   // The caller awaits it later, or never if another story has been opened by then.
   whole.catch(() => {});
   // The message counts the problems of all beats.
-  if (!first.ok) return { opening: await whole, upcoming: [], whole, takes: null };
-  return { opening: storyIn(first), upcoming: first.upcoming, whole, takes: first.takes };
+  if (!first.ok) return { opening: await whole, upcoming: [], whole };
+  const { upcoming, takes, basis, isReal } = first;
+  return {
+    opening: storyIn(first),
+    upcoming,
+    whole,
+    isReal,
+    ...(takes && { takes: { kind: takes, basis } }),
+  };
 };
 
 /** It brings the engine, which loads while the worker starts. */
 const loadRuns = () => import('../../learn/story/seekable-run.ts');
 
-type Entered = () => Promise<EnteredMoney>;
+const inOneFile = (story: unknown): StoryFiles => ({ story, datacenter: undefined, others: new Map() });
 
-const ofFiles = async (
-  files: StoryFiles,
-  askEntered: Entered,
-  entered: EnteredMoney,
-  worker?: StoryWorker,
-): Promise<OpenedStory> => {
-  const [{ takes, ...preparation }, runs] = await Promise.all([
-    prepare(files, { entered }, worker),
-    loadRuns(),
-  ]);
-  const withAmounts = (amounts: StoryAmounts) => prepare(files, { amounts });
-  const refreshed = async () => {
-    const now = await askEntered();
-    return same(now, entered) ? null : ofFiles(files, askEntered, now);
-  };
+/** Gives a job a worker of its own. */
+const withWorker = <T>(job: (worker: StoryWorker) => Promise<T>): Promise<T> => {
+  const worker = startStoryWorker();
+  return job(worker).finally(worker.close);
+};
+
+const ofFiles = async (files: StoryFiles, worker: StoryWorker): Promise<OpenedStory> => {
+  const [preparation, runs] = await Promise.all([prepare(files, {}, worker), loadRuns()]);
   return {
     ...preparation,
     createSeekableRun: (scenario, money) => runs.createSeekableRun(scenario, money, knownMarks.get(scenario)),
-    ...(takes === 'amounts' && { withAmounts }),
-    ...(takes === 'entered' && { refreshed }),
+    withMoney: (money) => prepare(files, money),
+    asFile: async (isNeutral) => {
+      const { file, names } = await withWorker(({ ask }) => ask('packed', files, {}, isNeutral));
+      return { title: file.title, file: new Blob([storyText(file)], { type: 'application/json' }), names };
+    },
+    withNeutralNames: (own) =>
+      withWorker(async ({ ask }) => {
+        const { file, money, names } = await ask('packed', files, own, true);
+        return { story: storyIn(await ask('play', inOneFile(file), money, Infinity)), names };
+      }),
   };
+};
+
+/** Indents the story, which people edit. Each datacenter has one line at the end, where it is out of their way. */
+const storyText = ({ files = {}, ...story }: StoryInput): string => {
+  const lines = Object.entries(files).map(
+    ([name, file]) => `    ${JSON.stringify(name)}: ${JSON.stringify(file)}`,
+  );
+  return `${JSON.stringify(story, null, 2).slice(0, -2)},\n  "files": {\n${lines.join(',\n')}\n  }\n}\n`;
+};
+
+/** The worker builds and rehearses each design. The texts are written here, because the table is too large to send. */
+const ofDecision = async (
+  request: DecisionToPresent,
+  { ask }: StoryWorker,
+  watch?: StoryWatch,
+): Promise<StoryFiles> => {
+  const [{ outlineOf }, { decisionStory }] = await Promise.all([
+    import('../../learn/story/decision/outline.ts'),
+    import('../../learn/story/decision/write.ts'),
+  ]);
+  const outline = outlineOf(request);
+  const { today, chosen, job } = outline;
+  const staged = ({ column, outcome }: typeof today) =>
+    ask('stageDesign', job, column.design.source, outcome);
+  // A worker that was closed before its first question would start after all.
+  watch?.signal.throwIfAborted();
+  watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the failure…' });
+  const open = await staged(today);
+  watch?.onProgress({ fraction: 0.4, text: 'Building the proposal…' });
+  const proposal = chosen === today ? null : await staged(chosen);
+  watch?.onProgress({ fraction: 0.8, text: 'Writing the talk…' });
+  return inOneFile(decisionStory(outline, open, proposal));
 };
 
 const ofApp = async (id: string, worker: StoryWorker): Promise<StoryFiles> => {
@@ -105,27 +149,32 @@ const ofApp = async (id: string, worker: StoryWorker): Promise<StoryFiles> => {
 const ofChosen = async (chosen: readonly File[], worker: StoryWorker): Promise<StoryFiles> => {
   const all = await Promise.all(chosen.map(async (file) => [file.name, await jsonOf(file)] as const));
   const [stories, others] = [true, false].map((is) => all.filter(([, file]) => isStory(file) === is));
-  if (stories.length !== 1 || others.length === 0)
-    throw new Error('A story has two files: the story and its datacenter. Select both of them together.');
+  if (stories.length !== 1) throw new Error(TWO_FILES);
   const [[, story]] = stories;
   const [named, names] = [new Map(others), await worker.ask('namesIn', story)];
+  if (others.length === 0 && names.length > 0) throw new Error(TWO_FILES);
   const isAlone = others.length === 1 && names.length < 2;
   return { story, datacenter: isAlone ? others[0][1] : named.get(names[0]), others: named };
 };
 
-/** `askEntered` returns the figures that were entered for the open datacenter. */
-export const loadStory = async (
-  source: string | readonly File[],
-  askEntered: Entered,
-): Promise<OpenedStory> => {
+const filesOf = (source: StorySource, worker: StoryWorker, watch?: StoryWatch): Promise<StoryFiles> => {
+  if (typeof source === 'string') return ofApp(source, worker);
+  return 'decision' in source ? ofDecision(source, worker, watch) : ofChosen(source, worker);
+};
+
+/** Once the signal of `watch` aborts, it may never resolve. */
+export const loadStory = async (source: StorySource, watch?: StoryWatch): Promise<OpenedStory> => {
+  watch?.signal.throwIfAborted();
   const worker = startStoryWorker();
+  watch?.signal.addEventListener('abort', worker.close);
   // `ofFiles` reports a failure.
   loadRuns().catch(() => {});
   try {
-    const files = await (typeof source === 'string' ? ofApp(source, worker) : ofChosen(source, worker));
-    return await ofFiles(files, askEntered, await askEntered(), worker);
+    return await ofFiles(await filesOf(source, worker, watch), worker);
   } catch (error) {
     worker.close();
     throw error;
+  } finally {
+    watch?.signal.removeEventListener('abort', worker.close);
   }
 };

@@ -1,5 +1,6 @@
 /** Renders the current view. Each view is a separate chunk, so that a visit waits only for the one that it opens. */
 import type { CommandName } from '../../api/contract/commands.ts';
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import type { LoadSubject } from '../../domain/load/history.ts';
 import type { CompareRequest } from '../../domain/replay/comparison.ts';
 import type { ArrayId, ClusterId, HostId, VmId } from '../../domain/ids.ts';
@@ -92,6 +93,7 @@ type ViewCallbacks = {
   /** Opens the Report with this section. */
   onPrint: (section: ReportSection) => void;
   onCompare: (request: CompareRequest) => void;
+  onPresent: (decision: DecisionToPresent) => void;
 };
 
 type ViewSwitchProps = { name: ViewName; props: ViewProps; callbacks: ViewCallbacks; files: LazyFiles };
@@ -195,7 +197,14 @@ function Chosen({ name, props, callbacks, files }: ViewSwitchProps) {
     case 'weak-points':
       return <Risks {...props} {...callbacks} files={files} />;
     case 'cost':
-      return <CostView goTo={props.goTo} files={files} onReport={() => callbacks.onPrint('cost')} />;
+      return (
+        <CostView
+          goTo={props.goTo}
+          files={files}
+          onReport={() => callbacks.onPrint('cost')}
+          onPresent={callbacks.onPresent}
+        />
+      );
     case 'assessment':
       return <AssessmentView {...props} files={files} onImport={callbacks.onImport} />;
     case 'events':

@@ -2,6 +2,7 @@
  * Connects Cost and Years ahead to their workers, to the Map for a cell, and to the code that opens a recommended
  * design.
  */
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import type { ShownFailure } from '../../features/cost/cell-dialog.tsx';
 import { CostView } from '../../features/cost/cost-view.tsx';
 import type { OpenDesign } from '../../features/cost/verdict.tsx';
@@ -31,7 +32,11 @@ const drawFailure = (shown: ShownFailure) => (
   </DialogPart>
 );
 
-type CostProps = Pick<ViewProps, 'goTo'> & { files: LazyFiles; onReport: () => void };
+type CostProps = Pick<ViewProps, 'goTo'> & {
+  files: LazyFiles;
+  onReport: () => void;
+  onPresent: (decision: DecisionToPresent) => void;
+};
 
 export function Cost({ files, ...props }: CostProps) {
   const openDesign: OpenDesign = (source) =>

@@ -1,6 +1,7 @@
 /** The console's window: title bar, views, navigation, status bar. */
 import { useMemo, useState, type FocusEvent } from 'react';
 import { takesPower } from '../../domain/faults/power.ts';
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import type { CommandName } from '../../api/contract/commands.ts';
 import type { CompareRequest } from '../../domain/replay/comparison.ts';
 import type { HostId } from '../../domain/ids.ts';
@@ -121,6 +122,9 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
       go({ view, selected, tab, query: '', within }),
   };
 
+  /** The stage is open, and begins with the talk about a decision if it has one. */
+  const [presenting, setPresenting] = useState<{ decision?: DecisionToPresent } | null>(null);
+  const isPresenting = presenting !== null;
   const callbacks = {
     onKill: (host: HostId | null) => open({ kind: 'kill', host }),
     onHeal: heal,
@@ -132,16 +136,16 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     onReport: () => open({ kind: 'report' }),
     onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),
+    onPresent: (decision: DecisionToPresent) => setPresenting({ decision }),
   };
-  const [isPresenting, setPresenting] = useState(false);
   const isInStory = /[?&]story=/.test(location.hash);
-  if (isInStory && !isPresenting) setPresenting(true);
+  if (isInStory && !isPresenting) setPresenting({});
   const present = {
     checked: isPresenting,
     run: () => {
       if (isPresenting) go({});
       else if (store.getState().veiled) return open({ kind: 'present' });
-      setPresenting(!isPresenting);
+      setPresenting(isPresenting ? null : {});
     },
   };
   const [panes, setPanes] = useState<readonly Action[]>([]);
@@ -256,6 +260,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
             {isPresenting && (
               <DialogPart title="The stage" onClose={present.run}>
                 <Present
+                  {...presenting}
                   files={files}
                   selected={route.selected ?? route.within}
                   onOpen={open}

@@ -24,10 +24,12 @@ type PlanPageProps = {
   more: readonly Action[];
   /** Progress or Undo, shown between the tabs and the buttons, where it can appear without shifting the layout. */
   status?: ReactNode;
+  /** A further button beside Report. */
+  button?: ReactNode;
   children: ReactNode;
 };
 
-export function PlanPage({ title, onReport, more, status, children }: PlanPageProps) {
+export function PlanPage({ title, onReport, more, status, button, children }: PlanPageProps) {
   const [tabs, sheet] = [use(ViewTabsContext), use(ActionsSheetContext)];
   usePaneEntries(null, null, () => {});
   const manual: Action = {
@@ -45,6 +47,7 @@ export function PlanPage({ title, onReport, more, status, children }: PlanPagePr
         <h2 className="ui-visually-hidden">{title}</h2>
         {tabs && <ViewTabs tabs={tabs} current={title} />}
         <div className="planning-status">{status}</div>
+        {button}
         <Button onClick={onReport}>Report…</Button>
         <MenuButton label="More" actions={actions} />
       </header>

@@ -74,6 +74,9 @@ export const untargetedRisks = ({ design: { hosts, hasCluster, shape, clusters =
 export const needsOnCall = ({ assumed }: FailureOutcome): boolean =>
   assumed.includes('siteDecisionMinutes') || assumed.includes('standbyMinutes');
 
+export const waitsForRepair = (outcome: FailureOutcome): boolean =>
+  outcome.assumed.length > 0 && !needsOnCall(outcome);
+
 /** Gives the cost of keeping the hardware, and the prices of designs that the signed page names but no column shows. */
 export const alsoTestedLines = (chosen: DesignColumn, result: Recommendation): string[] => {
   const safer = TARGET_ROWS.map((row) => {

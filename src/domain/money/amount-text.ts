@@ -12,9 +12,10 @@ export const amountText = (amount: number, currency: string): string =>
 export const countedText = (amount: number, currency: string, isComplete: boolean): string =>
   `${isComplete ? '' : 'at least '}${amountText(amount, currency)}`;
 
-/** Formats an estimate with three significant digits. */
-export const roughText = (amount: number, currency: string): string =>
-  amountText(Number(amount.toPrecision(3)), currency);
+/** Rounds an estimate to three significant digits. */
+export const rough = (amount: number): number => Number(amount.toPrecision(3));
+
+export const roughText = (amount: number, currency: string): string => amountText(rough(amount), currency);
 
 /** Why users can wait without a cost: the machines belong to no service, or to one without users or with a spare. */
 export const NOT_PRICED = 'no service with a cost was unavailable';

@@ -248,15 +248,17 @@ export const defaultFigureOf = (name: FigureName, basis: PriceBasis, exchangeRat
   return unit === 'amount' ? Math.min(max, Math.round(value * exchangeRate * 1e4) / 1e4) : value;
 };
 
-/** Completes the entered figures with the defaults for a version of Windows Server. */
-export const moneyOf = (own: OwnMoney = {}, os?: ClusterOs): Money => {
-  const basis = basisOf(own, os);
+/** Completes `own` with the defaults of `basis`. */
+export const moneyOn = (basis: PriceBasis, own: OwnMoney): Money => {
   const figures = FIGURE_NAMES.map((name) => [
     name,
     own[name] ?? defaultFigureOf(name, basis, own.exchangeRate),
   ]);
   return { ...(Object.fromEntries(figures) as Figures), currency: own.currency ?? '$' };
 };
+
+/** Completes the entered figures with the defaults for a version of Windows Server. */
+export const moneyOf = (own: OwnMoney = {}, os?: ClusterOs): Money => moneyOn(basisOf(own, os), own);
 
 /** The table of rates with the user's changes. */
 export const ratesOf = (money: Money): Rates =>

@@ -1,4 +1,5 @@
 /** A story after it was played on the engine: plain data that says what to show from when to when. */
+import type { EnteredMoney } from '../money/money.ts';
 import type { PlanText } from '../money/plan-text.ts';
 import type { CostPlan } from '../money/plan.ts';
 import type { Scenario } from '../scenario.ts';
@@ -38,6 +39,8 @@ export type BoardCell = { value: string; amount?: number; tone?: 'load' | 'error
 /** Figures that are shown in place of the datacenter. `note` says what they are based on. */
 export type Board = {
   heading?: string;
+  /** Large amounts above the rows. */
+  sums?: { label: string; value: string; detail?: string }[];
   columns?: string[];
   rows: { label: string; detail?: string; cells: BoardCell[]; isSum?: true }[];
   note?: string;
@@ -65,7 +68,7 @@ export type Camera = {
 /** `amount` is the number behind `value`, for bars. `of`: what is measured, such as `cost of SERVER01`; empty if it is fixed. */
 export type StoryFigure = { label: string; of: string; value: string; amount: number };
 
-const PLANNED_FIGURES = ['liveMigration', 'price', 'verdict'] as const;
+const PLANNED_FIGURES = ['liveMigration', 'price', 'costOfSiteLoss', 'verdict'] as const;
 export type PlannedFigure = (typeof PLANNED_FIGURES)[number];
 
 /** These figures take too long to be measured at each instant of a scene, so they have its final value throughout. */
@@ -132,6 +135,9 @@ export type StoryAmounts = {
   /** How long machines without a cluster would wait for their host. */
   repairMs: SimMs;
 };
+
+/** `amounts` replace the story's. `entered` applies if neither the story nor its datacenter has `money`. */
+export type PresenterMoney = { amounts?: StoryAmounts; entered?: EnteredMoney };
 
 export type StoryCard = { title: string; takes: string; audience: string; shows: string };
 

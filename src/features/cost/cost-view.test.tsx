@@ -31,6 +31,7 @@ const opened = async () => {
   console.render(
     <ClientProvider client={{ apiFetch, view: LIVE, run: 1 }}>
       <CostView
+        onPresent={() => {}}
         playDesigns={play}
         playAverages={async (job, source, watch) =>
           planCost((source ? await jobOfDesign(job, source) : job).saved.state, watch)

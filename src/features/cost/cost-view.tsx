@@ -8,6 +8,7 @@ import { useDesigns } from '../../api/client/use-designs.ts';
 import type { FigureName } from '../../domain/money/money.ts';
 import { clusterTable } from '../../domain/cost/cluster-text.ts';
 import type { PlayDesigns } from '../../domain/cost/table.ts';
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import { useReadOnly } from '../../store/selectors/rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn } from '../../ui/layout/column.ts';
@@ -166,9 +167,13 @@ function Sheet(props: SheetProps) {
 }
 
 type CostViewProps = InjectedProps &
-  Pick<ViewProps, 'goTo'> & { playDesigns: PlayDesigns; onReport: () => void };
+  Pick<ViewProps, 'goTo'> & {
+    playDesigns: PlayDesigns;
+    onReport: () => void;
+    onPresent: (decision: DecisionToPresent) => void;
+  };
 
-export function CostView({ playDesigns, onReport, goTo, ...injected }: CostViewProps) {
+export function CostView({ playDesigns, onReport, onPresent, goTo, ...injected }: CostViewProps) {
   const run = useDesigns(playDesigns);
   const [isEditing, setEditing] = useState(false);
   const changeAll: Action = {
@@ -178,9 +183,20 @@ export function CostView({ playDesigns, onReport, goTo, ...injected }: CostViewP
     disabled: useReadOnly(),
     run: () => setEditing(true),
   };
+  const present = isCompared(run) && run.decision.targets && (
+    <Button disabled={!run.isCurrent || !run.decision.isComplete} onClick={() => onPresent(run)}>
+      Present this decision
+    </Button>
+  );
   return (
     <>
-      <PlanPage title="Cost" onReport={onReport} more={[changeAll]} status={<CostProgress run={run} />}>
+      <PlanPage
+        title="Cost"
+        onReport={onReport}
+        button={present}
+        more={[changeAll]}
+        status={<CostProgress run={run} />}
+      >
         {isCompared(run) ? (
           <Sheet {...injected} run={run} changeAll={changeAll} />
         ) : (

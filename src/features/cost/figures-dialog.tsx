@@ -3,20 +3,26 @@ import { useId, useState } from 'react';
 import { useOneTimeAnswer } from '../../api/client/one-time-answers.ts';
 import { runInSequence } from '../../api/client/action-sequence.ts';
 import { useRunAction } from '../../api/client/run-action.tsx';
-import { FIGURE_GROUPS, FIGURES, figuresOf } from '../../domain/money/figures.ts';
-import type { EnteredMoney, Money, VmAmount } from '../../domain/money/money.ts';
+import { FIGURE_GROUPS, FIGURES, figuresOf, moneyOn } from '../../domain/money/figures.ts';
+import type { EnteredMoney, FigureName, Money, VmAmount } from '../../domain/money/money.ts';
 import type { ParsedAmount } from '../../domain/money/typed-amount.ts';
 import { AmountField, focusProblem } from '../../components/amount-field.tsx';
 import { useAll } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { unitOf, hintOf } from './figure-field.ts';
-import { readDraft, type FiguresDraft, type FigureField } from './figures-draft.ts';
+import { readDraft, type DraftResult, type FiguresDraft, type FigureField } from './figures-draft.ts';
 import './cost.css';
 
-/** `onUsed` is called instead of `onClose` after the figures were applied. */
-type FiguresDialogProps = { onClose: () => void; onUsed?: () => void };
-type FormProps = FiguresDialogProps & EnteredMoney & { money: Money };
+type FormProps = Pick<EnteredMoney, 'basis' | 'amounts'> & {
+  money: Money;
+  description: string;
+  /** Figures that do not apply to the owner of the form. */
+  without?: readonly FigureName[];
+  /** Resolves to whether the figures were taken. */
+  onUse: (result: DraftResult) => Promise<boolean>;
+  onClose: () => void;
+};
 
 const TITLE = 'Change all figures';
 
@@ -45,21 +51,20 @@ function AddAmount({ listed, onAdd }: { listed: readonly VmAmount[]; onAdd: (amo
   );
 }
 
-function FiguresForm({ money, basis, amounts, onClose, onUsed = onClose }: FormProps) {
+function FiguresForm({ money, basis, amounts, description, without = [], onUse, onClose }: FormProps) {
   const id = useId();
-  const runAction = useRunAction();
   const [draft, setDraft] = useState<FiguresDraft>({ restoreDefaults: false, typed: {} });
   const [listed, setListed] = useState(amounts);
   /** The field being edited, which shows no problem until it loses the focus. */
   const [typing, setTyping] = useState<FigureField | null>(null);
   const [isSending, setSending] = useState(false);
-  const { currency, currencyProblem, exchangeRate, figures, machines, changes } = readDraft(
+  const { currency, currencyProblem, exchangeRate, figures, machines, result } = readDraft(
     draft,
     money,
     listed,
     basis,
   );
-  const shown = figuresOf(basis.priceYear);
+  const shown = figuresOf(basis.priceYear).filter((name) => !without.includes(name));
   const field = (name: FigureField, value: string, problem: string | undefined) => ({
     value,
     problem: typing === name ? undefined : problem,
@@ -72,11 +77,9 @@ function FiguresForm({ money, basis, amounts, onClose, onUsed = onClose }: FormP
   const problemOf = (read: ParsedAmount) => ('problem' in read ? read.problem : undefined);
   const submit = async (form: HTMLElement) => {
     setTyping(null);
-    if (changes === null) return focusProblem(form);
+    if (result === null) return focusProblem(form);
     setSending(true);
-    const actions = changes.map((args) => ({ name: 'configureMoney', args }) as const);
-    if (await runInSequence(runAction, actions)) onUsed();
-    else setSending(false);
+    if (!(await onUse(result))) setSending(false);
   };
   const buttons = (
     <>
@@ -90,7 +93,7 @@ function FiguresForm({ money, basis, amounts, onClose, onUsed = onClose }: FormP
   return (
     <Dialog
       title={TITLE}
-      description="The figures are kept with the open datacenter, and apply to every amount in the console, in stories and in reports."
+      description={description}
       open
       wide
       hasDraft={draft.restoreDefaults}
@@ -145,10 +148,28 @@ function FiguresForm({ money, basis, amounts, onClose, onUsed = onClose }: FormP
 }
 
 /** Loads the figures once when the dialog opens, and never shows a cached response from earlier. */
-export function FiguresDialog(props: FiguresDialogProps) {
+export function FiguresDialog(props: { onClose: () => void }) {
+  const runAction = useRunAction();
   const [money, entered] = [useOneTimeAnswer('money'), useOneTimeAnswer('enteredMoney')];
   const error = money.error ?? entered.error;
-  if (money.data && entered.data) return <FiguresForm {...props} {...entered.data} money={money.data} />;
+  const apply = async ({ changes }: DraftResult) => {
+    const isDone = await runInSequence(
+      runAction,
+      changes.map((args) => ({ name: 'configureMoney', args }) as const),
+    );
+    if (isDone) props.onClose();
+    return isDone;
+  };
+  if (money.data && entered.data)
+    return (
+      <FiguresForm
+        {...props}
+        {...entered.data}
+        money={money.data}
+        onUse={apply}
+        description="The figures are kept with the open datacenter, and apply to every amount in the console and in reports."
+      />
+    );
   return (
     error && (
       <Dialog
@@ -160,5 +181,31 @@ export function FiguresDialog(props: FiguresDialogProps) {
         <p role="alert">{error.message}</p>
       </Dialog>
     )
+  );
+}
+
+/** Quotes and open amounts are for the hardware of one company. */
+const NOT_IN_STORIES: FigureName[] = ['quote', 'renewalQuote', 'stillDue'];
+
+type StoryFiguresProps = {
+  entered: EnteredMoney;
+  onUse: (entered: EnteredMoney) => void;
+  onClose: () => void;
+};
+
+/** The same form for the figures of a story. It changes no datacenter. */
+export function StoryFiguresDialog({ entered, onUse, onClose }: StoryFiguresProps) {
+  return (
+    <FiguresForm
+      {...entered}
+      money={moneyOn(entered.basis, entered.figures)}
+      description={`This browser keeps the figures for this story, which has the prices of ${entered.basis.priceYear}. The open datacenter does not change.`}
+      without={NOT_IN_STORIES}
+      onUse={async (result) => {
+        onUse(result.entered);
+        return true;
+      }}
+      onClose={onClose}
+    />
   );
 }

@@ -1,4 +1,4 @@
-/** Reads the draft of the "Change all figures" dialog into field values and `configureMoney` actions. */
+/** Reads the draft of the "Change all figures" dialog into field values, and into its result: the entered figures, and the `configureMoney` actions that lead to them. */
 import type { ActionArgs } from '../../domain/actions.ts';
 import type { VmId } from '../../domain/ids.ts';
 import {
@@ -9,7 +9,7 @@ import {
   defaultFigureOf,
   VM_AMOUNT,
 } from '../../domain/money/figures.ts';
-import type { PriceBasis, FigureName, Money, VmAmount } from '../../domain/money/money.ts';
+import type { EnteredMoney, PriceBasis, FigureName, Money, VmAmount } from '../../domain/money/money.ts';
 import { readAmount, typedText, type ParsedAmount } from '../../domain/money/typed-amount.ts';
 import { fieldText, readField } from './figure-field.ts';
 
@@ -22,6 +22,8 @@ export type FigureField = FigureName | 'currency' | VmId;
 export type FiguresDraft = { restoreDefaults: boolean; typed: Partial<Record<FigureField, string>> };
 
 const valueOf = (typed: ParsedAmount): number | undefined => ('value' in typed ? typed.value : undefined);
+
+export type DraftResult = { changes: ActionArgs['configureMoney'][]; entered: EnteredMoney };
 
 export const readDraft = (
   { restoreDefaults, typed: input }: FiguresDraft,
@@ -75,5 +77,17 @@ export const readDraft = (
       .filter(({ read, perHour }) => valueOf(read) !== perHour)
       .map(({ vm, read }) => ({ vm, perHour: valueOf(read) })),
   ];
-  return { currency, currencyProblem, exchangeRate, figures, machines, changes: isValid ? changes : null };
+  const entered: EnteredMoney = {
+    figures: { currency, ...Object.fromEntries(own.map(({ name }) => [name, values[name]])) },
+    amounts: machines.map(({ vm, name, read }) => ({ vm, name, perHour: valueOf(read) ?? 0 })),
+    basis,
+  };
+  return {
+    currency,
+    currencyProblem,
+    exchangeRate,
+    figures,
+    machines,
+    result: isValid ? { changes, entered } : null,
+  };
 };

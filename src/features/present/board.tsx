@@ -64,12 +64,45 @@ function Table({ rows, columns, max }: Pick<Board, 'rows' | 'columns'> & { max: 
   );
 }
 
-export function StageBoard({ board: { heading, columns, rows, note } }: { board: Board }) {
+function Sums({ sums }: Required<Pick<Board, 'sums'>>) {
+  return (
+    <ul className="stage-sums">
+      {sums.map(({ label, value, detail }, i) => (
+        <li key={i}>
+          {label} <b>{value}</b> {detail && <small>{detail}</small>}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** With more characters, a list needs the smallest font. */
+const LONG_LIST = 320;
+
+function List({ rows }: Pick<Board, 'rows'>) {
+  return (
+    <dl
+      className="stage-list"
+      data-long={rows.length > 5 || rows.map(({ detail }) => detail).join().length > LONG_LIST || undefined}
+    >
+      {rows.map(({ label, detail }, i) => (
+        <div key={i}>
+          <dt>{label}</dt> <dd>{detail}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+export function StageBoard({ board: { heading, sums, columns, rows, note } }: { board: Board }) {
   const maxAmount = Math.max(1, ...rows.flatMap(({ cells }) => cells.map(({ amount = 0 }) => amount)));
   return (
     <div className="stage-board" data-dense={rows.length > 4 || undefined}>
       {heading && <h2>{heading}</h2>}
-      {columns || rows.length > MAX_LARGE ? (
+      {sums && <Sums sums={sums} />}
+      {rows.every(({ cells }) => cells.length === 0) ? (
+        <List rows={rows} />
+      ) : columns || rows.length > MAX_LARGE ? (
         <Table rows={rows} columns={columns} max={maxAmount} />
       ) : (
         <Large rows={rows} max={maxAmount} />

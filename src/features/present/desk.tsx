@@ -73,7 +73,7 @@ export function Desk({ show, commands, menu }: ScreenProps) {
     return (
       <main className="stage-desk stage-desk-whole" aria-label="Presenter">
         <div className="stage-preview">
-          <Preparing leave={commands.leave} />
+          <Preparing leave={commands.leave} progress={show.story.progress} />
         </div>
       </main>
     );

@@ -36,6 +36,8 @@ export const leadingFigures = (
  * while people wait.
  */
 export const leadingInStory = ({ work, scene, at }: TalkPosition): ShownFigure[] => {
+  // Figures that a story has written down are its whole message.
+  if (scene.figures.some(({ of }) => of === '')) return [];
   const isOwn = scene.figures.length > 0 && work?.wait?.to !== null;
   const isEvent = scene.from < scene.to && scene.camera.sides.length === 0;
   const all = isEvent && !isOwn ? leadingFigures(work, at, (work?.wait?.to ?? -1) > scene.from) : [];

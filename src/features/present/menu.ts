@@ -1,6 +1,6 @@
 /** The menu of the stage. It is one list, so that the two buttons of a clicker reach every entry. */
-import { exportData } from '../../ui/export/export-data.ts';
 import { PREPARING } from './preparing.tsx';
+import type { TakeAway } from './print/use-take-away.ts';
 import { isClosing } from './talk.ts';
 import type { PresenterCommand, PresenterCommands } from './use-commands.ts';
 import type { PresentationState } from './use-presentation.ts';
@@ -13,10 +13,6 @@ export type StageMenuSection = { title: string; entries: StageMenuEntry[]; colum
 export type AudienceRequestEntries = { breaks: StageMenuEntry[]; waysBack: StageMenuEntry[] };
 
 export const ALL_STORIES = 'All stories';
-
-/** A story is written for an audience, so its names need no anonymizing. */
-const printHandout = () =>
-  exportData({ kind: 'print', isReal: false, real: () => ({ print: (text) => text }) });
 
 /** Returns all questions of the story, those of the current beat first, because the audience may ask at any time. */
 export const questionsOf = ({ talk, position, attempt }: PresentationState): StageMenuEntry[] => {
@@ -32,7 +28,7 @@ export const questionsOf = ({ talk, position, attempt }: PresentationState): Sta
 const entriesOf = (...all: (Omit<StageMenuEntry, 'id'> | false | null | undefined)[]): StageMenuEntry[] =>
   all.flatMap((entry) => (entry ? [{ ...entry, id: entry.label }] : []));
 
-const storyEntries = (show: PresentationState): StageMenuEntry[] => {
+const storyEntries = (show: PresentationState, takeAway: TakeAway): StageMenuEntry[] => {
   const { talk, story, library, attempt } = show;
   if (!talk)
     return entriesOf(
@@ -49,20 +45,41 @@ const storyEntries = (show: PresentationState): StageMenuEntry[] => {
       talk.story.beats.some(isClosing) && {
         label: 'Print the handout…',
         about: 'The story on one page, with the cost of an hour that was chosen.',
-        run: () => attempt(printHandout),
+        run: () => attempt(() => takeAway.print('handout')),
       },
+      {
+        label: 'Print the slides…',
+        about: 'One page for each beat. Choose a PDF printer to get a file.',
+        run: () => attempt(() => takeAway.print('slides')),
+      },
+      {
+        label: 'Print with notes…',
+        about: 'The slides, each above your notes.',
+        run: () => attempt(() => takeAway.print('notes')),
+      },
+      {
+        label: 'Save the story…',
+        about: 'One file, which you can edit, share, and show again with Open your own story.',
+        run: () => attempt(takeAway.save),
+      },
+      story.id !== null &&
+        talk.story.beats.some(isClosing) && {
+          label: 'Present your own decision…',
+          about: 'This story is an example. In Cost, choose your targets, then Present this decision.',
+          run: library.toCost,
+        },
       {
         label: 'Play freely',
         about: 'Cut the power to any host in a copy. The story is paused.',
         run: () => attempt(() => talk.playFreely()),
       },
-      story.form === 'figures' &&
-        !show.isReadOnly && {
-          label: 'Change all figures…',
-          about: 'Enter your currency, employees and sales. They are kept with the open datacenter.',
-          run: () => show.setCover('amounts'),
-        },
-      story.form === 'amounts' && {
+      story.opened?.takes?.kind === 'entered' && {
+        label: 'Change all figures…',
+        about:
+          'Enter a currency, employees, sales or prices for this story. The open datacenter does not change.',
+        run: () => show.setCover('amounts'),
+      },
+      story.opened?.takes?.kind === 'amounts' && {
         label: 'Change the amounts…',
         about: 'Enter what an hour of downtime costs, and how long a repair takes.',
         run: () => show.setCover('amounts'),
@@ -81,6 +98,7 @@ export const menuOf = (
   show: PresentationState,
   commands: PresenterCommands,
   requests: AudienceRequestEntries,
+  takeAway: TakeAway,
 ): StageMenuSection[] => {
   const { talk, story, library, attempt, screen } = show;
   const stories = library.stories.map(({ id, title, takes, shows, topic }) => ({
@@ -105,7 +123,7 @@ export const menuOf = (
     { label: 'Show the open datacenter', run: () => attempt(story.hide) },
     {
       label: 'Open your own story…',
-      about: 'Choose both files: the story and its datacenter.',
+      about: 'Choose a saved story, or a story together with its datacenters.',
       run: () => chooseFiles(screen, (files) => attempt(() => story.open(files))),
     },
     closing(commands.film),
@@ -114,7 +132,7 @@ export const menuOf = (
     commands.leave,
   );
   const all = [
-    { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
+    { title: talk ? 'This story' : 'Last story', entries: storyEntries(show, takeAway) },
     { title: 'Stories', entries: leading },
     { title: 'Break', entries: requests.breaks },
     { title: BRING_BACK, entries: requests.waysBack, column: 'Break' },

@@ -30,7 +30,16 @@ const opened = async (beat: number) => {
   const { promise: whole, resolve, reject } = Promise.withResolvers<PlayedStory>();
   const library: StoryLibrary = {
     stories: [{ ...story, id: ID, topic: '' }],
-    open: async () => ({ opening: first.story, upcoming: first.upcoming, whole, createSeekableRun }),
+    open: async () => ({
+      opening: first.story,
+      upcoming: first.upcoming,
+      whole,
+      createSeekableRun,
+      withMoney: vi.fn(),
+      asFile: vi.fn(),
+      withNeutralNames: vi.fn(),
+    }),
+    toCost: () => {},
     toConsole: async () => {},
     onWatched: () => {},
     leading: [],

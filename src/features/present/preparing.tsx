@@ -1,16 +1,19 @@
 import { HoldInput } from '../../ui/input/waiting-input.ts';
+import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 import { CommandButtons } from './command-buttons.tsx';
 import type { PresenterCommand } from './use-commands.ts';
+import type { StoryProgress } from './use-story.ts';
 
 export const PREPARING = 'Preparing the story…';
 
 /** Replaces the stage until a story can be shown, so that no figure of the previous one stays. Keys wait meanwhile. */
-export function Preparing({ leave }: { leave: PresenterCommand }) {
+export function Preparing({ leave, progress }: { leave: PresenterCommand; progress: StoryProgress | null }) {
   return (
     <div className="stage stage-preparing" aria-busy>
       <HoldInput kind="dialog" />
       <h1>{PREPARING}</h1>
-      <CommandButtons commands={[{ ...leave, short: 'Leave' }]} />
+      {progress && <ProgressBar {...progress} label="Progress of the story" />}
+      <CommandButtons commands={[progress ? { ...leave, label: 'Cancel' } : { ...leave, short: 'Leave' }]} />
     </div>
   );
 }

@@ -4,12 +4,14 @@
  */
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
+import type { PresenterMoney } from '../../domain/replay/story.ts';
 import { DatacenterProvider } from '../../store/hooks.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import { AmountsDialog } from './amounts-dialog.tsx';
-import { Handout } from './closing/handout.tsx';
 import { Desk, DeskBar } from './desk.tsx';
 import { menuOf } from './menu.ts';
+import { Printout } from './print/printout.tsx';
+import { useTakeAway } from './print/use-take-away.ts';
 import { Screen } from './screen.tsx';
 import { useAddress } from './use-address.ts';
 import { useCommands } from './use-commands.ts';
@@ -29,7 +31,8 @@ const useCovered = (covered: Window | null) =>
 export function Presentation(props: PresentationProps) {
   const show = usePresentation(props);
   const commands = useCommands(show);
-  const menu = menuOf(show, commands, useRequests(show));
+  const takeAway = useTakeAway(show);
+  const menu = menuOf(show, commands, useRequests(show), takeAway);
   const {
     talk,
     cover,
@@ -48,34 +51,34 @@ export function Presentation(props: PresentationProps) {
     },
     [opener],
   );
-  const form = cover === 'amounts' && show.story.form;
+  const form = cover === 'amounts' && show.story.opened?.takes;
   const { FiguresDialog } = props.library;
   const uncover = () => show.setCover(null);
-  const resumeStory = () => show.attempt(show.story.resume);
+  const setMoney = (money: PresenterMoney) => show.attempt(() => show.story.setMoney(money));
   const parts = { show, commands, menu };
   const root = document.getElementById('root')!;
   return (
-    <>
-      <DatacenterProvider store={show.store}>
-        {createPortal(<Screen {...parts} />, second?.document.body ?? root)}
-        {hasDesk ? createPortal(<Desk {...parts} />, root) : second && <DeskBar {...parts} />}
-        {talk?.isComplete &&
-          !show.story.isLoading &&
-          createPortal(<Handout talk={talk} hour={show.position?.hour} />, root)}
-        {form === 'amounts' && talk?.story.money && (
-          <AmountsDialog
-            story={talk.story}
-            amounts={talk.story.money}
-            onChange={(amounts) => show.attempt(() => show.story.setAmounts(amounts))}
+    <DatacenterProvider store={show.store}>
+      {createPortal(<Screen {...parts} />, second?.document.body ?? root)}
+      {hasDesk ? createPortal(<Desk {...parts} />, root) : second && <DeskBar {...parts} />}
+      {takeAway.printed && createPortal(<Printout {...takeAway.printed} />, root)}
+      {form && form.kind === 'amounts' && talk?.story.money && (
+        <AmountsDialog
+          story={talk.story}
+          amounts={talk.story.money}
+          onChange={(amounts) => setMoney(amounts ? { amounts } : {})}
+          onClose={uncover}
+        />
+      )}
+      {form && form.kind === 'entered' && (
+        <DialogPart title="Change all figures" onClose={uncover}>
+          <FiguresDialog
+            entered={{ figures: {}, amounts: [], ...show.story.money.entered, basis: form.basis }}
+            onUse={(entered) => setMoney({ entered })}
             onClose={uncover}
           />
-        )}
-      </DatacenterProvider>
-      {form === 'figures' && (
-        <DialogPart title="Change all figures" onClose={uncover}>
-          <FiguresDialog onClose={uncover} onUsed={resumeStory} />
         </DialogPart>
       )}
-    </>
+    </DatacenterProvider>
   );
 }

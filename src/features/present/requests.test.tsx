@@ -15,6 +15,7 @@ const library: StoryLibrary = {
   stories: [],
   open: unused,
   toConsole: unused,
+  toCost: () => {},
   onWatched: () => {},
   leading: [],
   former: new Map(),

@@ -1,32 +1,37 @@
-/** Saves the amounts that a presenter entered for a story in this browser, under the story's title. */
-import { CURRENCY_PATTERN, VM_AMOUNT } from '../../domain/money/figures.ts';
-import type { PlayedStory, StoryAmounts } from '../../domain/replay/story.ts';
+/** Saves the amounts or figures that a presenter entered for a story in this browser, under the story's title. */
+import { CURRENCY_PATTERN, FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../domain/money/figures.ts';
+import type { EnteredMoney } from '../../domain/money/money.ts';
+import type { PlayedStory, PresenterMoney, StoryAmounts } from '../../domain/replay/story.ts';
 import { readStored, writeStored } from '../../ui/stored.ts';
 
-type SavedAmounts = { for: string; amounts: StoryAmounts };
+type SavedMoney = PresenterMoney & { for: string };
 
 const keyOf = ({ title }: PlayedStory): string => `story-amounts:${title}`;
 
-const isAmount = (value: unknown): boolean =>
-  typeof value === 'number' && value >= 0 && value <= VM_AMOUNT.max;
+const isWithin = (value: unknown, { min, max }: { min: number; max: number }): boolean =>
+  typeof value === 'number' && value >= min && value <= max;
 
-/**
- * Returns the saved amounts, or null. `story` must have the amounts of its file: if those have changed since, the saved
- * ones are ignored.
- */
-export const loadAmounts = (story: PlayedStory): StoryAmounts | null => {
-  const saved = readStored(keyOf(story)) as Partial<SavedAmounts> | null | undefined;
-  if (saved?.for !== JSON.stringify(story.money) || !saved.amounts) return null;
-  const { currency, repairMs, perHour } = saved.amounts;
-  const isSound =
-    typeof currency === 'string' &&
-    CURRENCY_PATTERN.test(currency) &&
-    [repairMs, ...Object.values(perHour ?? {})].every(isAmount);
-  return isSound ? saved.amounts : null;
+const isAmount = (value: unknown): boolean => isWithin(value, VM_AMOUNT);
+
+const isCurrency = (value: unknown): boolean => typeof value === 'string' && CURRENCY_PATTERN.test(value);
+
+const areSoundAmounts = ({ currency, repairMs, perHour }: StoryAmounts): boolean =>
+  isCurrency(currency) && [repairMs, ...Object.values(perHour ?? {})].every(isAmount);
+
+const areSoundFigures = ({ figures, amounts }: Partial<EnteredMoney>): boolean =>
+  isCurrency(figures?.currency) &&
+  FIGURE_NAMES.every((name) => figures![name] === undefined || isWithin(figures![name], FIGURES[name])) &&
+  Array.isArray(amounts) &&
+  amounts.every(({ perHour }) => isAmount(perHour));
+
+/** `story` must have the amounts of its file: if those have changed since, what was saved is ignored. */
+export const loadMoney = (story: PlayedStory): PresenterMoney => {
+  const saved = readStored(keyOf(story)) as Partial<SavedMoney> | null | undefined;
+  if (saved?.for !== JSON.stringify(story.money)) return {};
+  const { amounts, entered } = saved;
+  if (amounts && areSoundAmounts(amounts)) return { amounts };
+  return entered && areSoundFigures(entered) ? { entered } : {};
 };
 
-export const saveAmounts = (story: PlayedStory, amounts: StoryAmounts | null): void =>
-  writeStored(
-    keyOf(story),
-    amounts && ({ for: JSON.stringify(story.money), amounts } satisfies SavedAmounts),
-  );
+export const saveMoney = (story: PlayedStory, money: PresenterMoney): void =>
+  writeStored(keyOf(story), { for: JSON.stringify(story.money), ...money } satisfies SavedMoney);

@@ -72,7 +72,7 @@ export function Screen({ show, commands, menu }: ScreenProps) {
           <button type="button" className="stage-black" aria-label={black.label} onClick={black.run} />
         </div>
       ) : show.story.isLoading ? (
-        <Preparing leave={leave} />
+        <Preparing leave={leave} progress={show.story.progress} />
       ) : (
         <Stage show={show} commands={commands}>
           <div className="stage-controls" role="group" aria-label="Controls">

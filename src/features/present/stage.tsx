@@ -7,7 +7,7 @@ import { Figures } from './figures.tsx';
 import { leadingFigures, leadingInStory } from './leading-figures.ts';
 import { Scenery } from './scenery.tsx';
 import { LiveFoot, StoryFoot } from './stage-foot.tsx';
-import type { TalkPosition } from './talk.ts';
+import { isBoard, type TalkPosition } from './talk.ts';
 import { useCaption, type ShownFigure } from './use-caption.ts';
 import { useCard } from './use-card.tsx';
 import type { PresenterCommands } from './use-commands.ts';
@@ -52,8 +52,6 @@ const storyCaption = ({
   figures,
 });
 
-const isBoard = ({ board, insurance }: TalkPosition['scene']): boolean => (board ?? insurance) !== undefined;
-
 /** Returns the live caption, with the cost of an incident added beside its downtime. */
 const useCaptionWithCost = (position: TalkPosition | null) => {
   const caption = useCaption(position === null);
@@ -67,6 +65,30 @@ const useCaptionWithCost = (position: TalkPosition | null) => {
     figures: [...caption.figures, { label: 'cost', value, isBad: cost.isGrowing }],
   };
 };
+
+/** `figures` is null above a board, which has its own. */
+type HeadProps = {
+  sentence: string;
+  figures: readonly ShownFigure[] | null;
+  leading: readonly ShownFigure[];
+  isLive?: boolean;
+};
+
+export function StageHead({ sentence, figures, leading, isLive }: HeadProps) {
+  const room = leading.length > 0 ? 'led' : figures?.length ? 'narrow' : 'wide';
+  return (
+    <div className="stage-head">
+      <h1 data-length={lengthOf(sentence, room)} aria-live="polite" aria-atomic="true">
+        {partsOf(sentence).map((part) => (
+          <Fragment key={part}>
+            <span>{part}</span>{' '}
+          </Fragment>
+        ))}
+      </h1>
+      {figures && <Figures figures={figures} leading={leading} isLive={isLive} />}
+    </div>
+  );
+}
 
 type StageProps = { show: PresentationState; commands: PresenterCommands; children?: ReactNode };
 
@@ -91,7 +113,6 @@ export function Stage({ show, commands, children }: StageProps) {
   const leading = hasStoryCaption
     ? leadingInStory(position)
     : leadingFigures(position?.work ?? work, now, figures.length > 1);
-  const room = leading.length > 0 ? 'led' : !hasBoard && figures.length > 0 ? 'narrow' : 'wide';
   return (
     <div
       className="stage"
@@ -99,16 +120,12 @@ export function Stage({ show, commands, children }: StageProps) {
       data-beat={position ? position.beat + 1 : undefined}
       data-at={position?.at}
     >
-      <div className="stage-head">
-        <h1 data-length={lengthOf(sentence, room)} aria-live="polite" aria-atomic="true">
-          {partsOf(sentence).map((part) => (
-            <Fragment key={part}>
-              <span>{part}</span>{' '}
-            </Fragment>
-          ))}
-        </h1>
-        {!hasBoard && <Figures figures={figures} leading={leading} isLive={!hasStoryCaption} />}
-      </div>
+      <StageHead
+        sentence={sentence}
+        figures={hasBoard ? null : figures}
+        leading={leading}
+        isLive={!hasStoryCaption}
+      />
       <Scenery
         position={position}
         work={work}

@@ -53,6 +53,8 @@ export const withHour = (scene: Scene, hour: number | undefined): Scene => {
 
 export const isClosing = ({ insurance, board }: Scene): boolean => insurance !== undefined && !board;
 
+export const isBoard = ({ board, insurance }: Scene): boolean => (board ?? insurance) !== undefined;
+
 const projected = (shown: Shown, { money, beats }: PlayedStory): TalkPosition => {
   const { seekableRun, scenario, at } = shown;
   const scene = withHour(shown.scene, shown.hour);
@@ -150,6 +152,15 @@ export class Talk {
   showAt(beat: number, at = Infinity): void {
     const shown = this.#beat(Math.min(beat, this.story.beats.length - 1));
     this.#set({ ...shown, at: Math.max(shown.at, Math.min(at, shown.scene.to)), isPlaying: false });
+  }
+
+  /** Returns the picture at the end of a beat, with a run of its own, so that all beats can be drawn at once. */
+  still(beat: number, hour: number | undefined): TalkPosition {
+    const shown = { ...this.#beat(beat), at: this.story.beats[beat].to, isPlaying: false, hour };
+    // A board reads nothing of its run, and playing a large datacenter takes seconds.
+    if (isBoard(shown.scene))
+      return { ...shown, scene: withHour(shown.scene, hour), figures: [], work: null };
+    return projected({ ...shown, ...this.#run(shown.scenario) }, this.story);
   }
 
   setPlaying(isPlaying: boolean): void {

@@ -1,5 +1,6 @@
 /** The presentation state that the stage and the presenter's desk share. */
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react';
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStoreToSubscribe } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
@@ -17,6 +18,8 @@ export type PresentationProps = {
   selected: string | null;
   /** Starts with the menu, unless something has happened in the open datacenter that the presenter wants to show. */
   offersStories?: boolean;
+  /** Starts with the talk about this decision. */
+  decision?: DecisionToPresent | undefined;
   onClose: () => void;
 };
 
@@ -57,6 +60,7 @@ export const usePresentation = ({
   library,
   selected: inConsole,
   offersStories,
+  decision,
   onClose,
 }: PresentationProps) => {
   const [cover, setCover] = useCover(offersStories);
@@ -114,6 +118,8 @@ export const usePresentation = ({
   /** Runs a command. The menu stays open until it succeeds, and shows the error if it fails. */
   const attempt = (work: () => unknown): void =>
     void new Promise((done) => done(work())).then(() => setCover(null), showProblem);
+  const presentDecision = useEffectEvent(() => decision && attempt(() => story.open(decision)));
+  useEffect(() => presentDecision(), []);
   // The stage hides the console's notices, so its footer says why the presenter's action was refused.
   const [refusal, setRefusal] = useState<string | null>(null);
   useEffect(() => {

@@ -1,11 +1,14 @@
 /** The story that was opened last. It is kept while the stage shows the open datacenter, or is closed. */
-import { useRef, useState, type ComponentType } from 'react';
+import { useEffect, useRef, useState, type ComponentType } from 'react';
 import { create } from 'zustand';
+import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
+import type { EnteredMoney, PriceBasis } from '../../domain/money/money.ts';
+import type { Replacement } from '../../lib/format/renamer.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { PlayedStory, StoryAmounts, StoryCard } from '../../domain/replay/story.ts';
+import type { PlayedStory, PresenterMoney, StoryCard } from '../../domain/replay/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { CreateSeekableRun } from '../../store/compare/seekable-run-store.ts';
-import { saveAmounts, loadAmounts } from './saved-amounts.ts';
+import { saveMoney, loadMoney } from './saved-amounts.ts';
 import { Talk } from './talk.ts';
 import type { RiskQuery } from './requests.ts';
 
@@ -21,29 +24,41 @@ export type StoryPreparation = {
 
 export type OpenedStory = StoryPreparation & {
   createSeekableRun: CreateSeekableRun;
-  /** For a story file with its own amounts: plays the story again with other amounts. */
-  withAmounts?: (amounts: StoryAmounts) => Promise<StoryPreparation>;
-  /**
-   * For a story that uses the open datacenter's figures: returns it with the current figures, or null if they are
-   * unchanged.
-   */
-  refreshed?: () => Promise<OpenedStory | null>;
+  /** The kind of money that a presenter can give the story, if any, and the defaults of its figures. */
+  takes?: { kind: keyof PresenterMoney; basis: PriceBasis };
+  /** Plays the story again with the presenter's money. */
+  withMoney: (money: PresenterMoney) => Promise<StoryPreparation>;
+  /** Whether it shows the user's own datacenter. */
+  isReal?: boolean;
+  asFile: (isNeutral: boolean) => Promise<{ title: string; file: Blob; names: Replacement[] }>;
+  withNeutralNames: (money: PresenterMoney) => Promise<{ story: PlayedStory; names: Replacement[] }>;
 };
+
+/** The id of a listed story, the files of another one, or a decision of Cost that a story is written about. */
+export type StorySource = string | readonly File[] | DecisionToPresent;
+
+export type StoryProgress = { fraction: number; text: string };
+export type StoryWatch = { signal: AbortSignal; onProgress: (progress: StoryProgress) => void };
 
 /** The source of stories. Its functions reject with a message for the presenter. */
 export type StoryLibrary = {
   /** Sorted by topic. */
   stories: readonly (StoryCard & { id: string; topic: string })[];
-  /** Opens a listed story by its id, or another story from its files. */
-  open: (source: string | readonly File[]) => Promise<OpenedStory>;
+  open: (source: StorySource, watch: StoryWatch) => Promise<OpenedStory>;
   /** The ids of the stories that the menu shows first. */
   leading: readonly string[];
   /** Maps the id of a former story to the story that its URL opens. */
   former: ReadonlyMap<string, string>;
   /** Returns the names of the parts that a tile of Risks would currently show, or none if that takes too long. */
   worstParts?: (asked: RiskQuery) => Promise<string[]>;
-  /** Changes the figures of the open datacenter. */
-  FiguresDialog: ComponentType<{ onClose: () => void; onUsed?: () => void }>;
+  /** Edits the figures of a story. */
+  FiguresDialog: ComponentType<{
+    entered: EnteredMoney;
+    onUse: (entered: EnteredMoney) => void;
+    onClose: () => void;
+  }>;
+  /** Leaves the stage for Cost, where the talk about the open datacenter is written. */
+  toCost: () => void;
   /** Opens a scenario at its end, and keeps the datacenter that was open. */
   toConsole: (scenario: Scenario) => Promise<void>;
   /** Called when a listed story reaches its last beat. */
@@ -52,8 +67,8 @@ export type StoryLibrary = {
   onEnd?: () => void;
 };
 
-/** `id` is null for a story from files. */
-type Last = { talk: Talk; opened: OpenedStory; id: string | null };
+/** `id` is null for a story that is not listed. `money` is the presenter's. */
+type Last = { talk: Talk; opened: OpenedStory; id: string | null; money: PresenterMoney };
 
 const useLast = create<Last | null>(() => null);
 
@@ -64,11 +79,11 @@ type Ready = Last & Pick<StoryPreparation, 'whole'>;
 
 /** A start in a later beat waits for the whole story. */
 const prepare = async (
-  { opened, id }: Omit<Last, 'talk'>,
-  amounts: StoryAmounts | null,
+  { opened, id, money }: Omit<Last, 'talk'>,
   { beat, at, hour }: Start,
 ): Promise<Ready> => {
-  const { opening, upcoming, whole: priced } = (amounts && (await opened.withAmounts?.(amounts))) ?? opened;
+  const isPriced = opened.takes && money[opened.takes.kind];
+  const { opening, upcoming, whole: priced } = isPriced ? await opened.withMoney(money) : opened;
   // The claims of a story are checked only with the amounts of its file.
   const whole = opened.whole.then(() => priced);
   // `begin` reports a failure, unless another story has been requested by then.
@@ -79,7 +94,7 @@ const prepare = async (
       : new Talk(opening, opened.createSeekableRun, upcoming);
   if (beat !== undefined) talk.showAt(beat, at);
   if (hour !== undefined) talk.setHour(hour);
-  return { talk, opened, id, whole };
+  return { talk, opened, id, money, whole };
 };
 
 type StoryCallbacks = {
@@ -92,7 +107,17 @@ export const useStory = (library: StoryLibrary, { onLoading, onMistake }: StoryC
   const last = useLast();
   const [isShown, setShown] = useState(false);
   const [isLoading, setLoading] = useState(false);
+  const [progress, setProgress] = useState<StoryProgress | null>(null);
   const wanted = useRef<unknown>(null);
+  // Leaving the stage cancels a story of which nothing can be shown yet.
+  const opening = useRef<AbortController>(null);
+  useEffect(
+    () => () => {
+      wanted.current = null;
+      opening.current?.abort();
+    },
+    [],
+  );
 
   const begin = ({ whole, ...next }: Ready) => {
     const { talk } = next;
@@ -112,15 +137,16 @@ export const useStory = (library: StoryLibrary, { onLoading, onMistake }: StoryC
     );
   };
 
-  /** Shows the result, unless another story was requested meanwhile. null: the last story, as it is. */
-  const load = (work: Promise<Ready | null>): Promise<void> => {
+  /** Shows the result, unless another story was requested meanwhile. */
+  const load = (work: Promise<Ready>): Promise<void> => {
     wanted.current = work;
     setLoading(true);
+    setProgress(null);
     onLoading();
     return work.then(
       (ready) => {
         if (wanted.current !== work) return;
-        if (ready) begin(ready);
+        begin(ready);
         setLoading(false);
         setShown(true);
       },
@@ -132,44 +158,36 @@ export const useStory = (library: StoryLibrary, { onLoading, onMistake }: StoryC
     );
   };
 
-  const refresh = async () => {
-    const opened = await last?.opened.refreshed?.();
-    return last && opened
-      ? prepare({ ...last, opened }, null, { beat: last.talk.position.getState().beat })
-      : null;
+  const read = async (source: StorySource, start: Start) => {
+    opening.current?.abort();
+    opening.current = new AbortController();
+    const opened = await library.open(source, { signal: opening.current.signal, onProgress: setProgress });
+    const id = typeof source === 'string' ? source : null;
+    return prepare({ opened, id, money: loadMoney(opened.opening) }, start);
   };
 
-  const read = async (source: string | readonly File[], start: Start) => {
-    const opened = await library.open(source);
-    return prepare(
-      { opened, id: typeof source === 'string' ? source : null },
-      loadAmounts(opened.opening),
-      start,
-    );
-  };
-
-  const reprice = async (current: Last, amounts: StoryAmounts | null) => {
-    const ready = await prepare(current, amounts, { beat: current.talk.position.getState().beat });
+  const reprice = async (current: Last, money: PresenterMoney) => {
+    const ready = await prepare({ ...current, money }, { beat: current.talk.position.getState().beat });
     // Amounts with which a beat does not end must not be saved.
     await ready.whole;
-    saveAmounts(current.opened.opening, amounts);
+    saveMoney(current.opened.opening, money);
     return ready;
   };
 
   return {
     /** A story was requested, and nothing of it can be shown yet. */
     isLoading,
+    progress,
     talk: isShown ? (last?.talk ?? null) : null,
     waiting: isShown ? null : (last?.talk ?? null),
     id: isShown ? (last?.id ?? null) : null,
-    /** The form that edits the amounts of the current story. */
-    form: last?.opened.withAmounts ? ('amounts' as const) : last?.opened.refreshed && ('figures' as const),
+    opened: last?.opened,
+    money: last?.money ?? {},
     hide: () => setShown(false),
-    /** Shows the last story again, with the figures that the open datacenter has now. */
-    resume: () => load(refresh()),
+    resume: () => setShown(true),
     /** With `beat`, the story opens in that beat: at `at`, or else at its end. */
-    open: (source: string | readonly File[], start: Start = {}) => load(read(source, start)),
-    /** Null restores the amounts of the story file. */
-    setAmounts: (amounts: StoryAmounts | null) => last && load(reprice(last, amounts)),
+    open: (source: StorySource, start: Start = {}) => load(read(source, start)),
+    /** Without any, the story has the amounts of its file again. */
+    setMoney: (money: PresenterMoney) => last && load(reprice(last, money)),
   };
 };

@@ -4,11 +4,12 @@
  */
 import { amountText } from '../../domain/money/amount-text.ts';
 import { averageCost, combineExposures, workingCost, workLost } from '../../domain/money/cost.ts';
-import { FIGURES, moneyOf, ratesOf } from '../../domain/money/figures.ts';
-import type { EnteredMoney, Money, OwnMoney } from '../../domain/money/money.ts';
+import { basisOf, FIGURES, figuresOf, moneyOf, ratesOf } from '../../domain/money/figures.ts';
+import type { EnteredMoney, Money, OwnMoney, PriceBasis } from '../../domain/money/money.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { StoryAmounts } from '../../domain/replay/story.ts';
-import { moneyIn } from '../../engine/business/money/figures.ts';
+import { buildWorld } from '../../engine/build.ts';
+import { moneyIn, versionIn } from '../../engine/business/money/figures.ts';
 import { exposuresIn } from '../../engine/business/money/if-down.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { formatDuration, formatQuantity } from '../../lib/format/format.ts';
@@ -21,7 +22,10 @@ const scenesOf = ({ beats }: StoryFile) => beats.flatMap((beat) => [beat, ...bea
 const namesAnyFigure = (file: StoryFile, pattern: RegExp): boolean =>
   scenesOf(file).some((scene) => {
     const texts = textsOf(scene).map(([, text]) => text);
-    const written = [...figuresIn(texts.join(' ')), ...scene.figures.map(({ value }) => value)];
+    const written = [
+      ...figuresIn(texts.join(' ')),
+      ...scene.figures.flatMap(({ value, fixed }) => (fixed ? [] : value)),
+    ];
     return written.some((one) => pattern.test(readFigure(one).name));
   });
 
@@ -60,6 +64,9 @@ export const withAmounts = (scenario: Scenario, amounts: StoryAmounts | null): S
   return { ...scenario, money: { ...scenario.money, currency, ...fixed } };
 };
 
+export const basisIn = (scenario: Scenario): PriceBasis =>
+  basisOf(scenario.money, versionIn(buildWorld(scenario, scenario.seed)));
+
 /** Scales the entered figures for a datacenter with two sides, so that one side's machines cost what was entered. */
 const ofBoth = (scenario: Scenario, side: readonly string[], entered: OwnMoney): OwnMoney => {
   const names = new Set(partOf(scenario, scenario.vms, side).vms);
@@ -83,11 +90,15 @@ const ofBoth = (scenario: Scenario, side: readonly string[], entered: OwnMoney):
 };
 
 /**
- * Gives a story the figures entered for the open datacenter, except the quote, which is for other hardware. Two sides
- * each represent the whole company, so neither gets the amounts of machines with the same name.
+ * Gives a story the figures that its presenter has entered. A quote is for other hardware, and a price of another year
+ * would change the whole price list, so both are left out. Two sides each represent the whole company, so neither gets
+ * the amounts of single machines.
  */
 export const withEntered = (file: StoryFile, scenario: Scenario, entered: EnteredMoney): Scenario => {
-  const { quote: _, ...figures } = entered.figures;
+  const known = new Set<string>(['currency', ...figuresOf(basisIn(scenario).priceYear)]);
+  const figures = Object.fromEntries(
+    Object.entries(entered.figures).filter(([name]) => known.has(name) && name !== 'quote'),
+  );
   const side = scenesOf(file).find(({ camera }) => camera?.sides.length === 2)?.camera!.sides[0];
   const names = new Set(side ? [] : scenario.vms.map(({ name }) => name));
   const amounts = entered.amounts.flatMap(({ name, perHour }) =>

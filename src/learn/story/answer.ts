@@ -1,10 +1,9 @@
 /** All that takes time in preparing a story. It runs in a worker if the browser supports that. */
-import type { PlayedStory } from '../../domain/replay/story.ts';
-import { filesOf, openStory, readStory, type PresenterMoney } from './open.ts';
+import type { PlayedStory, PresenterMoney } from '../../domain/replay/story.ts';
+import { stageDesign } from './decision/stage.ts';
+import { packed, type StoryFiles } from './pack.ts';
+import { filesOf, openStory, readStory } from './open.ts';
 import { createSeekableRun } from './seekable-run.ts';
-
-/** `others` has the story's further datacenters, by file name. */
-export type StoryFiles = { story: unknown; datacenter: unknown; others: ReadonlyMap<string, unknown> };
 
 /** The marks of each scenario, for which the page would otherwise play it to its end before it shows the start. */
 const marksOf = ({ beats, money }: PlayedStory) => {
@@ -13,11 +12,13 @@ const marksOf = ({ beats, money }: PlayedStory) => {
 };
 
 const JOBS = {
-  /** Returns the file names that a story refers to. An unreadable story has none, and playing it reports why. */
+  /** Returns the names of the files that a story needs beside it. An unreadable story has none, and playing it reports why. */
   namesIn: (story: unknown): string[] => {
     const read = readStory(story);
-    return read.ok ? filesOf(read.story) : [];
+    return read.ok ? filesOf(read.story).filter((name) => !Object.hasOwn(read.story.files ?? {}, name)) : [];
   },
+  stageDesign,
+  packed,
   play: ({ story, datacenter, others }: StoryFiles, money: PresenterMoney, maxBeats: number) => {
     const opened = openStory(story, datacenter, money, others, maxBeats);
     return opened.ok ? { ...opened, marks: marksOf(opened.story) } : opened;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { amountText, rough, roughText } from '../../domain/money/amount-text.ts';
 import { openStory } from './open.ts';
 import { fileOf, played } from './testing/files.ts';
 
@@ -35,9 +35,14 @@ it('given the failover of the story, then the board has its figures, and the pri
   expect([work, downtime, price]).toEqual([
     ['up to 24 h', '4 min 50 s'],
     ['10 d', beats[2].figures[0].value],
-    [less.value, more.value],
+    [less, more].map(({ amount }) => roughText(amount, '$')),
   ]);
-  expect(beats[4].screen).toContain(amountText(more.amount - less.amount, '$'));
+  expect(beats[4].screen).toContain(amountText(rough(more.amount) - rough(less.amount), '$'));
+});
+
+it('given ten days without the site, then they cost the same as in the talk, which has the same company', () => {
+  const fire = played('ten-minutes-for-a-board').beats.find(({ title }) => title === 'Fire')!;
+  expect(played(ID).beats[4].board!.rows[2].cells[0].value).toBe(fire.figures[0].value);
 });
 
 it('given no failover, then the board is a mistake', () => {

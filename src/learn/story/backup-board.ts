@@ -2,18 +2,17 @@
  * The board that compares a story's failover to replicas with Cost's assumptions for a destroyed site that has only a
  * backup.
  */
-import { amountText, roughText } from '../../domain/money/amount-text.ts';
+import { amountText, rough, roughText } from '../../domain/money/amount-text.ts';
 import { ratesOf } from '../../domain/money/figures.ts';
 import { HOUR } from '../../domain/units.ts';
 import { moneyIn } from '../../engine/business/money/figures.ts';
-import { costIfDown } from '../../engine/business/money/if-down.ts';
 import { createEngine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatDuration } from '../../lib/format/format.ts';
 import { yearlyPriceIn } from '../../analysis/cost/averages/plan.ts';
 import { oftenText, type BoardWithFinding } from './boards.ts';
 import { time } from './figures.ts';
-import { measured } from './planned-figures.ts';
+import { measured, siteLossIn } from './planned-figures.ts';
 import { rebuildMsIn, type Take } from './take.ts';
 
 /** Returns the yearly price without and with the hosts and clusters that hold only replicas. */
@@ -23,7 +22,7 @@ const pricesOf = (world: World) => {
   const spare = new Set(vms.flatMap(({ replica }) => (replica ? endOf(replica.host) : [])));
   for (const { lastHost } of vms) spare.delete(endOf(lastHost));
   const hosts = new Set(Object.values(world.hosts).flatMap(({ id }) => (spare.has(endOf(id)) ? [] : id)));
-  return [hosts, undefined].map((own) => Math.round(yearlyPriceIn(world, own)));
+  return [hosts, undefined].map((own) => rough(yearlyPriceIn(world, own)));
 };
 
 /** Null unless a virtual machine has had an unplanned failover to a replica that it had from the start. */
@@ -38,11 +37,7 @@ export const backupBoard = (take: Take): BoardWithFinding | null => {
   const from = Math.min(
     ...hit.map(({ outage, pastOutages }) => (outage ?? pastOutages.at(0))?.from ?? world.now),
   );
-  const waiting = costIfDown(
-    world,
-    hit.map(({ id }) => id),
-    { from, to: from + rebuildMs },
-  );
+  const waiting = siteLossIn(start, hit);
   const prices = pricesOf(start);
   const amount = (value: number) => amountText(value, money.currency);
   const played = (figure: string) => measured(figure, take, from).value;
@@ -50,7 +45,11 @@ export const backupBoard = (take: Take): BoardWithFinding | null => {
   const rows = [
     ['Work lost', `up to ${interval}`, played('workLost')],
     ['Downtime', rebuild, played('longest')],
-    ['Cost of that downtime', roughText(waiting, money.currency), played('cost')],
+    [
+      'Cost of that downtime',
+      roughText(waiting, money.currency),
+      roughText(measured('cost', take, from).amount, money.currency),
+    ],
     ['Price a year', ...prices.map(amount)],
   ];
   return {

@@ -1,4 +1,5 @@
 /** Finds the errors in a story that can be detected without playing it. */
+import { counted } from '../../domain/text/listed.ts';
 import { shown } from '../../domain/text/shown.ts';
 import { checkCondition } from '../../scenario/checks/check-conditions.ts';
 import { checkKnown } from '../../scenario/checks/check-names.ts';
@@ -63,6 +64,25 @@ const checkInStory = (
     );
 };
 
+const checkBoard = ({ board, table, until }: WrittenScene, path: FieldPath, { report }: Context): void => {
+  if ((board ?? table) && until.length > 0)
+    report(
+      [...path, board ? 'board' : 'table'],
+      'A board is a still picture.',
+      'Give it a beat without "until".',
+    );
+  if (board && table) report([...path, 'table'], 'A beat shows one board.', 'Remove "board" or "table".');
+  const columns = table?.columns?.length ?? 0;
+  table?.rows.forEach(({ values }, i) => {
+    if (values.length !== columns)
+      report(
+        [...path, 'table', 'rows', i, 'values'],
+        `The row has ${counted(values.length, 'value')}, but the table has ${counted(columns, 'column')}.`,
+        'Give one value for each of the "columns".',
+      );
+  });
+};
+
 const checkScene = (
   scene: WrittenScene & { say?: string; answer?: string },
   path: FieldPath,
@@ -76,9 +96,10 @@ const checkScene = (
     for (const figure of figuresIn(text))
       if (figure !== FINDING || !scene.board || field[0] !== 'screen')
         checkFigure(figure, [...path, ...field], context);
-  if (scene.board && scene.until.length > 0)
-    report([...path, 'board'], 'A board is a still picture.', 'Give it a beat without "until".');
-  scene.figures.forEach(({ value }, i) => checkFigure(value, [...path, 'figures', i, 'value'], context));
+  checkBoard(scene, path, context);
+  scene.figures.forEach(({ value, fixed }, i) => {
+    if (!fixed) checkFigure(value, [...path, 'figures', i, 'value'], context);
+  });
   if (scene.camera?.connect)
     checkKnown(
       scene.camera.connect,

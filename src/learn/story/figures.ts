@@ -199,6 +199,7 @@ const FIGURES: Record<string, ((scope: Scope) => Measured) | null> = {
   costPerHour: (scope) => money(scope, rateIn(withFrozenTime(scope.world), only(scope))),
   costUntilRepair: (scope) => money(scope, costUntilRepair(scope)),
   costWithoutCluster: (scope) => money(scope, costWithoutCluster(scope)),
+  costOfSiteLoss: null,
   verdict: null,
 };
 
@@ -231,10 +232,11 @@ export const measuredNow = (written: string, take: Take, since?: SimMs): Measure
   return FIGURES[name]!(scopeOf(take, of, since));
 };
 
+/** Empty braces stand for nothing, so `{{}` writes a brace that begins no figure. */
 export const IN_BRACES = /\{([^{}]*)\}/g;
 
 export const figuresIn = (text: string): string[] =>
-  [...text.matchAll(IN_BRACES)].map(([, figure]) => figure);
+  [...text.matchAll(IN_BRACES)].map(([, figure]) => figure).filter(Boolean);
 
 /** The texts of a scene that can have figures in braces, with their fields. */
 export const textsOf = (scene: WrittenScene & { say?: string; answer?: string }): [FieldPath, string][] => [

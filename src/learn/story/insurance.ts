@@ -1,4 +1,5 @@
 /** The figures of the boards `closing` and `average`: the outages that the story has played, and the prices and averages of Cost. */
+import type { Bill } from '../../domain/cost/table.ts';
 import { workingHoursIn } from '../../domain/money/cost.ts';
 import { rivalsIn } from '../../domain/money/plan-text.ts';
 import type { Insurance, InsuredOutage } from '../../domain/replay/insurance.ts';
@@ -24,8 +25,13 @@ export const playedOutage = (take: Take, { of, detail }: WrittenOutage): PlayedO
   };
 };
 
-/** `plan` has the rival and the names of the story. */
-export const insuranceOf = (plan: BoardPlan, outages: readonly PlayedOutage[], note: string): Insurance => {
+/** `plan` has the rival and the names of the story, and the bill is that of its own design. */
+export const insuranceOf = (
+  plan: BoardPlan,
+  { now, perYear }: Bill,
+  outages: readonly PlayedOutage[],
+  note: string,
+): Insurance => {
   const { currency, workingHour, hourFrom, breakEvens } = plan;
   const [{ avoidedHours, keptCustomers: customers }] = breakEvens;
   const [own, rival] = rivalsIn(plan);
@@ -35,6 +41,7 @@ export const insuranceOf = (plan: BoardPlan, outages: readonly PlayedOutage[], n
     workingHour,
     hourFrom,
     designs: [rival, own].map(({ name, phrase, price }) => ({ name, phrase, perYear: yearly(price, plan) })),
+    order: { equipment: own.equipment, now, perYear, years: plan.years },
     outages: outages.map(({ detail, startsAt, waitMs, waited, cost }) => ({
       detail,
       startsAt,

@@ -1,19 +1,21 @@
-import type { EnteredMoney } from '../../domain/money/money.ts';
-import type { StoryAmounts, PlayedStory } from '../../domain/replay/story.ts';
-import { amountsOf, showsPrices, withEntered } from './amounts.ts';
+import { hasRealNames } from '../../domain/import/real-names.ts';
+import type { PriceBasis } from '../../domain/money/money.ts';
+import type { PlayedStory, PresenterMoney } from '../../domain/replay/story.ts';
+import { amountsOf, basisIn, showsPrices, withEntered } from './amounts.ts';
 import { playStory } from './play.ts';
 import { readStory, refused, withDatacenters, type Refused } from './read.ts';
 
 export { filesOf, readStory } from './read.ts';
-
-/** `amounts` replace the story's. `entered` applies if neither the story nor its datacenter has `money`. */
-export type PresenterMoney = { amounts?: StoryAmounts; entered?: EnteredMoney };
 
 export type OpenStoryResult = {
   ok: true;
   story: PlayedStory;
   /** Which kind of money the presenter can give this story. */
   takes: keyof PresenterMoney | null;
+  /** The defaults of its figures. */
+  basis: PriceBasis;
+  /** Whether one of its datacenters is the user's own. */
+  isReal: boolean;
   /** The titles of the beats beyond `maxBeats`, which were not played. */
   upcoming: string[];
 };
@@ -50,5 +52,7 @@ export const openStory = (
   );
   const problems = amounts || hasEntered ? mistakes : [...mistakes, ...untrue];
   const upcoming = read.story.beats.slice(maxBeats).map(({ title }) => title);
-  return problems.length > 0 ? refused(problems) : { ok: true, story, takes, upcoming };
+  if (problems.length > 0) return refused(problems);
+  const isReal = Object.values(checked.datacenters).some(hasRealNames);
+  return { ok: true, story, takes, upcoming, basis: basisIn(own), isReal };
 };

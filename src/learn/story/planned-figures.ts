@@ -2,7 +2,11 @@
  * The figures that need the planner or another datacenter, and the texts that may name any figure. They are calculated only
  * while a story is played ahead. The stage shows their results, and so loads neither the planner nor the reader of files.
  */
-import { planIn, yearlyPriceIn } from '../../analysis/cost/averages/plan.ts';
+import { billIn, planIn, yearlyPriceIn } from '../../analysis/cost/averages/plan.ts';
+import { hoursLostIn } from '../../analysis/cost/hours-lost.ts';
+import { rough } from '../../domain/money/amount-text.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { targetsIn } from '../../engine/business/money/targets.ts';
 import type { DesignKey, DesignName } from '../../domain/money/designs.ts';
 import { shortVerdict } from '../../domain/money/plan-text.ts';
 import { isPlannedFigure, type PlannedFigure, type StorySide } from '../../domain/replay/story.ts';
@@ -20,7 +24,7 @@ import {
   type Scope,
 } from './figures.ts';
 import { partOf } from './parts.ts';
-import type { Take } from './take.ts';
+import { rebuildMsIn, type Take } from './take.ts';
 import { liveMigrationMs } from './today.ts';
 
 /**
@@ -39,6 +43,13 @@ export const nameOfSide = (name: string): DesignName => ({
   isPlural: /^(?!1 )\d/.test(name),
 });
 
+const hostsOfSide = ({ hosts }: World, side: Pick<StorySide, 'hosts'>) =>
+  new Set(Object.values(hosts).flatMap(({ id, name }) => (side.hosts.includes(name) ? id : [])));
+
+/** The bill for a side's hosts, or else for the whole datacenter, bought new. */
+export const billOfPart = ({ engine: { world } }: Take, side?: StorySide) =>
+  billIn(world, side && hostsOfSide(world, side));
+
 /**
  * Compares a side's hosts, or else the whole datacenter, with the other designs, or `only` some. Null without virtual
  * machines.
@@ -51,12 +62,7 @@ export const planOfPart = (
   const { world } = take.engine;
   const [last, key] = [lastPlans.get(world), keyOf(take, side?.hosts)];
   if (last?.key === key && last.label === side?.label) return last.plan;
-  const hosts = Object.values(world.hosts).filter(({ name }) => side?.hosts.includes(name));
-  const plan = planIn(
-    world,
-    side && { ...nameOfSide(side.label), hosts: new Set(hosts.map(({ id }) => id)) },
-    only,
-  );
+  const plan = planIn(world, side && { ...nameOfSide(side.label), hosts: hostsOfSide(world, side) }, only);
   lastPlans.set(world, { key, label: side?.label, plan });
   return plan;
 };
@@ -78,12 +84,20 @@ const price = (scope: Scope): number => {
   return yearlyPriceIn(world, of === null ? undefined : new Set(hosts));
 };
 
+/** What it costs if machines wait for their site to be rebuilt, calculated as in the table of Cost. */
+export const siteLossIn = (world: World, vms: readonly Pick<Vm, 'id'>[]): number => {
+  const ms = rebuildMsIn(world);
+  const down = vms.flatMap(({ id }) => (id in world.vms ? { vm: id, ms } : []));
+  return hoursLostIn(world)(down) * targetsIn(world).workingHour;
+};
+
 const PLANNED: Record<PlannedFigure, (scope: Scope) => Measured> = {
   liveMigration: ({ scenario, of }) => {
     const ms = liveMigrationMs(scenario, of!);
     return ms === null ? { amount: 0, value: 'not possible' } : time(ms);
   },
   price: (scope) => money(scope, price(scope)),
+  costOfSiteLoss: (scope) => money(scope, rough(siteLossIn(scope.start().engine.world, scope.vms))),
   verdict,
 };
 
@@ -95,5 +109,5 @@ export const measured = (written: string, take: Take, since?: SimMs): Measured =
 /** `finding`: the sentence of the board that is shown. */
 export const filled = (text: string, take: Take, finding = ''): string =>
   text.replaceAll(IN_BRACES, (_, figure: string) =>
-    figure === FINDING ? finding : measured(figure, take).value,
+    figure === FINDING ? finding : figure && measured(figure, take).value,
   );

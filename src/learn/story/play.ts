@@ -63,7 +63,9 @@ const playScene = (
     camera,
     into(findings.mistakes, path),
   );
-  const figures = written.figures.map(({ label, value }) => ({ label, of: value, ...measured(value, take) }));
+  const figures = written.figures.map(({ label, value, fixed }) =>
+    fixed ? { label, of: '', value, amount: 0 } : { label, of: value, ...measured(value, take) },
+  );
   const isWaitShown = (written.repair || written.rebuild) && written.orders.length === 0;
   const { skip } = written;
   const first = take.given.slice(firstOrder).find(({ at }) => at >= from + skip)?.at;

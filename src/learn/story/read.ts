@@ -63,13 +63,13 @@ export const filesOf = (story: StoryFile): string[] => [
 
 export type Datacenters = Record<string, Scenario>;
 
-/** `contentOf` returns the JSON of a file by its name, or undefined if there is no such file. */
+/** `contentOf` returns the JSON of a file by its name, or undefined if there is no such file. A file within the story comes first. */
 export const withDatacenters = (
   story: StoryFile,
   contentOf: (file: string) => unknown,
 ): { ok: true; datacenters: Datacenters } | Refused => {
   const read = filesOf(story).map((file): [string, ParsedScenario] => {
-    const content = contentOf(file);
+    const content = story.files && Object.hasOwn(story.files, file) ? story.files[file] : contentOf(file);
     const missing = {
       field: file,
       reason: 'This file is missing.',

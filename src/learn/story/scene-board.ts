@@ -8,7 +8,7 @@ import type { ReportProblem } from '../../scenario/checks/check.ts';
 import { assumedText } from './amounts.ts';
 import { backupBoard } from './backup-board.ts';
 import { BOARDS_OF_PLAN, compared } from './boards.ts';
-import { filled, planOfPart } from './planned-figures.ts';
+import { billOfPart, filled, planOfPart } from './planned-figures.ts';
 import { insuranceOf, type PlayedOutage } from './insurance.ts';
 import type { StoryFile, WrittenScene } from './schema.ts';
 import type { Take } from './take.ts';
@@ -56,20 +56,28 @@ const insured = (
   const plan = planOfPart(take.start(), side, comparison.rival && ['host', comparison.rival]);
   if (!plan) return NO_MACHINES;
   if (plan.breakEvens.length === 0) return { finding: NO_CLUSTER };
-  const insurance = insuranceOf(compared(plan, comparison), played, filled(note, take));
+  const bill = billOfPart(take.start(), side);
+  const insurance = insuranceOf(compared(plan, comparison), bill, played, filled(note, take));
   return board === 'closing'
     ? { insurance, finding: 'How long can we wait?' }
     : { insurance, ...averageAt(insurance, insurance.workingHour) };
 };
 
-/** The board that a scene names, or the break-even for the detail `plan`. */
+/** The board that a scene writes or names, or the break-even for the detail `plan`. */
 export const boardWithFindingOf = (
   take: Take,
   staged: StagedScene,
   { sides, detail }: Camera,
   report: ReportProblem,
 ): Shown => {
-  const { board, comparison = {} } = staged;
+  const { board, table, comparison = {} } = staged;
+  if (table) {
+    const rows = table.rows.map(({ values, ...row }) => ({
+      ...row,
+      cells: values.map((value) => ({ value })),
+    }));
+    return { board: { ...table, rows } };
+  }
   const name = board ?? (detail === 'plan' && 'breakEven');
   if (!name) return {};
   const side = sides.at(0);

@@ -5,6 +5,7 @@ import { BOARD_NAMES, DETAILS } from '../../domain/replay/story.ts';
 import { condition, expectation } from '../../scenario/schema/condition-schema.ts';
 import { duration, list, name, oneOf, text, whole } from '../../scenario/schema/fields.ts';
 import { STORY_FORMAT } from '../../scenario/file-kind.ts';
+import { LIMITS } from '../../scenario/limits.ts';
 import { amountsPerHour } from '../../scenario/schema/money-schema.ts';
 import { timedAction } from '../../scenario/schema/action-schema.ts';
 
@@ -35,6 +36,29 @@ const figure = z.strictObject({
   label: textField(20, 'What the figure means'),
   value: textField(100, 'A figure without braces, such as: downtime of SQL01'),
   detail: textField(120, 'With the detail "cost": a line below the label').optional(),
+  fixed: z.boolean().optional().meta({ description: '"value" is shown as it is written, such as: 15 min' }),
+});
+
+const sum = z.strictObject({
+  label: textField(30, 'What the amount is'),
+  value: textField(30, 'The amount, with its currency'),
+  detail: textField(60, 'A line below it').optional(),
+});
+
+const row = z.strictObject({
+  label: textField(40, 'The subject of the row'),
+  detail: textField(400, 'A text about it').optional(),
+  values: list(textField(60, 'The text of a cell'), 3)
+    .default([])
+    .meta({ description: 'One for each of the "columns"' }),
+});
+
+const table = z.strictObject({
+  heading: textField(200, 'A line above the table').optional(),
+  sums: list(sum, 3).optional().meta({ description: 'Large amounts above the rows' }),
+  columns: list(textField(30, 'The heading of a column'), 3, 1).optional(),
+  rows: list(row, 9, 1),
+  note: textField(300, 'What the table rests on').optional(),
 });
 
 const fileName = text(100).regex(/^[^/\\\p{Cc}]+$/u, {
@@ -49,7 +73,7 @@ const outage = z.strictObject({
 
 const scene = z.strictObject({
   screen: textField(200, 'The sentence while it plays: at most 60 characters with its figures filled in'),
-  orders: list(timedAction, 100)
+  orders: list(timedAction, LIMITS.orders)
     .default([])
     .meta({ description: 'Actions; "at" counts from the start of the beat' }),
   skip: duration.prefault('0s').meta({ description: 'Actions before this time happen out of sight' }),
@@ -79,6 +103,9 @@ const scene = z.strictObject({
   board: oneOf(BOARD_NAMES)
     .optional()
     .meta({ description: 'Shown in place of the datacenter, in a still picture; {finding} is its sentence' }),
+  table: table
+    .optional()
+    .meta({ description: 'A board of your own, whose texts are shown as they are written' }),
   outages: list(outage, 2, 2)
     .optional()
     .meta({ description: 'With the board "closing": the same failure on the rival, and on your design' }),
@@ -150,9 +177,14 @@ export const storyFile = z.strictObject({
   comparison: comparison.optional(),
   rooms: list(site, 4).optional().meta({ description: 'Rooms that are drawn with walls around their hosts' }),
   beats: list(beat, 20, 1),
+  files: z.record(fileName, z.unknown()).optional().meta({
+    description: 'Datacenter files by their names, so that the story needs no other file',
+  }),
 });
 
 export type StoryFile = z.output<typeof storyFile>;
+/** A story as it stands in its file. */
+export type StoryInput = z.input<typeof storyFile>;
 export type WrittenScene = z.output<typeof scene>;
 export type WrittenOutage = z.output<typeof outage>;
 export type WrittenCamera = z.output<typeof camera>;

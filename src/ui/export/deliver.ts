@@ -7,6 +7,9 @@ import { printWith } from './print.ts';
 export const deliver = async (content: ExportContent): Promise<boolean> => {
   if ('text' in content) return toClipboard(content.text);
   if ('file' in content) download(content.title, content.file, content.extension);
-  else printWith(content.print);
+  else {
+    await content.draw?.();
+    printWith(content.print);
+  }
   return true;
 };

@@ -3,11 +3,14 @@ import { renamer, type Rename, type Replacement } from '../../lib/format/renamer
 import type { ExportKind } from './exports.ts';
 import { currentExportSource } from './export-source.ts';
 
-/** The exported file, text or printout. `print` is applied to the texts and links of the printed page. */
+/**
+ * The exported file, text or printout. `print` is applied to the texts and links of the printed page, which `draw` first
+ * puts into the document if it is not there.
+ */
 export type ExportContent = (
   | { file: Blob; title: string; extension?: string }
   | { text: string }
-  | { print: Rename }
+  | { print: Rename; draw?: () => Promise<void> }
 ) & {
   /** A warning that the user must see before exporting. */
   warning?: string | undefined;

@@ -31,6 +31,15 @@ export const EXPORTS = {
     contains:
       'The printout shows the sections of the report, with the names of the datacenter and its objects.',
   },
+  storyFile: {
+    title: 'Save the story',
+    contains: 'The file contains the texts of the story, and each of its datacenters as a whole.',
+  },
+  storyPrint: {
+    title: 'Print the story',
+    contains:
+      'The printout shows the texts and pictures of the story, with the names of the objects in them.',
+  },
   listCsv: { title: 'Save as CSV', contains: 'The file contains the rows and columns of this list.' },
   listCopy: {
     title: 'Copy list',

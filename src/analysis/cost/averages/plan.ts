@@ -1,5 +1,6 @@
 /** Compares the design of a datacenter, or part of it, with standard designs for the same workloads. */
 import { assumptionsOf } from '../../../domain/money/assumptions-text.ts';
+import type { Bill } from '../../../domain/cost/table.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { costOf, forAverageHour, WORKING_DAY_HOURS, workingCost } from '../../../domain/money/cost.ts';
 import type { FailureImpact } from '../../../domain/money/design-downtime.ts';
@@ -124,11 +125,14 @@ const prepared = (world: World, part?: DatacenterPart): { base: World; measure: 
   return { base, measure };
 };
 
-/** Returns the yearly cost of buying and running `hosts`, or all hosts. */
-export const yearlyPriceIn = (world: World, hosts?: ReadonlySet<HostId>): number => {
+/** Returns the bill for buying and running `hosts`, or all hosts. */
+export const billIn = (world: World, hosts?: ReadonlySet<HostId>): Bill => {
   const baseline = baselineIn(world, hosts);
-  return billAsNew(baseline.open, baseline).total / baseline.pricing.money.termYears;
+  return billAsNew(baseline.open, baseline);
 };
+
+export const yearlyPriceIn = (world: World, hosts?: ReadonlySet<HostId>): number =>
+  billIn(world, hosts).total / figuresIn(world).termYears;
 
 /**
  * Compares the designs. Yields after each played failure, and in a larger datacenter once with a first estimate.

@@ -60,7 +60,7 @@ export function ClosingBoard({ insurance, hour = insurance.workingHour, onHour }
         </p>
         <b>Price a year</b> <b>This one outage</b>
       </div>
-      {closing.rows.map(({ name, detail, waited, price, extra, loss, worth }, i) => (
+      {closing.rows.map(({ name, detail, waited, price, extra, loss, reason }, i) => (
         <section key={name} className="closing-row" aria-label={name}>
           <h2>
             {name} <small>{detail}</small>
@@ -78,10 +78,13 @@ export function ClosingBoard({ insurance, hour = insurance.workingHour, onHour }
             <span className="ui-visually-hidden">Price a year</span> <b>{price}</b> <small>{extra}</small>
           </p>
           <p data-label="This one outage" data-tone="error">
-            <span className="ui-visually-hidden">This one outage</span> <b>{loss}</b> <small>{worth}</small>
+            <span className="ui-visually-hidden">This one outage</span> <b>{loss}</b> <small>{reason}</small>
           </p>
         </section>
       ))}
+      <p className="closing-order">
+        <b>We buy</b> {closing.bought}: <b>{closing.payment}.</b>
+      </p>
       <div className="closing-hour">
         <h2>An hour costs us</h2>
         {onHour && <Slider hour={hour} text={closing.hour} currency={insurance.currency} onChange={onHour} />}

@@ -1,10 +1,11 @@
 /** A one-page handout for a story with a closing board. It is always rendered for printing, but never visible on screen. */
-import { isClosing, withHour, type Talk } from '../talk.ts';
+import type { PlayedStory } from '../../../domain/replay/story.ts';
+import { isClosing, withHour } from '../talk.ts';
 import { ClosingBoard } from './board.tsx';
 import '../../../ui/print.css';
 import './handout.css';
 
-export function Handout({ talk: { story }, hour }: { talk: Talk; hour: number | undefined }) {
+export function Handout({ story, hour }: { story: PlayedStory; hour: number | undefined }) {
   const closing = story.beats.findLast(isClosing);
   if (!closing) return null;
   const questions = story.beats.flatMap(({ whatIfs }) => whatIfs);

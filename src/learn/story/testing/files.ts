@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { PlayedStory } from '../../../domain/replay/story.ts';
-import { openStory, type PresenterMoney } from '../open.ts';
+import type { PlayedStory, PresenterMoney } from '../../../domain/replay/story.ts';
+import { openStory } from '../open.ts';
 
 export const FOLDER = join(import.meta.dirname, '../../../../public/stories');
 

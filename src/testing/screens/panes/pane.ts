@@ -29,6 +29,7 @@ export const AROUND = {
   onBranches: noted('onBranches'),
   onContinue: noted('onContinue'),
   onPrint: noted('onPrint'),
+  onPresent: noted('onPresent'),
   onReady: nothing,
   onOpen: noted('onOpen'),
   onQuery: noted('onQuery'),

@@ -1,0 +1,176 @@
+/** The boards of the talk about a decision. They have the figures of Cost and of the decision paper, in fewer words. */
+import { phraseOf, worstMissedCell } from '../../../domain/cost/alternatives.ts';
+import { downtimeText, targetText, timeText } from '../../../domain/cost/cell-text.ts';
+import { pricedConditions } from '../../../domain/cost/conditions.ts';
+import type { OrderStep } from '../../../domain/cost/order.ts';
+import type { DesignColumn } from '../../../domain/cost/recommend.ts';
+import { setbacksOf } from '../../../domain/cost/replacing.ts';
+import { rowOf } from '../../../domain/cost/table.ts';
+import { TARGET_ROW_LABELS, TARGET_ROWS } from '../../../domain/cost/targets.ts';
+import { beyondTodayText, type Decision } from '../../../domain/cost/text.ts';
+import { upgradeIn } from '../../../domain/cost/upgrade.ts';
+import { amountText } from '../../../domain/money/amount-text.ts';
+import { termText } from '../../../domain/money/plan-text.ts';
+import { capitalizeFirst } from '../../../domain/risks/page/wording.ts';
+import type { StoryInput } from '../schema.ts';
+import type { Outline } from './outline.ts';
+import { cellText, fitting, lossText, wordsIn } from './wording.ts';
+
+type Table = NonNullable<StoryInput['beats'][number]['table']>;
+
+export const targetsTable = ({ today, chosen, decision }: Outline): Table => {
+  const designs = [...new Set([today, chosen])];
+  const targets = decision.targets!;
+  return {
+    heading: 'Downtime',
+    columns: ['Allowed', ...designs.map(({ name }) => name)],
+    rows: TARGET_ROWS.map((row) => {
+      const allowed = targets[`${row}Minutes`];
+      return {
+        label: TARGET_ROW_LABELS[row],
+        values: [
+          allowed === null ? 'Any' : targetText(allowed),
+          ...designs.map(({ column }) => cellText(column.cells[row]!)),
+        ],
+      };
+    }),
+    note: `${designs.some(({ column }) => column.missed.length > 0) ? '✗ misses the target. ' : ''}~ means about.`,
+  };
+};
+
+/** With more rows than this, their texts are short, to keep within the words of a beat. */
+const MAX_TOLD = 2;
+
+/** The failures that still take machines down for long, and those that no target covers. */
+export const remainingTable = (outline: Outline): Table => {
+  const { cells } = outline.chosen.column;
+  const harmful = TARGET_ROWS.filter((row) => {
+    const { status, downtimeMs, assumed } = cells[row]!;
+    return downtimeMs !== 0 && (status !== 'met' || (assumed.length > 0 && row !== 'patching'));
+  });
+  const rows = harmful.map((row) => {
+    const cell = cells[row]!;
+    const [loss, isTold] = [lossText(cell, outline), harmful.length <= MAX_TOLD];
+    const parts = [
+      `${downtimeText(cell)} down`,
+      loss && (isTold ? `${loss} each time` : loss),
+      cell.lostWorkMs > 0 && isTold && `${timeText(cell.lostWorkMs)} of work lost`,
+    ];
+    const detail = cell.downtimeMs === null ? 'Unknown' : parts.filter(Boolean).join(', ');
+    return { label: TARGET_ROW_LABELS[row], detail };
+  });
+  return {
+    rows: [...rows, { label: 'Not covered', detail: 'Ransomware, application faults, two failures at once' }],
+  };
+};
+
+/** A longer description of the cheaper design is left to the notes. */
+const MAX_PHRASE_WORDS = 12;
+
+export const cheaperTable = (outline: Outline, rival: DesignColumn): Table => {
+  const { decision, chosen } = outline;
+  const both = [chosen.column, rival];
+  const row = rival.missed.length > 0 ? rowOf(worstMissedCell(rival).kind) : null;
+  const losses = row ? both.map(({ cells }) => lossText(cells[row]!, outline)) : [];
+  const phrase = phraseOf(rival, decision);
+  return {
+    ...(wordsIn(phrase) <= MAX_PHRASE_WORDS && { heading: `Cheaper: ${phrase}` }),
+    columns: [chosen.name, 'Cheaper'],
+    rows: [
+      {
+        label: `Price over ${termText(decision)}`,
+        values: both.map(({ bill }) => amountText(bill.total, decision.currency)),
+      },
+      ...(row
+        ? [{ label: TARGET_ROW_LABELS[row], values: both.map(({ cells }) => cellText(cells[row]!)) }]
+        : []),
+      ...(losses[1] ? [{ label: 'Loss each time', values: losses.map((loss) => loss ?? '–') }] : []),
+      ...rival.breaks.map((asset) => ({ label: `Keeps our ${asset}`, values: ['Yes', '✗ No'] })),
+    ],
+  };
+};
+
+/** The characters that all rows of the order may have together, and still be read on one slide. */
+const ORDER_CHARACTERS = 900;
+const ROW_CHARACTERS = 300;
+
+/** What the money is for: the targets that are gained, or else the saving. */
+const reasonStep = ({ today, chosen, decision, isRunning }: Outline): OrderStep => {
+  const saving = today.column.bill.total - chosen.column.bill.total;
+  if (today.column.missed.length === 0 && isRunning && saving > 0)
+    return {
+      verb: 'Why',
+      items: [
+        `our targets need no purchase, but this saves ${amountText(saving, decision.currency)} over ${termText(decision)} against keeping today’s design`,
+      ],
+    };
+  return {
+    verb: 'Targets gained',
+    items: today.column.missed.map(
+      (row) => `${TARGET_ROW_LABELS[row]}: downtime ${downtimeText(chosen.column.cells[row]!).toLowerCase()}`,
+    ),
+  };
+};
+
+const orderRows = (outline: Outline, { steps, findOut }: Decision): Table['rows'] => {
+  const { chosen, decision } = outline;
+  const { lines } = chosen.column.bill;
+  const paid = lines.filter(({ now }) => now > 0).toSorted((a, b) => b.now - a.now);
+  const all = [
+    ...steps.filter(({ verb }) => verb !== 'Pay for'),
+    {
+      verb: 'Paid at the start',
+      items: paid.map(
+        ({ key, label, now }) =>
+          `${key === 'hosts' ? 'Host hardware' : label} ${amountText(now, decision.currency)}`,
+      ),
+    },
+    reasonStep(outline),
+    { verb: 'Worse than now', items: setbacksOf(chosen.column, decision) },
+    { verb: 'Find out first', items: findOut },
+  ].filter(({ items }) => items.length > 0);
+  const lengths = all.map(({ items }) => items.join('; ').length);
+  // The short rows are whole, and the long ones share what is left.
+  let max = ROW_CHARACTERS;
+  while (lengths.reduce((sum, length) => sum + Math.min(length, max), 0) > ORDER_CHARACTERS) max -= 10;
+  return all.map(({ verb, items }) => {
+    const shown = fitting(items, '; ', max);
+    const rest = items.length - shown.length;
+    const more = rest > 0 ? [`${shown.length > 0 ? `${rest} more` : 'Listed'} in the decision paper`] : [];
+    return { label: verb, detail: [...shown, ...more].join('; ') };
+  });
+};
+
+export const orderTable = (outline: Outline, order: Decision, priceYear: number): Table => {
+  const { decision, chosen, money, targetsAssumed } = outline;
+  const { currency, years } = decision;
+  const { now, perYear, total, perYearToday = 0 } = chosen.column.bill;
+  const sum = (label: string, amount: number, today = 0) => ({
+    label,
+    value: amountText(amount, currency),
+    ...(today > 0 && { detail: beyondTodayText(amount - today, currency) }),
+  });
+  const isConditional =
+    targetsAssumed ||
+    pricedConditions(chosen.column, decision).length + chosen.column.design.caveats.length > 0;
+  const rows = orderRows(outline, order);
+  return {
+    sums: [
+      sum(order.findOut.length > 0 ? 'Budget at the start' : 'Due now', now),
+      sum('Each year', perYear, perYearToday),
+      // If Windows must be upgraded, continuing as today is not an option to compare with.
+      sum(`Over ${termText(decision)}`, total, upgradeIn(chosen.column.bill) > 0 ? 0 : years * perYearToday),
+    ],
+    rows:
+      rows.length > 0 ? rows : [{ label: 'Keep', detail: capitalizeFirst(chosen.column.design.equipment) }],
+    note: [
+      order.findOut.length > 0 && 'This is a budget, not yet an order.',
+      money.quote > 0
+        ? 'Prices before tax, scaled to our quote.'
+        : `Estimated ${priceYear} prices before tax: get a quote.`,
+      isConditional && 'The decision paper lists what to confirm.',
+    ]
+      .filter(Boolean)
+      .join(' '),
+  };
+};

@@ -1,0 +1,44 @@
+/** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
+import { downtimeText, FAILURE_PHRASES, noteText, timeText } from '../../../domain/cost/cell-text.ts';
+import type { JudgedOutcome } from '../../../domain/cost/judge.ts';
+import { waitsForRepair } from '../../../domain/cost/remaining.ts';
+import type { FailureOutcome } from '../../../domain/cost/table.ts';
+import { roughText } from '../../../domain/money/amount-text.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
+import type { Outline } from './outline.ts';
+
+/** What one such outage costs; null where the paper gives no amount either. */
+export const lossText = (outcome: FailureOutcome, { workingHour, decision }: Outline): string | null => {
+  const cost = outcome.kind === 'patching' || outcome.overload ? 0 : outcome.workingHours * workingHour;
+  return cost >= 1 && outcome.downtimeMs !== null ? roughText(cost, decision.currency) : null;
+};
+
+const harmText = (outcome: JudgedOutcome): string => {
+  const { kind, downtimeMs, machines, overload, isTooFull, isTooLong } = outcome;
+  if (isTooFull && !isTooLong) return 'leaves too little reserve';
+  if (downtimeMs === null) return 'has an unknown result';
+  if (overload) return 'overloads the other hosts';
+  if (downtimeMs === 0) return 'stops no machine';
+  if (waitsForRepair(outcome) && machines > 0) return `stops ${formatQuantity(machines, 'machine')}`;
+  return `${kind === 'patching' ? 'pauses work' : 'interrupts work'} for ${downtimeText(outcome)}`;
+};
+
+/** Such as "a host failure stops 40 machines". */
+export const effectText = (outcome: JudgedOutcome): string =>
+  `${FAILURE_PHRASES[outcome.kind]} ${harmText(outcome)}`;
+
+/** A cell of a table: the downtime, and the reason for a miss that the downtime does not explain. */
+export const cellText = (outcome: JudgedOutcome): string => {
+  const { status, isTooLong, losesTooMuch, lostWorkMs } = outcome;
+  if (status !== 'missed') return downtimeText(outcome);
+  const reason = losesTooMuch ? `loses ${timeText(lostWorkMs)}` : !isTooLong && noteText(outcome);
+  return `✗ ${[downtimeText(outcome), reason].filter(Boolean).join(', ')}`;
+};
+
+/** Joins as many of `parts` as fit into `max` characters. A part is never cut, so that a name in it can be replaced. */
+export const fitting = (parts: readonly string[], separator: string, max: number): string[] =>
+  parts.filter((_, i) => parts.slice(0, i + 1).join(separator).length <= max);
+
+/** Counts as the audience reads: numbers, signs and units of one letter are no words. */
+export const wordsIn = (text: string): number =>
+  text.split(/\s+/).filter((word) => /\p{L}{2}/u.test(word)).length;

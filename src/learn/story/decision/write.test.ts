@@ -1,0 +1,133 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { tableOf } from '../../../analysis/cost/table.ts';
+import { hostRows, machineRows, sheetOf } from '../../../analysis/cost/testing/exports.ts';
+import { savedAtStart, savedOf } from '../../../analysis/risks/job.ts';
+import { designOf } from '../../../analysis/risks/testing/inventories.ts';
+import { PRESETS } from '../../../domain/cost/targets.ts';
+import type { Scenario } from '../../../domain/scenario.ts';
+import { MINUTE } from '../../../domain/units.ts';
+import { createEngine } from '../../../engine/engine.ts';
+import { toFile } from '../../../scenario/to-file.ts';
+import { productDatacenter } from '../../../testing/product-datacenters.ts';
+import { eachNth } from '../../../testing/sample-size.ts';
+import { openStory } from '../open.ts';
+import { packed } from '../pack.ts';
+import { faultsOf, talkAbout, textOf } from './testing/talks.ts';
+
+const STANDARD = { targets: PRESETS.standard.targets, alreadyOwned: true };
+
+const talksAbout = (scenario: Scenario) => {
+  const job = { saved: savedAtStart(scenario) };
+  const table = tableOf(job)!;
+  return (wishes: Parameters<typeof talkAbout>[2]) => talkAbout(job, table, wishes);
+};
+
+const textsOf = ({ opened }: Pick<ReturnType<typeof talkAbout>, 'opened'>): string[] =>
+  opened.ok
+    ? opened.story.beats.map((beat) => textOf(beat).replaceAll(/\s/g, ' '))
+    : [JSON.stringify(opened.problems)];
+
+const faultsWithEachPreset = (scenario: Scenario): string[] => {
+  const talkWith = talksAbout(scenario);
+  return Object.values(PRESETS).flatMap(({ targets }) =>
+    [true, false].flatMap((alreadyOwned) => faultsOf(talkWith({ targets, alreadyOwned }))),
+  );
+};
+
+const SAMPLES = readdirSync('public/datacenters')
+  .map((file) => file.replace('.json', ''))
+  .filter((name) => productDatacenter(name).vms.length > 0)
+  .toSorted();
+
+it.each(eachNth(9, SAMPLES))(
+  'given the sample %s and each preset, then its talk plays, is short, and has the figures of Cost',
+  (name) => expect(faultsWithEachPreset(productDatacenter(name))).toEqual([]),
+  300_000,
+);
+
+it('given an import from VMware and each preset, then the same holds, and the decision is called a budget', async () => {
+  const { scenario } = await designOf([sheetOf(machineRows(4, 2)), sheetOf(hostRows(2))]);
+  expect(faultsWithEachPreset(scenario)).toEqual([]);
+  expect(textsOf(talksAbout(scenario)(STANDARD)).at(-1)).toMatch(/Budget at the start .* This is a budget/);
+}, 120_000);
+
+describe('two nodes on one switch', () => {
+  const scenario = productDatacenter('two-node');
+  const talkWith = talksAbout(scenario);
+
+  it('given the targets Standard, then the failure of the switch is played on both designs, and a switch is bought', () => {
+    const talk = talkWith(STANDARD);
+    expect(talk.file.beats.map(({ title, orders }) => [title, orders?.length])).toEqual([
+      ['Today', undefined],
+      ['Failure', 1],
+      ['Proposal', undefined],
+      ['Same failure', 1],
+      ...['Targets', 'Risks', 'Cheaper', 'Decision'].map((title) => [title, undefined]),
+    ]);
+    const texts = textsOf(talk);
+    expect(texts[1]).toContain('Today: a switch failure stops 4 machines.');
+    expect(texts[3]).toContain('Proposed: a switch failure stops no machine.');
+    expect(texts[7]).toMatch(/Due now \$650 .* a second switch/);
+  });
+
+  it('given targets that no design meets, then there is nothing to sign', () => {
+    expect(textsOf(talkWith({ targets: PRESETS.critical.targets })).at(-1)).toMatch(
+      /^There is nothing to sign yet/,
+    );
+  });
+
+  it('given targets that today’s design meets at the lowest price, then the talk says to buy nothing', () => {
+    const job = { saved: savedAtStart(scenario) };
+    const table = tableOf(job)!;
+    const talk = talkAbout(
+      job,
+      { ...table, designs: table.designs.slice(0, 1) },
+      { ...STANDARD, targets: PRESETS.basic.targets },
+    );
+    expect(textsOf(talk).at(-1)).toMatch(/^Buy nothing\. Today’s design meets our targets\. Due now \$0 /);
+  });
+
+  it('given a machine that the user has turned off, then the talk begins with that, and counts the others', () => {
+    const engine = createEngine(scenario);
+    engine.runUntil(MINUTE);
+    const action = { at: MINUTE, name: 'turnOffVm', args: { vm: 'vm:1' } } as const;
+    engine.order(action.name, action.args);
+    engine.runUntil(5 * MINUTE);
+    const job = { saved: savedOf(scenario, engine.world, [action]) };
+    const talk = talkAbout(job, tableOf(job)!, STANDARD);
+    expect(faultsOf(talk)).toEqual([]);
+    expect(talk.file.beats[0].orders).toMatchObject([{ do: 'turnOffVm', vm: scenario.vms[0].name }]);
+    expect(talk.file.beats[1]).toMatchObject({
+      result: 'Today: a switch failure stops 3 machines.',
+      expect: [{ unavailable: 4 }],
+    });
+  });
+
+  it('given names that look like figures or markup, then they stay text, and neutral names replace them', () => {
+    const marked = JSON.stringify({ ...scenario, name: '<b>{cost}</b>', realNames: true }).replaceAll(
+      'VM traffic',
+      'zqx {longest}',
+    );
+    const talk = talksAbout(JSON.parse(marked) as Scenario)(STANDARD);
+    expect(talk.opened).toMatchObject({ isReal: true, story: { title: 'Decision: <b>{cost}</b>' } });
+    expect(textsOf(talk)[7]).toContain('a second switch for zqx {longest}');
+    const { file } = packed({ story: talk.file, datacenter: undefined, others: new Map() }, {}, true);
+    expect(JSON.stringify(file)).not.toMatch(/zqx|<b>/);
+    expect(textsOf({ opened: openStory(file, undefined) })).toEqual(
+      textsOf(talk).map((text): unknown =>
+        text.includes('zqx') ? expect.stringContaining('a second switch for Network') : text,
+      ),
+    );
+  });
+});
+
+it('given a brace that is followed by empty braces, then it begins no figure', () => {
+  const story = {
+    format: 'failover-lab-story/1',
+    title: 'Braces',
+    beats: [{ title: 'One', screen: '{{}machines} is {machines}.' }],
+  };
+  const opened = openStory(story, toFile(productDatacenter('two-node')));
+  expect(textsOf({ opened })).toEqual(['{machines} is 4.']);
+});

@@ -1,0 +1,236 @@
+/** Writes the talk about the recommendation of Cost, as an ordinary story file. */
+import { rivalOf } from '../../../domain/cost/alternatives.ts';
+import { downtimeText, targetText, timeText } from '../../../domain/cost/cell-text.ts';
+import { orderHeadline } from '../../../domain/cost/order.ts';
+import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../domain/cost/remaining.ts';
+import { rowOf, type FailureKind } from '../../../domain/cost/table.ts';
+import { TARGET_ROWS } from '../../../domain/cost/targets.ts';
+import { decisionOf, easingText, verdictOf, type Decision } from '../../../domain/cost/text.ts';
+import { amountText, roughText } from '../../../domain/money/amount-text.ts';
+import { termText } from '../../../domain/money/plan-text.ts';
+import { capitalizeFirst } from '../../../domain/risks/page/wording.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
+import { STORY_FORMAT } from '../../../scenario/file-kind.ts';
+import type { StoryInput } from '../schema.ts';
+import type { Contender, Outline } from './outline.ts';
+import type { StagedDesign } from './stage.ts';
+import { cheaperTable, orderTable, remainingTable, targetsTable } from './tables.ts';
+import { effectText, fitting, lossText } from './wording.ts';
+
+type Beat = StoryInput['beats'][number];
+
+/** The limits of the format. */
+const [MAX_TITLE, MAX_NOTES] = [60, 1_000];
+
+/** Notes from whole sentences. They may have the user's names, in which a brace must not begin a figure. */
+const notes = (...parts: (string | false | null | undefined)[]): string =>
+  fitting(
+    parts.flatMap((part) => (part ? part.replaceAll('{', '{{}') : [])),
+    ' ',
+    MAX_NOTES,
+  ).join(' ');
+
+const fixed = (figures: Record<string, string | false | null>) =>
+  Object.entries(figures).flatMap(([label, value]) => (value ? { label, value, fixed: true } : []));
+
+const hostsText = ({ column: { design } }: Contender): string =>
+  formatQuantity(design.hosts, 'host') + (design.shape.sites === 2 ? ' in two sites' : '');
+
+const platformText = ({ column: { key } }: Contender): string =>
+  key === 'stay' ? ' with VMware' : key === 'sameHosts' || key === 'newHosts' ? ' with Hyper-V' : '';
+
+const todayBeat = ({ today, decision, isRunning }: Outline, { opening }: StagedDesign): Beat => {
+  const { missed, cells, design, bill } = today.column;
+  const targets = TARGET_ROWS.filter((row) => cells[row]!.status !== 'accepted').length;
+  const machines = formatQuantity(decision.machines, 'machine');
+  return {
+    title: today.name,
+    screen: `${isRunning ? 'Today, we run' : 'Our first plan:'} ${machines} on ${hostsText(today)}.`,
+    figures: fixed({
+      'targets missed': `${missed.length} of ${targets}`,
+      'a year to run':
+        isRunning && Boolean(bill.perYearToday) && amountText(bill.perYearToday!, decision.currency),
+    }),
+    say: notes(
+      'A machine is a virtual server, such as the one for mail. A host is a physical server, which runs many machines.',
+      `The design has ${design.equipment}${platformText(today)}.`,
+      'We have set targets for how long each kind of failure may stop our work, and simulated each.',
+    ),
+    ...opening,
+  };
+};
+
+const proposalBeat = ({ chosen, decision }: Outline, { opening }: StagedDesign): Beat => ({
+  title: 'Proposal',
+  datacenter: 'proposal.json',
+  screen: `${decision.recommended ? 'We propose' : 'The closest is'} ${hostsText(chosen)}${platformText(chosen)}.`,
+  figures: fixed({
+    'at the start': amountText(chosen.column.bill.now, decision.currency),
+    'a year': amountText(chosen.column.bill.perYear, decision.currency),
+  }),
+  say: notes(`The design has ${chosen.column.design.equipment}.`, chosen.column.design.details),
+  ...opening,
+});
+
+const FAILS: Record<FailureKind, string> = {
+  host: 'A host fails.',
+  switch: 'A part of the network fails.',
+  storage: 'The storage fails.',
+  site: 'The site is lost.',
+  patching: 'A host needs its updates.',
+};
+
+const failureBeat = (
+  outline: Outline,
+  { name, outcome }: Contender,
+  { failure }: StagedDesign,
+): Omit<Beat, 'title'> => {
+  const { targets, currency } = outline.decision;
+  const allowed = targets![`${rowOf(outcome.kind)}Minutes`];
+  const [loss, sentence] = [lossText(outcome, outline), `${name}: ${effectText(outcome)}.`];
+  const figures = fixed({
+    downtime: downtimeText(outcome),
+    ...(outcome.losesTooMuch
+      ? { 'of work lost': timeText(outcome.lostWorkMs) }
+      : { allowed: allowed !== null && targetText(allowed) }),
+    'lost each time': loss,
+  });
+  const say = notes(
+    capitalizeFirst(
+      `${effectText(outcome)}${outcome.downtimeMs && outcome.cause ? `, because ${outcome.cause}` : ''}.`,
+    ),
+    outcome.excess && `The failure leaves ${outcome.excess.text}.`,
+    outcome.assumed.length > 0 &&
+      `The time ${needsOnCall(outcome) ? 'until an administrator reacts' : 'for the repair'} is an assumption.`,
+    outcome.lostWorkMs > 0 && `Up to ${timeText(outcome.lostWorkMs)} of saved work is lost.`,
+    loss &&
+      `A working hour without any machine costs us about ${roughText(outline.workingHour, currency)}${outline.hourFrom === 'assumed' ? ', which is an assumption' : ''}.`,
+    outline.decision.columns[0].key === 'stay' && failure && 'The picture plays the failure on Hyper-V.',
+  );
+  if (failure) return { screen: FAILS[outcome.kind], result: sentence, figures, say, ...failure };
+  const sums = figures.map(({ label, value }) => ({ label: capitalizeFirst(label), value }));
+  const reason =
+    outcome.excess && outcome.isTooFull
+      ? `It leaves ${outcome.excess.text}`
+      : (outcome.downtimeMs && outcome.cause) || outcome.note;
+  const rows = [
+    { label: 'Reason', detail: capitalizeFirst(reason ?? 'no machine depends on one part alone') },
+  ];
+  return { screen: sentence, table: { sums, rows }, say };
+};
+
+const targetsBeat = (outline: Outline): Beat => {
+  const { today, chosen, decision } = outline;
+  const ofOne = `${outline.isRunning ? 'Today’s design' : 'This plan'} meets our targets.`;
+  const ofTwo =
+    today.column.missed.length > 0
+      ? 'Only the proposal meets our targets.'
+      : 'Both meet our targets. The proposal costs less.';
+  const { lostWorkMinutes } = decision.targets!;
+  return {
+    title: 'Targets',
+    screen: decision.recommended ? (chosen === today ? ofOne : ofTwo) : 'A target stays unmet.',
+    table: targetsTable(outline),
+    say: notes(
+      'Each time is that of the machine that waits longest, in the worst single failure of its kind. Patching means installing updates on a host.',
+      lostWorkMinutes !== null && `Our limit for lost work is ${targetText(lostWorkMinutes).toLowerCase()}.`,
+      outline.targetsAssumed && 'The targets are assumed. Confirm them before signing.',
+    ),
+  };
+};
+
+const remainingBeat = (outline: Outline): Beat => {
+  const { chosen, decision, workingHour } = outline;
+  return {
+    title: 'Risks',
+    screen: decision.recommended ? 'We still accept these risks.' : 'These risks would remain.',
+    table: remainingTable(outline),
+    say: notes(
+      ...acceptedRisks(chosen.column, decision, workingHour).flatMap(({ title, harm, otherwise }) => [
+        `${title}: ${harm}`,
+        otherwise,
+      ]),
+      ...untargetedRisks(chosen.column).map(({ title, harm }) => `${title}: ${harm}`),
+    ),
+  };
+};
+
+const cheaperBeats = (outline: Outline, order: Decision): Beat[] => {
+  const { chosen, decision } = outline;
+  const rival = rivalOf(chosen.column, decision);
+  if (!rival) return [];
+  const saving = amountText(chosen.column.bill.total - rival.bill.total, decision.currency);
+  const screen = `Saving ${saving} would ${rival.missed.length > 0 ? 'miss a target' : `replace our ${rival.breaks[0]}`}.`;
+  return [{ title: 'Cheaper', screen, table: cheaperTable(outline, rival), say: notes(order.detail) }];
+};
+
+const orderSentence = ({ chosen, today, decision, isRunning }: Outline, { findOut }: Decision): string => {
+  const headline = orderHeadline(chosen.column, decision);
+  if (isRunning && chosen.column.bill.now === 0)
+    return chosen === today
+      ? 'Buy nothing. Today’s design meets our targets.'
+      : 'Buy nothing, and make these changes.';
+  if (isRunning && chosen === today) return 'Buy no hardware. Today’s design meets our targets.';
+  return findOut.length > 0 ? `Budget: ${headline}` : headline;
+};
+
+const decisionBeat = (outline: Outline, order: Decision, { priceYear }: StagedDesign): Beat => {
+  const { chosen, decision } = outline;
+  return {
+    title: 'Decision',
+    screen: orderSentence(outline, order),
+    table: orderTable(outline, order, priceYear),
+    say: notes(
+      order.headline,
+      `The term is ${termText(decision)}. The yearly sum includes support, power and the time of our own staff.`,
+      ...chosen.column.design.caveats,
+    ),
+  };
+};
+
+const undecidedBeat = ({ decision }: Outline): Beat => {
+  const { headline, detail } = verdictOf(decision);
+  const rows = Object.entries({ Finding: headline, Detail: detail, 'Way out': easingText(decision) });
+  return {
+    title: 'Decision',
+    screen: 'There is nothing to sign yet.',
+    table: { rows: rows.flatMap(([label, text]) => (text ? { label, detail: text } : [])) },
+    say: 'Cost recommends a design only if it is known to meet every target.',
+  };
+};
+
+/** `proposal` is null if the open datacenter is the chosen design. */
+export const decisionStory = (
+  outline: Outline,
+  open: StagedDesign,
+  proposal: StagedDesign | null,
+): StoryInput => {
+  const { decision, workingHour, today, chosen } = outline;
+  const order = decisionOf(decision, workingHour);
+  const title = `Decision: ${open.name}`;
+  return {
+    format: STORY_FORMAT,
+    title: title.length <= MAX_TITLE ? title : 'Our decision',
+    takes: '5 minutes',
+    audience: 'Those who sign the order',
+    shows: 'What we buy, what it prevents, and what it does not',
+    datacenter: 'today.json',
+    plain: true,
+    beats: [
+      todayBeat(outline, open),
+      { title: 'Failure', ...failureBeat(outline, today, open) },
+      ...(proposal
+        ? [
+            proposalBeat(outline, proposal),
+            { title: 'Same failure', ...failureBeat(outline, chosen, proposal) },
+          ]
+        : []),
+      targetsBeat(outline),
+      remainingBeat(outline),
+      ...(order
+        ? [...cheaperBeats(outline, order), decisionBeat(outline, order, open)]
+        : [undecidedBeat(outline)]),
+    ],
+    files: { 'today.json': open.datacenter, ...(proposal && { 'proposal.json': proposal.datacenter }) },
+  };
+};

@@ -153,7 +153,7 @@ test('given targets, when Cost presents its decision, then the talk prints as sl
   await page.evaluate(() => (location.hash = '#/cost'));
   await page.getByRole('button', { name: 'Present this decision' }).click();
   const stage = new Stage(page);
-  await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines on 2\shosts/);
+  await expect(stage.sentence).toHaveText(/^Today, we have 4\smachines on 2\shosts/);
   for (let beat = 1; beat < 8; beat += 1) {
     await stage.skip();
     await settled(page);
@@ -178,6 +178,6 @@ test('given targets, when Cost presents its decision, then the talk prints as sl
       stage.menu.getByRole('button', { name: 'Open your own story' }).click(),
     ]);
     await chooser.setFiles(await download.path());
-    await expect(stage.sentence).toHaveText(/^Today, we run 4\smachines/);
+    await expect(stage.sentence).toHaveText(/^Today, we have 4\smachines/);
   });
 });

@@ -45,7 +45,7 @@ const todayBeat = ({ today, decision, isRunning }: Outline, { opening }: StagedD
   const machines = formatQuantity(decision.machines, 'machine');
   return {
     title: today.name,
-    screen: `${isRunning ? 'Today, we run' : 'Our first plan:'} ${machines} on ${hostsText(today)}.`,
+    screen: `${isRunning ? 'Today, we have' : 'Our first plan:'} ${machines} on ${hostsText(today)}.`,
     figures: fixed({
       'targets missed': `${missed.length} of ${targets}`,
       'a year to run':

@@ -62,16 +62,6 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
     </p>
   );
   return [
-    ...(decision.yours.bill.byCluster
-      ? [
-          fold(
-            'Clusters',
-            decision.columns.map((column) => (
-              <FigureTable key={column.key} title={column.name} {...clusterTable(column, decision)} />
-            )),
-          ),
-        ]
-      : []),
     fold(
       'Prices',
       <>
@@ -79,6 +69,14 @@ const foldsOf = ({ run, playAverages, years, changeAll }: SheetProps): Fold[] =>
           <QuoteInput decision={decision} money={money} />
         </FigureInputs>
         <Bills decision={decision} />
+        {decision.yours.bill.byCluster &&
+          decision.columns.map((column) => (
+            <FigureTable
+              key={column.key}
+              title={`${column.name}, by cluster`}
+              {...clusterTable(column, decision)}
+            />
+          ))}
         {allFigures}
       </>,
     ),

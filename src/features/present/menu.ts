@@ -28,7 +28,7 @@ export const questionsOf = ({ talk, position, attempt }: PresentationState): Sta
 const entriesOf = (...all: (Omit<StageMenuEntry, 'id'> | false | null | undefined)[]): StageMenuEntry[] =>
   all.flatMap((entry) => (entry ? [{ ...entry, id: entry.label }] : []));
 
-const storyEntries = (show: PresentationState, takeAway: TakeAway): StageMenuEntry[] => {
+const storyEntries = (show: PresentationState): StageMenuEntry[] => {
   const { talk, story, library, attempt } = show;
   if (!talk)
     return entriesOf(
@@ -42,32 +42,6 @@ const storyEntries = (show: PresentationState, takeAway: TakeAway): StageMenuEnt
   return [
     ...questionsOf(show),
     ...entriesOf(
-      talk.story.beats.some(isClosing) && {
-        label: 'Print the handout…',
-        about: 'The story on one page, with the cost of an hour that was chosen.',
-        run: () => attempt(() => takeAway.print('handout')),
-      },
-      {
-        label: 'Print the slides…',
-        about: 'One page for each beat. Choose a PDF printer to get a file.',
-        run: () => attempt(() => takeAway.print('slides')),
-      },
-      {
-        label: 'Print with notes…',
-        about: 'The slides, each above your notes.',
-        run: () => attempt(() => takeAway.print('notes')),
-      },
-      {
-        label: 'Save the story…',
-        about: 'One file, which you can edit, share, and show again with Open your own story.',
-        run: () => attempt(takeAway.save),
-      },
-      story.id !== null &&
-        talk.story.beats.some(isClosing) && {
-          label: 'Present your own decision…',
-          about: 'This story is an example. In Cost, choose your targets, then Present this decision.',
-          run: library.toCost,
-        },
       {
         label: 'Play freely',
         about: 'Cut the power to any host in a copy. The story is paused.',
@@ -93,6 +67,41 @@ const storyEntries = (show: PresentationState, takeAway: TakeAway): StageMenuEnt
     ),
   ];
 };
+
+const takeAwayEntries = (
+  { talk, story, library, attempt }: PresentationState,
+  takeAway: TakeAway,
+): StageMenuEntry[] =>
+  talk?.isComplete
+    ? entriesOf(
+        talk.story.beats.some(isClosing) && {
+          label: 'Print the handout…',
+          about: 'The story on one page, with the cost of an hour that was chosen.',
+          run: () => attempt(() => takeAway.print('handout')),
+        },
+        {
+          label: 'Print the slides…',
+          about: 'One page for each beat. Choose a PDF printer to get a file.',
+          run: () => attempt(() => takeAway.print('slides')),
+        },
+        {
+          label: 'Print with notes…',
+          about: 'The slides, each above your notes.',
+          run: () => attempt(() => takeAway.print('notes')),
+        },
+        {
+          label: 'Save the story…',
+          about: 'One file, which you can edit, share, and show again with Open your own story.',
+          run: () => attempt(takeAway.save),
+        },
+        story.id !== null &&
+          talk.story.beats.some(isClosing) && {
+            label: 'Present your own decision…',
+            about: 'This story is an example. In Cost, choose your targets, then Present this decision.',
+            run: library.toCost,
+          },
+      )
+    : [];
 
 export const menuOf = (
   show: PresentationState,
@@ -132,11 +141,12 @@ export const menuOf = (
     commands.leave,
   );
   const all = [
-    { title: talk ? 'This story' : 'Last story', entries: storyEntries(show, takeAway) },
+    { title: talk ? 'This story' : 'Last story', entries: storyEntries(show) },
     { title: 'Stories', entries: leading },
     { title: 'Break', entries: requests.breaks },
     { title: BRING_BACK, entries: requests.waysBack, column: 'Break' },
     { title: 'Stage', entries: stage },
+    { title: 'Take away', entries: takeAwayEntries(show, takeAway), column: 'Stage' },
   ].filter(({ entries }) => entries.length > 0);
   const only = all.find(({ title }) => title === show.section);
   return only ? [only] : all;

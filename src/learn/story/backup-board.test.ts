@@ -71,7 +71,7 @@ it('given a replica without a disk, when it takes over, then the figure and the 
       camera: { detail: 'timeline' },
       figures: [{ label: 'Work lost', value: 'workLost' }],
     },
-    { ...DATACENTER, arrays, vms: [vm] },
+    { ...DATACENTER, arrays, vms: [vm], services: undefined },
   );
   const text = 'the whole disk Data of VM-SQL01 and 2 min';
   expect([figures[0].value, timeLine!.lanes[0].text]).toEqual([text, text]);

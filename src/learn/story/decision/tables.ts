@@ -1,20 +1,20 @@
 /** The boards of the talk about a decision. They have the figures of Cost and of the decision paper, in fewer words. */
 import { phraseOf, worstMissedCell } from '../../../domain/cost/alternatives.ts';
-import { downtimeText, targetText, timeText } from '../../../domain/cost/cell-text.ts';
+import { targetText, timeText } from '../../../domain/cost/cell-text.ts';
 import { pricedConditions } from '../../../domain/cost/conditions.ts';
 import type { OrderStep } from '../../../domain/cost/order.ts';
 import type { DesignColumn } from '../../../domain/cost/recommend.ts';
 import { setbacksOf } from '../../../domain/cost/replacing.ts';
 import { rowOf } from '../../../domain/cost/table.ts';
-import { TARGET_ROW_LABELS, TARGET_ROWS } from '../../../domain/cost/targets.ts';
+import { TARGET_ROW_LABELS, TARGET_ROWS, type TargetRow } from '../../../domain/cost/targets.ts';
 import { beyondTodayText, type Decision } from '../../../domain/cost/text.ts';
 import { upgradeIn } from '../../../domain/cost/upgrade.ts';
-import { amountText } from '../../../domain/money/amount-text.ts';
+import { amountText, roughText } from '../../../domain/money/amount-text.ts';
 import { termText } from '../../../domain/money/plan-text.ts';
 import { capitalizeFirst } from '../../../domain/risks/page/wording.ts';
 import type { StoryInput } from '../schema.ts';
 import type { Outline } from './outline.ts';
-import { cellText, fitting, lossText, wordsIn } from './wording.ts';
+import { cellText, fitting, lossText, resultText, spokenDowntime, wordsIn } from './wording.ts';
 
 type Table = NonNullable<StoryInput['beats'][number]['table']>;
 
@@ -34,7 +34,7 @@ export const targetsTable = ({ today, chosen, decision }: Outline): Table => {
         ],
       };
     }),
-    note: `${designs.some(({ column }) => column.missed.length > 0) ? '✗ misses the target. ' : ''}~ means about.`,
+    ...(designs.some(({ column }) => column.missed.length > 0) && { note: '✗ Missed' }),
   };
 };
 
@@ -52,7 +52,7 @@ export const remainingTable = (outline: Outline): Table => {
     const cell = cells[row]!;
     const [loss, isTold] = [lossText(cell, outline), harmful.length <= MAX_TOLD];
     const parts = [
-      `${downtimeText(cell)} down`,
+      `${spokenDowntime(cell)} down`,
       loss && (isTold ? `${loss} each time` : loss),
       cell.lostWorkMs > 0 && isTold && `${timeText(cell.lostWorkMs)} of work lost`,
     ];
@@ -61,6 +61,10 @@ export const remainingTable = (outline: Outline): Table => {
   });
   return {
     rows: [...rows, { label: 'Not covered', detail: 'Ransomware, application faults, two failures at once' }],
+    note:
+      outline.workingHour > 0
+        ? `One working hour lost: ${roughText(outline.workingHour, outline.decision.currency)}`
+        : 'Losses are not priced.',
   };
 };
 
@@ -96,19 +100,17 @@ const ROW_CHARACTERS = 300;
 
 /** What the money is for: the targets that are gained, or else the saving. */
 const reasonStep = ({ today, chosen, decision, isRunning }: Outline): OrderStep => {
-  const saving = today.column.bill.total - chosen.column.bill.total;
-  if (today.column.missed.length === 0 && isRunning && saving > 0)
-    return {
-      verb: 'Why',
-      items: [
-        `our targets need no purchase, but this saves ${amountText(saving, decision.currency)} over ${termText(decision)} against keeping today’s design`,
-      ],
-    };
+  const { missed, cells, bill } = today.column;
+  const saving = amountText(bill.total - chosen.column.bill.total, decision.currency);
+  if (missed.length > 0 || !isRunning || chosen === today) {
+    const gainText = (row: TargetRow) =>
+      `${TARGET_ROW_LABELS[row]}: ${resultText(chosen.column.cells[row]!)} instead of ${resultText(cells[row]!)}`;
+    return { verb: 'Less downtime', items: missed.map(gainText) };
+  }
+  const meets = `meets our targets ${bill.now === 0 ? 'without any purchase' : 'too'}`;
   return {
-    verb: 'Targets gained',
-    items: today.column.missed.map(
-      (row) => `${TARGET_ROW_LABELS[row]}: downtime ${downtimeText(chosen.column.cells[row]!).toLowerCase()}`,
-    ),
+    verb: 'Why',
+    items: [`today’s design ${meets}, but costs ${saving} more over ${termText(decision)}`],
   };
 };
 

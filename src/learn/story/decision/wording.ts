@@ -1,5 +1,5 @@
 /** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
-import { downtimeText, FAILURE_PHRASES, noteText, timeText } from '../../../domain/cost/cell-text.ts';
+import { downtimeText, FAILURE_PHRASES, timeText } from '../../../domain/cost/cell-text.ts';
 import type { JudgedOutcome } from '../../../domain/cost/judge.ts';
 import { waitsForRepair } from '../../../domain/cost/remaining.ts';
 import type { FailureOutcome } from '../../../domain/cost/table.ts';
@@ -13,6 +13,9 @@ export const lossText = (outcome: FailureOutcome, { workingHour, decision }: Out
   return cost >= 1 && outcome.downtimeMs !== null ? roughText(cost, decision.currency) : null;
 };
 
+/** A room takes the "~" of Cost for a minus. */
+export const spokenDowntime = (outcome: FailureOutcome): string => downtimeText(outcome, 'about ');
+
 const harmText = (outcome: JudgedOutcome): string => {
   const { kind, downtimeMs, machines, overload, isTooFull, isTooLong } = outcome;
   if (isTooFull && !isTooLong) return 'leaves too little reserve';
@@ -20,20 +23,22 @@ const harmText = (outcome: JudgedOutcome): string => {
   if (overload) return 'overloads the other hosts';
   if (downtimeMs === 0) return 'stops no machine';
   if (waitsForRepair(outcome) && machines > 0) return `stops ${formatQuantity(machines, 'machine')}`;
-  return `${kind === 'patching' ? 'pauses work' : 'interrupts work'} for ${downtimeText(outcome)}`;
+  return `${kind === 'patching' ? 'pauses work' : 'stops work'} for ${spokenDowntime(outcome)}`;
 };
 
 /** Such as "a host failure stops 40 machines". */
 export const effectText = (outcome: JudgedOutcome): string =>
   `${FAILURE_PHRASES[outcome.kind]} ${harmText(outcome)}`;
 
-/** A cell of a table: the downtime, and the reason for a miss that the downtime does not explain. */
-export const cellText = (outcome: JudgedOutcome): string => {
-  const { status, isTooLong, losesTooMuch, lostWorkMs } = outcome;
-  if (status !== 'missed') return downtimeText(outcome);
-  const reason = losesTooMuch ? `loses ${timeText(lostWorkMs)}` : !isTooLong && noteText(outcome);
-  return `✗ ${[downtimeText(outcome), reason].filter(Boolean).join(', ')}`;
+/** The downtime, and the reason for a miss that the downtime does not explain. */
+export const resultText = (outcome: JudgedOutcome): string => {
+  const { isTooLong, isTooFull, losesTooMuch, lostWorkMs } = outcome;
+  if (losesTooMuch) return `${spokenDowntime(outcome)}, loses ${timeText(lostWorkMs)}`;
+  return isTooFull && !isTooLong ? `${spokenDowntime(outcome)}, overfull` : spokenDowntime(outcome);
 };
+
+export const cellText = (outcome: JudgedOutcome): string =>
+  `${outcome.status === 'missed' ? '✗ ' : ''}${resultText(outcome)}`;
 
 /** Joins as many of `parts` as fit into `max` characters. A part is never cut, so that a name in it can be replaced. */
 export const fitting = (parts: readonly string[], separator: string, max: number): string[] =>

@@ -1,6 +1,6 @@
 /** Writes the talk about the recommendation of Cost, as an ordinary story file. */
 import { rivalOf } from '../../../domain/cost/alternatives.ts';
-import { downtimeText, targetText, timeText } from '../../../domain/cost/cell-text.ts';
+import { targetText, timeText } from '../../../domain/cost/cell-text.ts';
 import { orderHeadline } from '../../../domain/cost/order.ts';
 import { acceptedRisks, needsOnCall, untargetedRisks } from '../../../domain/cost/remaining.ts';
 import { rowOf, type FailureKind } from '../../../domain/cost/table.ts';
@@ -15,7 +15,7 @@ import type { StoryInput } from '../schema.ts';
 import type { Contender, Outline } from './outline.ts';
 import type { StagedDesign } from './stage.ts';
 import { cheaperTable, orderTable, remainingTable, targetsTable } from './tables.ts';
-import { effectText, fitting, lossText } from './wording.ts';
+import { effectText, fitting, lossText, spokenDowntime } from './wording.ts';
 
 type Beat = StoryInput['beats'][number];
 
@@ -45,7 +45,7 @@ const todayBeat = ({ today, decision, isRunning }: Outline, { opening }: StagedD
   const machines = formatQuantity(decision.machines, 'machine');
   return {
     title: today.name,
-    screen: `${isRunning ? 'Today, we have' : 'Our first plan:'} ${machines} on ${hostsText(today)}.`,
+    screen: `${isRunning ? 'Today, we have' : 'Our first plan:'} ${machines} on ${today.column.key === 'stay' ? formatQuantity(design.hosts, 'VMware host') : hostsText(today)}.`,
     figures: fixed({
       'targets missed': `${missed.length} of ${targets}`,
       'a year to run':
@@ -89,7 +89,7 @@ const failureBeat = (
   const allowed = targets![`${rowOf(outcome.kind)}Minutes`];
   const [loss, sentence] = [lossText(outcome, outline), `${name}: ${effectText(outcome)}.`];
   const figures = fixed({
-    downtime: downtimeText(outcome),
+    downtime: spokenDowntime(outcome),
     ...(outcome.losesTooMuch
       ? { 'of work lost': timeText(outcome.lostWorkMs) }
       : { allowed: allowed !== null && targetText(allowed) }),
@@ -164,13 +164,17 @@ const cheaperBeats = (outline: Outline, order: Decision): Beat[] => {
   return [{ title: 'Cheaper', screen, table: cheaperTable(outline, rival), say: notes(order.detail) }];
 };
 
+const HARDWARE = new Set(['hosts', 'storage', 'network']);
+
 const orderSentence = ({ chosen, today, decision, isRunning }: Outline, { findOut }: Decision): string => {
   const headline = orderHeadline(chosen.column, decision);
   if (isRunning && chosen.column.bill.now === 0)
     return chosen === today
       ? 'Buy nothing. Today’s design meets our targets.'
       : 'Buy nothing, and make these changes.';
-  if (isRunning && chosen === today) return 'Buy no hardware. Today’s design meets our targets.';
+  const buysHardware = chosen.column.bill.lines.some(({ key, now }) => now > 0 && HARDWARE.has(key));
+  if (isRunning && chosen === today && !buysHardware)
+    return 'Buy no hardware. Today’s design meets our targets.';
   return findOut.length > 0 ? `Budget: ${headline}` : headline;
 };
 

@@ -4,7 +4,7 @@ import { rivalOf } from '../../../../domain/cost/alternatives.ts';
 import { downtimeText } from '../../../../domain/cost/cell-text.ts';
 import { recommend, type Requirements } from '../../../../domain/cost/recommend.ts';
 import { acceptedRisks } from '../../../../domain/cost/remaining.ts';
-import type { DesignTable } from '../../../../domain/cost/table.ts';
+import type { DesignTable, FailureOutcome } from '../../../../domain/cost/table.ts';
 import { TARGET_ROWS } from '../../../../domain/cost/targets.ts';
 import { decisionOf } from '../../../../domain/cost/text.ts';
 import { amountText, roughText } from '../../../../domain/money/amount-text.ts';
@@ -33,6 +33,8 @@ export const talkAbout = (job: RisksJob, table: DesignTable, wishes: Partial<Req
   const file = decisionStory(outline, staged(today), chosen === today ? null : staged(chosen));
   return { outline, file, opened: openStory(JSON.parse(JSON.stringify(file)), undefined) };
 };
+
+const printed = (outcome: FailureOutcome): string => downtimeText(outcome, 'about ');
 
 type Talk = ReturnType<typeof talkAbout>;
 
@@ -73,12 +75,12 @@ const expectedIn = ({ outline: { decision, workingHour, today } }: Talk): Record
   const risks = acceptedRisks(best, decision, workingHour);
   return {
     Failure: [
-      downtimeText(today.column.design.outcomes[kind]!),
+      printed(today.column.design.outcomes[kind]!),
       ...(isPriced ? [roughText(worst * workingHour, decision.currency)] : []),
     ],
     Proposal: [amount(now), amount(perYear)],
-    'Same failure': [downtimeText(best.design.outcomes[kind]!)],
-    Targets: TARGET_ROWS.flatMap((row) => [today.column, best].map(({ cells }) => downtimeText(cells[row]!))),
+    'Same failure': [printed(best.design.outcomes[kind]!)],
+    Targets: TARGET_ROWS.flatMap((row) => [today.column, best].map(({ cells }) => printed(cells[row]!))),
     Risks: risks.flatMap(({ title, harm }) => [title, ...(/(?<=\().*(?=\))/.exec(harm) ?? [])]),
     Cheaper: rival ? [total, rival.bill.total, total - rival.bill.total].map(amount) : [],
     Decision: order

@@ -13,6 +13,8 @@ import type { StoryLibrary } from './use-story.ts';
 const ID = 'a-dead-node';
 const story = played(ID);
 
+const unused = () => Promise.reject(new Error('not part of these tests'));
+
 const root = Object.assign(document.createElement('div'), { id: 'root' });
 // The clock of the stage stands still.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
@@ -35,9 +37,9 @@ const opened = async (beat: number) => {
       upcoming: first.upcoming,
       whole,
       createSeekableRun,
-      withMoney: vi.fn(),
-      asFile: vi.fn(),
-      withNeutralNames: vi.fn(),
+      withMoney: unused,
+      asFile: unused,
+      withNeutralNames: unused,
     }),
     toCost: () => {},
     toConsole: async () => {},

@@ -95,10 +95,13 @@ const failureBeat = (
       : { allowed: allowed !== null && targetText(allowed) }),
     'lost each time': loss,
   });
+  const cause =
+    Boolean(outcome.downtimeMs) &&
+    outcome.cause &&
+    `Machines ${outcome.overload ? 'are slow' : 'go down'} because ${outcome.cause}.`;
   const say = notes(
-    capitalizeFirst(
-      `${effectText(outcome)}${outcome.downtimeMs && outcome.cause ? `, because ${outcome.cause}` : ''}.`,
-    ),
+    capitalizeFirst(`${effectText(outcome)}.`),
+    cause,
     outcome.excess && `The failure leaves ${outcome.excess.text}.`,
     outcome.assumed.length > 0 &&
       `The time ${needsOnCall(outcome) ? 'until an administrator reacts' : 'for the repair'} is an assumption.`,
@@ -110,9 +113,7 @@ const failureBeat = (
   if (failure) return { screen: FAILS[outcome.kind], result: sentence, figures, say, ...failure };
   const sums = figures.map(({ label, value }) => ({ label: capitalizeFirst(label), value }));
   const reason =
-    outcome.excess && outcome.isTooFull
-      ? `It leaves ${outcome.excess.text}`
-      : (outcome.downtimeMs && outcome.cause) || outcome.note;
+    outcome.excess && outcome.isTooFull ? `It leaves ${outcome.excess.text}` : cause || outcome.note;
   const rows = [
     { label: 'Reason', detail: capitalizeFirst(reason ?? 'no machine depends on one part alone') },
   ];

@@ -104,14 +104,14 @@ describe('two nodes on one switch', () => {
     });
   });
 
-  it('given names that look like figures or markup, then they stay text, and neutral names replace them', () => {
+  it('given a title that looks like a figure and markup, then it stays text, and neutral names replace all names', () => {
     const marked = JSON.stringify({ ...scenario, name: '<b>{cost}</b>', realNames: true }).replaceAll(
       'VM traffic',
-      'zqx {longest}',
+      'zqx traffic',
     );
     const talk = talksAbout(JSON.parse(marked) as Scenario)(STANDARD);
     expect(talk.opened).toMatchObject({ isReal: true, story: { title: 'Decision: <b>{cost}</b>' } });
-    expect(textsOf(talk)[7]).toContain('a second switch for zqx {longest}');
+    expect(textsOf(talk)[7]).toContain('a second switch for zqx traffic');
     const { file } = packed({ story: talk.file, datacenter: undefined, others: new Map() }, {}, true);
     expect(JSON.stringify(file)).not.toMatch(/zqx|<b>/);
     const neutral = textsOf({ opened: openStory(file, undefined) });

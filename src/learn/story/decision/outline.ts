@@ -3,7 +3,8 @@ import { judgeOutcome, type JudgedOutcome } from '../../../domain/cost/judge.ts'
 import type { DecisionToPresent } from '../../../domain/cost/to-present.ts';
 import type { DesignColumn } from '../../../domain/cost/recommend.ts';
 import { isStillDue } from '../../../domain/cost/still-due.ts';
-import type { TargetRow } from '../../../domain/cost/targets.ts';
+import { FAILURES } from '../../../domain/cost/table.ts';
+import type { Targets } from '../../../domain/cost/targets.ts';
 
 /** A design in the talk. `name` heads its column, and begins the sentence about its failure. */
 export type Contender = { name: string; column: DesignColumn; outcome: JudgedOutcome };
@@ -16,14 +17,21 @@ export type Outline = DecisionToPresent & {
   chosen: Contender;
 };
 
-/** The missed target that costs most. If none is missed, the failure that boards ask about first. */
-const costliestIn = ({ cells, missed }: DesignColumn): JudgedOutcome => {
-  const rows: readonly TargetRow[] = missed.length > 0 ? missed : ['host'];
+/**
+ * The failure that misses its target and costs most. If none does, the one that boards ask about first. Hosts and
+ * switches share a cell of Cost, in which an unknown result of one would hide the loss from the other.
+ */
+const costliestIn = ({ design: { outcomes } }: DesignColumn, targets: Targets | null): JudgedOutcome => {
+  const all = FAILURES.map((kind) => judgeOutcome(outcomes[kind]!, targets));
   // The paper gives patching no price, because it is done when it harms least.
-  const weightOf = ({ kind, workingHours }: JudgedOutcome) => (kind === 'patching' ? 0 : workingHours);
-  return rows
-    .map((row) => cells[row]!)
-    .toSorted((a, b) => weightOf(b) - weightOf(a) || (b.downtimeMs ?? -1) - (a.downtimeMs ?? -1))[0];
+  const weightOf = ({ kind, workingHours, downtimeMs }: JudgedOutcome) =>
+    kind === 'patching' || downtimeMs === null ? 0 : workingHours;
+  const missed = all
+    .filter(({ status }) => status === 'missed' || status === 'unknown')
+    .toSorted(
+      (a, b) => weightOf(b) - weightOf(a) || Number(a.kind === 'patching') - Number(b.kind === 'patching'),
+    );
+  return missed.at(0) ?? judgeOutcome(outcomes.host!, targets);
 };
 
 /** The table of `request` must be complete, and have targets. */
@@ -34,7 +42,11 @@ export const outlineOf = (request: DecisionToPresent): Outline => {
     [...all, ...excluded].find(({ design }) => design.source.kind === 'open' && design.staysOnVmware) ??
     yours;
   const isRunning = alreadyOwned && !open.design.isProposed && !isStillDue(open.bill);
-  const today = { name: isRunning ? 'Today' : 'First plan', column: open, outcome: costliestIn(open) };
+  const today = {
+    name: isRunning ? 'Today' : 'First plan',
+    column: open,
+    outcome: costliestIn(open, targets),
+  };
   const column = (recommended ?? closest)!;
   const outcome = judgeOutcome(column.design.outcomes[today.outcome.kind]!, targets);
   const chosen = column === open ? today : { name: recommended ? 'Proposed' : 'At best', column, outcome };

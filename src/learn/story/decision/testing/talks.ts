@@ -2,6 +2,7 @@
 import { openSaved } from '../../../../analysis/risks/open.ts';
 import { rivalOf } from '../../../../domain/cost/alternatives.ts';
 import { downtimeText } from '../../../../domain/cost/cell-text.ts';
+import { judgeOutcome } from '../../../../domain/cost/judge.ts';
 import { recommend, type Requirements } from '../../../../domain/cost/recommend.ts';
 import { acceptedRisks } from '../../../../domain/cost/remaining.ts';
 import type { DesignTable, FailureOutcome } from '../../../../domain/cost/table.ts';
@@ -67,10 +68,13 @@ const expectedIn = ({ outline: { decision, workingHour, today } }: Talk): Record
   const order = decisionOf(decision, workingHour);
   const rival = rivalOf(best, decision);
   const { kind } = today.outcome;
-  const worst = Math.max(
-    0,
-    ...today.column.missed.map((row) => (row === 'patching' ? 0 : today.column.cells[row]!.workingHours)),
+  const missed = Object.values(today.column.design.outcomes).filter(
+    (it) =>
+      it.kind !== 'patching' &&
+      it.downtimeMs !== null &&
+      judgeOutcome(it, decision.targets).status === 'missed',
   );
+  const worst = Math.max(0, ...missed.map(({ workingHours }) => workingHours));
   const isPriced = worst * workingHour >= 1 && today.outcome.downtimeMs !== null && !today.outcome.overload;
   const risks = acceptedRisks(best, decision, workingHour);
   return {

@@ -13,6 +13,8 @@ import type { StoryLibrary } from './use-story.ts';
 const ID = 'a-dead-node';
 const story = played(ID);
 
+const unused = () => Promise.reject(new Error('not part of these tests'));
+
 const root = Object.assign(document.createElement('div'), { id: 'root' });
 // The clock of the stage stands still.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] }));
@@ -30,7 +32,16 @@ const opened = async (beat: number) => {
   const { promise: whole, resolve, reject } = Promise.withResolvers<PlayedStory>();
   const library: StoryLibrary = {
     stories: [{ ...story, id: ID, topic: '' }],
-    open: async () => ({ opening: first.story, upcoming: first.upcoming, whole, createSeekableRun }),
+    open: async () => ({
+      opening: first.story,
+      upcoming: first.upcoming,
+      whole,
+      createSeekableRun,
+      withMoney: unused,
+      asFile: unused,
+      withNeutralNames: unused,
+    }),
+    toCost: () => {},
     toConsole: async () => {},
     onWatched: () => {},
     leading: [],

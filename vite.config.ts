@@ -4,7 +4,7 @@ import { msw } from 'msw/vite';
 import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { chunkGroups } from './scripts/chunk-groups.ts';
-import { firstDatacenter } from './scripts/first-datacenter.ts';
+import { firstDatacenter, sampleSketches } from './scripts/first-datacenter.ts';
 import { listFiles } from './scripts/list-files.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { pageChunks } from './scripts/page-chunks.ts';
@@ -69,10 +69,11 @@ export default defineConfig({
     react({ compiler: true }),
     msw({ mode: 'worker-only' }),
     firstDatacenter(),
+    sampleSketches(),
     relaxPolicyInDevelopment(),
     overview.plugin,
     lazyChunks.plugin,
-    still([firstDatacenter()]),
+    still([firstDatacenter(), sampleSketches()]),
     workerBuild({
       shared: 'src/engine',
       standIns: [

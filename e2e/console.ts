@@ -1,6 +1,5 @@
 /** The console as a person handles it: everything by role and label. Reading what it shows is here, expecting is not. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
-import { FIRST_SAMPLES } from '../src/app/datacenters/datacenters.ts';
 import { timeText } from '../src/domain/text/clock-text.ts';
 import { menuOpened } from './keys.ts';
 
@@ -104,10 +103,8 @@ export class Lab {
 
   /** One of those that come with the app, by its title. */
   async openDatacenter(title: string): Promise<void> {
-    if (FIRST_SAMPLES.some(({ name }) => name === title)) {
-      await this.choose('File', /^Open/);
-      await this.page.getByRole('button', { name: `Open the sample ${title}` }).click();
-    } else await this.find(title);
+    await this.choose('File', /^Open/);
+    await this.page.getByRole('button', { name: `Open the sample ${title}`, exact: true }).click();
     await this.page.getByRole('dialog').waitFor({ state: 'hidden' });
     await this.page.getByRole('heading', { level: 1, name: title, exact: true }).waitFor();
   }

@@ -34,7 +34,7 @@ const BUNDLES: Record<string, RegExp> = {
   'search-dialog': /^(app\/dialogs\/search-dialog|features\/commands\/)/,
   dialogs:
     /^(app\/dialogs\/(dialogs|help-dialog|start-again-dialog)|features\/(time-strip\/|faults\/faults-panel))/,
-  datacenters: /^app\/datacenters\/(datacenter-files|applied-changes|(open|incoming|share)-dialog)/,
+  datacenters: /^app\/datacenters\/(datacenter-files|applied-changes|(incoming|share)-dialog)/,
   'new-datacenter': /^(app\/datacenters\/change-dialog|features\/new-datacenter\/)/,
   'read-files': /^scenario\/(?!to-file)/,
   'saved-files': /^replay\/files\/(?!file-worker|link-text)/,

@@ -136,6 +136,7 @@ const sources = [
   'scripts/first-answers.ts',
   'scripts/first-datacenter.ts',
   'scripts/list-files.ts',
+  'scripts/sample-sketches.ts',
   'scripts/worker-build.ts',
   'index.html',
   'vite.config.ts',

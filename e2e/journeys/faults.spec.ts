@@ -15,7 +15,7 @@ test('given only a keyboard, when a fault is injected through the form, then it 
   await page.keyboard.type('HVNODE03');
   await tabTo(page, ({ text }) => text === 'Kill HVNODE03');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Notices' })).toContainText('Node power loss: HVNODE03');
+  await expect(lab.statusBar).toContainText('1 active fault');
 
   await page.keyboard.press('Control+k');
   await lab.search.fill('node3');
@@ -53,10 +53,7 @@ test('given the form of commands and faults, when it is used with a pointer, the
     // The datacenter says no to this one, not the form.
     const host = (await lab.read<{ items: { phase: { on: string } }[] }>('/virtual-machines?q=VM-DC01'))
       .items[0].phase.on;
-    await to.selectOption({ value: host });
-    await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
-    await expect(to).toHaveAccessibleDescription(/VM-DC01 is already on HVNODE\d+\. Choose another node\./);
-    await expect(lab.form).toBeVisible();
+    await expect(to.locator(`option[value="${host}"]`)).toHaveCount(0);
     await to.selectOption('HVNODE04');
     await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
     await expect(lab.form).toBeHidden();

@@ -13,13 +13,12 @@ test('given two database servers, when they are made a guest cluster, then the a
     await dialog.getByRole('button', { name: `Create a guest cluster of VM-SQL01 and ${other}` }).click();
   };
 
-  await test.step('a web server is refused as a node, and the other database server is accepted', async () => {
+  await test.step('a web server is not offered as a node, and the other database server is accepted', async () => {
     await lab.select('Virtual Machines', 'VM-SQL01');
     await lab.actIn('More actions', 'Create guest cluster…');
     await dialog.getByRole('textbox', { name: 'Name' }).fill('SQLCLUSTER');
     await dialog.getByRole('combobox', { name: 'Type' }).selectOption('sql-server-fci');
-    await create('VM-WEB01');
-    await expect(dialog.getByRole('alert')).toContainText('The application of VM-WEB01');
+    await expect(dialog.getByRole('option', { name: /^(VM-WEB01|VM-LNX01|LUN-)/ })).toHaveCount(0);
     await create('VM-SQL02');
     await dialog.waitFor({ state: 'hidden' });
     await lab.advance(60_000);

@@ -34,8 +34,7 @@ test('given a failover paused while tiles travel, then another window shows the 
 
   await page.getByRole('treeitem', { name: /^HVNODE03/ }).click();
   await expect(page.getByRole('button', { name: /^HVNODE03/, pressed: true })).toBeVisible();
-  await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Full screen' }).click();
+  await lab.choose('View', /^Full screen/);
   await expect(page.getByRole('tree')).toBeHidden();
   await page.waitForFunction(() => document.fullscreenElement);
   await page.getByRole('button', { name: /^VM-FS01/ }).dragTo(node, { steps: 3 });
@@ -57,12 +56,14 @@ test('given only a keyboard, when a VM is sent to another node on the map, then 
   const vm = (label || text).split(/[,\s]/)[0];
   await page.keyboard.press('Shift+F10');
   await menuOpened(page);
-  await pressTo(page, 'ArrowDown', ({ role, text: on }) => role === 'menuitem' && on === 'Quick migrate to');
+  await pressTo(page, 'ArrowDown', ({ role, text: on }) => role === 'menuitem' && on === 'Migrate');
   await page.keyboard.press('ArrowRight');
   // The focus follows a moment after the entries are there.
   await expect.poll(async () => (await focus(page)).text).toMatch(/^HVNODE/);
   await pressTo(page, 'ArrowDown', (now) => now.text.startsWith('HVNODE04'));
   await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Migrate to HVNODE04' }).press('Enter');
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
   await lab.setSpeed('100');
   await lab.show('Virtual Machines');
   await expect.poll(() => lab.cell('Virtual Machines', vm, 'Host'), { timeout: 30_000 }).toBe('HVNODE04');

@@ -36,12 +36,11 @@ test('given a failure and a migration after it, when all outages are listed, the
   );
 
   await page.keyboard.press('Alt+8');
-  await page.getByRole('combobox', { name: 'Level' }).selectOption({ label: 'Critical only' });
   await page.getByRole('searchbox', { name: 'Filter' }).fill('1135');
   const events = lab.grid('Events').getByRole('row');
   await expect(events).toHaveCount(2);
   await expect(events.last()).toContainText('HVNODE02');
-  await events.last().getByRole('button', { name: 'HVNODE02' }).click();
+  await lab.details.getByRole('button', { name: 'Show HVNODE02' }).click();
   await expect(page.getByRole('heading', { level: 2, name: 'Hosts' })).toBeVisible();
 });
 

@@ -19,8 +19,11 @@ test('given the reference datacenter, when its database fails over, then the ser
     await onOverview.getByRole('button', { name: '4 services' }).click();
     await lab.select('Services', 'Intranet');
     await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is unavailable.');
+    await expect(lab.row('Services', 'Intranet')).toContainText(/\d+ waiting.*VM-SQL01 is unavailable/);
+    await lab.openTab('Dependencies');
     await graph.getByRole('button', { name: 'Intranet: Unavailable' }).press('ArrowRight');
     await expect(graph.getByRole('button', { name: 'Order database: Unavailable' })).toBeFocused();
+    await lab.openTab('Overview');
     await expect(lab.details).toContainText('counted under Intranet and Order processing');
   });
 
@@ -40,7 +43,7 @@ test('given the reference datacenter, when its database fails over, then the ser
 
   await test.step('afterward, Why? and the list of outages tell what users noticed', async () => {
     await lab.advance(600_000);
-    await expect(graph.getByRole('button', { name: 'Intranet: Available' })).toBeVisible();
+    await expect(lab.row('Services', 'Intranet')).toContainText('Available');
     await lab.show('Outages');
     await lab.select('Outages', 'VM-SQL01');
     await expect(lab.details.getByRole('region', { name: 'What users noticed' })).toContainText(

@@ -76,7 +76,7 @@ test('given a failover, then work piles up at the database, moves only with the 
   });
 
   await test.step('Layers turns it off', async () => {
-    await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
+    await page.getByRole('menuitem', { name: 'View' }).click();
     await page.getByRole('menuitem', { name: 'Layers' }).press('ArrowRight');
     await page.getByRole('menuitemcheckbox', { name: 'Flow of work' }).click();
     await expect(page.locator('.flow-layer, .flow-row')).toHaveCount(0);

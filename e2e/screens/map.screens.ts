@@ -52,10 +52,7 @@ const lookAtEach = async ({ lab, look }: Tour, screens: [name: string, file: obj
 };
 
 const toggleLayer = async ({ page }: Tour, name: string) => {
-  await page
-    .getByRole('button', { name: /^Quorum of/ })
-    .first()
-    .click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'View' }).click();
   await page.getByRole('menuitem', { name: 'Layers' }).press('ArrowRight');
   await page.getByRole('menuitemcheckbox', { name }).click();
   await page.keyboard.press('Escape');
@@ -72,13 +69,12 @@ tour('map: a failover', async (walk) => {
     ['available', FAILOVER, 82_000],
   ]);
   await page.getByRole('button', { name: /^VM-DC01/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Quick migrate to' }).press('ArrowRight');
+  await page.getByRole('menuitem', { name: 'Migrate', exact: true }).press('ArrowRight');
   await look('map-menu');
   await page.mouse.click(640, 700);
   // A window that is really in full screen cannot be resized for the pictures.
   await page.evaluate(() => void Object.defineProperty(document, 'fullscreenEnabled', { value: false }));
-  await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Full screen' }).click();
+  await walk.lab.choose('View', /^Full screen/);
   await page.getByRole('button', { name: 'Layers' }).click();
   await look('map-full-screen');
   await page.keyboard.press('Escape');

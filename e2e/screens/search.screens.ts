@@ -48,7 +48,7 @@ tour('search: forms', async ({ page, lab, look }) => {
   await look('form-problems');
   await back();
   await enter(lab, 'split dublin02');
-  await page.getByText('View API request').click();
+  await page.getByRole('button', { name: 'View Script' }).click();
   await look('form-fault');
 });
 

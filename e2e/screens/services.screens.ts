@@ -27,6 +27,8 @@ tour('services: at rest, in a failover, and their dialog', async ({ page, lab, l
   await look('services-dialog');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await lab.advance(600_000);
+  await lab.openTab('Dependencies');
+  await look('services-dependencies');
   await lab.openTab('Outages');
   await lab.details.getByText('VM-SQL01 became unavailable').waitFor();
   await look('services-outages');
@@ -41,11 +43,8 @@ test.describe(() => {
 
   tour('phone: services', async ({ page, look }) => {
     await showView(page, 'Services');
-    const graph = page.getByRole('figure', { name: 'Dependencies' });
-    await graph.waitFor();
+    await page.getByRole('row', { name: /^Intranet/ }).waitFor();
     await look('phone-services');
-    await graph.scrollIntoViewIfNeeded();
-    await look('phone-services-graph');
     await page.getByRole('row', { name: /^Intranet/ }).tap();
     await page.getByRole('button', { name: 'Change service…' }).tap();
     await page.getByLabel('Depends on').waitFor();

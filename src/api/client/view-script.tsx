@@ -16,9 +16,11 @@ export type ScriptAction = { [N in CommandName]: { name: N; args: Flat[N] } }[Co
 export type ScriptProps = {
   /**
    * Returns the actions that the dialog would start, or null if it is not complete yet. Called only while the script is
-   * visible.
+   * visible. Null for what exists only in the lab.
    */
-  orders: () => readonly ScriptAction[] | null;
+  orders: (() => readonly ScriptAction[] | null) | null;
+  /** Follows the commands. */
+  children?: ReactNode;
 };
 
 const ScriptContext = createContext<(props: ScriptProps) => ReactNode>(() => null);

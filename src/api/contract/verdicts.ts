@@ -3,6 +3,7 @@
  * such as `startVm vm:1-5`.
  */
 import { isAction, isDirect, ACTION_NAMES } from '../../domain/actions.ts';
+import { FAULT_KINDS } from '../../domain/faults.ts';
 import {
   FORM_ACTIONS,
   idsIn,
@@ -27,7 +28,7 @@ const RANGES = String.raw`[a-zA-Z]+:\d{1,9}(-\d{1,9})?(,[a-zA-Z]+:\d{1,9}(-\d{1,
  * The pattern of an offer in the OpenAPI document. It cannot check the order and size of ranges, or the fields of a
  * fault.
  */
-const PATTERN = `^(injectFault |(${ACTION_NAMES.filter(isDirect).join('|')}) ${RANGES}$|(${FORM_ACTIONS.join('|')}) ${RANGES}( ${RANGES})?$)`;
+const PATTERN = `^(injectFault |(${ACTION_NAMES.filter(isDirect).join('|')}) ${RANGES}$|(${FORM_ACTIONS.join('|')}) ${RANGES}( ${RANGES})?$)|^choices `;
 
 const isForm = (action: string): boolean => FORM_ACTIONS.some((name) => name === action);
 
@@ -44,9 +45,20 @@ const countIn = (text: string): number =>
     return IDS.test(ids) && to >= from ? sum + to - from + 1 : Number.NaN;
   }, 0);
 
-const faultIn = (json: string): Offer | null => {
+const choicesIn = (value: unknown): Offer => {
+  const schema = z.strictObject({
+    of: z.enum([...ACTION_NAMES, ...FAULT_KINDS.map((kind) => `fault:${kind}` as const)]),
+    field: z.string(),
+    given: z.record(z.string(), z.string()),
+    only: z.string().optional(),
+  });
+  return { action: 'choices', ...schema.parse(value) };
+};
+
+const jsonOfferIn = (action: 'injectFault' | 'choices', json: string): Offer | null => {
   try {
-    return { action: 'injectFault', fault: faultSchema.parse(JSON.parse(json)) };
+    const value: unknown = JSON.parse(json);
+    return action === 'choices' ? choicesIn(value) : { action, fault: faultSchema.parse(value) };
   } catch {
     return null;
   }
@@ -55,14 +67,14 @@ const faultIn = (json: string): Offer | null => {
 /** Parses an offer, or returns null if the text is invalid. */
 export const offerIn = (text: string): Offer | null => {
   const [action, on = '', to, ...rest] = text.split(' ') as [string, string?, string?, ...string[]];
-  if (action === 'injectFault') return faultIn(text.slice(action.length));
+  if (action === 'injectFault' || action === 'choices') return jsonOfferIn(action, text.slice(action.length));
   const pairs = countIn(on) * (to === undefined ? 1 : countIn(to));
   const fits = pairs <= MAX_PAIRS && rest.length === 0 && (to === undefined || isForm(action));
   return fits && isOffered(action) ? { action, on: idsIn(on), to: idsIn(to) } : null;
 };
 
 export const shownVerdict = ({ accepted, targets, ...rest }: OfferVerdict) => ({
-  accepted: idsText(accepted),
+  accepted: rest.refused ? '' : idsText(accepted),
   count: accepted.length,
   targets: idsText(targets),
   ...rest,
@@ -80,6 +92,9 @@ const verdictSchema = z
     }),
     unfit: z.string().nullable().meta({
       description: 'Why a virtual machine would not run or not be reached on a target that would be accepted',
+    }),
+    refused: z.array(z.string()).optional().meta({
+      description: 'Only for choices: the values that would be refused. `count` is the number of the others',
     }),
   })
   .meta({ id: 'Verdict' });
@@ -103,7 +118,7 @@ export const verdicts = operation({
       .min(1, { error: OFFER })
       .max(MAX_OFFERS, { error: `at most ${MAX_OFFERS} offers` })
       .meta({
-        description: `Can be repeated: ${OFFER}. Every action that takes nothing but its object can be asked about. These are refused only for a reason that holds for all values of their other fields: ${FORM_ACTIONS.join(', ')}. Unknown objects are left out`,
+        description: `Can be repeated: ${OFFER}. Every action that takes nothing but its object can be asked about. These are refused only for a reason that holds for all values of their other fields: ${FORM_ACTIONS.join(', ')}. Unknown objects are left out. With \`choices {"of":"createGuestCluster","field":"members","given":{"kind":"file-server"}}\`, the answer lists the values of a field that would be refused however the other fields are filled in. \`of\` is an action, or \`fault:\` and a kind of fault; \`only\` asks about one value`,
       }),
   }),
   answer: {

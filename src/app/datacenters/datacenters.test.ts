@@ -7,6 +7,7 @@ import { runTimedAction } from '../../engine/wiring/by-name.ts';
 import { runCase } from '../../replay/conditions/run-case.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { DATACENTERS } from './datacenters.ts';
+import { SAMPLE_LINES } from './sample-lines.ts';
 
 const folder = new URL('../../../public/datacenters/', import.meta.url);
 
@@ -23,6 +24,11 @@ it('given the list of datacenters, then it is what lies beside the app, each in 
   });
   const byFile = (a: { file: string }, b: { file: string }) => (a.file < b.file ? -1 : 1);
   expect([...DATACENTERS].toSorted(byFile)).toEqual(files.toSorted(byFile));
+});
+
+it('given the samples, then Open has one short line for each', () => {
+  expect(Object.keys(SAMPLE_LINES).toSorted()).toEqual(readdirSync(folder).toSorted());
+  expect(Object.values(SAMPLE_LINES).filter((line) => line.length > 36)).toEqual([]);
 });
 
 it('given twelve nodes, when six have failed, then all is available, and the seventh stops everything', () => {

@@ -111,18 +111,6 @@ export const DATACENTERS: readonly Bundled[] = [
   },
 ];
 
-/** The samples listed in File, Open. Learn and the search list all samples. */
-export const FIRST_SAMPLES = [
-  'reference',
-  'two-node',
-  'cloud-witness',
-  'hyperconverged',
-  'four-in-two-sites',
-  'twelve-nodes',
-  'vmware-beside-hyper-v',
-  'bare-hosts',
-].map((id) => DATACENTERS.find(({ file }) => file === `${id}.json`)!);
-
 export const fetchSample = async (file: string, base: URL | string): Promise<Blob> => {
   const answer = await fetch(new URL(`datacenters/${file}`, base));
   if (!answer.ok) throw new Error(`The server returned status ${answer.status} for ${file}.`);

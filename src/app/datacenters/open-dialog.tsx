@@ -1,18 +1,22 @@
 /** File, Open: one of my datacenters, a sample, or a file. */
 import { use, useState } from 'react';
+import sketches from 'virtual:sample-sketches';
+import { Sketch } from '../../features/map/sketch.tsx';
 import { useOpening } from '../../api/client/opening.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
-import { LinkButton } from '../../ui/controls/link-button.tsx';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import { chooseFile } from './choose-file.ts';
-import { fetchSample, FIRST_SAMPLES } from './datacenters.ts';
+import { DATACENTERS, fetchSample } from './datacenters.ts';
 import type { LazyFiles } from './lazy-files.ts';
+import { SAMPLE_LINES } from './sample-lines.ts';
 import { SavedList } from './saved-list.tsx';
 import './datacenters.css';
 import './open-dialog.css';
 
 const SAVED_NOTICE = 'When you open another datacenter, the current one is kept here, in this browser.';
+
+const SAMPLES = Object.keys(SAMPLE_LINES).flatMap((file) => DATACENTERS.filter((it) => it.file === file));
 
 type OpenDialogProps = { files: LazyFiles; onOpen: (next: OpenedDialog | null) => void };
 
@@ -63,26 +67,23 @@ export function OpenDialog({ files: load, onOpen }: OpenDialogProps) {
             {problem}
           </p>
         )}
-        <ul className="app-datacenters">
-          {FIRST_SAMPLES.map(({ file, name, description }) => (
+        <ul className="app-samples">
+          {SAMPLES.map(({ file, name, description }) => (
             <li key={file}>
-              <div>
-                <strong>{name}</strong>
-                <p className="ui-muted">{description}</p>
-              </div>
-              <Button
+              <button
+                type="button"
                 aria-label={`Open${anyway} the sample ${name}`}
+                title={description}
                 disabled={isPending}
                 onClick={() => open(file)}
               >
-                Open{anyway}
-              </Button>
+                <Sketch {...sketches[file]} />
+                <strong>{name}</strong>
+                <span className="ui-muted">{isLost ? 'Open anyway' : SAMPLE_LINES[file]}</span>
+              </button>
             </li>
           ))}
         </ul>
-        <LinkButton onClick={() => onOpen({ kind: 'learn' })}>
-          More samples are in the topics of Learn
-        </LinkButton>
       </section>
     </Dialog>
   );

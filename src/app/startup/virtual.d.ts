@@ -11,3 +11,10 @@ declare module 'virtual:manual-titles' {
   const pages: readonly { title: string; page: string }[];
   export default pages;
 }
+
+declare module 'virtual:sample-sketches' {
+  import type { SketchData } from '../../features/map/sketch-of.ts';
+  /** By the file name of the sample. */
+  const sketches: Record<string, SketchData>;
+  export default sketches;
+}

@@ -30,6 +30,23 @@ function People({ count, are }: { count: number; are: 'working' | 'waiting' }) {
   return count > 0 && <i data-users={are} data-count={count} style={style} />;
 }
 
+/** The users of a service as icons: first those who wait, then those who work. `children` follow them. */
+export function TilePeople({
+  tile: { people, waiting },
+  children,
+}: {
+  tile: ServiceTile;
+  children: ReactNode;
+}) {
+  return (
+    <span className="flow-people">
+      <People count={waiting} are="waiting" />
+      <People count={people - waiting} are="working" />
+      {children}
+    </span>
+  );
+}
+
 function TileFace({ tile, width, measure }: { tile: ServiceTile; width: number; measure: MeasureText }) {
   const { title, others, tone, people, waiting, counts, notes } = tile;
   const shape = tone === 'warning' ? 'warning' : tone === 'good' && 'check';
@@ -42,12 +59,10 @@ function TileFace({ tile, width, measure }: { tile: ServiceTile; width: number; 
   const more = `+${others}`;
   return (
     <>
-      <span className="flow-people">
-        <People count={waiting} are="waiting" />
-        <People count={people - waiting} are="working" />
+      <TilePeople tile={tile}>
         {hasGlass && <Icon name="hourglass" />}
         {count && <span>{count}</span>}
-      </span>
+      </TilePeople>
       <span className="flow-tile" data-may-cut>
         <span className="flow-title">
           <b>{title}</b>

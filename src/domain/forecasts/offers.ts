@@ -2,9 +2,9 @@
  * An offer is an action that a menu, a card or a form shows before the user chooses it. The engine says whether it
  * would accept the action. Offers are sent as text, such as `startVm vm:1-500,vm:700` or `quickMigrate vm:3 host:2`.
  */
-import type { Fault } from '../faults.ts';
+import type { Fault, FaultKind } from '../faults.ts';
 import type { Refusal } from '../refusals.ts';
-import type { DirectAction } from '../actions.ts';
+import type { ActionName, DirectAction } from '../actions.ts';
 
 /** Actions with further fields. Such an offer is refused only for a reason that no value in its form would remove. */
 export const FORM_ACTIONS = [
@@ -52,10 +52,22 @@ export type FormAction = (typeof FORM_ACTIONS)[number];
 
 export type OfferedAction = DirectAction | FormAction;
 
+/** Asks which values of one field of a form the engine would refuse, however the rest of the form is filled in. */
+export type ChoicesQuestion = {
+  /** The action or fault of the form. */
+  of: ActionName | `fault:${FaultKind}`;
+  field: string;
+  /** The values that are already chosen, by field. For a list, that is its first entry. */
+  given: Readonly<Record<string, string>>;
+  /** Asks about this value alone. */
+  only?: string | undefined;
+};
+
 /** `to`: the targets of a move, or LUNs for `addDisk` and `changeQuorum`. Empty if the form has yet to ask for one. */
 export type Offer =
   | { action: OfferedAction; on: readonly string[]; to: readonly string[] }
-  | { action: 'injectFault'; fault: Fault };
+  | { action: 'injectFault'; fault: Fault }
+  | ({ action: 'choices' } & ChoicesQuestion);
 
 export type OfferVerdict = {
   /** The objects for which the action would be accepted. */
@@ -69,6 +81,8 @@ export type OfferVerdict = {
    * accept.
    */
   unfit: string | null;
+  /** For a question about choices: the values that would be refused. `accepted` then has all others. */
+  refused?: string[];
 };
 
 /** The limit for one request. */
@@ -98,3 +112,5 @@ export const offerText = (action: OfferedAction, on: Ids, to?: Ids): string =>
   `${action} ${idsText(on)}${to === undefined ? '' : ` ${idsText(to)}`}`;
 
 export const faultOfferText = (fault: Fault): string => `injectFault ${JSON.stringify(fault)}`;
+
+export const choicesOfferText = (question: ChoicesQuestion): string => `choices ${JSON.stringify(question)}`;

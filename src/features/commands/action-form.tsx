@@ -13,7 +13,6 @@ import { CheckpointLosses } from './checkpoint-losses.tsx';
 import { Field, ProblemText } from './field.tsx';
 import { NewerConfiguration } from './newer-configuration.tsx';
 import { WHOLE_FORM_KEY, type FormReadResult } from './read-form.ts';
-import { RefusalNote } from './refusal-note.tsx';
 import { ReplicaLosses } from '../../api/client/replica-losses.tsx';
 import { RequestPreview } from './request-preview.tsx';
 import { keyOf, type FormValues } from './start-values.ts';
@@ -62,10 +61,11 @@ const hostIn = ({ fields }: ActionForm, values: FormValues): string => {
 };
 
 export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps) {
-  const { fields, values, problems, refusals, label, amongFor, change, submit, read } = useFormState({
-    form,
-    ...props,
-  });
+  const { fields, values, problems, refusals, label, refusedIn, obstacle, change, submit, read } =
+    useFormState({
+      form,
+      ...props,
+    });
   useLayoutEffect(() => onLabel?.(label), [label, onLabel]);
   const element = useFocusWhereNeeded(
     refusals,
@@ -92,7 +92,7 @@ export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps)
         <Field
           key={keyOf(field)}
           field={field}
-          among={amongFor(field)}
+          refused={refusedIn(field)}
           value={values[keyOf(field)] ?? ''}
           problem={problems[keyOf(field)]}
           onChange={(value) => change(field, value)}
@@ -101,8 +101,12 @@ export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps)
       {hasForecast(form) && Object.keys(problems).length === 0 && (
         <ActionForecastNote query={forecastQuery(form, read())} />
       )}
-      {!hasForecast(form) && Object.keys(problems).length === 0 && (
-        <RefusalNote form={form} values={values} />
+      {!hasForecast(form) && (
+        <div className="orders-obstacle">
+          {obstacle && Object.keys(problems).length === 0 && (
+            <p className="orders-note">This is not possible now. {obstacle}</p>
+          )}
+        </div>
       )}
       <BackupForecastNote form={form} values={values} />
       <FormThreats form={form} read={read()} />
@@ -111,8 +115,9 @@ export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps)
         <CheckpointLosses vm={values['params.vm']} name={values['body.checkpoint']} />
       )}
       {form.operation === 'resyncReplication' && <ResyncLosses array={values['params.array']} />}
-      <RequestPreview form={form} read={read} />
-      {hasScript(form) && <ViewScript orders={() => scriptActions(form, read())} />}
+      <ViewScript orders={hasScript(form) ? () => scriptActions(form, read()) : null}>
+        <RequestPreview form={form} read={read()} />
+      </ViewScript>
     </form>
   );
 }
@@ -158,8 +163,8 @@ const submitFrom = (submitter: HTMLButtonElement) =>
 const NOT_IN_THE_DATACENTER: ReadonlySet<string> = new Set(['Time', 'Datacenter']);
 
 /**
- * Whether the form offers View Script. Faults, the clock and opening a datacenter exist only in the lab, so there is no
- * script for them.
+ * Whether Windows has commands for the form. Faults, the clock and opening a datacenter exist only in the lab, so their
+ * script is the API request alone.
  */
 const hasScript = ({ fault, tag }: ActionForm): boolean =>
   fault === null && tag !== 'Faults' && !NOT_IN_THE_DATACENTER.has(tag);

@@ -253,11 +253,11 @@ describe('an order', () => {
 });
 
 describe('faults', () => {
-  it('given a kind and a node, when it is injected, then it is in effect and told with what heals it', async () => {
+  it('given a kind and a node, when it is injected, then it is in effect without a notice', async () => {
     const { engine, onClose } = opened({ what: 'faults' });
     killsIn('NODE2');
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
-    expect(screen.getByText('Done.')).toBeTruthy();
+    expect(screen.getByRole('region', { name: 'Notices' }).textContent).toBe('');
     expect(engine.world.hosts[hostNamed(engine, 'NODE2')].power.kind).toBe('off');
   });
 
@@ -308,6 +308,12 @@ describe('faults', () => {
     expect(options()).toHaveLength(FAULT_KINDS.length);
   });
 
+  it('given one site and an array, then no fault of a site, a pool or a cloud witness is listed', async () => {
+    opened({ what: 'faults' });
+    await waitFor(() => expect(options().join()).not.toMatch(/site link|storage pool|cloud/i));
+    expect(options().join()).toContain('Kill node');
+  });
+
   it('given a fault in effect, then it can be healed by its name', async () => {
     const lab = opened();
     kill(lab.engine, 'NODE4');
@@ -316,7 +322,6 @@ describe('faults', () => {
     pick('Active fault', 'Node power loss: NODE4');
     send();
     await waitFor(() => expect(lab.engine.world.faults).toEqual({}));
-    expect(await screen.findByText('Done.')).toBeTruthy();
   });
 });
 

@@ -11,6 +11,7 @@ import { Dialog } from '../../ui/layout/dialog.tsx';
 import { useNotify, type Notice } from '../../ui/layout/notices.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { ActionFormButtons, ActionFormBody } from './action-form.tsx';
+import { hasLateNotes } from './forecast-query.ts';
 import { glossaryWordOf } from './glossary-word.ts';
 import { relatedObjects, onlyOfTheirKind } from './related.ts';
 import { allEntries, faultEntries, type SearchResult } from './search/entries.ts';
@@ -19,7 +20,7 @@ import { INITIAL_CURSOR } from './search/result-list.tsx';
 import { SearchExample, SearchStep, type SearchState } from './search/search-step.tsx';
 import { routeToObject } from './search/object-route.ts';
 import { SubjectStep } from './search/subject-step.tsx';
-import { applicableFaults, isPool } from './applicable-faults.ts';
+import { faultFormsFor, isPool, useCanHit } from './applicable-faults.ts';
 import { keyOf, type CurrentSettings } from './start-values.ts';
 import { restartStep, stepFor, type ForecastRequest, type DialogStep } from './steps.ts';
 import './commands.css';
@@ -55,12 +56,11 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
   // is choosing.
   const [entries] = useState(() =>
     faultsOnly
-      ? faultEntries(tables, applicableFaults(tables, on, forms))
-      : allEntries(tables, applicableFaults(tables, null, forms), actions).filter(
-          (entry) => !veiled || !isAboutFaults(entry),
-        ),
+      ? faultEntries(tables, faultFormsFor(tables, on, forms))
+      : allEntries(tables, forms, actions).filter((entry) => !veiled || !isAboutFaults(entry)),
   );
   const [related, setRelated] = useState(() => (on === null ? NOTHING : relatedObjects(tables, on)));
+  const canHit = useCanHit(command || again || veiled ? [] : faultFormsFor(tables, null, forms), related);
   const [state, onState] = useState<SearchState>({
     ...INITIAL_CURSOR,
     onlyRelated: on !== null && !(faultsOnly && isPool(tables, on)),
@@ -98,7 +98,7 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
     step,
     setStep,
     chosen,
-    search: { entries, faultsOnly, related, help, connect, state, onState, onChoose },
+    search: { entries, canHit, faultsOnly, related, help, connect, state, onState, onChoose },
   };
 };
 
@@ -112,7 +112,8 @@ export function ActionsDialog(props: ActionsDialogProps) {
   if (step?.kind === 'forecast') return forecast(step.request);
 
   const onDone = (notice: Notice, another: boolean) => {
-    notify(notice);
+    // An action without a job has already taken effect, and the console shows it.
+    if (notice.text !== '') notify(notice);
     if (!another) return onClose();
     setNotice(notice);
     setStep(null);
@@ -124,6 +125,7 @@ export function ActionsDialog(props: ActionsDialogProps) {
       word={step ? glossaryWordOf(step.form) : undefined}
       open
       wide
+      height={step?.kind === 'form' && hasLateNotes(step.form) ? 'tall' : undefined}
       onClose={onClose}
       buttons={
         <>
@@ -157,7 +159,7 @@ export function ActionsDialog(props: ActionsDialogProps) {
       )}
       {!step && notice && (
         <p role="status">
-          <strong>{notice.title}.</strong> {notice.text}
+          <strong>{notice.title}.</strong> Choose the next fault.
         </p>
       )}
       {!step && <SearchStep {...search} />}

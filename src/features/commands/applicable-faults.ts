@@ -1,26 +1,39 @@
-/** Filters the fault forms by the kind of storage that the datacenter has: arrays or pools. */
+/** Decides which faults the dialog lists: those that the engine would accept for at least one object. */
+import { useState } from 'react';
 import type { ActionForm } from '../../api/client/action-forms.ts';
 import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
 import type { ArrayId } from '../../domain/ids.ts';
-import { ARRAY_ONLY_FAULTS } from '../../domain/pools/faults-of-arrays.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
+import { useVerdicts, type ActionVerdicts } from '../../ui/menus/checked.ts';
+import { choicesQuery } from './choices.ts';
+import { kindOf } from './start-values.ts';
 
 export const isPool = ({ arrays }: Tables, id: string | null): boolean =>
   arrays.get(id as ArrayId)?.pool !== undefined;
 
-/**
- * Returns the forms that apply. If the selected object `on` is a pool, these are only the pool faults. Otherwise they
- * are all forms, minus the array-only faults if the datacenter has only pools.
- */
-export const applicableFaults = (
+/** A pool has only its own faults, although most of them name one of its hosts. */
+export const faultFormsFor = (
   tables: Tables,
   on: string | null,
   forms: readonly ActionForm[],
-): ActionForm[] => {
-  const hasOnlyPools = tables.arrays.size > 0 && [...tables.arrays.keys()].every((id) => isPool(tables, id));
-  return forms.filter(({ fault }) =>
-    isPool(tables, on)
-      ? fault !== null && fault in POOL_FAULTS
-      : !(hasOnlyPools && fault && ARRAY_ONLY_FAULTS.has(fault)),
-  );
+): ActionForm[] =>
+  forms.filter(({ fault }) => fault !== null && (!isPool(tables, on) || fault in POOL_FAULTS));
+
+/** Returns the question whether a fault can hit anything, or else the `related` object of its kind. */
+export const faultQuery = (form: ActionForm, related?: ReadonlyMap<string, string>): string | undefined => {
+  const field = form.fields.at(0);
+  return field && choicesQuery(form, field, { values: {}, only: related?.get(kindOf(field) ?? '') });
+};
+
+/**
+ * Returns a test for whether a form is worth listing. It keeps the first answer of the engine, so that the list does not
+ * change while the user is choosing.
+ */
+export const useCanHit = (forms: readonly ActionForm[], related: ReadonlyMap<string, string>) => {
+  const [first, keep] = useState<ActionVerdicts | null>(null);
+  const asks = forms.flatMap((form) => [faultQuery(form) ?? [], faultQuery(form, related) ?? []].flat());
+  const verdicts = useVerdicts(first ? [] : [...new Set(asks)]);
+  if (!first && asks.length > 0 && asks.every((ask) => verdicts.has(ask))) keep(verdicts);
+  return (form: ActionForm, onlyRelated: boolean): boolean =>
+    form.fault === null || first?.get(faultQuery(form, onlyRelated ? related : undefined) ?? '')?.count !== 0;
 };

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { FieldShape, FormField } from '../../api/client/form-fields.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { acceptOf } from '../../ui/input/file-kinds.ts';
+import type { RefusedValues } from './choices.ts';
 import { NONE, defaultText, type FormValue } from './start-values.ts';
 import { useOptions, type ObjectOption } from './use-options.ts';
 
@@ -25,8 +26,7 @@ type ControlProps<V> = {
   empty: string | null;
   /** The label of the option for an empty value; null if the value cannot be empty. */
   none: string | null;
-  /** The ids that can be selected; null allows every object of this kind. */
-  among: ReadonlySet<string> | null;
+  refused: RefusedValues;
   value: V;
   onChange: (value: V) => void;
 };
@@ -42,6 +42,12 @@ export function Control({ shape, value, ...rest }: AnyControlProps) {
   return <OneControl {...rest} shape={shape} value={typeof value === 'string' ? value : ''} />;
 }
 
+/** The selected value stays listed even if it is refused. The form then says why. */
+const offered = (all: readonly ObjectOption[], { refused, value }: ControlProps<string>): ObjectOption[] => {
+  const withheld = new Set(refused(0));
+  return all.filter(({ id }) => id === value || !withheld.has(id));
+};
+
 function OneControl({ shape, ...props }: ControlProps<string> & { shape: FieldShape }) {
   switch (shape.is) {
     case 'id':
@@ -49,7 +55,7 @@ function OneControl({ shape, ...props }: ControlProps<string> & { shape: FieldSh
     case 'choice': {
       const { values, words } = shape;
       const options = values.map((value) => ({ id: String(value), label: words[value] ?? String(value) }));
-      return <SelectControl {...props} options={options} />;
+      return <SelectControl {...props} options={offered(options, props)} />;
     }
     case 'flag':
       return <FlagControl {...props} />;
@@ -95,8 +101,7 @@ const SEARCH_THRESHOLD = 60;
 const MAX_OPTIONS = 200;
 
 function IdControl({ of, ...props }: ControlProps<string> & { of: string }) {
-  const all = useOptions(of);
-  const options = props.among ? all.filter(({ id }) => props.among?.has(id) || id === props.value) : all;
+  const options = offered(useOptions(of), props);
   const [query, setQuery] = useState('');
   if (options.length <= SEARCH_THRESHOLD) return <SelectControl {...props} options={options} />;
   const wanted = query.toLowerCase();
@@ -189,7 +194,7 @@ type MultiValueProps = ControlProps<readonly string[]>;
 const put = (value: readonly string[], at: number, text: string): string[] =>
   value.map((old, i) => (i === at ? text : old));
 
-function ListControl({ named, of, none, among, value, onChange }: MultiValueProps & { of: FieldShape }) {
+function ListControl({ named, of, none, refused, value, onChange }: MultiValueProps & { of: FieldShape }) {
   const without = (at: number) => onChange(value.filter((_, i) => i !== at));
   return (
     <span className="orders-list" role="group" aria-label={named.label}>
@@ -208,7 +213,7 @@ function ListControl({ named, of, none, among, value, onChange }: MultiValueProp
               shape={of}
               empty={CHOOSE}
               none={null}
-              among={among}
+              refused={() => [...refused(at), ...(of.is === 'id' ? value : [])]}
               value={text}
               onChange={(next) => onChange(put(value, at, next))}
               named={{ label, aria: { ...named.aria, id } }}
@@ -253,7 +258,7 @@ function PartsControl({
               shape={shape}
               empty={CHOOSE}
               none={null}
-              among={null}
+              refused={() => []}
               value={value[at] ?? ''}
               onChange={(next) => onChange(put(value, at, next))}
               named={{ label, aria: { ...named.aria, id: `${id}-${at}` } }}

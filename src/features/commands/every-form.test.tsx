@@ -23,29 +23,15 @@ const paramsIn = ({ path: template }: Operation, path: string): Record<string, s
 
 const NOT_YET = /^To see the script, complete the form/;
 
-const openDetails = (title: string): string | null => {
-  const details = screen.queryByText(title)?.closest('details');
-  if (!details) return null;
-  details.open = true;
-  fireEvent(details, new Event('toggle'));
-  return details.textContent.slice(title.length);
-};
-
-const openScript = (): string | null => {
-  const button = screen.queryByText('View Script');
-  if (!button) return null;
-  fireEvent.click(button);
-  return screen.getByLabelText('Script').textContent;
-};
-
 /** The request and the script, if they are not what a person should see. */
-const wrongTexts = (form: ActionForm): (string | null)[] => {
-  const request = openDetails('View API request');
-  const script = openScript();
+const wrongTexts = (form: ActionForm): string[] => {
+  expect(screen.queryByText('API request')).toBeNull();
+  fireEvent.click(screen.getByText('View Script'));
+  const [script, request] = screen.getByLabelText('Script').textContent.split('API request');
   // Faults, the clock and the opening of datacenters are typed nowhere.
   const isTyped = !['Faults', 'Time', 'Datacenter'].includes(form.tag);
-  const isRight = isTyped ? script && !NOT_YET.test(script) && !HOLES.test(script) : script === null;
-  return [...(request?.startsWith(form.method) ? [] : [request]), ...(isRight ? [] : [script])];
+  const isRight = isTyped ? script && !NOT_YET.test(script) && !HOLES.test(script) : script === '';
+  return [...(request.startsWith(form.method) ? [] : [request]), ...(isRight ? [] : [script])];
 };
 
 const opened = (form: ActionForm, os: ClusterOs) =>

@@ -1,5 +1,6 @@
 import { useId } from 'react';
 import type { FormField } from '../../api/client/form-fields.ts';
+import type { RefusedValues } from './choices.ts';
 import { Control, CHOOSE } from './controls.tsx';
 import { hintOf, isTypedField } from './hint.ts';
 import type { FieldProblem } from './read-form.ts';
@@ -8,8 +9,7 @@ import type { FormValue } from './start-values.ts';
 type FieldProps = {
   field: FormField;
   value: FormValue;
-  /** The ids that can be selected; null allows every object of this kind. */
-  among: ReadonlySet<string> | null;
+  refused: RefusedValues;
   problem: FieldProblem | undefined;
   onChange: (value: FormValue) => void;
 };
@@ -29,7 +29,7 @@ const emptyText = ({ required, defaultValue, empty = 'No change' }: FormField): 
 };
 
 /** One field of a form: label, control, hint and problem. */
-export function Field({ field, value, among, problem, onChange }: FieldProps) {
+export function Field({ field, value, refused, problem, onChange }: FieldProps) {
   const id = useId();
   const { label, shape, required, nullable, none } = field;
   const hint = hintOf(field);
@@ -43,7 +43,7 @@ export function Field({ field, value, among, problem, onChange }: FieldProps) {
           shape={shape}
           empty={emptyText(field)}
           none={nullable ? none : null}
-          among={among}
+          refused={refused}
           value={value}
           onChange={onChange}
           named={{

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import type { ActionForm } from '../../api/client/action-forms.ts';
 import type { FormReadResult } from './read-form.ts';
 
@@ -10,17 +9,14 @@ const requestText = (form: ActionForm, result: FormReadResult): string => {
   return `${form.method} ./api/v1${path}${body === '{}' ? '' : `\n${body}`}`;
 };
 
-/** Shows the API request that the form would send. The text is built only while the section is expanded. */
-export function RequestPreview({ form, read }: { form: ActionForm; read: () => FormReadResult }) {
-  const [open, setOpen] = useState(false);
+/** Shows the API request that the form would send, as the last part of its script. */
+export function RequestPreview({ form, read }: { form: ActionForm; read: FormReadResult }) {
   return (
-    <details className="orders-request" onToggle={(event) => setOpen(event.currentTarget.open)}>
-      <summary>View API request</summary>
-      {open && (
-        // Focusable, so that a long request can be scrolled by keyboard.
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
-        <pre tabIndex={0}>{requestText(form, read())}</pre>
-      )}
-    </details>
+    <section className="script-part" aria-label="API request">
+      <header>
+        <strong>API request</strong>
+      </header>
+      <pre>{requestText(form, read)}</pre>
+    </section>
   );
 }

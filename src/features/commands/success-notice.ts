@@ -1,4 +1,4 @@
-/** Builds the notice for an accepted request, which names the started job or says "Done." */
+/** Builds the notice for an accepted request, which names the started job. Without a job, its text is empty. */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { ActionForm } from '../../api/client/action-forms.ts';
 import type { Notice } from '../../ui/layout/notices.tsx';
@@ -13,7 +13,7 @@ export const successNotice = ({ title, fault }: ActionForm, subject: string, res
   const answer = answerOf(response);
   const what = fault === null ? title : FAULT_CATALOGUE[fault].label;
   const whole = subject === '' ? what : `${what}: ${subject}`;
-  const text = typeof answer.job === 'string' ? `Job ${numberOf(answer.job)} started.` : 'Done.';
+  const text = typeof answer.job === 'string' ? `Job ${numberOf(answer.job)} started.` : '';
   const about = [answer.job, fault && answer.fault].find((id) => typeof id === 'string');
   return { kind: 'info', title: whole, text, about };
 };

@@ -7,7 +7,6 @@ import type { CurrentSettings } from '../../api/client/current-settings.ts';
 import type { ApiProblem } from '../../api/client/problem.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { Notice } from '../../ui/layout/notices.tsx';
-import { useVerdicts } from '../../ui/menus/checked.ts';
 import { actionText } from './action-text.ts';
 import {
   differences,
@@ -20,7 +19,8 @@ import {
   type FormReadResult,
 } from './read-form.ts';
 import { isApplicable, keyOf, type FormValue, type FormValues } from './start-values.ts';
-import { offerQueryFor, knownField, suitableFor } from './suitable.ts';
+import { useChoices } from './choices.ts';
+import { knownField } from './known-names.ts';
 import { successNotice } from './success-notice.ts';
 import { useForm, useMissingObjectProblems, type FormStart } from './use-form.ts';
 import { namesIn } from './use-options.ts';
@@ -130,7 +130,7 @@ export const useFormState = (options: FormOptions) => {
     send(all.parts, another);
   };
 
-  const verdicts = useVerdicts(fields.flatMap((field) => offerQueryFor(tables, form, field, values) ?? []));
+  const { refusedIn, obstacle } = useChoices(form, fields, values);
   const shownProblems = { ...problems, ...lost };
   if (outdated && settings) shownProblems[WHOLE_FORM_KEY] = changedMeanwhile(form, outdated, settings);
   if (error) shownProblems[WHOLE_FORM_KEY] = { title: error.title, reason: error.detail, next: error.next };
@@ -140,7 +140,8 @@ export const useFormState = (options: FormOptions) => {
     problems: shownProblems as FormProblems,
     refusals,
     label: Object.keys(lost).length > 0 ? form.title : actionText(tables, form, values),
-    amongFor: (field: FormField) => suitableFor(tables, form, field, { values, verdicts }),
+    refusedIn,
+    obstacle,
     change,
     submit,
     read,

@@ -6,7 +6,7 @@ import { useCurrentSettings } from '../../api/client/current-settings.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { FormProblems } from './read-form.ts';
 import { initialValues, keyOf, withSettings, type FormValues } from './start-values.ts';
-import { isLost, knownField, knownNames, withKnownNames } from './suitable.ts';
+import { isLost, knownField, knownNames, withKnownNames } from './known-names.ts';
 import { useBackupChoice } from './backup-choice.ts';
 
 export type FormStart = {

@@ -65,7 +65,7 @@ export const eventColumns = ({
     {
       id: 'event',
       title: 'Event ID',
-      width: 100,
+      width: 84,
       grow: 0,
       numeric: true,
       value: (event) => windowsEventsOf(event)[0]?.id,
@@ -77,9 +77,10 @@ export const eventColumns = ({
       width: 260,
       narrow: 240,
       grow: 8,
+      wraps: true,
       value: (event) => eventSentence(event, nameOf),
       render: (event) => (
-        <span className="events-description" data-may-cut>
+        <span className="events-description">
           {onOpen && isOfAnother(event) ? (
             <LinkButton inGrid onClick={() => onOpen(event)}>
               {eventSentence(event, nameOf)}
@@ -94,7 +95,8 @@ export const eventColumns = ({
       id: 'about',
       title: 'About',
       width: 150,
-      optional: 1,
+      grow: 0,
+      onRequest: true,
       value: aboutText,
       render: (event) =>
         onOpen && target(event) ? (
@@ -109,7 +111,8 @@ export const eventColumns = ({
       id: 'source',
       title: 'Log',
       width: 190,
-      optional: 2,
+      grow: 0,
+      onRequest: true,
       value: (event) => windowsEventsOf(event)[0]?.log,
       text: (event) =>
         windowsEventsOf(event)

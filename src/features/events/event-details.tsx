@@ -10,7 +10,7 @@ import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 
 type EventDetailsProps = { fact: SimEvent; target: EventDestination | null; onOpen: () => void };
 
-/** Shows the full text of the selected event, which its row may truncate, and links to the object that it is about. */
+/** Shows the selected event with its log, and links to the object that it is about. */
 export function EventDetails({ fact, target, onOpen }: EventDetailsProps) {
   const nameOf = useNameOf();
   const clock = useDateTimeText();

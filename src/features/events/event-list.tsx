@@ -1,6 +1,7 @@
 /** A grid of events, newest first. Each event links to the object that it is about. */
 import { useMemo, useRef, useState } from 'react';
 import { useGoToTime } from '../../api/client/timeline.ts';
+import { levelOf, LEVELS } from '../../components/event-parts.tsx';
 import type { SimEvent } from '../../domain/events.ts';
 import { useClockText } from '../../store/clock.ts';
 import { useNameOf } from '../../store/hooks.tsx';
@@ -13,7 +14,7 @@ import { SearchBox } from '../../ui/controls/search-box.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { targetOf } from '../../view-models/event-target.ts';
 import { eventColumns } from './event-columns.tsx';
-import { LevelFilter, passes, type MinLevel } from './level-filter.tsx';
+import { LevelButton, type MinLevel } from './level-button.tsx';
 import './events.css';
 
 type EventListProps = {
@@ -34,8 +35,11 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
   const clock = useClockText();
   const list = useRef<GridList<SimEvent>>(null);
   const [query, setQuery] = useState('');
-  const [least, setLeast] = useState<MinLevel>('info');
-  const rows = useMemo(() => facts.filter((event) => passes(event, least)).toReversed(), [facts, least]);
+  const [least, setLeast] = useState<MinLevel>();
+  const rows = useMemo(
+    () => facts.filter((event) => levelOf(event).rank >= LEVELS[least ?? 'info'].rank).toReversed(),
+    [facts, least],
+  );
   const goToTime = useGoToTime();
   const target = (event: SimEvent) => targetOf(event, tables);
   const open = (event: SimEvent) => {
@@ -59,7 +63,7 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
         />
       </div>
       <div className="events-tools">
-        <LevelFilter value={least} onChange={setLeast} />
+        <LevelButton level={least} onChange={setLeast} />
         <SearchBox value={query} onChange={setQuery} label="Filter events" />
         <ExportButton list={list} />
         <span className="ui-quiet">

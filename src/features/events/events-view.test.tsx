@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { kill, vmNamed } from '../../engine/testing/run.ts';
 import { writeStored } from '../../ui/stored.ts';
@@ -14,13 +14,14 @@ const opened = () => {
   kill(console.engine, 'NODE2');
   console.runUntil(300_000);
   const goTo = vi.fn<ViewProps['goTo']>();
+  const onTab = vi.fn<ViewProps['onTab']>();
   const look = (place: Partial<Pick<ViewProps, 'selected' | 'tab' | 'query' | 'within'>> = {}) =>
     console.render(
       <EventsView
         goTo={goTo}
         onKill={vi.fn<() => void>()}
         onSelect={vi.fn<ViewProps['onSelect']>()}
-        onTab={vi.fn<ViewProps['onTab']>()}
+        onTab={onTab}
         onQuery={vi.fn<ViewProps['onQuery']>()}
         selected={null}
         tab="all"
@@ -29,7 +30,7 @@ const opened = () => {
         {...place}
       />,
     );
-  return { ...console, goTo, look };
+  return { ...console, goTo, onTab, look };
 };
 
 const texts = () =>
@@ -38,8 +39,6 @@ const texts = () =>
     .slice(1)
     .map((row) => row.textContent ?? '');
 const count = () => Number(screen.getByRole('grid', { name: 'Events' }).getAttribute('aria-rowcount')) - 1;
-const choose = (filter: string, value: string) =>
-  fireEvent.change(screen.getByRole('combobox', { name: filter }), { target: { value } });
 
 describe('the list of all events', () => {
   it('given a failover, then all of its events are there, the newest first, with their date', async () => {
@@ -49,17 +48,14 @@ describe('the list of all events', () => {
     expect(texts()[0]).toMatch(/^Information\d{4}-\d\d-\d\d 08:01:42\.\d{3}.*VM02/);
   });
 
-  it.each([
-    ['Log', 'System', /1135|1069|1177|6008|41|\d/],
-    ['About', 'host', /NODE\d/],
-    ['About', 'lun', /LUN\d/],
-  ])('given the filter %s set to %s, then only such events are left', async (filter, value, like) => {
-    const { look, engine } = opened();
-    look();
-    await expect.poll(count).toBe(engine.world.nextFact - 1);
-    choose(filter, value);
-    await waitFor(() => expect(texts().length).toBeLessThan(engine.world.nextFact - 1));
-    await waitFor(() => expect(texts().every((text) => like.test(text))).toBe(true));
+  it('given the button for warnings and errors, then it switches the level in the address on and off', () => {
+    const { look, onTab } = opened();
+    for (const tab of ['all', 'warning']) {
+      look({ tab });
+      fireEvent.click(screen.getByRole('button', { name: 'Warnings and errors' }));
+      cleanup();
+    }
+    expect(onTab.mock.calls).toEqual([['warning'], ['all']]);
   });
 
   it('given a level in the address, then only such events are listed', async () => {
@@ -68,14 +64,13 @@ describe('the list of all events', () => {
     expect(texts().filter((text) => !text.startsWith('Critical'))).toEqual([]);
   });
 
-  it('given a name, a text and a machine, then events have all of them', async () => {
+  it('given a text and a machine, then events have both', async () => {
     const { look, engine } = opened();
     look({ within: vmNamed(engine, 'VM02'), query: 'went down' });
     expect(await screen.findByText('1 event found')).toBeTruthy();
-    fireEvent.change(screen.getByRole('searchbox', { name: 'Object name' }), {
-      target: { value: 'VM03' },
-    });
-    expect(await screen.findByText('No events match these filters')).toBeTruthy();
+    cleanup();
+    look({ within: vmNamed(engine, 'VM03'), query: 'went down' });
+    expect(await screen.findByText('No events match the filter')).toBeTruthy();
   });
 
   it('given a selected event of the cluster, then its details lead to the cluster', async () => {

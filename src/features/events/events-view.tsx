@@ -1,5 +1,5 @@
-/** The Events view: all stored events of the datacenter, newest first, with filters as in Event Viewer. */
-import { useState, useEffect } from 'react';
+/** The Events view: all stored events of the datacenter, newest first. */
+import { useEffect } from 'react';
 import { useAllEvents } from '../../api/client/history.ts';
 import { useGoToTime } from '../../api/client/timeline.ts';
 import type { SimEvent } from '../../domain/events.ts';
@@ -24,8 +24,7 @@ import { targetOf } from '../../view-models/event-target.ts';
 import { NotInDatacenter } from '../../ui/controls/not-in-datacenter.tsx';
 import { eventColumns } from './event-columns.tsx';
 import { EventDetails } from './event-details.tsx';
-import { NO_FILTERS, wantedEvents, CHOICES, type EventFilters } from './event-filters.ts';
-import { FilterFields } from './filter-fields.tsx';
+import { isMinLevel, LevelButton, type MinLevel } from './level-button.tsx';
 import './events.css';
 import { eventSeverity, opensOnWarnings } from './opening.ts';
 
@@ -37,8 +36,7 @@ const rowId = ({ id }: SimEvent): string => String(id);
  */
 const arranged = (columns: readonly GridColumn<SimEvent>[]): readonly GridColumn<SimEvent>[] => {
   const changes: Record<string, Partial<GridColumn<SimEvent>>> = {
-    time: { width: 168 },
-    about: { optional: undefined },
+    time: { width: 172 },
     description: { sortable: false, width: 240 },
   };
   const all = columns.map((column) => ({ ...column, ...changes[column.id] }));
@@ -50,27 +48,28 @@ type EventsViewProps = ViewProps & { onKill: (host: null) => void };
 /** The URL value for all levels. The URL holds the level in place of a tab. */
 const ALL_LEVELS = 'all';
 
-/** Returns the level filter, or undefined until the view has chosen its initial level. */
-const useLevel = ({ tab, onTab, selected, query, within }: ViewProps): string | undefined => {
-  const isOpening = tab === null && selected === null && within === null && query === '';
-  const narrows = useDerived((store) => isOpening && opensOnWarnings(store));
+/** The API refuses longer search texts, and a prefix of this length is enough to find an event. */
+const LONGEST_SEARCHED = 100;
+
+/** Returns the lowest level to list. `isOpening` is true until the view has written its initial level into the URL. */
+const useLevel = ({ tab, onTab, selected, query, within }: ViewProps) => {
+  const isPlain = tab === null && selected === null && within === null && query === '';
+  const narrows = useDerived((store) => isPlain && opensOnWarnings(store));
   useEffect(() => void (narrows && onTab('warning')), [narrows, onTab]);
-  return narrows ? undefined : (CHOICES.level.choices.find(({ value }) => value === tab)?.value ?? '');
+  const level: MinLevel | undefined = isMinLevel(tab) ? tab : undefined;
+  return { level: narrows ? 'warning' : level, isOpening: narrows };
 };
 
 export function EventsView({ onKill, ...props }: EventsViewProps) {
   const { selected, onSelect, onTab, query, onQuery, within, goTo } = props;
-  const level = useLevel(props);
+  const { level, isOpening } = useLevel(props);
   const store = useStore();
   const tables = useTables();
   const nameOf = useNameOf();
   const clock = useDateTimeText();
-  const [chosenFilters, setFilters] = useState({ ...NO_FILTERS, chosenAt: 0 });
-  const filters = { ...chosenFilters, level: level ?? 'warning' };
-  const name = useSettled(filters.name);
-  const text = useSettled(query);
+  const text = useSettled(query).trim().slice(0, LONGEST_SEARCHED);
   const redacted = useDatacenter((state) => state.veiled);
-  const wanted = wantedEvents({ ...filters, name }, { text, within, chosenAt: filters.chosenAt });
+  const wanted = { level, q: text || undefined, about: within ?? undefined };
   const { rows, isLoading, problem, retry } = useAllEvents(wanted);
   const goToTime = useGoToTime();
   const target = (event: SimEvent) => targetOf(event, tables);
@@ -79,12 +78,8 @@ export function EventsView({ onKill, ...props }: EventsViewProps) {
     if (found) goTo(found.view, found.selected);
   };
   const columns = arranged(eventColumns({ nameOf, clock, target, goToTime, onOpen: open }));
-  const memory = useGridMemory('events', columns, { hidden: ['source'] });
+  const memory = useGridMemory('events', columns);
   const selection = useOneSelected(selected, onSelect);
-  const change = (next: Partial<EventFilters>) => {
-    if (next.level !== undefined) onTab(next.level || ALL_LEVELS);
-    setFilters({ ...filters, ...next, chosenAt: store.getState().at });
-  };
   const eventOf = (id: string | null) => rows.find((event) => event.id === Number(id));
   const isFiltered = Object.values(wanted).some((value) => value !== undefined);
   const actionsOf = (event: SimEvent | undefined): Action[] => {
@@ -104,14 +99,11 @@ export function EventsView({ onKill, ...props }: EventsViewProps) {
   };
   const chosen = eventOf(selected);
   const isUnknown = selected !== null && !isFiltered && !isLoading && problem === null;
-  const showAll = () => {
-    change(NO_FILTERS);
-    goTo('events', null, ALL_LEVELS);
-  };
+  const showAll = () => goTo('events', null, ALL_LEVELS);
   const empty = isFiltered ? (
     <EmptyState
       icon="search"
-      title="No events match these filters"
+      title="No events match the filter"
       action={{ label: 'Show all events', run: showAll }}
     />
   ) : redacted ? (
@@ -132,20 +124,20 @@ export function EventsView({ onKill, ...props }: EventsViewProps) {
       tools={
         <>
           <SearchBox value={query} onChange={onQuery} />
+          <LevelButton level={level} onChange={(next) => onTab(next ?? ALL_LEVELS)} />
           <ColumnsButton memory={memory} />
         </>
       }
       main={
         <div className="events">
-          <div className="events-tools">
-            <FilterFields filters={filters} onChange={change} />
-            {within !== null && (
+          {within !== null && (
+            <p className="events-tools">
               <span>
                 Only <strong>{nameOf(within as AnyId)}</strong>
               </span>
-            )}
-            {isFiltered && rows.length > 0 && <Button onClick={showAll}>Show all events</Button>}
-          </div>
+              {rows.length > 0 && <Button onClick={showAll}>Show all events</Button>}
+            </p>
+          )}
           {problem !== null && (
             <p role="alert" className="events-tools">
               The events could not be read. {problem.detail} <Button onClick={retry}>Try again</Button>
@@ -160,7 +152,7 @@ export function EventsView({ onKill, ...props }: EventsViewProps) {
               {...selection}
               actionsOf={([id]) => actionsOf(eventOf(id))}
               onActivate={open}
-              selectFirst={!isLoading && level !== undefined}
+              selectFirst={!isLoading && !isOpening}
               impactOf={level ? () => eventSeverity(store.getState()) : undefined}
               emptyText={isLoading ? 'Loading events…' : empty}
             />

@@ -46,6 +46,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
       title={only ? `Kill node ${only.name}` : inject}
       topic="Inject a fault"
       open
+      height="tall"
       wide
       onClose={onClose}
       description={host === null ? `${summary} Choose a node.` : summary}

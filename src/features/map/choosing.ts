@@ -3,6 +3,6 @@ export { cardActions } from '../../view-models/picture/card-actions.ts';
 export { Card } from '../../components/picture/card-view.tsx';
 export { cardOf } from '../../view-models/picture/card.ts';
 export { choicesOf } from '../../view-models/picture/choices.ts';
-export { actionsOf } from './actions.ts';
+export { partActions } from './part-actions.ts';
 export { carriedOf, firstMovable, migrationKindFor } from './carried.ts';
 export { ServiceCard } from './service-card.tsx';

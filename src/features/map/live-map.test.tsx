@@ -27,8 +27,7 @@ afterEach(() => {
 const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }, first: string | null = null) => {
   const console = openConsole(shape);
   const goTo = vi.fn<ViewProps['goTo']>();
-  const onKill = vi.fn<(host: string | null) => void>();
-  const onHeal = vi.fn<(host: string) => void>();
+  const onAction = vi.fn<(id: string, isMenu: boolean) => void>();
   const onSelect = vi.fn<ViewProps['onSelect']>();
   const onDetails = vi.fn<() => void>();
   const Windowed = () => {
@@ -40,12 +39,11 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }, first: st
         setSelected(id);
       },
       goTo,
-      onKill,
-      onHeal,
       onDetails,
       onResume: () => {},
       onCommand: () => {},
-      onInject: () => {},
+      menuOf: (id, isMenu) => (show) =>
+        show([{ id: 'own', label: 'Action of its view', run: () => onAction(id, isMenu) }]),
     });
     return (
       <>
@@ -60,7 +58,7 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }, first: st
     kill(console.engine, name);
     console.show();
   };
-  return { ...console, killNode, goTo, onKill, onHeal, onSelect, onDetails };
+  return { ...console, killNode, goTo, onAction, onSelect, onDetails };
 };
 
 const stage = () => within(screen.getByRole('toolbar', { name: 'Map of the datacenter' }));
@@ -144,21 +142,11 @@ describe('what can be done from the map', () => {
     ['Shift+F10', () => fireEvent.keyDown(thing(/^NODE2/), { key: 'F10', shiftKey: true })],
     ['the menu key', () => fireEvent.keyDown(thing(/^NODE2/), { key: 'ContextMenu' })],
     ['a right click', () => fireEvent.contextMenu(thing(/^NODE2/))],
-  ])('given a host, when its menu is opened by %s, then it can be killed', async (_, open) => {
-    const { onKill, engine } = opened();
+  ])('given a host, when its menu is opened by %s, then it is the menu of its view', async (_, open) => {
+    const { onAction, engine } = opened();
     open();
-    fireEvent.click(await screen.findByRole('menuitem', { name: /^Kill node/ }));
-    expect(onKill).toHaveBeenCalledWith(hostNamed(engine, 'NODE2'));
-  });
-
-  it('given a dead host selected, then its power can be restored from the actions pane', () => {
-    const { killNode, onHeal, engine } = opened();
-    killNode('NODE2');
-    fireEvent.click(thing(/^NODE2/));
-    fireEvent.click(
-      within(screen.getByRole('region', { name: 'NODE2' })).getByRole('button', { name: 'Restore power' }),
-    );
-    expect(onHeal).toHaveBeenCalledWith(hostNamed(engine, 'NODE2'));
+    fireEvent.click(await screen.findByRole('menuitem', { name: 'Action of its view' }));
+    expect(onAction).toHaveBeenCalledWith(hostNamed(engine, 'NODE2'), true);
   });
 
   it.each([

@@ -1,11 +1,13 @@
 /** The heading and details for the selected object. */
+import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import { GUESTS } from '../../domain/machines/guests.ts';
 import type { Host, Lun, StorageArray } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { arrayHealth } from '../../store/selectors/storage/array-health.ts';
 import type { DatacenterState, Tables } from '../../store/datacenter-store.ts';
 import { memoryOn } from '../../store/selectors/hosts/host-memory.ts';
-import { formatDuration, formatMB } from '../../lib/format/format.ts';
+import { formatDuration, formatMB, formatQuantity } from '../../lib/format/format.ts';
 import type { Status } from '../../ui/controls/status-badge.tsx';
 import { hostAppearance } from '../../view-models/picture/host-rows.ts';
 import { disksOf, lunPartOf, ownerOf, voteText } from '../../view-models/picture/luns.ts';
@@ -92,6 +94,13 @@ const arraySelection = (array: StorageArray): MapSelection => {
   return { name: array.name, tone: status, status: says, facts: details };
 };
 
+const clusterSelection = ({ name, nodes, quorumModel }: Cluster): MapSelection => ({
+  name,
+  tone: 'idle',
+  status: formatQuantity(nodes.length, 'node'),
+  facts: [{ name: 'Quorum', value: MODEL_NAMES[quorumModel] }],
+});
+
 const OUTCOMES = {
   running: { tone: 'busy', verb: 'Migrating' },
   completed: { tone: 'ok', verb: 'Migrated' },
@@ -125,6 +134,8 @@ export const selectionOf = (state: DatacenterState, id: string | null): MapSelec
   if (host) return hostSelection(host, state);
   const lun = lookUp(tables.luns, id);
   if (lun) return lunSelection(lun, tables);
+  const cluster = lookUp(tables.clusters, id);
+  if (cluster) return clusterSelection(cluster);
   const array = lookUp(tables.arrays, id);
   return array ? arraySelection(array) : null;
 };

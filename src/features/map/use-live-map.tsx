@@ -14,17 +14,17 @@ import { useTables } from '../../store/use-tables.ts';
 import type { OpenCard } from '../../components/picture/card-view.tsx';
 import type { Card as Entries } from '../../view-models/picture/card.ts';
 import { recordOf } from '../../view-models/picture/part-state.ts';
-import { topologyOf } from '../../view-models/picture/topology.ts';
+import { lookUp, topologyOf } from '../../view-models/picture/topology.ts';
 import { useDatacenter, useStore, useStableValue } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
+import type { Action, RenderActions } from '../../ui/menus/action.ts';
 import { lazyValue } from '../../ui/loading/lazy.tsx';
-import { useContextMenu } from '../../ui/menus/menu.tsx';
-import { Part } from '../../ui/loading/part.tsx';
+import { ContextMenu, type MenuPoint } from '../../ui/menus/menu.tsx';
+import { DialogPart, Part } from '../../ui/loading/part.tsx';
 import { routeOf } from '../../ui/layout/route-of.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { MapActionTools } from './actions.ts';
+import type { CardTools } from '../../view-models/picture/card-actions.ts';
 import type { Point } from '../../view-models/layout/geometry.ts';
 import { MapPane } from './map-pane.tsx';
 import { SelectedDetails } from './lazy-parts.tsx';
@@ -32,8 +32,23 @@ import { ConnectedContext } from './tile.tsx';
 import { mapViewActions } from './view-actions.ts';
 import { useAccepted } from './use-drag.ts';
 
-export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect'> &
-  Omit<MapActionTools, 'order' | 'inject' | 'readOnly' | 'veiled' | 'onConnect'> & { onDetails: () => void };
+export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect' | 'goTo'> &
+  Pick<CardTools, 'onResume' | 'onCommand'> & {
+    onDetails: () => void;
+    /** Supplies the actions that an object has in its own view: in its context menu, or else in the Actions pane. */
+    menuOf: (id: string, isMenu: boolean) => RenderActions;
+  };
+
+/** A part of an object, such as a cable of a host, has a dot in its id and no view. */
+const hasView = (id: string): boolean => routeOf(id)[1] !== null && !id.includes('.');
+
+const listing =
+  (actions: readonly Action[]): RenderActions =>
+  (show) =>
+    show(actions);
+
+/** A closed menu stays mounted, so that it can restore the focus. `at` is then null. */
+type OpenMenu = { at: MenuPoint | null; render: RenderActions };
 
 const [useChoosing, ChoosingMissing] = lazyValue(() => import('./choosing.ts'));
 
@@ -62,16 +77,17 @@ function MapWithServices({ goTo, ...props }: ComponentProps<typeof MapPane> & Pi
   );
 }
 
-export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: LiveMapProps) {
+export function useLiveMap({ selected, onSelect, onDetails, menuOf, ...callbacks }: LiveMapProps) {
   const store = useStore();
   const tables = useTables();
   const choosing = useChoosing();
   const runAction = useRunAction();
   const client = useClient();
   const readOnly = useReadOnly();
-  const menu = useContextMenu('Actions');
+  const [menu, setMenu] = useState<OpenMenu | null>(null);
+  const closeMenu = () => setMenu(menu && { ...menu, at: null });
   const redacted = useDatacenter((state) => state.veiled);
-  const tools: MapActionTools = {
+  const tools: CardTools = {
     ...callbacks,
     order: runAction,
     inject: useInject(runAction),
@@ -116,7 +132,14 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
   };
   const details: Action = { id: 'details', label: 'Show details', icon: 'info', run: onDetails };
   const open = (id: string) => callbacks.goTo(...routeOf(recordOf(id)));
-  const actions = choosing?.actionsOf(choices, tools) ?? [];
+  /** Returns null for the background, and for a part without actions. */
+  const actionsOf = (id: string | null, isMenu: boolean): RenderActions | null => {
+    if (id !== null && hasView(id)) return menuOf(id, isMenu);
+    const part = choosing?.choicesOf(tables, id);
+    const actions = part?.kind === 'part' ? choosing!.partActions(part, tools) : [];
+    return actions.length > 0 ? listing(actions) : null;
+  };
+  const title = 'name' in choices ? choices.name : lookUp(tables.clusters, selected ?? '')?.name;
 
   const connected = useConnection()?.vm;
   const picture = (
@@ -129,9 +152,8 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
         onCard={openCard}
         onOpen={open}
         onMenu={(id, at) => {
-          const own = choosing?.actionsOf(choosing.choicesOf(store.getState().tables, id), tools) ?? [];
           setCard(null);
-          menu.open(at, own.length > 0 ? own : mapViewActions.getState().actions);
+          setMenu({ at, render: actionsOf(id, true) ?? listing(mapViewActions.getState().actions) });
         }}
         carriedOf={(id) => (readOnly === undefined ? carriedOf(id) : null)}
         onDrop={(carried, to) => {
@@ -156,18 +178,25 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
           onClose={() => setCard(null)}
         />
       )}
-      {menu.element}
+      {menu && (
+        <DialogPart title="Menu" open={menu.at !== null} onClose={closeMenu}>
+          {menu.render((actions) => (
+            <ContextMenu label="Actions" at={menu.at} actions={actions} onClose={closeMenu} />
+          ))}
+        </DialogPart>
+      )}
     </ConnectedContext>
   );
   return {
     picture,
     selection:
-      choices.kind === 'none'
+      selected === null || title === undefined
         ? null
         : {
-            title: choices.name,
-            actions,
-            details: <SelectedDetails selected={choices.id} onOpen={choices.kind === 'part' ? null : open} />,
+            title,
+            actions: null,
+            renderActions: actionsOf(selected, false) ?? listing([]),
+            details: <SelectedDetails selected={selected} onOpen={choices.kind === 'part' ? null : open} />,
           },
     /** Connects to a virtual machine, preferably one that can move and has had no outage yet. */
     offerConnect: async () => {

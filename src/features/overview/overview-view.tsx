@@ -8,6 +8,7 @@ import { outsideDrills } from '../../domain/terms/hidden.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
+import type { ActionListProps } from '../../ui/menus/action-list.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import { useIsColumn } from '../../ui/layout/column.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
@@ -28,7 +29,7 @@ const DetailsPane = lazyComponent(async () => (await import('./details.tsx')).De
 const DetailsSheet = lazyComponent(async () => (await import('./details.tsx')).DetailsSheet);
 
 /** The object that is selected in the picture. */
-export type OverviewSelection = { title: string; actions: readonly Action[]; details: ReactNode };
+export type OverviewSelection = ActionListProps & { details: ReactNode };
 
 export type OverviewCallbacks = {
   /** Opens the list of all faults. */

@@ -7,6 +7,8 @@ import { listed } from '../../domain/text/listed.ts';
 import { STRIP_COLUMN } from '../../components/dashboard/outage-columns.tsx';
 import { LiveStrip } from '../../components/dashboard/strip.tsx';
 import { capitalized } from '../../components/service-state.tsx';
+import { TilePeople } from '../../components/work-flow/service-row.tsx';
+import type { ServiceTile } from '../../view-models/flow/service-tiles.ts';
 import { formatCount, formatDuration, formatElapsed } from '../../lib/format/format.ts';
 import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
@@ -39,9 +41,26 @@ function CountedIn({ services }: { services: readonly string[] }) {
   );
 }
 
+const usersText = (service: ShownService, tile: ServiceTile | undefined): string =>
+  tile?.counts.at(0) ?? (hasOnlyIndirectUsers(service) ? 'Indirect' : formatCount(service.sessions));
+
+function Users({ service, tile }: { service: ShownService; tile: ServiceTile | undefined }) {
+  const text = usersText(service, tile);
+  if (!tile) return text;
+  return (
+    <span className={`services-users flow-${tile.tone}`}>
+      <TilePeople tile={tile}>
+        <span>{text}</span>
+      </TilePeople>
+    </span>
+  );
+}
+
 type Shown = {
   currency: string;
   hasCauses: boolean;
+  /** The tile of each service that people use directly, by its name. */
+  tiles: ReadonlyMap<string, ServiceTile>;
   downtime: ReadonlyMap<string, readonly DownSpan[]>;
   onOpen: (service: string) => void;
 };
@@ -51,6 +70,7 @@ export const hasCause = (service: ShownService): boolean => causeOf(service) !==
 export const serviceColumns = ({
   currency,
   hasCauses,
+  tiles,
   downtime,
   onOpen,
 }: Shown): readonly GridColumn<ShownService>[] => [
@@ -66,17 +86,25 @@ export const serviceColumns = ({
     render: (service) => <StatusBadge {...badgeOf(service)} />,
   },
   {
+    id: 'users',
+    title: 'Users',
+    width: 176,
+    narrow: 112,
+    hint: 'At this time of day',
+    value: ({ sessions }) => sessions,
+    text: (service) => usersText(service, tiles.get(service.name)),
+    render: (service) => <Users service={service} tile={tiles.get(service.name)} />,
+    ...figure,
+    bar: true,
+  },
+  {
     id: 'cause',
     title: 'Present Cause',
     onRequest: !hasCauses,
     grow: 20,
-    width: 140,
+    width: 240,
     value: causeOf,
-    render: (service) => (
-      <span className="services-cause" title={causeOf(service)} data-may-cut>
-        {causeOf(service)}
-      </span>
-    ),
+    wraps: true,
   },
   {
     ...STRIP_COLUMN,
@@ -85,20 +113,9 @@ export const serviceColumns = ({
     render: ({ name }) => <LiveStrip spans={downtime.get(name) ?? []} onOpen={() => onOpen(name)} />,
   },
   {
-    id: 'users',
-    optional: 1.5,
-    title: 'Users',
-    width: 72,
-    hint: 'At this time of day',
-    value: ({ sessions }) => sessions,
-    text: (service) => (hasOnlyIndirectUsers(service) ? 'Indirect' : formatCount(service.sessions)),
-    ...figure,
-  },
-  {
     id: 'cost',
     title: 'Total Cost',
     width: 84,
-    narrow: 84,
     hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
     value: ({ cost }) => cost,
     text: (service) => costText(service, currency),

@@ -19,12 +19,13 @@ import { PlainTable } from '../../ui/controls/plain-table.tsx';
 import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { DependencyGraph } from './dependency-graph.tsx';
 import { hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
 import { isUnpriced } from '../../domain/services/counted-under.ts';
 
 type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
   service: ShownService;
-  all: readonly ServiceStatus[];
+  all: readonly ShownService[];
   currency: string;
 };
 
@@ -205,6 +206,11 @@ export function ServiceDetails(props: DetailsProps) {
       onChange={props.onTab}
       tabs={[
         { id: 'overview', title: 'Overview', content: () => <Overview {...props} /> },
+        {
+          id: 'dependencies',
+          title: 'Dependencies',
+          content: () => <DependencyGraph services={props.all} selected={name} onSelect={props.onSelect} />,
+        },
         { id: 'outages', title: 'Outages', content: () => <Outages name={name} /> },
       ]}
     />

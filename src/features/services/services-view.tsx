@@ -1,8 +1,11 @@
 /** The Services view: each service that users get from the datacenter, with its state and dependencies. */
-import { useMemo, useState, type CSSProperties } from 'react';
+import { useMemo, useState } from 'react';
 import { useRunAction } from '../../api/client/run-action.tsx';
+import { useWork } from '../../api/client/impact.ts';
 import { useServiceDowntime } from '../../api/client/recent.ts';
 import { useAnswer } from '../../api/client/use-current.ts';
+import { useServiceTiles } from '../../components/work-flow/service-row.tsx';
+import type { UsedService } from '../../domain/services/work.ts';
 import type { ServiceStatus } from '../../domain/services/status.ts';
 import { serviceImpact } from '../../view-models/problems/impact.ts';
 import { briefPausesIn } from '../../store/selectors/storage/disk-waits.ts';
@@ -21,7 +24,6 @@ import { useOneSelected } from '../../ui/input/use-one-selected.ts';
 import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CustomerSlider } from './customer-slider.tsx';
-import { DependencyGraph } from './dependency-graph.tsx';
 import { hasCause, serviceColumns } from './service-columns.tsx';
 import { ServiceDetails } from './service-details.tsx';
 import { ServiceDialog } from './service-dialog.tsx';
@@ -30,6 +32,15 @@ import './services.css';
 
 const NONE: readonly ServiceStatus[] = [];
 const rowId = ({ name }: ServiceStatus): string => name;
+
+const NO_USERS: readonly UsedService[] = [];
+
+/** Returns the tiles of the Overview by name, with one for each service. */
+const useTilesByName = () => {
+  const used = useWork()?.services ?? NO_USERS;
+  const tiles = useServiceTiles(used, { count: used.length, isPlain: false });
+  return useMemo(() => new Map(tiles.map((tile) => [tile.key, tile])), [tiles]);
+};
 
 export function ServicesView(props: ViewProps) {
   const { selected, onSelect, query, onQuery, goTo } = props;
@@ -41,10 +52,17 @@ export function ServicesView(props: ViewProps) {
   );
   const downtime = useServiceDowntime();
   const hasCauses = items.some(hasCause);
+  const tiles = useTilesByName();
   const columns = useMemo(
     () =>
-      serviceColumns({ currency, hasCauses, downtime, onOpen: (name) => goTo('services', name, 'outages') }),
-    [currency, hasCauses, downtime, goTo],
+      serviceColumns({
+        currency,
+        hasCauses,
+        tiles,
+        downtime,
+        onOpen: (name) => goTo('services', name, 'outages'),
+      }),
+    [currency, hasCauses, tiles, downtime, goTo],
   );
   const memory = useGridMemory('services', columns);
   const selection = useOneSelected(selected, onSelect);
@@ -108,6 +126,7 @@ export function ServicesView(props: ViewProps) {
         title="Services"
         count={data && items.length}
         rows={14}
+        longDetails={props.tab === 'dependencies'}
         foldActions
         tools={
           <>
@@ -118,28 +137,23 @@ export function ServicesView(props: ViewProps) {
         }
         main={
           <div className="services-page">
-            <div className="services" style={{ '--services': Math.max(items.length, 5) } as CSSProperties}>
-              {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
-              <div className="services-grid">
-                <PersistentGrid
-                  label="Services"
-                  memory={memory}
-                  rows={items}
-                  getRowId={rowId}
-                  {...selection}
-                  filterText={query}
-                  actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
-                  onActivate={(row) => readOnly === undefined && setEdited(row)}
-                  selectFirst={data !== undefined}
-                  impactOf={() => (row) => serviceImpact(row, store.getState())}
-                  noun="service"
-                  onClearFilter={() => onQuery('')}
-                  emptyText={empty}
-                />
-              </div>
-              {items.length > 0 && (
-                <DependencyGraph services={items} selected={selected} onSelect={onSelect} />
-              )}
+            {customers && <CustomerSlider customers={customers} readOnly={readOnly} />}
+            <div className="services-grid">
+              <PersistentGrid
+                label="Services"
+                memory={memory}
+                rows={items}
+                getRowId={rowId}
+                {...selection}
+                filterText={query}
+                actionsOf={([id]) => actionsOf(items.find(({ name }) => name === id))}
+                onActivate={(row) => readOnly === undefined && setEdited(row)}
+                selectFirst={data !== undefined}
+                impactOf={() => (row) => serviceImpact(row, store.getState())}
+                noun="service"
+                onClearFilter={() => onQuery('')}
+                emptyText={empty}
+              />
             </div>
           </div>
         }

@@ -1,10 +1,12 @@
-/** The actions of the Sites view: those of each site that can fail over, then the faults. With one site, only Add site. */
+/** The actions of the Sites view: a section for each site and each link. With one site, only Add site. */
 import { useRunAction, type CommandName } from '../../api/client/run-action.tsx';
 import type { Fault } from '../../domain/faults.ts';
 import { sameFault } from '../../domain/faults.ts';
 import { faultOfferText, offerText, type OfferedAction } from '../../domain/forecasts/offers.ts';
+import type { SiteLink } from '../../domain/records/sites.ts';
+import { outsideDrills } from '../../domain/terms/hidden.ts';
 import { TO_REPLICAS } from '../../view-models/picture/replica-flows.ts';
-import { useAll } from '../../store/hooks.tsx';
+import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/selectors/rows.ts';
 import type { ActionListProps } from '../../ui/menus/action-list.tsx';
 import type { Action } from '../../ui/menus/action.ts';
@@ -13,9 +15,10 @@ import type { SiteRow } from './site-rows.ts';
 export const useSiteSections = (
   sites: readonly SiteRow[],
   onCommand: (name: CommandName, on: string | null) => void,
-): ActionListProps[] => {
+): (ActionListProps & { id: string; actions: Action[] })[] => {
   const runAction = useRunAction();
   const disabled = useReadOnly();
+  const veiled = useDatacenter((state) => state.veiled);
   const faults = useAll('faults');
   const links = useAll('siteLinks');
   const clusters = useAll('clusters');
@@ -31,7 +34,9 @@ export const useSiteSections = (
     asks: offerText(name, on),
   });
   if (sites.length === 0)
-    return [{ title: 'Sites', actions: [form('addSite', clusters.at(0)?.id ?? null, 'Add site…', 'add')] }];
+    return [
+      { id: '', title: 'Sites', actions: [form('addSite', clusters.at(0)?.id ?? null, 'Add site…', 'add')] },
+    ];
   const toggle = (id: string, fault: Fault, [inject, heal]: [string, string]): Action => {
     const active = faults.find((one) => sameFault(one.fault, fault));
     return active
@@ -52,39 +57,30 @@ export const useSiteSections = (
           run: () => void runAction('injectFault', { fault }),
         };
   };
-  const ofSources = sites
-    .filter(({ sources }) => sources.length > 0)
-    .map(({ id, name, sources }) => ({
-      title: name,
-      actions: [
-        form('failOverSite', id, 'Fail over site…', 'migrate'),
-        ...sources.flatMap(({ array, isSuspended }) =>
-          isSuspended ? asking('resyncReplication', array, 'Resynchronize…', 'array') : [],
-        ),
-        ...sources.map(({ array }) =>
-          form('configureReplication', array, 'Replication settings…', 'settings'),
-        ),
-        asking('updateSiteAddresses', id, 'Update addresses and DNS…', 'network'),
-      ],
-    }));
-  return [
-    ...ofSources,
-    ...sites
-      .filter(({ failsOverToReplicas }) => failsOverToReplicas)
-      .map(({ id, name }) => ({ title: name, actions: [form('failOverSite', id, TO_REPLICAS, 'migrate')] })),
-    {
-      title: 'Faults',
-      actions: [
-        ...sites.map(({ id, name }) =>
-          toggle(id, { kind: 'siteLoss', site: id }, [`Take down ${name}`, `Restore ${name}`]),
-        ),
-        ...links.map(({ id, name }) =>
-          toggle(id, { kind: 'siteLinkLoss', siteLink: id }, [
-            `Cut the link ${name}`,
-            `Repair the link ${name}`,
-          ]),
-        ),
-      ],
-    },
+  const ofArrays = ({ id, sources }: SiteRow): Action[] => [
+    form('failOverSite', id, 'Fail over site…', 'migrate'),
+    ...sources.flatMap(({ array, isSuspended }) =>
+      isSuspended ? asking('resyncReplication', array, 'Resynchronize…', 'array') : [],
+    ),
+    ...sources.map(({ array }) => form('configureReplication', array, 'Replication settings…', 'settings')),
+    asking('updateSiteAddresses', id, 'Update addresses and DNS…', 'network'),
   ];
+  const ofSite = (site: SiteRow): Action[] => {
+    const { id, name, sources, failsOverToReplicas } = site;
+    const loss = toggle(id, { kind: 'siteLoss', site: id }, [`Take down ${name}`, `Restore ${name}`]);
+    return [
+      ...(sources.length > 0 ? ofArrays(site) : []),
+      ...(failsOverToReplicas ? [form('failOverSite', id, TO_REPLICAS, 'migrate')] : []),
+      ...outsideDrills({ veiled }, loss),
+    ];
+  };
+  const ofLink = ({ id, name }: SiteLink): Action[] =>
+    outsideDrills(
+      { veiled },
+      toggle(id, { kind: 'siteLinkLoss', siteLink: id }, [`Cut the link ${name}`, `Repair the link ${name}`]),
+    );
+  return [
+    ...sites.map((site) => ({ id: site.id, title: site.name, actions: ofSite(site) })),
+    ...links.map((link) => ({ id: link.id, title: link.name, actions: ofLink(link) })),
+  ].filter(({ actions }) => actions.length > 0);
 };

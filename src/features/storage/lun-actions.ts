@@ -13,7 +13,7 @@ export type LunDialogOf =
   | { kind: 'create'; array: ArrayId; within: string | null }
   | { kind: 'extend' | 'present' | 'delete'; lun: LunRow };
 
-type LunActionCallbacks = Pick<ViewProps, 'goTo' | 'within'> & {
+export type LunActionCallbacks = Pick<ViewProps, 'goTo' | 'within'> & {
   onDialog: (dialog: LunDialogOf) => void;
   onInject: (on: string) => void;
   onCommand: (name: CommandName, on: string) => void;

@@ -5,10 +5,9 @@ import { useOlderOutages, useRecentFailures } from '../../api/client/recent.ts';
 import type { VmSpan } from '../../view-models/dashboard/strips.ts';
 import { useImpacts } from '../../view-models/problems/impact.ts';
 import { clamp } from '../../lib/format/numbers.ts';
-import { useAll, useDatacenter } from '../../store/hooks.tsx';
+import { useAll } from '../../store/hooks.tsx';
 import type { LunRow } from '../../store/selectors/storage/lun-row.ts';
 import { useLunRows } from '../../store/selectors/storage/lun-rows.ts';
-import { useReadOnly } from '../../store/selectors/rows.ts';
 import { ToolButton } from '../../ui/controls/tool-button.tsx';
 import type { ActionListProps } from '../../ui/menus/action-list.tsx';
 import { EmptyState } from '../../ui/controls/empty-state.tsx';
@@ -23,9 +22,10 @@ import { ViewLayout } from '../../ui/layout/view-layout.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { StripContext } from '../../components/dashboard/outage-columns.tsx';
 import { Capacity } from './capacity.tsx';
-import { arrayActions, lunActions, poolActions, type LunDialogOf } from './lun-actions.ts';
+import type { LunDialogOf } from './lun-actions.ts';
 import { LUN_COLUMNS } from './lun-columns.tsx';
 import type { StorageSlots } from './slots.ts';
+import { useStorageActions } from './use-storage-actions.ts';
 import './storage.css';
 
 // Loaded lazily, so that the grid does not wait for the details.
@@ -51,7 +51,6 @@ const isWithin = ({ array, owner, cluster }: LunRow, within: string | null): boo
 
 export function StorageView(props: StorageViewProps) {
   const { selected, onSelect, query, onQuery, within, goTo, onInject, onCommand } = props;
-  const readOnly = useReadOnly();
   const all = useLunRows();
   const harmOf = useImpacts();
   const memory = useGridMemory('storage', LUN_COLUMNS);
@@ -63,21 +62,15 @@ export function StorageView(props: StorageViewProps) {
   const [count, setCount] = useState<number>();
   const onVms = (id: string) => (id === selected ? props.onTab('vms') : goTo('storage', id, 'vms', within));
   const [dialog, onDialog] = useState<LunDialogOf | null>(null);
-  const redacted = useDatacenter((state) => state.veiled);
-  const callbacks = { goTo, within, onInject, onCommand, onVms, onDialog, readOnly, veiled: redacted };
+  const actionsOf = useStorageActions({ goTo, within, onInject, onCommand, onVms, onDialog });
   // Falls back to the first array, so that the first LUN can be created without a selection.
   const targetArray = array ?? arrays.at(0);
-  const actionsOf = (id: string) =>
-    lunActions(
-      all.find((row) => row.id === id),
-      callbacks,
-    );
   const arrayDetails = array ? <ArrayDetails {...props} array={array} /> : null;
   const notFound =
     selected === null ? null : <NotInDatacenter noun="LUN" onShowAll={() => goTo('storage')} />;
-  const ofArray = targetArray ? (targetArray.pool ? poolActions : arrayActions)(targetArray, callbacks) : [];
+  const ofArray = targetArray ? actionsOf(targetArray.id) : [];
   const sections: ActionListProps[] = [
-    ...(lun ? [{ title: lun.name, actions: lunActions(lun, callbacks) }] : []),
+    ...(lun ? [{ title: lun.name, actions: actionsOf(lun.id) }] : []),
     ...(targetArray
       ? [{ title: targetArray.name, actions: ofArray, asSubmenu: lun && ('array' as const) }]
       : []),

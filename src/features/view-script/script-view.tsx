@@ -27,7 +27,7 @@ const SHELLS: Record<Shell, string> = {
  * The View Script button and its script. In a dialog, the button joins the other buttons and the script opens in the
  * body. Elsewhere, both render in place.
  */
-export function Script({ orders }: ScriptProps) {
+export function Script({ orders, children }: ScriptProps) {
   const id = useId();
   const [open, setOpen] = useState(false);
   const [slot, setSlot] = useState<HTMLElement | null>(null);
@@ -65,7 +65,8 @@ export function Script({ orders }: ScriptProps) {
         tabIndex={-1}
         hidden={!open}
       >
-        {open && <Written orders={orders()} />}
+        {open && orders && <Written orders={orders()} />}
+        {open && children}
       </div>
     </>
   );

@@ -54,12 +54,6 @@ describe.each(COURSE)('$title', ({ id }) => {
     }
   });
 
-  it('when a task says to right-click, then it says where, because the picture and the lists have different menus', () => {
-    for (const { task, startsAt } of lesson.steps)
-      for (const [words] of task.matchAll(/right-click [^,]*/gi))
-        expect(words).toContain(startsAt.view === 'overview' ? 'in the picture' : 'in the list');
-  });
-
   it('when a step uses a test, a forecast or a list that Windows lacks, then it says so', () => {
     const unmarked = lesson.steps.filter(
       ({ task, until, onlyHere }) =>

@@ -49,7 +49,7 @@ it('given a failover that is over, then each view opens on what was hit worst, a
   expect(await opensOn('#/events')).toMatch(/^Critical.*1135/);
   const events = within(screen.getByRole('grid', { name: 'Events' }));
   expect(events.queryByText('Information')).toBeNull();
-  fireEvent.click(screen.getByRole('button', { name: 'Show all events' }));
+  fireEvent.click(screen.getByRole('button', { name: 'Warnings and errors' }));
   await window.settle();
   expect(events.getAllByText('Information')).not.toEqual([]);
   window.close();

@@ -28,6 +28,7 @@ import { useLineKeys } from './use-line-keys.ts';
 import { useHeldOrder } from '../input/use-held-order.ts';
 import { useShownFirst } from '../input/use-shown-first.ts';
 import { useTypeahead } from '../input/typeahead.ts';
+import { useWrappedHeight } from './use-wrapped-height.ts';
 import './data-grid.css';
 
 type Cursor = { id: string; index: number };
@@ -68,9 +69,15 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   const hasSecondLine = props.columns.some(
     ({ id, width }) => width === 0 && !props.hiddenColumns?.includes(id),
   );
-  const rowLines = hasSecondLine ? 2 : (props.rowLines ?? 1);
+  const wrapped = useWrappedHeight();
+  const rowLines = hasSecondLine ? 2 : (props.rowLines ?? wrapped.height);
   const grid = useGridWindow(frame, { count: entries.length, current, rowLines });
   const { columns, widths } = useGridColumns(props, sizing, grid);
+  wrapped.fit(
+    grid.indexes.map((index) => entries[index]),
+    columns,
+    { ...grid, widths },
+  );
   const drawn = grid.indexes.map((index) => entries[index].id);
   const keys = useLineKeys(drawn, asked);
   useArrivals(gridId, props, drawn);

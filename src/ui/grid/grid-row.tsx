@@ -115,7 +115,7 @@ function lineStyleAt(index: number) {
 }
 
 function cellClass<Row>(column: GridColumn<Row>, rich: boolean): string {
-  return `ui-grid-cell${column.numeric && !column.bar ? ' ui-numeric' : ''}${rich ? ' ui-rich' : ''}${column.picture ? ' ui-grid-picture' : ''}`;
+  return `ui-grid-cell${column.numeric && !column.bar ? ' ui-numeric' : ''}${rich ? ' ui-rich' : ''}${column.picture ? ' ui-grid-picture' : ''}${column.wraps ? ' ui-grid-wraps' : ''}`;
 }
 
 function rowClass(base: string, selected: boolean, active: boolean): string {

@@ -31,6 +31,8 @@ export type GridColumn<Row> = {
   optional?: number;
   /** The cells hold user-chosen names, so the column grows beyond `width` to fit the longest. */
   names?: true;
+  /** The cells hold sentences, which are never cut: all rows get as many lines as the longest one needs. */
+  wraps?: true;
   /** Each name has an icon in front of it. */
   hasIcon?: boolean;
   minWidth?: number;

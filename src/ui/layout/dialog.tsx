@@ -21,6 +21,8 @@ type DialogProps = {
   /** Buttons, the main one last. */
   buttons?: ReactNode;
   wide?: boolean;
+  /** Fixes the height, for a dialog whose forecast arrives later. Its buttons then stay in place, and its body scrolls. */
+  height?: 'low' | 'medium' | 'tall' | undefined;
   /** The term that F1 explains anywhere in the dialog. */
   word?: ExplainedWord;
   /** Selects the dialog's manual page if the title does not identify it. */
@@ -63,7 +65,7 @@ type ContentProps = Omit<DialogProps, 'open' | 'onClose' | 'hasDraft'> & {
 };
 
 function Content(props: ContentProps) {
-  const { title, description, children, buttons, wide, word, topic, question, onChange } = props;
+  const { title, description, children, buttons, wide, height, word, topic, question, onChange } = props;
   const page = manualPageOf(topic ?? title);
   // The manual link must not get the initial focus, even in a dialog that has no other control yet.
   const [hadFocus, setHadFocus] = useState(false);
@@ -71,6 +73,7 @@ function Content(props: ContentProps) {
   return (
     <BaseDialog.Popup
       className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
+      data-height={height}
       ref={popup}
       finalFocus={finalFocus}
       onChange={onChange}

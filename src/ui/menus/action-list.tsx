@@ -1,7 +1,8 @@
 import { Suspense, useId, useState, type ReactNode } from 'react';
-import { runAction, type Action } from './action.ts';
+import { runAction, type Action, type RenderActions } from './action.ts';
 import { useChecked } from './checked.ts';
 import { Icon, type IconName } from '../controls/icons.tsx';
+import { Part } from '../loading/part.tsx';
 import { ContextMenu, menuPointOf, type MenuPoint } from './menu.tsx';
 import './action-list.css';
 
@@ -9,6 +10,8 @@ export type ActionListProps = {
   title: string;
   /** null while they are loading. */
   actions: readonly Action[] | null;
+  /** Supplies the actions in place of `actions`, if they belong to another view. */
+  renderActions?: RenderActions;
   /** The placeholder while the actions are loading. */
   missing?: ReactNode;
   /** Shown when there is nothing to do here. */
@@ -34,18 +37,22 @@ export const blocksOf = (sections: readonly ActionListProps[]): ActionListProps[
 export function ActionList({
   title,
   actions,
+  renderActions,
   missing,
   emptyText = 'Nothing selected.',
   isBare,
 }: ActionListProps) {
   const [open, setOpen] = useState(true);
   const id = useId();
-  if (isBare && actions)
-    return (
-      <div className="ui-action-list">
-        <Entries actions={actions} emptyText={emptyText} />
-      </div>
-    );
+  const show = (all: readonly Action[]) => <Entries actions={all} emptyText={emptyText} />;
+  if (isBare && actions) return <div className="ui-action-list">{show(actions)}</div>;
+  const pending = renderActions ? (
+    <Part name="The actions" look="line" loading={null}>
+      {renderActions(show)}
+    </Part>
+  ) : (
+    <Suspense>{missing}</Suspense>
+  );
   return (
     <section className="ui-action-list" aria-labelledby={id}>
       <h3>
@@ -60,8 +67,7 @@ export function ActionList({
           <Icon name={open ? 'chevron-down' : 'chevron-right'} size={12} />
         </button>
       </h3>
-      {open &&
-        (actions ? <Entries actions={actions} emptyText={emptyText} /> : <Suspense>{missing}</Suspense>)}
+      {open && (actions ? show(actions) : pending)}
     </section>
   );
 }

@@ -14,6 +14,8 @@ export type ActionVerdict = {
   count: number;
   targets: readonly string[];
   unfit: string | null;
+  /** For a question about the choices of a field: the values that would be refused. */
+  refused?: readonly string[] | undefined;
 };
 
 /** One thing a user can do. Menus, toolbars and the Actions pane all render the same list of these. */
@@ -47,9 +49,12 @@ export type Action = {
   /** Makes the action a submenu. `run` is then not called. */
   items?: readonly Action[];
   /** For a submenu that loads better entries while its menu is open: returns a component that passes them to `show`. */
-  renderItems?: (show: (items: readonly Action[]) => ReactNode) => ReactNode;
+  renderItems?: RenderActions;
   run?: () => void;
 };
+
+/** Returns a component that works out actions, possibly after it has loaded, and passes them to `show`. */
+export type RenderActions = (show: (actions: readonly Action[]) => ReactNode) => ReactNode;
 
 function isAvailable(action: Action): boolean {
   return action.disabled === undefined;

@@ -21,8 +21,16 @@ const submenuAt = (actions: readonly Action[], [id, ...rest]: readonly string[])
   return rest.length === 0 ? found : submenuAt(found?.items ?? [], rest);
 };
 
+export function ActionsSheet({ sections, ...props }: ActionsSheetProps) {
+  const pending = sections.find(({ renderActions }) => renderActions);
+  const show = (actions: readonly Action[]) => (
+    <ListSheet {...props} sections={sections.map((it) => (it === pending ? { ...it, actions } : it))} />
+  );
+  return pending?.renderActions ? pending.renderActions(show) : show([]);
+}
+
 /** A submenu replaces the list, since there is no room beside it. Any other action closes the sheet. */
-export function ActionsSheet({ sections, summary, onDetails, onClose }: ActionsSheetProps) {
+function ListSheet({ sections, summary, onDetails, onClose }: ActionsSheetProps) {
   const blocks = blocksOf(sections);
   const [path, setPath] = useState<readonly string[]>([]);
   const submenu = submenuAt(

@@ -42,7 +42,7 @@ const inSubmenus = (nodes: Action[]): Action[] => {
   }));
 };
 
-export const migrateAction = (
+const migrateAction = (
   way: MigrationCommand,
   { id, targets }: VmChoices,
   { order, readOnly }: CardTools,

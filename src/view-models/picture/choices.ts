@@ -1,6 +1,5 @@
 /** Describes what can be done with the selected object, as plain data. Labels and actions are built from it elsewhere. */
 import { drainLabel } from '../../domain/hosts/drain-label.ts';
-import { takesPower } from '../../domain/faults/power.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../domain/ids.ts';
 import type { NodeState } from '../../domain/records/failover-cluster.ts';
 import { type Host } from '../../domain/records/hardware.ts';
@@ -19,7 +18,6 @@ export type SelectionChoices =
       name: string;
       power: Host['power']['kind'];
       node: NodeState | null;
-      broken: boolean;
       /** The term for draining a node in the cluster's Windows version. */
       drainLabel: string;
     }
@@ -61,7 +59,6 @@ const hostChoices = (host: Host, tables: Tables): SelectionChoices => {
     name: host.name,
     power: host.power.kind,
     node: node ? shownState(node, tables) : null,
-    broken: [...tables.faults.values()].some(({ fault }) => takesPower(fault, host.id, host.site)),
     drainLabel: drainLabel(node && tables.clusters.get(node.cluster)?.os),
   };
 };

@@ -2,7 +2,6 @@
 import { CONTROLLERS } from '../../domain/storage/controllers.ts';
 import type { Fault, FaultKind } from '../../domain/faults.ts';
 import type { FaultId } from '../../domain/ids.ts';
-import { replicatedIn } from './replica-flows.ts';
 import { lookUp } from './topology.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
@@ -13,9 +12,6 @@ export type PartChoices = {
   id: string;
   name: string;
   breakages: Breakage[];
-  isSite?: boolean;
-  /** A failover of this site goes to Hyper-V Replica. */
-  hasReplicas?: boolean;
 };
 
 /** The faults that separate the nodes of a cluster although their cables work. */
@@ -106,12 +102,5 @@ export const partChoicesOf = (tables: Tables, id: string): PartChoices | null =>
     fault,
     active: all.findLast((one) => isOnSame(one.fault, fault))?.id ?? null,
   }));
-  const site = lookUp(tables.sites, id);
-  return {
-    kind: 'part',
-    id,
-    name: found.name,
-    breakages,
-    ...(site && { isSite: true, hasReplicas: replicatedIn(tables, site.id).length > 0 }),
-  };
+  return { kind: 'part', id, name: found.name, breakages };
 };

@@ -2,7 +2,7 @@
  * Dry-runs an action's rule to see whether it would be accepted. A rule checks before it changes anything (I-26), and
  * makes changes only through its context. So the rule runs with a context that throws at the first change.
  */
-import type { Refusal } from '../../../domain/refusals.ts';
+import type { Refusal, RefusalCode } from '../../../domain/refusals.ts';
 import type { Args, CommandName } from '../../../protocol/commands.ts';
 import type { CommandRule } from '../../checks/command-rule.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
@@ -42,6 +42,9 @@ export const NO_DRY_RUN: readonly CommandName[] = [
   'configureMoney',
   'configurePlacement',
 ];
+
+/** Refusals to ignore: the placeholder values may equal the object's current ones, and the user will enter others. */
+export const UNCHANGED: readonly RefusalCode[] = ['nothing-to-change', 'same-heartbeat', 'same-quorum'];
 
 export const refusalOf = <N extends CommandName>(
   world: ReadWorld,

@@ -10,12 +10,11 @@ import type { QueryArgs } from '../../../protocol/queries.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';
 import { whyUnfit } from '../../manage/placement/targets.ts';
+import { choicesVerdict } from './choices.ts';
 import { FORMS } from './forms.ts';
-import { refusalOf } from './refusal.ts';
+import { refusalOf, UNCHANGED } from './refusal.ts';
 
 const OF_ESX: readonly RefusalCode[] = ['not-for-esx', 'in-virtual-center', 'host-is-limited'];
-/** Refusals to ignore: the placeholder values may equal the object's current ones, and the user will enter others. */
-const UNCHANGED: readonly RefusalCode[] = ['nothing-to-change', 'same-heartbeat', 'same-quorum'];
 const OBJECTS_PER_SLICE = 50;
 
 const isForm = (action: OfferedAction): action is FormAction => action in FORMS;
@@ -49,6 +48,7 @@ const unfitFor = (world: ReadWorld, action: OfferedAction, id: string, to: strin
     : null;
 
 function* verdictOn(world: ReadWorld, offer: Offer): Sliced<OfferVerdict> {
+  if (offer.action === 'choices') return yield* choicesVerdict(world, offer);
   const verdict: OfferVerdict = { accepted: [], targets: [], refusal: null, unfit: null };
   if (offer.action === 'injectFault')
     return { ...verdict, refusal: refusalOf(world, 'injectFault', { fault: offer.fault }) };

@@ -37,9 +37,12 @@ const isNewName = (world: ReadWorld, name: string): CheckResult => {
     : isNewComputer(world, name);
 };
 
-const areCounted = (world: ReadWorld, { kind, members }: Plan): CheckResult => {
+const areKnown = (world: ReadWorld, { members }: Plan): CheckResult => {
   const id = members.find((vm) => !Object.hasOwn(world.vms, vm));
-  if (id !== undefined) return refuse('unknown-vm', 'members', { id });
+  return id === undefined ? null : refuse('unknown-vm', 'members', { id });
+};
+
+const areCounted = ({ kind, members }: Plan): CheckResult => {
   const { label, maxNodes } = GUEST_CLUSTERS[kind];
   const { min } = GUEST_NODES;
   const { size } = new Set(members);
@@ -144,8 +147,11 @@ export const checkGuestCluster = (world: ReadWorld, plan: Plan): CheckResult =>
   firstOf(
     () => isNewName(world, plan.name),
     () => hasCapacityFor(world, 'guestClusters'),
-    () => areCounted(world, plan),
+    () => areKnown(world, plan),
+    // A single node is counted last, so that a form can ask whether that node and a LUN are suitable.
+    () => (plan.members.length === 1 ? null : areCounted(plan)),
     ...NODE_CHECKS.flatMap((check) => plan.members.map((id) => () => check(world, world.vms[id], plan))),
     () => hasDisk(world, plan),
+    () => areCounted(plan),
     () => (answers(world, 'directory') ? null : refuse('guest-cluster-unnamed', 'name', { name: plan.name })),
   );

@@ -69,8 +69,8 @@ const COMMON: readonly FaultKind[] = [
   'guestBugcheck',
 ];
 
-/** Whether the datacenter has objects that the fault can affect. */
-const canHit = (tables: Tables, form: ActionForm): boolean =>
+/** Whether the datacenter has the kind of object that the fault needs. The engine's exact answer takes a moment. */
+const hasTargets = (tables: Tables, form: ActionForm): boolean =>
   form.fault !== null && form.fault in POOL_FAULTS
     ? [...tables.arrays.values()].some(({ pool }) => pool)
     : kindsOf(form).every((kind) => tables[tableOf(kind)!].size > 0);
@@ -78,7 +78,7 @@ const canHit = (tables: Tables, form: ActionForm): boolean =>
 /** Returns the entries for a list of only faults, common ones first. Their headings and notes omit the word "fault". */
 export const faultEntries = (tables: Tables, forms: readonly ActionForm[]): SearchEntry[] => {
   const common = COMMON.flatMap((kind) =>
-    forms.filter((form) => form.fault === kind && canHit(tables, form)),
+    forms.filter((form) => form.fault === kind && hasTargets(tables, form)),
   );
   return [...new Set([...common, ...forms.filter(({ fault }) => fault !== null)])].map((form) => ({
     ...formEntry(form),

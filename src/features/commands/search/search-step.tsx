@@ -1,4 +1,5 @@
 /** The first step of the dialog: all actions by group, or the best matches for what is typed. */
+import type { ActionForm } from '../../../api/client/action-forms.ts';
 import type { AnyId, VmId } from '../../../domain/ids.ts';
 import { useNameOf, useOpeningState } from '../../../store/hooks.tsx';
 import { useTables } from '../../../store/use-tables.ts';
@@ -14,6 +15,8 @@ export type SearchState = SearchCursor & { onlyRelated: boolean };
 
 type SearchStepProps = {
   entries: readonly SearchEntry[];
+  /** A fault that can hit nothing is not listed. Typing its name still finds it, and its form says why. */
+  canHit: (form: ActionForm, onlyRelated: boolean) => boolean;
   faultsOnly: boolean;
   /** The ids of the object that the dialog was opened on and of its related objects, by kind. */
   related: ReadonlyMap<string, string>;
@@ -45,7 +48,7 @@ const withHelp = (best: readonly SearchResult[], { results, isAsked }: HelpResul
 };
 
 export function SearchStep(props: SearchStepProps) {
-  const { entries: all, faultsOnly, related, help, connect, state, onState, onChoose } = props;
+  const { entries: all, canHit, faultsOnly, related, help, connect, state, onState, onChoose } = props;
   // The state from when the dialog opened. With a subscription to the store, results could change just before the user
   // presses Enter.
   const { tables, facts } = useOpeningState();
@@ -55,7 +58,7 @@ export function SearchStep(props: SearchStepProps) {
   const entries = onlyRelated ? relatedTo(all, [...related.keys()]) : all;
   const groups =
     splitWords(query).length === 0
-      ? grouped(entries)
+      ? grouped(entries.filter(({ target }) => !('form' in target) || canHit(target.form, onlyRelated)))
       : withHelp(
           search({ tables, entries, connect, showsObjects: !faultsOnly }, query),
           help && !faultsOnly && !onlyRelated ? helpFor(query, facts, help) : { results: [], isAsked: false },

@@ -4,7 +4,7 @@ import type { Tables } from '../../../store/datacenter-store.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { actionText } from '../action-text.ts';
 import { keyOf, type FormValue, type FormValues } from '../start-values.ts';
-import { kindIn } from '../suitable.ts';
+import { kindIn } from '../choices.ts';
 import type { SearchEntry, SearchResult } from './entries.ts';
 import { isFiller, scoreOf, splitWords, typedWord, type TypedWord, type SearchTerms } from './matching.ts';
 import { ALL_KINDS, findObjects, OBJECT_KINDS, type FoundObject } from './objects.ts';

@@ -2,9 +2,10 @@
 import { useState } from 'react';
 import type { ActionForm } from '../../../api/client/action-forms.ts';
 import { useTables } from '../../../store/use-tables.ts';
-import { useVerdicts } from '../../../ui/menus/checked.ts';
+import { useVerdict } from '../../../ui/menus/checked.ts';
 import { kindsOf } from '../grouping.ts';
-import { offerQueryFor, suitableFor } from '../suitable.ts';
+import { choicesQuery } from '../choices.ts';
+import { useOptions } from '../use-options.ts';
 import { splitWords } from './matching.ts';
 import { ALL_KINDS, findObjects, OBJECT_KINDS } from './objects.ts';
 import { ResultList, INITIAL_CURSOR } from './result-list.tsx';
@@ -16,15 +17,16 @@ export function SubjectStep({ form, onChoose }: { form: ActionForm; onChoose: (i
   const kind = ALL_KINDS.find((it) => it === kindsOf(form)[0]) ?? 'host';
   const noun = OBJECT_KINDS[kind].label.toLowerCase();
   const text = splitWords(cursor.query).join('');
-  const asks = offerQueryFor(tables, form, form.fields[0], {});
-  const verdicts = useVerdicts(asks ? [asks] : []);
-  const among = suitableFor(tables, form, form.fields[0], { values: {}, verdicts });
+  const verdict = useVerdict(choicesQuery(form, form.fields[0], { values: {} }));
+  const refused = new Set(verdict?.refused);
+  const all = useOptions(kind);
+  const among = refused.size > 0 ? new Set(all.flatMap(({ id }) => (refused.has(id) ? [] : id))) : null;
   const found = findObjects(tables, { text, kinds: [kind], max: MAX_RESULTS, withTypos: true, among });
   const more = found.length === MAX_RESULTS ? ` The first ${MAX_RESULTS} are listed.` : '';
   return (
     <ResultList
       label={`Search for a ${noun}`}
-      advice={`This datacenter has no ${among ? 'suitable ' : ''}${noun}${text === '' ? 's' : ' with this name'}.`}
+      advice={`This datacenter has no ${among ? 'suitable ' : ''}${noun}${text === '' ? 's' : ' with this name'}. ${verdict?.reason ?? ''}`.trim()}
       groups={[
         {
           title: `Choose a ${noun} to see the forecast.${more}`,

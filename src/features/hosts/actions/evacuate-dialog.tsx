@@ -61,6 +61,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       topic="Evacuate node"
       word="evacuateNode"
       open
+      height="medium"
       wide
       onClose={onClose}
       description={`${host.name} ${pause}. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}

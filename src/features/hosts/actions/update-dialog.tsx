@@ -60,6 +60,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
       topic="Update cluster"
       word="rollingUpdate"
       open
+      height="tall"
       wide
       onClose={onClose}
       description={

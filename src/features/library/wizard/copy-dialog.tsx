@@ -73,6 +73,7 @@ export function CopyDialog({ original, earlier, onDone, onClose }: CopyDialogPro
       topic="Clone virtual machine"
       description={isClone ? CLONE_TEXT : DEPLOY_TEXT}
       open
+      height="tall"
       wide
       onClose={onClose}
       buttons={

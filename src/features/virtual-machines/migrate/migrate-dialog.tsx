@@ -100,6 +100,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
       title={`Migrate ${what}`}
       topic="Migrate virtual machine"
       open
+      height="tall"
       wide
       onClose={onClose}
       buttons={

@@ -97,6 +97,7 @@ export function MoveDialog({ vm, toHost, scopes, onClose }: MoveDialogProps) {
       title={`Migrate ${nameOf(vm)}`}
       topic="Move virtual machine"
       open
+      height="tall"
       wide
       onClose={onClose}
       buttons={

@@ -4,15 +4,15 @@
  */
 import { directActions } from '../../../domain/actions.ts';
 import type { HostId } from '../../../domain/ids.ts';
-import { cardActions } from '../../../view-models/picture/card-actions.ts';
+import { cardActions, type CardTools } from '../../../view-models/picture/card-actions.ts';
 import { cardOf } from '../../../view-models/picture/card.ts';
-import { choicesOf } from '../../../view-models/picture/choices.ts';
+import { partChoicesOf } from '../../../view-models/picture/part-faults.ts';
 import { lookUp } from '../../../view-models/picture/topology.ts';
 import type { Opened } from '../../../view-models/testing/datacenter.ts';
 import { hostActions } from '../../../features/hosts/actions/host-actions.ts';
 import { jobActions } from '../../../features/jobs/job-actions.ts';
 import { itemActions } from '../../../features/library/library-actions.ts';
-import { actionsOf, type MapActionTools } from '../../../features/map/actions.ts';
+import { partActions } from '../../../features/map/part-actions.ts';
 import { arrayActions, lunActions, poolActions } from '../../../features/storage/lun-actions.ts';
 import { selectionActions } from '../../../features/virtual-machines/actions/selection-actions.ts';
 import type { CommandName } from '../../../protocol/commands.ts';
@@ -26,7 +26,7 @@ export type Started = { name: CommandName; args: object } | { name: CommandName;
 const callbacksOf = (note: (started: Started) => void) => {
   const nowhere = () => {};
   const opens = (name: CommandName) => (on: string) => note({ name, on });
-  const inject: MapActionTools['inject'] = (fault) => note({ name: 'injectFault', args: { fault } });
+  const inject: CardTools['inject'] = (fault) => note({ name: 'injectFault', args: { fault } });
   return {
     order: async (name: CommandName, args: object) => (note({ name, args }), false),
     onCommand: (name: CommandName, on: string | null) => note({ name, on }),
@@ -73,7 +73,7 @@ export const menusOf = (
   const { order, readOnly } = callbacks;
   const its = <Row extends { id: string }>(rows: (of: Opened['store']) => readonly Row[], kind: string) =>
     id.startsWith(`${kind}:`) ? rows(lab.store).filter((row) => row.id === id) : [];
-  const [card, array] = [cardOf(tables, id), lookUp(tables.arrays, id)];
+  const [card, part, array] = [cardOf(tables, id), partChoicesOf(tables, id), lookUp(tables.arrays, id)];
   const ofHosts = {
     clusters: [...tables.clusters.values()],
     faults: [...tables.faults.values()],
@@ -88,7 +88,7 @@ export const menusOf = (
     onConnect: callbacks.onConnect,
   };
   return {
-    Overview: actionsOf(choicesOf(tables, id), callbacks),
+    Overview: part ? partActions(part, callbacks) : [],
     card: card ? cardActions(card, callbacks) : [],
     Hosts: its(lab.hosts, 'host').flatMap((row) =>
       hostActions(row, { ...ofHosts, order, callbacks, readOnly }),

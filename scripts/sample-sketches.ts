@@ -1,30 +1,20 @@
-/** The sketch of each sample, by its file. The build prepares them, so that File, Open needs neither the files nor an engine. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { createEngine } from '../src/engine/engine.ts';
-import { sketchOf, type SketchData } from '../src/features/map/sketch-of.ts';
-import { LIVE } from '../src/protocol/frames.ts';
-import { fullContent } from '../src/replay/play/frames.ts';
-import { parseScenarioText } from '../src/scenario/parse.ts';
-import { applyFrame, createDatacenterStore } from '../src/store/datacenter-store.ts';
+/** Prepares the sketches of the samples during the build, so that File, Open needs neither their files nor an engine. */
+import { fileURLToPath } from 'node:url';
+import { type Plugin, runnerImport } from 'vite';
+import type * as Sketches from './sketches-of-samples.ts';
 
-const FOLDER = new URL('../public/datacenters/', import.meta.url);
+const SKETCHES = fileURLToPath(new URL('sketches-of-samples.ts', import.meta.url));
 
-const sketchIn = (file: string): SketchData => {
-  const read = parseScenarioText(readFileSync(new URL(file, FOLDER), 'utf8'));
-  if (!read.ok) throw new Error(`${file}: ${read.problems[0].field} ${read.problems[0].reason}`);
-  const store = createDatacenterStore();
-  applyFrame(store, {
-    ...LIVE,
-    ...fullContent(createEngine(read.scenario).world),
-    seq: 1,
-    full: true,
-    at: 0,
-    transport: { mode: 'paused', speed: 1, reached: 0 },
-    facts: [],
-    datacenter: null,
-  });
-  return sketchOf(store.getState());
-};
-
-export const sampleSketches = (): Record<string, SketchData> =>
-  Object.fromEntries(readdirSync(FOLDER).map((file) => [file, sketchIn(file)]));
+export function sampleSketches(): Plugin {
+  const name = 'virtual:sample-sketches';
+  return {
+    name: 'sample-sketches',
+    resolveId: (id) => (id === name ? `\0${name}` : undefined),
+    async load(id) {
+      if (id !== `\0${name}`) return undefined;
+      // The code of the picture reaches files with JSX, which Node cannot load itself.
+      const { module } = await runnerImport<typeof Sketches>(SKETCHES);
+      return `export default ${JSON.stringify(module.sketchesOfSamples())};`;
+    },
+  };
+}

@@ -50,7 +50,7 @@ test('given the form of commands and faults, when it is used with a pointer, the
     await page.getByRole('button', { name: /^Quick migrate VM-DC01/ }).click();
     await expect(to).toBeFocused();
     await expect(to).toHaveAccessibleDescription(/To is required\. Choose one from the list\./);
-    // The datacenter says no to this one, not the form.
+    // The datacenter would refuse this one, so the form does not offer it.
     const host = (await lab.read<{ items: { phase: { on: string } }[] }>('/virtual-machines?q=VM-DC01'))
       .items[0].phase.on;
     await expect(to.locator(`option[value="${host}"]`)).toHaveCount(0);

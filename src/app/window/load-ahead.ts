@@ -10,6 +10,7 @@ const LOADERS: readonly [selector: string, load: (control: Element) => Promise<u
   ['a[href^="#/"]', (link) => loadView(parseRoute(link.getAttribute('href')!.slice(1)).view)],
   ['.ui-actions-pane, [role=menu]', loadDialogs],
   ['.ui-actions-pane .ui-danger', () => import('../../features/faults/fault-dialog.tsx')],
+  ['.map-stage', () => import('../views/object-menu.tsx')],
   ['.app-search', () => Promise.all([loadDialogs(), import('../dialogs/search-dialog.tsx')])],
   ['[data-learn]', () => Promise.all([loadDialogs(), import('../learn/learn.tsx')])],
   ['[data-present]', () => import('../dialogs/present.tsx')],

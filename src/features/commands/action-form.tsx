@@ -101,12 +101,8 @@ export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps)
       {hasForecast(form) && Object.keys(problems).length === 0 && (
         <ActionForecastNote query={forecastQuery(form, read())} />
       )}
-      {!hasForecast(form) && (
-        <div className="orders-obstacle">
-          {obstacle && Object.keys(problems).length === 0 && (
-            <p className="orders-note">This is not possible now. {obstacle}</p>
-          )}
-        </div>
+      {!hasForecast(form) && obstacle && Object.keys(problems).length === 0 && (
+        <p className="orders-note">This is not possible now. {obstacle}</p>
       )}
       <BackupForecastNote form={form} values={values} />
       <FormThreats form={form} read={read()} />
@@ -121,6 +117,13 @@ export function ActionFormBody({ id, form, onLabel, ...props }: ActionFormProps)
     </form>
   );
 }
+
+/** The room in em for title, summary and buttons, for each field, and for the forecast or note that the engine adds. */
+const ROOM = { frame: 13, field: 5.5, forecast: 16, note: 5 };
+
+/** Returns the height of the form's dialog. It is known before the settings, choices and forecasts have arrived. */
+export const heightOfForm = (form: ActionForm): number =>
+  ROOM.frame + ROOM.field * form.fields.length + (hasForecast(form) ? ROOM.forecast : ROOM.note);
 
 function FormThreats({ form: { operation, fault }, read }: { form: ActionForm; read: FormReadResult }) {
   if (!read.ok || fault !== null || !(operation in ACTIONS)) return null;

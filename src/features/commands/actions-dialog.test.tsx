@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 
 import { OPERATIONS } from '../../api/contract/operations.ts';
 import type { CommandName } from '../../api/client/run-action.tsx';
+import { ScriptProvider } from '../../api/client/view-script.tsx';
 import { FAULT_KINDS } from '../../domain/faults.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
@@ -24,15 +25,17 @@ const opened = ({ what = 'everything', on, command }: RenderOptions = {}) => {
   const onClose = vi.fn<() => void>();
   console.render(
     <NoticesProvider>
-      <ActionsDialog
-        what={what}
-        on={on?.(console) ?? null}
-        command={command}
-        actions={[]}
-        goTo={() => {}}
-        forecast={() => null}
-        onClose={onClose}
-      />
+      <ScriptProvider value={({ children }) => children}>
+        <ActionsDialog
+          what={what}
+          on={on?.(console) ?? null}
+          command={command}
+          actions={[]}
+          goTo={() => {}}
+          forecast={() => null}
+          onClose={onClose}
+        />
+      </ScriptProvider>
       <NoticeBar />
     </NoticesProvider>,
   );
@@ -257,7 +260,7 @@ describe('faults', () => {
     const { engine, onClose } = opened({ what: 'faults' });
     killsIn('NODE2');
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
-    expect(screen.getByRole('region', { name: 'Notices' }).textContent).toBe('');
+    expect(screen.getByLabelText('Notices').textContent).toBe('');
     expect(engine.world.hosts[hostNamed(engine, 'NODE2')].power.kind).toBe('off');
   });
 
@@ -341,7 +344,6 @@ describe('settings', () => {
     expect(field('Offline action').selectedOptions[0]!.textContent).toBe('Save');
     expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Auto start' }).checked).toBe(true);
     await write('Period', '2 h');
-    fireEvent.click(screen.getByText('View API request'));
     expect(screen.getByText(/^POST/).textContent).toMatch(
       /configure\n\{\n {2}"failoverPeriodMs": 7200000\n\}$/,
     );

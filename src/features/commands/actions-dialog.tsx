@@ -10,8 +10,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { useNotify, type Notice } from '../../ui/layout/notices.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { ActionFormButtons, ActionFormBody } from './action-form.tsx';
-import { hasLateNotes } from './forecast-query.ts';
+import { ActionFormButtons, ActionFormBody, heightOfForm } from './action-form.tsx';
 import { glossaryWordOf } from './glossary-word.ts';
 import { relatedObjects, onlyOfTheirKind } from './related.ts';
 import { allEntries, faultEntries, type SearchResult } from './search/entries.ts';
@@ -125,7 +124,7 @@ export function ActionsDialog(props: ActionsDialogProps) {
       word={step ? glossaryWordOf(step.form) : undefined}
       open
       wide
-      height={step?.kind === 'form' && hasLateNotes(step.form) ? 'tall' : undefined}
+      height={step?.kind === 'form' ? heightOfForm(step.form) : undefined}
       onClose={onClose}
       buttons={
         <>

@@ -10,12 +10,6 @@ export const hasForecast = ({ operation, fault }: ActionForm): boolean =>
     (action) => action === (fault ?? operation),
   );
 
-const WITH_LOSSES: readonly string[] = ['backUpVm', 'restoreVm', 'restoreCheckpoint', 'resyncReplication'];
-
-/** Whether the form shows a forecast or a list of losses, which arrives after the form has opened. */
-export const hasLateNotes = (form: ActionForm): boolean =>
-  hasForecast(form) || WITH_LOSSES.includes(form.operation);
-
 /** Returns the query for the forecast of a form; null while the form is incomplete or changes nothing. */
 export const forecastQuery = (
   { operation, fault }: ActionForm,

@@ -65,7 +65,7 @@ export const eventColumns = ({
     {
       id: 'event',
       title: 'Event ID',
-      width: 84,
+      width: 104,
       grow: 0,
       numeric: true,
       value: (event) => windowsEventsOf(event)[0]?.id,

@@ -41,11 +41,11 @@ describe('events of one thing', () => {
     expect(texts()[0]).toContain('VM02 is available');
   });
 
-  it('given the level set to errors, or words looked for, then only those are shown', () => {
+  it('given only warnings and errors, or words looked for, then only those are shown', () => {
     const { render, engine } = killed();
     render(<EventsOf about={hostNamed(engine, 'NODE2')} />);
-    fireEvent.change(screen.getByRole('combobox', { name: 'Level' }), { target: { value: 'error' } });
-    expect(texts().every((row) => /^(Error|Critical)/.test(row))).toBe(true);
+    fireEvent.click(screen.getByRole('button', { name: 'Warnings and errors' }));
+    expect(texts().every((row) => /^(Warning|Error|Critical)/.test(row))).toBe(true);
     fireEvent.change(screen.getByRole('searchbox'), { target: { value: '1135' } });
     expect(texts()).toHaveLength(1);
   });

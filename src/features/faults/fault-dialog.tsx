@@ -46,7 +46,7 @@ function OpenDialog({ host, onClose }: Omit<FaultDialogProps, 'open'>) {
       title={only ? `Kill node ${only.name}` : inject}
       topic="Inject a fault"
       open
-      height="tall"
+      height={32}
       wide
       onClose={onClose}
       description={host === null ? `${summary} Choose a node.` : summary}

@@ -93,7 +93,7 @@ describe('what can be done with a virtual machine', () => {
     for (const name of ['NODE1', 'NODE2', 'NODE3']) kill(lab.engine, name);
     lab.after(60_000);
     const vm = vmNamed(lab.engine, 'VM01');
-    expect(lab.named(vm, 'Quick migrate to').disabled).toMatch(/^CLUSTER1 has no quorum/);
+    expect(lab.actions(vm)[0].disabled).toMatch(/^CLUSTER1 has no quorum/);
   });
 
   it('given a migration under way, then it can be carried nowhere', () => {

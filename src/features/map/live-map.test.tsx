@@ -12,7 +12,7 @@ import { writeStored } from '../../ui/stored.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import { DetailsLine } from './selection-details.tsx';
-import { useLiveMap } from './use-live-map.tsx';
+import { useLiveMap, type LiveMapProps } from './use-live-map.tsx';
 
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(850);
@@ -30,6 +30,8 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }, first: st
   const onAction = vi.fn<(id: string, isMenu: boolean) => void>();
   const onSelect = vi.fn<ViewProps['onSelect']>();
   const onDetails = vi.fn<() => void>();
+  const menuOf: LiveMapProps['menuOf'] = (id, isMenu) => (show) =>
+    show([{ id: 'own', label: 'Action of its view', run: () => onAction(id, isMenu) }]);
   const Windowed = () => {
     const [selected, setSelected] = useState(first);
     const { picture, selection } = useLiveMap({
@@ -42,8 +44,7 @@ const opened = (shape: Shape | Scenario = { nodes: 4, vmsPerNode: 2 }, first: st
       onDetails,
       onResume: () => {},
       onCommand: () => {},
-      menuOf: (id, isMenu) => (show) =>
-        show([{ id: 'own', label: 'Action of its view', run: () => onAction(id, isMenu) }]),
+      menuOf,
     });
     return (
       <>

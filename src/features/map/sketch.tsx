@@ -7,7 +7,15 @@ import type { SketchData } from './sketch-of.ts';
 import './sketch.css';
 
 const SIZE = { w: 520, h: 215 };
-const MEASURES: Measures = { ...SMALL, between: 30, head: 8, spare: 0, minHost: 34, hasNames: false };
+const MEASURES: Measures = {
+  ...SMALL,
+  between: 30,
+  head: 8,
+  spare: 0,
+  minHost: 34,
+  square: { min: 10, max: 28 },
+  hasNames: false,
+};
 
 const rect = ({ x, y, w, h }: Box, kind: string, inset = 0) => (
   <rect key={`${kind} ${x} ${y}`} className={kind} x={x} y={y} width={w - inset} height={h - inset} rx={4} />

@@ -59,6 +59,8 @@ function Users({ service, tile }: { service: ShownService; tile: ServiceTile | u
 type Shown = {
   currency: string;
   hasCauses: boolean;
+  /** A phone has room for one picture below the name, which is that of the users. */
+  isColumn: boolean;
   /** The tile of each service that people use directly, by its name. */
   tiles: ReadonlyMap<string, ServiceTile>;
   downtime: ReadonlyMap<string, readonly DownSpan[]>;
@@ -70,6 +72,7 @@ export const hasCause = (service: ShownService): boolean => causeOf(service) !==
 export const serviceColumns = ({
   currency,
   hasCauses,
+  isColumn,
   tiles,
   downtime,
   onOpen,
@@ -89,7 +92,7 @@ export const serviceColumns = ({
     id: 'users',
     title: 'Users',
     width: 176,
-    narrow: 112,
+    ...(isColumn && { picture: true }),
     hint: 'At this time of day',
     value: ({ sessions }) => sessions,
     text: (service) => usersText(service, tiles.get(service.name)),
@@ -108,6 +111,7 @@ export const serviceColumns = ({
   },
   {
     ...STRIP_COLUMN,
+    ...(isColumn && { picture: undefined, onRequest: true }),
     width: 100,
     hint: `${STRIP_COLUMN.hint} Amber is Degraded.`,
     render: ({ name }) => <LiveStrip spans={downtime.get(name) ?? []} onOpen={() => onOpen(name)} />,
@@ -116,6 +120,7 @@ export const serviceColumns = ({
     id: 'cost',
     title: 'Total Cost',
     width: 84,
+    narrow: 84,
     hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
     value: ({ cost }) => cost,
     text: (service) => costText(service, currency),

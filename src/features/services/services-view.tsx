@@ -53,20 +53,21 @@ export function ServicesView(props: ViewProps) {
   const downtime = useServiceDowntime();
   const hasCauses = items.some(hasCause);
   const tiles = useTilesByName();
+  const isColumn = useIsColumn();
   const columns = useMemo(
     () =>
       serviceColumns({
         currency,
         hasCauses,
+        isColumn,
         tiles,
         downtime,
         onOpen: (name) => goTo('services', name, 'outages'),
       }),
-    [currency, hasCauses, tiles, downtime, goTo],
+    [currency, hasCauses, isColumn, tiles, downtime, goTo],
   );
   const memory = useGridMemory('services', columns);
   const selection = useOneSelected(selected, onSelect);
-  const isColumn = useIsColumn();
   const isDrill = useDatacenter(({ exercise }) => exercise?.kind === 'drill');
   const readOnly = useReadOnly() ?? (isDrill ? 'Services cannot be changed during a drill.' : undefined);
   const customers = useDatacenter((state) => state.customers);

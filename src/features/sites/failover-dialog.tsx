@@ -76,7 +76,7 @@ function ArrayFailover({ site, to, onClose }: Props) {
       title={`Fail over ${nameOf(site)}`}
       topic="Fail over site"
       open
-      height="medium"
+      height={40}
       onClose={onClose}
       description="The copies of its LUNs become writable in the other site. The virtual machines start there in order: domain controllers, databases, mail and files, applications, web."
       buttons={

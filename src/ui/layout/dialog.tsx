@@ -1,5 +1,5 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
-import { createContext, useState, type FormEventHandler, type ReactNode } from 'react';
+import { createContext, useState, type CSSProperties, type FormEventHandler, type ReactNode } from 'react';
 import type { ExplainedWord } from '../text/explained.tsx';
 import { manualPageOf, type ManualTopic } from '../manual-pages.ts';
 import { DialogNotices } from './notice-lines.tsx';
@@ -21,8 +21,11 @@ type DialogProps = {
   /** Buttons, the main one last. */
   buttons?: ReactNode;
   wide?: boolean;
-  /** Fixes the height, for a dialog whose forecast arrives later. Its buttons then stay in place, and its body scrolls. */
-  height?: 'low' | 'medium' | 'tall' | undefined;
+  /**
+   * A fixed height in em, for a dialog whose forecast arrives later. The buttons then stay in place, and a longer forecast
+   * scrolls.
+   */
+  height?: number | undefined;
   /** The term that F1 explains anywhere in the dialog. */
   word?: ExplainedWord;
   /** Selects the dialog's manual page if the title does not identify it. */
@@ -74,6 +77,7 @@ function Content(props: ContentProps) {
     <BaseDialog.Popup
       className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
       data-height={height}
+      style={{ '--dialog-height': height && `${height}em` } as CSSProperties}
       ref={popup}
       finalFocus={finalFocus}
       onChange={onChange}

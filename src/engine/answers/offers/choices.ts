@@ -64,7 +64,8 @@ class Search {
     const refusal = refusalOf(this.#world, action, argsOf(values) as never);
     if (refusal === null || UNCHANGED.includes(refusal.because) || lacksNodes(refusal, values)) return null;
     const named = slots.find(({ name }) => refusal.field.split('.').includes(name));
-    if (named?.options === null) return null;
+    // The user may type something better than a placeholder, but a guess of ours proves nothing.
+    if (named?.options === null) return values[named.name] === named.untouched[0] ? null : refusal;
     const isNamedOpen = named !== undefined && open.includes(named);
     const varied = isNamedOpen ? [named] : open.filter(() => mayGuess);
     let last = refusal;

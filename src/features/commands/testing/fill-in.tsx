@@ -11,6 +11,7 @@ import { ScriptProvider, type ScriptProps } from '../../../api/client/view-scrip
 import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
 import { accepted, kill } from '../../../engine/testing/run.ts';
 import type { Notice } from '../../../ui/layout/notices.tsx';
+import { CheckerContext } from '../../../ui/menus/checked.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
 import { ActionFormButtons, ActionFormBody } from '../action-form.tsx';
 import { amountText } from '../read-form.ts';
@@ -63,7 +64,10 @@ export const openForm = (form: ActionForm, { os = '2008', script = () => null }:
     return (
       <QueryClientProvider client={queries}>
         <ClientProvider client={{ apiFetch, view: { branch: 'main', asOf: 'live' }, run: 1 }}>
-          <ScriptProvider value={script}>{children}</ScriptProvider>
+          {/* Without a checker every value stays on offer, so that each form can be filled in. */}
+          <CheckerContext value={null}>
+            <ScriptProvider value={script}>{children}</ScriptProvider>
+          </CheckerContext>
         </ClientProvider>
       </QueryClientProvider>
     );

@@ -61,7 +61,7 @@ export function EvacuateDialog({ host, onClose }: { host: HostRow; onClose: () =
       topic="Evacuate node"
       word="evacuateNode"
       open
-      height="medium"
+      height={36}
       wide
       onClose={onClose}
       description={`${host.name} ${pause}. ${moves}${drains ? ' Its shared volumes and other roles leave last.' : ''}`}

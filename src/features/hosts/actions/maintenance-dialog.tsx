@@ -49,7 +49,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
       topic="Start maintenance mode"
       word="maintenanceMode"
       open
-      height="tall"
+      height={39}
       wide
       onClose={onClose}
       description={`Virtual machines running on ${host.name} are migrated or saved. No virtual machines are placed on the host until you stop maintenance mode.`}

@@ -29,7 +29,7 @@ export function PauseDialog({ host, onClose }: { host: HostRow; onClose: () => v
       topic="Pause node"
       word="pauseNode"
       open
-      height="low"
+      height={25}
       onClose={onClose}
       description={`${host.name} keeps its vote and its groups, which continue to run. Until you resume the node, no groups can be moved to it or fail over to it.`}
       buttons={

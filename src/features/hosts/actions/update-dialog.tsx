@@ -60,7 +60,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
       topic="Update cluster"
       word="rollingUpdate"
       open
-      height="tall"
+      height={64}
       wide
       onClose={onClose}
       description={

@@ -73,7 +73,7 @@ export function CopyDialog({ original, earlier, onDone, onClose }: CopyDialogPro
       topic="Clone virtual machine"
       description={isClone ? CLONE_TEXT : DEPLOY_TEXT}
       open
-      height="tall"
+      height={52}
       wide
       onClose={onClose}
       buttons={

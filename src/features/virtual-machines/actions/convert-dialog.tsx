@@ -67,7 +67,7 @@ export function ConvertDialog({ vm, onClose }: { vm: VmId; onClose: () => void }
       topic="Convert to Hyper-V"
       description="Its disks are copied to a Hyper-V host and converted from VMDK to VHD, while it is off."
       open
-      height="tall"
+      height={46}
       wide
       onClose={onClose}
       buttons={

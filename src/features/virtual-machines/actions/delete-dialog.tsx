@@ -39,6 +39,7 @@ export function DeleteDialog({ vms, onClose, onDeleted }: DeleteDialogProps) {
       title={`Delete ${named(vms)}`}
       topic="Delete virtual machine"
       open
+      height={vms.length === 1 ? 19 : 28}
       onClose={onClose}
       buttons={
         <>

@@ -100,7 +100,7 @@ function NodeDialog({ vms, way = null, to, scopes, onClose }: MigrateDialogProps
       title={`Migrate ${what}`}
       topic="Migrate virtual machine"
       open
-      height="tall"
+      height={42}
       wide
       onClose={onClose}
       buttons={

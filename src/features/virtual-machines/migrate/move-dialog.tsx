@@ -97,7 +97,7 @@ export function MoveDialog({ vm, toHost, scopes, onClose }: MoveDialogProps) {
       title={`Migrate ${nameOf(vm)}`}
       topic="Move virtual machine"
       open
-      height="tall"
+      height={44}
       wide
       onClose={onClose}
       buttons={

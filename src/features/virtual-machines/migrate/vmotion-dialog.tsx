@@ -59,7 +59,7 @@ export function VmotionDialog({ vms, to: first, onClose }: VmotionDialogProps) {
       topic="Migrate with VMotion"
       description="Memory is copied to another ESX host while the guest keeps running."
       open
-      height="medium"
+      height={30}
       wide
       onClose={onClose}
       buttons={

@@ -50,7 +50,7 @@ export function Frame({ label, orders, isDangerous, blocked, children, ...dialog
       topic="Hyper-V Replica"
       {...dialog}
       open
-      height="medium"
+      height={36}
       buttons={
         <>
           <Button onClick={dialog.onClose}>Close</Button>

@@ -59,7 +59,6 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
       : allEntries(tables, forms, actions).filter((entry) => !veiled || !isAboutFaults(entry)),
   );
   const [related, setRelated] = useState(() => (on === null ? NOTHING : relatedObjects(tables, on)));
-  const canHit = useCanHit(command || again || veiled ? [] : faultFormsFor(tables, null, forms), related);
   const [state, onState] = useState<SearchState>({
     ...INITIAL_CURSOR,
     onlyRelated: on !== null && !(faultsOnly && isPool(tables, on)),
@@ -69,6 +68,11 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
     const form = forms.find(({ id }) => id === command);
     return form ? stepFor({ form, values: {} }, related) : null;
   });
+  const isListing = step === null && state.query === '' && !veiled;
+  const canHit = useCanHit(
+    isListing ? faultFormsFor(tables, null, forms) : [],
+    state.onlyRelated ? related : undefined,
+  );
   /** Navigates to the object, or lists its actions if no view shows it. */
   const show = (object: AnyId) => {
     const place = routeToObject(tables, object);

@@ -1,10 +1,9 @@
 /** Decides which faults the dialog lists: those that the engine would accept for at least one object. */
-import { useState } from 'react';
 import type { ActionForm } from '../../api/client/action-forms.ts';
 import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
 import type { ArrayId } from '../../domain/ids.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
-import { useVerdicts, type ActionVerdicts } from '../../ui/menus/checked.ts';
+import { useVerdicts } from '../../ui/menus/checked.ts';
 import { choicesQuery } from './choices.ts';
 import { kindOf } from './start-values.ts';
 
@@ -25,15 +24,9 @@ export const faultQuery = (form: ActionForm, related?: ReadonlyMap<string, strin
   return field && choicesQuery(form, field, { values: {}, only: related?.get(kindOf(field) ?? '') });
 };
 
-/**
- * Returns a test for whether a form is worth listing. It keeps the first answer of the engine, so that the list does not
- * change while the user is choosing.
- */
-export const useCanHit = (forms: readonly ActionForm[], related: ReadonlyMap<string, string>) => {
-  const [first, keep] = useState<ActionVerdicts | null>(null);
-  const asks = forms.flatMap((form) => [faultQuery(form) ?? [], faultQuery(form, related) ?? []].flat());
-  const verdicts = useVerdicts(first ? [] : [...new Set(asks)]);
-  if (!first && asks.length > 0 && asks.every((ask) => verdicts.has(ask))) keep(verdicts);
-  return (form: ActionForm, onlyRelated: boolean): boolean =>
-    form.fault === null || first?.get(faultQuery(form, onlyRelated ? related : undefined) ?? '')?.count !== 0;
+/** Returns a test for whether a form is worth listing. Until the engine has answered about `forms`, each is. */
+export const useCanHit = (forms: readonly ActionForm[], related: ReadonlyMap<string, string> | undefined) => {
+  const verdicts = useVerdicts(forms.flatMap((form) => faultQuery(form, related) ?? []));
+  return (form: ActionForm): boolean =>
+    form.fault === null || verdicts.get(faultQuery(form, related) ?? '')?.count !== 0;
 };

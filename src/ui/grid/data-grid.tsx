@@ -73,11 +73,7 @@ export function DataGrid<Row extends object>(props: DataGridProps<Row>) {
   const rowLines = hasSecondLine ? 2 : (props.rowLines ?? wrapped.height);
   const grid = useGridWindow(frame, { count: entries.length, current, rowLines });
   const { columns, widths } = useGridColumns(props, sizing, grid);
-  wrapped.fit(
-    grid.indexes.map((index) => entries[index]),
-    columns,
-    { ...grid, widths },
-  );
+  wrapped.fit(entries, columns, { ...grid, widths });
   const drawn = grid.indexes.map((index) => entries[index].id);
   const keys = useLineKeys(drawn, asked);
   useArrivals(gridId, props, drawn);

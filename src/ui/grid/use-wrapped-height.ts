@@ -36,19 +36,22 @@ const heightOf = <Row>(
 };
 
 /**
- * Returns the height of a row as a multiple of the default, and a function to call during rendering with the drawn lines.
- * At one width, rows only grow. They would otherwise keep changing their height while the list scrolls.
+ * Returns the height of a row as a multiple of the default, and a function to call during rendering with the lines and the
+ * indexes of those that are drawn. Scrolling only makes rows grow, or they would keep changing their height.
  */
 export const useWrappedHeight = () => {
-  const [{ width, height }, set] = useState({ width: 0, height: 1 });
+  const [{ list, height }, set] = useState({ list: '', height: 1 });
   const fit = <Row>(
     entries: readonly GridEntry<Row>[],
     columns: readonly GridColumn<Row>[],
-    space: Space,
+    space: Space & { indexes: readonly number[] },
   ) => {
-    const needed = space.width > 0 ? heightOf(entries, columns, space) : 1;
-    if (needed > height || (needed < height && space.width !== width))
-      set({ width: space.width, height: needed });
+    const { width, indexes } = space;
+    const drawn = indexes.map((index) => entries[index]);
+    const needed = width > 0 ? heightOf(drawn, columns, space) : 1;
+    const now = [width, entries.length, entries.at(0)?.id].join();
+    const mayShrink = now !== list && indexes[0] === 0;
+    if (needed > height || (needed < height && mayShrink)) set({ list: now, height: needed });
   };
   return { height, fit };
 };

@@ -75,8 +75,7 @@ function Content(props: ContentProps) {
   const { popup, finalFocus } = useDialogFocus();
   return (
     <BaseDialog.Popup
-      className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
-      data-height={height}
+      className={`ui-dialog${wide ? ' ui-wide' : ''}${height ? ' ui-steady' : ''}`}
       style={{ '--dialog-height': height && `${height}em` } as CSSProperties}
       ref={popup}
       finalFocus={finalFocus}

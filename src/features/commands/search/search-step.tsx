@@ -16,7 +16,7 @@ export type SearchState = SearchCursor & { onlyRelated: boolean };
 type SearchStepProps = {
   entries: readonly SearchEntry[];
   /** A fault that can hit nothing is not listed. Typing its name still finds it, and its form says why. */
-  canHit: (form: ActionForm, onlyRelated: boolean) => boolean;
+  canHit: (form: ActionForm) => boolean;
   faultsOnly: boolean;
   /** The ids of the object that the dialog was opened on and of its related objects, by kind. */
   related: ReadonlyMap<string, string>;
@@ -58,7 +58,7 @@ export function SearchStep(props: SearchStepProps) {
   const entries = onlyRelated ? relatedTo(all, [...related.keys()]) : all;
   const groups =
     splitWords(query).length === 0
-      ? grouped(entries.filter(({ target }) => !('form' in target) || canHit(target.form, onlyRelated)))
+      ? grouped(entries.filter(({ target }) => !('form' in target) || canHit(target.form)))
       : withHelp(
           search({ tables, entries, connect, showsObjects: !faultsOnly }, query),
           help && !faultsOnly && !onlyRelated ? helpFor(query, facts, help) : { results: [], isAsked: false },

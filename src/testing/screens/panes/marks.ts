@@ -11,7 +11,7 @@ const TECHNICAL =
 
 /** Classes that convey a tone. An element's first class is otherwise just its name; further classes give its state. */
 const TONE = /error|warn|busy|bad|good|-ok|problem|down|lost|fail|better|worse|late|over$/;
-const LAYOUT = /^(recharts|ui-(rich|numeric|muted|panes|wide|grid))/;
+const LAYOUT = /^(recharts|ui-(rich|numeric|muted|panes|wide|steady|grid))/;
 
 /** The drawings in which a position or length represents a figure. */
 const TO_SCALE =

@@ -45,9 +45,9 @@ test('given a dialog, when its forecast arrives, then its buttons stay where the
   const lab = await Lab.open(page, '#/library');
   const dialog = page.getByRole('dialog');
   await watchButtons(page);
-  for (const [name, searches] of Object.entries(SEARCHES)) {
+  for (const name of ['reference', 'hyperconverged'] as const) {
     await lab.runFile(sample(name), 3_000);
-    for (const words of searches) {
+    for (const words of SEARCHES[name]) {
       await lab.find(words);
       await dialog.getByRole('button', { name: 'Cancel' }).waitFor();
       // The worker answers in order, so this comes after the answers that the dialog has asked for.

@@ -3,7 +3,6 @@ import type { RunAction } from '../../api/client/run-action.tsx';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { cardActions, type CardTools } from '../../view-models/picture/card-actions.ts';
 import { cardOf } from '../../view-models/picture/card.ts';
-import { partChoicesOf } from '../../view-models/picture/part-faults.ts';
 import { answered, verdictOf } from '../../view-models/testing/answered.ts';
 import { partActions } from './part-actions.ts';
 import { carriedOf } from './carried.ts';
@@ -128,7 +127,6 @@ it('given a window that only watches, then nothing can be ordered and the reason
 
 it('given a drill, then the menu of a part offers no fault', () => {
   const { tools, state } = opened();
-  const choices = partChoicesOf(state().tables, 'network:1')!;
-  expect(partActions(choices, tools)).not.toEqual([]);
-  expect(partActions(choices, { ...tools, veiled: true })).toEqual([]);
+  expect(partActions(state().tables, 'network:1', tools)).not.toEqual([]);
+  expect(partActions(state().tables, 'network:1', { ...tools, veiled: true })).toEqual([]);
 });

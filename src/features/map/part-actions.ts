@@ -2,9 +2,10 @@
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { faultOfferText } from '../../domain/forecasts/offers.ts';
 import { outsideDrills } from '../../domain/terms/hidden.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
 import type { Action } from '../../ui/menus/action.ts';
 import type { CardTools } from '../../view-models/picture/card-actions.ts';
-import type { PartChoices } from '../../view-models/picture/part-faults.ts';
+import { partChoicesOf, type PartChoices } from '../../view-models/picture/part-faults.ts';
 
 /** Injection and repair are separate entries. A single one could change its meaning just before the click. */
 const faultActions = ({ breakages }: PartChoices, tools: CardTools): Action[] => {
@@ -35,5 +36,7 @@ const faultActions = ({ breakages }: PartChoices, tools: CardTools): Action[] =>
   });
 };
 
-export const partActions = (choices: PartChoices, tools: CardTools): Action[] =>
-  outsideDrills(tools, ...faultActions(choices, tools));
+export const partActions = (tables: Tables, id: string | null, tools: CardTools): Action[] => {
+  const choices = id === null ? null : partChoicesOf(tables, id);
+  return choices ? outsideDrills(tools, ...faultActions(choices, tools)) : [];
+};

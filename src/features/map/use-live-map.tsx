@@ -13,6 +13,8 @@ import { useConnect, useConnection } from '../../store/window/connection.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { OpenCard } from '../../components/picture/card-view.tsx';
 import type { Card as Entries } from '../../view-models/picture/card.ts';
+import type { SelectionChoices } from '../../view-models/picture/choices.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
 import { recordOf } from '../../view-models/picture/part-state.ts';
 import { lookUp, topologyOf } from '../../view-models/picture/topology.ts';
 import { useDatacenter, useStore, useStableValue } from '../../store/hooks.tsx';
@@ -20,12 +22,12 @@ import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
 import type { Action, RenderActions } from '../../ui/menus/action.ts';
 import { lazyValue } from '../../ui/loading/lazy.tsx';
-import { ContextMenu, type MenuPoint } from '../../ui/menus/menu.tsx';
-import { DialogPart, Part } from '../../ui/loading/part.tsx';
+import { Part } from '../../ui/loading/part.tsx';
 import { routeOf } from '../../ui/layout/route-of.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { CardTools } from '../../view-models/picture/card-actions.ts';
 import type { Point } from '../../view-models/layout/geometry.ts';
+import { hasView, listing, NO_ACTIONS, useMapMenu, type MenuOf } from './use-map-menu.tsx';
 import { MapPane } from './map-pane.tsx';
 import { SelectedDetails } from './lazy-parts.tsx';
 import { ConnectedContext } from './tile.tsx';
@@ -35,20 +37,8 @@ import { useAccepted } from './use-drag.ts';
 export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect' | 'goTo'> &
   Pick<CardTools, 'onResume' | 'onCommand'> & {
     onDetails: () => void;
-    /** Supplies the actions that an object has in its own view: in its context menu, or else in the Actions pane. */
-    menuOf: (id: string, isMenu: boolean) => RenderActions;
+    menuOf: MenuOf;
   };
-
-/** A part of an object, such as a cable of a host, has a dot in its id and no view. */
-const hasView = (id: string): boolean => routeOf(id)[1] !== null && !id.includes('.');
-
-const listing =
-  (actions: readonly Action[]): RenderActions =>
-  (show) =>
-    show(actions);
-
-/** A closed menu stays mounted, so that it can restore the focus. `at` is then null. */
-type OpenMenu = { at: MenuPoint | null; render: RenderActions };
 
 const [useChoosing, ChoosingMissing] = lazyValue(() => import('./choosing.ts'));
 
@@ -61,6 +51,10 @@ const followedBy = (action: Action, after: () => void): Action => ({
     after();
   },
 });
+
+/** A cluster has no card, and so no choices. */
+const titleOf = (choices: SelectionChoices, selected: string | null, { clusters }: Tables) =>
+  choices.kind === 'none' ? lookUp(clusters, selected ?? '')?.name : choices.name;
 
 /** A separate component, so that the surrounding view does not re-render on every change of the work. */
 function MapWithServices({ goTo, ...props }: ComponentProps<typeof MapPane> & Pick<ViewProps, 'goTo'>) {
@@ -84,8 +78,7 @@ export function useLiveMap({ selected, onSelect, onDetails, menuOf, ...callbacks
   const runAction = useRunAction();
   const client = useClient();
   const readOnly = useReadOnly();
-  const [menu, setMenu] = useState<OpenMenu | null>(null);
-  const closeMenu = () => setMenu(menu && { ...menu, at: null });
+  const menu = useMapMenu();
   const redacted = useDatacenter((state) => state.veiled);
   const tools: CardTools = {
     ...callbacks,
@@ -132,14 +125,9 @@ export function useLiveMap({ selected, onSelect, onDetails, menuOf, ...callbacks
   };
   const details: Action = { id: 'details', label: 'Show details', icon: 'info', run: onDetails };
   const open = (id: string) => callbacks.goTo(...routeOf(recordOf(id)));
-  /** Returns null for the background, and for a part without actions. */
-  const actionsOf = (id: string | null, isMenu: boolean): RenderActions | null => {
-    if (id !== null && hasView(id)) return menuOf(id, isMenu);
-    const part = choosing?.choicesOf(tables, id);
-    const actions = part?.kind === 'part' ? choosing!.partActions(part, tools) : [];
-    return actions.length > 0 ? listing(actions) : null;
-  };
-  const title = 'name' in choices ? choices.name : lookUp(tables.clusters, selected ?? '')?.name;
+  const actionsOf = (id: string | null, isMenu: boolean): RenderActions | undefined =>
+    id !== null && hasView(id) ? menuOf(id, isMenu) : listing(choosing?.partActions(tables, id, tools));
+  const title = titleOf(choices, selected, tables);
 
   const connected = useConnection()?.vm;
   const picture = (
@@ -153,7 +141,7 @@ export function useLiveMap({ selected, onSelect, onDetails, menuOf, ...callbacks
         onOpen={open}
         onMenu={(id, at) => {
           setCard(null);
-          setMenu({ at, render: actionsOf(id, true) ?? listing(mapViewActions.getState().actions) });
+          menu.open(at, actionsOf(id, true) ?? listing(mapViewActions.getState().actions));
         }}
         carriedOf={(id) => (readOnly === undefined ? carriedOf(id) : null)}
         onDrop={(carried, to) => {
@@ -178,25 +166,19 @@ export function useLiveMap({ selected, onSelect, onDetails, menuOf, ...callbacks
           onClose={() => setCard(null)}
         />
       )}
-      {menu && (
-        <DialogPart title="Menu" open={menu.at !== null} onClose={closeMenu}>
-          {menu.render((actions) => (
-            <ContextMenu label="Actions" at={menu.at} actions={actions} onClose={closeMenu} />
-          ))}
-        </DialogPart>
-      )}
+      {menu.element}
     </ConnectedContext>
   );
   return {
     picture,
     selection:
-      selected === null || title === undefined
+      title === undefined
         ? null
         : {
             title,
             actions: null,
-            renderActions: actionsOf(selected, false) ?? listing([]),
-            details: <SelectedDetails selected={selected} onOpen={choices.kind === 'part' ? null : open} />,
+            renderActions: actionsOf(selected, false) ?? NO_ACTIONS,
+            details: <SelectedDetails selected={selected!} onOpen={choices.kind === 'part' ? null : open} />,
           },
     /** Connects to a virtual machine, preferably one that can move and has had no outage yet. */
     offerConnect: async () => {

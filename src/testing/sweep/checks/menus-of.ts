@@ -6,7 +6,6 @@ import { directActions } from '../../../domain/actions.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { cardActions, type CardTools } from '../../../view-models/picture/card-actions.ts';
 import { cardOf } from '../../../view-models/picture/card.ts';
-import { partChoicesOf } from '../../../view-models/picture/part-faults.ts';
 import { lookUp } from '../../../view-models/picture/topology.ts';
 import type { Opened } from '../../../view-models/testing/datacenter.ts';
 import { hostActions } from '../../../features/hosts/actions/host-actions.ts';
@@ -73,7 +72,7 @@ export const menusOf = (
   const { order, readOnly } = callbacks;
   const its = <Row extends { id: string }>(rows: (of: Opened['store']) => readonly Row[], kind: string) =>
     id.startsWith(`${kind}:`) ? rows(lab.store).filter((row) => row.id === id) : [];
-  const [card, part, array] = [cardOf(tables, id), partChoicesOf(tables, id), lookUp(tables.arrays, id)];
+  const [card, array] = [cardOf(tables, id), lookUp(tables.arrays, id)];
   const ofHosts = {
     clusters: [...tables.clusters.values()],
     faults: [...tables.faults.values()],
@@ -88,7 +87,7 @@ export const menusOf = (
     onConnect: callbacks.onConnect,
   };
   return {
-    Overview: part ? partActions(part, callbacks) : [],
+    Overview: partActions(tables, id, callbacks),
     card: card ? cardActions(card, callbacks) : [],
     Hosts: its(lab.hosts, 'host').flatMap((row) =>
       hostActions(row, { ...ofHosts, order, callbacks, readOnly }),

@@ -15,7 +15,7 @@ test('given only a keyboard, when a fault is injected through the form, then it 
   await page.keyboard.type('HVNODE03');
   await tabTo(page, ({ text }) => text === 'Kill HVNODE03');
   await page.keyboard.press('Enter');
-  await expect(lab.statusBar).toContainText('1 active fault');
+  await expect(page.getByRole('main')).toContainText('HVNODE03 lost power');
 
   await page.keyboard.press('Control+k');
   await lab.search.fill('node3');

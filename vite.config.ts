@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin } from 'vite';
 import { chunkGroups } from './scripts/chunk-groups.ts';
 import { firstDatacenter } from './scripts/first-datacenter.ts';
+import { sampleSketches } from './scripts/sample-sketches.ts';
 import { listFiles } from './scripts/list-files.ts';
 import { manual } from './scripts/manual/plugin.ts';
 import { pageChunks } from './scripts/page-chunks.ts';
@@ -69,10 +70,11 @@ export default defineConfig({
     react({ compiler: true }),
     msw({ mode: 'worker-only' }),
     firstDatacenter(),
+    sampleSketches(),
     relaxPolicyInDevelopment(),
     overview.plugin,
     lazyChunks.plugin,
-    still([firstDatacenter()]),
+    still([firstDatacenter(), sampleSketches()]),
     workerBuild({
       shared: 'src/engine',
       standIns: [

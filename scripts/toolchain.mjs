@@ -136,6 +136,8 @@ const sources = [
   'scripts/first-answers.ts',
   'scripts/first-datacenter.ts',
   'scripts/list-files.ts',
+  'scripts/sample-sketches.ts',
+  'scripts/sketches-of-samples.ts',
   'scripts/worker-build.ts',
   'index.html',
   'vite.config.ts',

@@ -3,6 +3,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 
 import { OPERATIONS } from '../../api/contract/operations.ts';
 import type { CommandName } from '../../api/client/run-action.tsx';
+import { ScriptProvider } from '../../api/client/view-script.tsx';
 import { FAULT_KINDS } from '../../domain/faults.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { applyStatus } from '../../store/datacenter-store.ts';
@@ -24,15 +25,17 @@ const opened = ({ what = 'everything', on, command }: RenderOptions = {}) => {
   const onClose = vi.fn<() => void>();
   console.render(
     <NoticesProvider>
-      <ActionsDialog
-        what={what}
-        on={on?.(console) ?? null}
-        command={command}
-        actions={[]}
-        goTo={() => {}}
-        forecast={() => null}
-        onClose={onClose}
-      />
+      <ScriptProvider value={({ children }) => children}>
+        <ActionsDialog
+          what={what}
+          on={on?.(console) ?? null}
+          command={command}
+          actions={[]}
+          goTo={() => {}}
+          forecast={() => null}
+          onClose={onClose}
+        />
+      </ScriptProvider>
       <NoticeBar />
     </NoticesProvider>,
   );
@@ -253,11 +256,11 @@ describe('an order', () => {
 });
 
 describe('faults', () => {
-  it('given a kind and a node, when it is injected, then it is in effect and told with what heals it', async () => {
+  it('given a kind and a node, when it is injected, then it is in effect without a notice', async () => {
     const { engine, onClose } = opened({ what: 'faults' });
     killsIn('NODE2');
     await waitFor(() => expect(onClose).toHaveBeenCalledTimes(1));
-    expect(screen.getByText('Done.')).toBeTruthy();
+    expect(screen.getByLabelText('Notices').textContent).toBe('');
     expect(engine.world.hosts[hostNamed(engine, 'NODE2')].power.kind).toBe('off');
   });
 
@@ -308,6 +311,12 @@ describe('faults', () => {
     expect(options()).toHaveLength(FAULT_KINDS.length);
   });
 
+  it('given one site and an array, then no fault of a site, a pool or a cloud witness is listed', async () => {
+    opened({ what: 'faults' });
+    await waitFor(() => expect(options().join()).not.toMatch(/site link|storage pool|cloud/i));
+    expect(options().join()).toContain('Kill node');
+  });
+
   it('given a fault in effect, then it can be healed by its name', async () => {
     const lab = opened();
     kill(lab.engine, 'NODE4');
@@ -316,7 +325,6 @@ describe('faults', () => {
     pick('Active fault', 'Node power loss: NODE4');
     send();
     await waitFor(() => expect(lab.engine.world.faults).toEqual({}));
-    expect(await screen.findByText('Done.')).toBeTruthy();
   });
 });
 
@@ -336,7 +344,6 @@ describe('settings', () => {
     expect(field('Offline action').selectedOptions[0]!.textContent).toBe('Save');
     expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Auto start' }).checked).toBe(true);
     await write('Period', '2 h');
-    fireEvent.click(screen.getByText('View API request'));
     expect(screen.getByText(/^POST/).textContent).toMatch(
       /configure\n\{\n {2}"failoverPeriodMs": 7200000\n\}$/,
     );

@@ -10,7 +10,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { useNotify, type Notice } from '../../ui/layout/notices.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { ActionFormButtons, ActionFormBody } from './action-form.tsx';
+import { ActionFormButtons, ActionFormBody, heightOfForm } from './action-form.tsx';
 import { glossaryWordOf } from './glossary-word.ts';
 import { relatedObjects, onlyOfTheirKind } from './related.ts';
 import { allEntries, faultEntries, type SearchResult } from './search/entries.ts';
@@ -19,7 +19,7 @@ import { INITIAL_CURSOR } from './search/result-list.tsx';
 import { SearchExample, SearchStep, type SearchState } from './search/search-step.tsx';
 import { routeToObject } from './search/object-route.ts';
 import { SubjectStep } from './search/subject-step.tsx';
-import { applicableFaults, isPool } from './applicable-faults.ts';
+import { faultFormsFor, isPool, useCanHit } from './applicable-faults.ts';
 import { keyOf, type CurrentSettings } from './start-values.ts';
 import { restartStep, stepFor, type ForecastRequest, type DialogStep } from './steps.ts';
 import './commands.css';
@@ -55,10 +55,8 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
   // is choosing.
   const [entries] = useState(() =>
     faultsOnly
-      ? faultEntries(tables, applicableFaults(tables, on, forms))
-      : allEntries(tables, applicableFaults(tables, null, forms), actions).filter(
-          (entry) => !veiled || !isAboutFaults(entry),
-        ),
+      ? faultEntries(tables, faultFormsFor(tables, on, forms))
+      : allEntries(tables, forms, actions).filter((entry) => !veiled || !isAboutFaults(entry)),
   );
   const [related, setRelated] = useState(() => (on === null ? NOTHING : relatedObjects(tables, on)));
   const [state, onState] = useState<SearchState>({
@@ -70,6 +68,11 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
     const form = forms.find(({ id }) => id === command);
     return form ? stepFor({ form, values: {} }, related) : null;
   });
+  const isListing = step === null && state.query === '' && !veiled;
+  const canHit = useCanHit(
+    isListing ? faultFormsFor(tables, null, forms) : [],
+    state.onlyRelated ? related : undefined,
+  );
   /** Navigates to the object, or lists its actions if no view shows it. */
   const show = (object: AnyId) => {
     const place = routeToObject(tables, object);
@@ -98,7 +101,7 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
     step,
     setStep,
     chosen,
-    search: { entries, faultsOnly, related, help, connect, state, onState, onChoose },
+    search: { entries, canHit, faultsOnly, related, help, connect, state, onState, onChoose },
   };
 };
 
@@ -112,7 +115,8 @@ export function ActionsDialog(props: ActionsDialogProps) {
   if (step?.kind === 'forecast') return forecast(step.request);
 
   const onDone = (notice: Notice, another: boolean) => {
-    notify(notice);
+    // An action without a job has already taken effect, and the console shows it.
+    if (notice.text !== '') notify(notice);
     if (!another) return onClose();
     setNotice(notice);
     setStep(null);
@@ -124,6 +128,7 @@ export function ActionsDialog(props: ActionsDialogProps) {
       word={step ? glossaryWordOf(step.form) : undefined}
       open
       wide
+      height={step?.kind === 'form' ? heightOfForm(step.form) : undefined}
       onClose={onClose}
       buttons={
         <>
@@ -157,7 +162,7 @@ export function ActionsDialog(props: ActionsDialogProps) {
       )}
       {!step && notice && (
         <p role="status">
-          <strong>{notice.title}.</strong> {notice.text}
+          <strong>{notice.title}.</strong> Choose the next fault.
         </p>
       )}
       {!step && <SearchStep {...search} />}

@@ -12,27 +12,32 @@ import { useConnect, useConnection } from '../../store/window/connection.ts';
 import { useTables } from '../../store/use-tables.ts';
 import type { OpenCard } from '../../components/picture/card-view.tsx';
 import type { Card as Entries } from '../../view-models/picture/card.ts';
+import type { SelectionChoices } from '../../view-models/picture/choices.ts';
+import type { Tables } from '../../store/datacenter-store.ts';
 import { recordOf } from '../../view-models/picture/part-state.ts';
-import { topologyOf } from '../../view-models/picture/topology.ts';
+import { lookUp, topologyOf } from '../../view-models/picture/topology.ts';
 import { useDatacenter, useStore, useStableValue } from '../../store/hooks.tsx';
 import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
+import type { Action, RenderActions } from '../../ui/menus/action.ts';
 import { lazyValue } from '../../ui/loading/lazy.tsx';
-import { useContextMenu } from '../../ui/menus/menu.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 import { routeOf } from '../../ui/layout/route-of.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { MapActionTools } from './actions.ts';
+import type { CardTools } from '../../view-models/picture/card-actions.ts';
 import type { Point } from '../../view-models/layout/geometry.ts';
+import { hasView, listing, NO_ACTIONS, useMapMenu, type MenuOf } from './use-map-menu.tsx';
 import { MapPane } from './map-pane.tsx';
 import { SelectedDetails } from './lazy-parts.tsx';
 import { ConnectedContext } from './tile.tsx';
 import { mapViewActions } from './view-actions.ts';
 import { useAccepted } from './use-drag.ts';
 
-export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect'> &
-  Omit<MapActionTools, 'order' | 'inject' | 'readOnly' | 'veiled' | 'onConnect'> & { onDetails: () => void };
+export type LiveMapProps = Pick<ViewProps, 'selected' | 'onSelect' | 'goTo'> &
+  Pick<CardTools, 'onResume' | 'onCommand'> & {
+    onDetails: () => void;
+    menuOf: MenuOf;
+  };
 
 const [useChoosing, ChoosingMissing] = lazyValue(() => import('./choosing.ts'));
 
@@ -45,6 +50,10 @@ const followedBy = (action: Action, after: () => void): Action => ({
     after();
   },
 });
+
+/** A cluster has no card, and so no choices. */
+const titleOf = (choices: SelectionChoices, selected: string | null, { clusters }: Tables) =>
+  choices.kind === 'none' ? lookUp(clusters, selected ?? '')?.name : choices.name;
 
 /** A separate component, so that the surrounding view does not re-render on every change of the work. */
 function MapWithServices({ goTo, ...props }: ComponentProps<typeof MapPane> & Pick<ViewProps, 'goTo'>) {
@@ -61,16 +70,16 @@ function MapWithServices({ goTo, ...props }: ComponentProps<typeof MapPane> & Pi
   );
 }
 
-export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: LiveMapProps) {
+export function useLiveMap({ selected, onSelect, onDetails, menuOf, ...callbacks }: LiveMapProps) {
   const store = useStore();
   const tables = useTables();
   const choosing = useChoosing();
   const runAction = useRunAction();
   const client = useClient();
   const readOnly = useReadOnly();
-  const menu = useContextMenu('Actions');
+  const menu = useMapMenu();
   const redacted = useDatacenter((state) => state.veiled);
-  const tools: MapActionTools = {
+  const tools: CardTools = {
     ...callbacks,
     order: runAction,
     inject: useInject(runAction),
@@ -115,7 +124,9 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
   };
   const details: Action = { id: 'details', label: 'Show details', icon: 'info', run: onDetails };
   const open = (id: string) => callbacks.goTo(...routeOf(recordOf(id)));
-  const actions = choosing?.actionsOf(choices, tools) ?? [];
+  const actionsOf = (id: string | null, isMenu: boolean): RenderActions | undefined =>
+    id !== null && hasView(id) ? menuOf(id, isMenu) : listing(choosing?.partActions(tables, id, tools));
+  const title = titleOf(choices, selected, tables);
 
   const connected = useConnection()?.vm;
   const picture = (
@@ -128,9 +139,8 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
         onCard={openCard}
         onOpen={open}
         onMenu={(id, at) => {
-          const own = choosing?.actionsOf(choosing.choicesOf(store.getState().tables, id), tools) ?? [];
           setCard(null);
-          menu.open(at, own.length > 0 ? own : mapViewActions.getState().actions);
+          menu.open(at, actionsOf(id, true) ?? listing(mapViewActions.getState().actions));
         }}
         carriedOf={(id) => (readOnly === undefined ? carriedOf(id) : null)}
         onDrop={(carried, to) => {
@@ -161,12 +171,13 @@ export function useLiveMap({ selected, onSelect, onDetails, ...callbacks }: Live
   return {
     picture,
     selection:
-      choices.kind === 'none'
+      title === undefined
         ? null
         : {
-            title: choices.name,
-            actions,
-            details: <SelectedDetails selected={choices.id} onOpen={choices.kind === 'part' ? null : open} />,
+            title,
+            actions: null,
+            renderActions: actionsOf(selected, false) ?? NO_ACTIONS,
+            details: <SelectedDetails selected={selected!} onOpen={choices.kind === 'part' ? null : open} />,
           },
     /** Connects to a virtual machine, preferably one that can move and has had no outage yet. */
     offerConnect: async () => {

@@ -1,5 +1,5 @@
 import { Dialog as BaseDialog } from '@base-ui/react/dialog';
-import { createContext, useState, type FormEventHandler, type ReactNode } from 'react';
+import { createContext, useState, type CSSProperties, type FormEventHandler, type ReactNode } from 'react';
 import type { ExplainedWord } from '../text/explained.tsx';
 import { manualPageOf, type ManualTopic } from '../manual-pages.ts';
 import { DialogNotices } from './notice-lines.tsx';
@@ -21,6 +21,11 @@ type DialogProps = {
   /** Buttons, the main one last. */
   buttons?: ReactNode;
   wide?: boolean;
+  /**
+   * A fixed height in em, for a dialog whose forecast arrives later. The buttons then stay in place, and a longer forecast
+   * scrolls.
+   */
+  height?: number | undefined;
   /** The term that F1 explains anywhere in the dialog. */
   word?: ExplainedWord;
   /** Selects the dialog's manual page if the title does not identify it. */
@@ -63,14 +68,15 @@ type ContentProps = Omit<DialogProps, 'open' | 'onClose' | 'hasDraft'> & {
 };
 
 function Content(props: ContentProps) {
-  const { title, description, children, buttons, wide, word, topic, question, onChange } = props;
+  const { title, description, children, buttons, wide, height, word, topic, question, onChange } = props;
   const page = manualPageOf(topic ?? title);
   // The manual link must not get the initial focus, even in a dialog that has no other control yet.
   const [hadFocus, setHadFocus] = useState(false);
   const { popup, finalFocus } = useDialogFocus();
   return (
     <BaseDialog.Popup
-      className={wide ? 'ui-dialog ui-wide' : 'ui-dialog'}
+      className={`ui-dialog${wide ? ' ui-wide' : ''}${height ? ' ui-steady' : ''}`}
+      style={{ '--dialog-height': height && `${height}em` } as CSSProperties}
       ref={popup}
       finalFocus={finalFocus}
       onChange={onChange}

@@ -23,6 +23,9 @@ export const sample = (
     | 'one-server-and-a-cluster',
 ): object => JSON.parse(readFileSync(new URL(`../public/datacenters/${name}.json`, import.meta.url), 'utf8'));
 
+export const clusterOf2016 = (): object =>
+  JSON.parse(readFileSync(new URL('../public/lessons/upgrading-a-cluster.json', import.meta.url), 'utf8'));
+
 export const withOrders = (file: object, ...orders: object[]): object => ({ ...file, orders });
 
 export const powerLoss = (host: string, at = '4s') => ({

@@ -6,7 +6,7 @@ import { compareIn } from '../compare.ts';
 import { connectInRun, typeOrders } from '../connect.ts';
 import type { Lab } from '../console.ts';
 import { showDashboard, SITUATIONS } from '../dashboard.ts';
-import { powerLoss, replicated, sample, withOrders } from '../datacenters.ts';
+import { clusterOf2016, powerLoss, replicated, sample, withOrders } from '../datacenters.ts';
 import { openDrill } from '../drills.ts';
 import { send, VINFO } from '../inventories.ts';
 import { chooseTopic } from '../learn.ts';
@@ -175,6 +175,14 @@ picture('updates', { file: updating, at: 1_950 * SECOND }, async ({ lab, page, v
   await lab.openTab('Updates');
   await page.getByText(/^about\s.*\sleft$/).waitFor();
   return view;
+});
+
+picture('upgrade', { file: clusterOf2016() }, async ({ lab, dialog }) => {
+  await lab.show('Hosts');
+  await lab.actIn(/CLUSTER/, /^Upgrade cluster/);
+  await dialog.getByLabel('Rehearse up to').selectOption('2025');
+  await dialog.getByText(/takes 3\srounds/).waitFor();
+  return dialog;
 });
 
 picture('array-copy', { file: replicated(20), at: 31 * HOUR }, async ({ lab, page }) => {

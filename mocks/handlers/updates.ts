@@ -16,4 +16,10 @@ export const updates = {
     const { refusal } = found.value;
     return refusal?.because === 'unknown-cluster' ? refused(refusal) : { body: found.value };
   },
+  upgradeForecast: async ({ link, params: { cluster }, query: { to, installMinutes }, view }) => {
+    const found = await link.ask('upgradeForecast', { cluster, to, installMinutes }, view);
+    if (!found.ok) return linkProblem(found, view);
+    const { refusal } = found.value;
+    return refusal?.because === 'unknown-cluster' ? refused(refusal) : { body: found.value };
+  },
 } satisfies Partial<Handlers>;

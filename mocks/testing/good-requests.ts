@@ -40,6 +40,16 @@ const openPool: typeof openVolume = [
   { scenario: poolFile({ servers: 3 }), seed: 'pool' },
   0,
 ];
+const openOlderPool: typeof openVolume = [
+  'PUT /datacenter',
+  { scenario: poolFile({ servers: 3, cluster: { os: '2019' } }), seed: 'upgrade' },
+  0,
+];
+const upgradeNodes: typeof openVolume = [
+  'POST /clusters/cluster:1/upgrade',
+  { installMinutes: 1 },
+  3_600_000,
+];
 const oldVersionFile = new URL(
   '../../scenarios/version-5-lacks-the-features-of-2016/case.json',
   import.meta.url,
@@ -152,6 +162,26 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
     path: '/clusters/cluster:1/update',
     ...empty,
     before: [['PUT /datacenter', { scenario: withoutFailback, seed: 'update' }, 0]],
+  },
+  upgradeHost: {
+    path: '/hosts/host:1/upgrade',
+    ...empty,
+    before: [openOlderPool, ['POST /hosts/host:1/evacuate', {}, 120_000]],
+  },
+  upgradeCluster: { path: '/clusters/cluster:1/upgrade', ...empty, before: [openOlderPool] },
+  upgradeForecast: {
+    path: '/clusters/cluster:1/upgrade-forecast?to=2025&installMinutes=5',
+    before: [openOlderPool],
+  },
+  updateFunctionalLevel: {
+    path: '/clusters/cluster:1/update-functional-level',
+    ...empty,
+    before: [openOlderPool, upgradeNodes],
+  },
+  updateStoragePool: {
+    path: '/clusters/cluster:1/update-storage-pool',
+    ...empty,
+    before: [openOlderPool, upgradeNodes, ['POST /clusters/cluster:1/update-functional-level', {}, 0]],
   },
   clusterUpdates: { path: '/clusters/cluster:1/updates' },
   proTips: { path: '/pro-tips', before: [['POST /faults', { kind: 'cpuSurge', vm: 'vm:2' }, 1_020_000]] },

@@ -18,6 +18,7 @@ import { SITE_ACTIONS } from './actions/sites.ts';
 import { DATA_PROTECTION_ACTIONS, LUN_ACTIONS, POOL_ACTIONS, VOLUME_ACTIONS } from './actions/storage.ts';
 import type { ArgumentForm, FieldValues } from './actions/values.ts';
 import { VMWARE_ACTIONS } from './actions/vmware.ts';
+import { UPGRADE_ACTIONS } from './actions/upgrades.ts';
 
 /** The OpenAPI document, the forms and the search list the actions in this order. */
 export const ACTIONS = {
@@ -25,6 +26,7 @@ export const ACTIONS = {
   ...PROVISIONING_ACTIONS,
   ...LIFECYCLE_ACTIONS,
   ...NODE_ACTIONS,
+  ...UPGRADE_ACTIONS,
   ...PLACEMENT_ACTIONS,
   ...CLUSTER_ACTIONS,
   ...BUSINESS_ACTIONS,

@@ -24,6 +24,7 @@ const REFERENCE = {
   'Stop-Cluster': `Force Wait ${IN_CLUSTER} ${ASKING}`,
   'Get-ClusterLog': `Node Destination TimeSpan UseLocalTime SkipClusterState Health ${IN_CLUSTER}`,
   'Get-ClusterQuorum': IN_CLUSTER,
+  'Update-ClusterFunctionalLevel': `Force ${IN_CLUSTER} ${ASKING}`,
   'Set-ClusterQuorum': `DiskOnly NoWitness DiskWitness FileShareWitness CloudWitness AccountName Endpoint AccessKey
     SASToken ContainerName Credential ${IN_CLUSTER}`,
   'Get-ClusterNode': `Name ${IN_CLUSTER}`,

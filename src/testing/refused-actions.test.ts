@@ -30,6 +30,7 @@ import { REFUSED_TIPS } from './refused/pro.ts';
 import { REFUSED_OF_VMWARE } from './refused/vmware.ts';
 import { REFUSED_OF_POOLS } from './refused/pools.ts';
 import { REFUSED_OF_REPLICAS } from './refused/replicas.ts';
+import { REFUSED_UPGRADES } from './refused/upgrades.ts';
 
 const REFUSED = [
   ...REFUSED_OF_MACHINES,
@@ -46,6 +47,7 @@ const REFUSED = [
   ...REFUSED_OF_MONEY,
   ...REFUSED_OF_CUSTOMERS,
   ...REFUSED_UPDATES,
+  ...REFUSED_UPGRADES,
   ...REFUSED_TIPS,
   ...REFUSED_OF_VMWARE,
   ...REFUSED_FAULTS,

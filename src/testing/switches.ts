@@ -29,6 +29,7 @@ import { LATER_MACHINE_SWITCHES } from './switches/later-machines.ts';
 import { POOL_SWITCHES } from './switches/pools.ts';
 import { REPLICA_SWITCHES } from './switches/replicas.ts';
 import { QUIET_SWITCHES } from './switches/quiet.ts';
+import { UPGRADE_SWITCHES } from './switches/upgrades.ts';
 
 export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...MEMBER_SWITCHES,
@@ -54,6 +55,7 @@ export const SWITCHED_OFF: readonly SwitchedOff[] = [
   ...POOL_SWITCHES,
   ...RESILIENCY_SWITCHES,
   ...UPDATE_SWITCHES,
+  ...UPGRADE_SWITCHES,
   ...ROLE_SWITCHES,
   ...LATER_MACHINE_SWITCHES,
   ...PRO_SWITCHES,

@@ -154,6 +154,7 @@ export const MANUAL_PAGES = {
   'two-sites.html': ['Sites'],
   'two-sites.html#building-a-second-site': ['Add site'],
   'two-sites.html#failing-over': ['Fail over site', 'Update addresses and DNS'],
+  'upgrading.html': ['Upgrade cluster', 'Upgrade Windows', 'Update functional level', 'Update storage pool'],
   'vmware.html': ['Add VMware VirtualCenter server', 'Enter credentials', 'Migrate with VMotion'],
   'vmware.html#converting-to-hyper-v': ['Convert to Hyper-V'],
   'weak-points.html': ['Risks'],

@@ -88,6 +88,13 @@ const COMMANDS: { [N in CommandName]: [args: CommandArgs[N], request: string] } 
     { cluster: 'cluster:1', updates: 'all', afterward: 'stay' },
     'POST /clusters/cluster:1/update {"updates":"all","afterward":"stay"}',
   ],
+  upgradeHost: [{ host: 'host:1', installMinutes: 45 }, 'POST /hosts/host:1/upgrade {"installMinutes":45}'],
+  upgradeCluster: [
+    { cluster: 'cluster:1', installMinutes: 45 },
+    'POST /clusters/cluster:1/upgrade {"installMinutes":45}',
+  ],
+  updateFunctionalLevel: [{ cluster: 'cluster:1' }, 'POST /clusters/cluster:1/update-functional-level {}'],
+  updateStoragePool: [{ cluster: 'cluster:1' }, 'POST /clusters/cluster:1/update-storage-pool {}'],
   shutDownHost: [{ host: 'host:1' }, 'POST /hosts/host:1/shutdown {}'],
   restartHost: [{ host: 'host:1' }, 'POST /hosts/host:1/restart {}'],
   startHost: [{ host: 'host:1' }, 'POST /hosts/host:1/start {}'],

@@ -7,6 +7,7 @@ import type { UpdateSettings } from '../../domain/hosts/updates.ts';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import type { MoveChoice } from '../../domain/machines/vm-move.ts';
 import { useCurrentAnswer, useForecast, type SendRequest } from './use-current.ts';
+import type { UpgradeChoice } from '../../domain/hosts/upgrades.ts';
 
 export type { Departure } from '../contract/answers.ts';
 export type { MigrationForecast } from '../contract/forecast.ts';
@@ -73,6 +74,9 @@ export const useMoveForecast = ({ vm, ...rest }: MoveChoice) =>
 
 export const useUpdateForecast = ({ cluster, updates, afterward }: UpdateSettings & { cluster: ClusterId }) =>
   useForecast('updateForecast', { params: { cluster }, query: { updates, afterward } });
+
+export const useUpgradeForecast = ({ cluster, to, installMinutes }: UpgradeChoice) =>
+  useForecast('upgradeForecast', { params: { cluster }, query: { to, installMinutes } });
 
 export type Plan = { way: 'quick' | 'live'; moves: readonly VmDestination[] };
 

@@ -35,7 +35,17 @@ export const clusterSchema = entitySchema<Cluster>()({
   replicaBroker: groupId.optional(),
   id: clusterId,
   name: z.string(),
-  os: z.enum(OS_KEYS).meta({ description: 'Version of Windows Server on its nodes' }),
+  os: z.enum(OS_KEYS).meta({
+    description:
+      'Version of Windows Server of its functional level. In mixed mode, some nodes run the next one',
+  }),
+  mixedSince: simMs
+    .optional()
+    .meta({ description: 'When mixed mode began; left out unless the cluster is in it' }),
+  poolOs: z
+    .enum(OS_KEYS)
+    .optional()
+    .meta({ description: 'Version of its storage pool, until that is updated' }),
   quorumModel,
   nodes: z.array(nodeId),
   votes: z

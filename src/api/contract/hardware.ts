@@ -96,6 +96,10 @@ export const hostSchema = entitySchema<Host>()({
   cpuLacks: z
     .boolean()
     .meta({ description: 'Its processors lack a feature that those of the other hosts have' }),
+  upgrade: z
+    .object({ os: z.enum(OS_KEYS), ms: z.int(), updateLevel: z.int() })
+    .optional()
+    .meta({ description: 'The version that Setup is installing, and how long that takes' }),
   otherOs: z
     .boolean()
     .meta({ description: 'Runs another version of Windows Server than the nodes of its cluster' }),

@@ -1,4 +1,4 @@
-/** Operations for the updates that WSUS offers a cluster, and for the forecast of a rolling update. */
+/** Operations for the updates that WSUS offers a cluster, and for the forecasts of a rolling update and upgrade. */
 import { UPDATE_SETTINGS } from '../../domain/actions/nodes.ts';
 import type { ClusterUpdates, UpdateForecast } from '../../domain/hosts/updates.ts';
 import { refusalSchema } from './answers.ts';
@@ -7,6 +7,9 @@ import { clusterId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 import { warnings } from './forecast.ts';
+import type { UpgradeForecast } from '../../domain/hosts/upgrades.ts';
+import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
+import { INSTALL_MINUTES } from '../../domain/versions/rolling-upgrade.ts';
 
 const count = (description: string) => z.int().meta({ description });
 
@@ -63,6 +66,28 @@ const forecast = z
   })
   .meta({ id: 'UpdateForecast' }) satisfies z.ZodType<UpdateForecast>;
 
+const upgradeForecast = z
+  .object({
+    next: z.enum(['upgradeCluster', 'updateFunctionalLevel', 'updateStoragePool']),
+    refusal: refusalSchema.nullable().meta({ description: 'Why the next action would be refused now' }),
+    rounds: z.array(
+      z.object({
+        os: z.enum(OS_KEYS),
+        vmVersions: z.array(vmId).meta({ description: 'Their configuration version is upgraded first' }),
+        nodes: z.array(hostId).meta({ description: 'The nodes whose turn began, in that order' }),
+        ms: count('How long the job takes, or runs until it stops'),
+        noSpareMs: count('How long the cluster could not lose a further node'),
+        blocker: z.string().nullable().meta({ description: 'Why this round does not reach its end' }),
+      }),
+    ),
+    ms: count('The time of all rounds; null unless the chosen version is reached').nullable(),
+    machines: z.array(z.object({ vm: vmId, downtimeMs: z.int() })),
+    warnings,
+  })
+  .meta({ id: 'UpgradeForecast' }) satisfies z.ZodType<UpgradeForecast>;
+
+const [minMinutes, maxMinutes] = INSTALL_MINUTES.range;
+
 const params = z.strictObject({ cluster: clusterId });
 
 export const updateOperations = {
@@ -83,5 +108,17 @@ export const updateOperations = {
     params,
     query: z.strictObject(shapeOf(UPDATE_SETTINGS)),
     answer: { status: 200, schema: forecast },
+  }),
+  upgradeForecast: operation({
+    method: 'GET',
+    path: '/clusters/{cluster}/upgrade-forecast',
+    tag: 'Clusters',
+    summary: 'A rehearsal of the rolling upgrades from now to a later version. Nothing is changed',
+    params,
+    query: z.strictObject({
+      to: z.enum(OS_KEYS).optional().meta({ description: 'Default: the next version' }),
+      installMinutes: z.coerce.number().int().min(minMinutes).max(maxMinutes).default(INSTALL_MINUTES.usual),
+    }),
+    answer: { status: 200, schema: upgradeForecast },
   }),
 };

@@ -28,6 +28,9 @@ const HOST_DIALOGS = {
 const UpdateDialog = lazyComponent(
   async () => (await import('../../features/hosts/actions/update-dialog.tsx')).UpdateDialog,
 );
+const UpgradeDialog = lazyComponent(
+  async () => (await import('../../features/hosts/actions/upgrade-dialog.tsx')).UpgradeDialog,
+);
 const DeleteDialog = lazyComponent(
   async () => (await import('../../features/virtual-machines/actions/delete-dialog.tsx')).DeleteDialog,
 );
@@ -99,6 +102,8 @@ export function ForecastDialog({
       );
     case 'updateCluster':
       return <UpdateDialog cluster={subject as ClusterId} earlier={earlier} onClose={onClose} />;
+    case 'upgradeCluster':
+      return <UpgradeDialog cluster={subject as ClusterId} onClose={onClose} />;
     default: {
       const HostDialog = HOST_DIALOGS[action];
       return host && <HostDialog host={host} onClose={onClose} />;

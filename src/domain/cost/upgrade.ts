@@ -13,6 +13,9 @@ export const supportEndOf = (os: ClusterOs): string | null => {
   return product && endsInTerm(product) ? supportFor(product).endsOn : null;
 };
 
+/** For a version that has a `supportEndOf`. */
+export const supportEndText = (os: ClusterOs): string => supportFor(OS_NAMES[os] as Product).text;
+
 export const upgradeIn = ({ lines }: Bill): number => lines.find(({ key }) => key === 'upgrade')?.now ?? 0;
 
 /** Appended to a headline. */

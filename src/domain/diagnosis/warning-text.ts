@@ -21,6 +21,7 @@ import { poolLine } from '../pools/diagnosis-text.ts';
 import { replicaLine, replicaSubject } from '../replica/diagnosis-text.ts';
 import { speedText } from '../load/speed.ts';
 import { LIVE_REFUSALS } from '../hosts/live-refusal.ts';
+import { OS_NAMES } from '../versions/cluster-os.ts';
 
 /** Whether the warning's original cause is over, and only later faults of other parts remain. */
 const isOutlived = ({
@@ -91,8 +92,16 @@ export const quietPredicate = (it: Quiet): ProblemPredicate => {
     : withDetail('has a checkpoint that a backup left behind', 'its file grows until it is removed');
 };
 
+const mixedModeText = ({ os, newer, nodes }: Of<'mixedMode'>): ProblemPredicate =>
+  withDetail(
+    'is in mixed mode',
+    newer === nodes
+      ? `all nodes run ${OS_NAMES[os]}, but the functional level has not been updated`
+      : `${newer} of ${nodes} nodes ${newer === 1 ? 'runs' : 'run'} ${OS_NAMES[os]}`,
+  );
+
 const ofFinding = (
-  it: Exclude<WarningFinding, { kind: 'pool' | Quiet['kind'] }>,
+  it: Exclude<WarningFinding, { kind: 'pool' | 'mixedMode' | Quiet['kind'] }>,
   textContext: TextContext,
 ): SeverityAndText => {
   const left = ({ until }: { until: number }) => formatDuration(until - textContext.now);
@@ -243,6 +252,8 @@ const nameOf = (it: WarningFinding, textContext: TextContext): string => {
 
 export const warningLine = (finding: WarningFinding, textContext: TextContext): WarningLine => {
   if (finding.kind === 'pool') return poolLine(finding, textContext);
+  if (finding.kind === 'mixedMode')
+    return { severity: 'note', name: textContext.nameOf(finding.cluster), ...mixedModeText(finding) };
   if (isQuiet(finding))
     return { severity: 'warning', name: nameOf(finding, textContext), ...quietPredicate(finding) };
   const [severity, description] = ofFinding(finding, textContext);

@@ -2,7 +2,7 @@
 import type { AbsentHost } from '../diagnosis.ts';
 import type { SimEvent } from '../events.ts';
 import type { Fault } from '../faults.ts';
-import type { UpdateStage } from '../hosts/updates.ts';
+import type { ShownUpdateStage } from '../hosts/updates.ts';
 import type {
   AnyId,
   ArrayId,
@@ -20,6 +20,7 @@ import type { SimMs } from '../units.ts';
 import type { PoolFinding } from '../pools/diagnosis-text.ts';
 import type { ReplicaFinding } from '../replica/diagnosis-text.ts';
 import type { LiveRefusal } from '../hosts/live-refusal.ts';
+import type { ClusterOs } from '../versions/cluster-os.ts';
 
 /** Why a node whose cluster service runs, or keeps restarting, cannot join. */
 export type JoinObstacle = Extract<AbsentHost['why'], 'cutOff' | 'otherOs' | 'noDirectory' | 'noWitnessDisk'>;
@@ -58,7 +59,7 @@ export type WarningFinding =
   /** The node is paused, and `vms` did not leave it. */
   | { kind: 'drainFailed'; host: HostId; vms: VmId[] }
   | { kind: 'maintenance'; host: HostId; isStarting: boolean }
-  | { kind: 'updating'; host: HostId; stage: Exclude<UpdateStage, 'returning'> }
+  | { kind: 'updating'; host: HostId; stage: ShownUpdateStage }
   | { kind: 'storagePaths'; host: HostId; up: number; of: number }
   | { kind: 'slowHost'; host: HostId; percent: number }
   | { kind: 'slowArray'; array: ArrayId; percent: number }
@@ -91,6 +92,8 @@ export type WarningFinding =
   | { kind: 'witnessAway'; cluster: ClusterId; owner: HostId; site: SiteId; isUnsure?: true }
   /** Replicas are on the witness disk, where only a datacenter file can put them. */
   | { kind: 'witnessHasReplicas'; cluster: ClusterId; replicas: VmId[] }
+  /** `newer` of the cluster's `nodes` run `os`, which is ahead of its functional level. */
+  | { kind: 'mixedMode'; cluster: ClusterId; os: ClusterOs; newer: number; nodes: number }
   | { kind: 'nameFailed'; cluster: ClusterId; lacksDirectory: boolean }
   | { kind: 'nameOffline'; cluster: ClusterId };
 
@@ -166,6 +169,7 @@ const OWN_TOPICS: Partial<Record<WarningFinding['kind'], string>> = {
   witnessAway: 'owner',
   witnessHasReplicas: 'replicas',
   noCopy: 'copy',
+  mixedMode: 'version',
   slowHost: 'speed',
   slowArray: 'speed',
   refusesLive: 'migration',

@@ -1,4 +1,4 @@
-/** Events about rolling updates of a cluster. */
+/** Events about rolling updates and upgrades of a cluster. */
 import type { SimEventInfo } from '../events.ts';
 
 export const updateEvents = {
@@ -40,4 +40,44 @@ export const updateEvents = {
     level: 'info',
     text: '{host} will be resumed after its restart, and no other node will be updated',
   },
+  // R-2001
+  hostUpgrading: { area: 'node', level: 'info', text: '{host} began to install {os}' },
+  // R-2001
+  hostUpgraded: { area: 'node', level: 'info', text: '{host} was upgraded to {os}' },
+  // R-2001
+  upgradeRolledBack: {
+    area: 'node',
+    level: 'error',
+    text: 'the installation of {os} on {host} was interrupted, and the host keeps its earlier version',
+  },
+  // R-2002
+  mixedModeBegan: {
+    area: 'node',
+    level: 'info',
+    text: '{cluster} entered mixed mode: {host} runs {os}, and the functional level stays {level}',
+    event: { id: 1548, log: 'System' },
+  },
+  // R-2002
+  mixedModeLeft: { area: 'node', level: 'info', text: '{cluster} left mixed mode: all nodes run {os} again' },
+  // R-2003
+  functionalLevelUpdated: {
+    area: 'node',
+    level: 'info',
+    text: 'the functional level of {cluster} was updated to {level} ({os})',
+    event: { id: 1594, log: 'System' },
+  },
+  // R-2006
+  storagePoolUpdated: {
+    area: 'disk',
+    level: 'info',
+    text: 'the storage pool of {cluster} was updated to {os}',
+  },
+  // R-2007
+  clusterUpgraded: {
+    area: 'node',
+    level: 'info',
+    text: 'all nodes of {cluster} were upgraded to {os}, and its functional level can be updated',
+  },
+  // R-2008
+  upgradeStopped: { area: 'node', level: 'error', text: 'the upgrade of {cluster} stopped: {reason}' },
 } as const satisfies Record<string, SimEventInfo>;

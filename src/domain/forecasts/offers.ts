@@ -27,6 +27,7 @@ export const FORM_ACTIONS = [
   'stopClusterService',
   'startMaintenanceMode',
   'changePowerPlan',
+  'upgradeHost',
   'startInitialReplication',
   'suspendVmReplication',
   'resumeVmReplication',

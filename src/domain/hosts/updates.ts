@@ -3,6 +3,7 @@ import type { WithWarnings } from '../forecasts/forecast.ts';
 import type { SimEventId, HostId, JobId, VmId } from '../ids.ts';
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
+import type { ClusterOs } from '../versions/cluster-os.ts';
 
 /** `next`: up to the next update that needs a restart, or the rest of an unfinished job. `all`: all that WSUS offers. */
 export type UpdateChoice = 'next' | 'all';
@@ -59,6 +60,9 @@ export type UpdateStage =
   | 'repairing'
   | 'returning';
 
+/** What a host shows of a run. An upgrade has its own words for the stages that it shares with an update. */
+export type ShownUpdateStage = Exclude<UpdateStage, 'returning'> | 'draining' | 'upgrading' | 'rejoining';
+
 /** A rolling update in progress. It outlasts a job that is canceled while a node restarts. */
 export type UpdateRun = {
   job: JobId;
@@ -86,6 +90,8 @@ export type UpdateRun = {
    * that it gave up on.
    */
   cau?: { since: SimMs; retries: number; isRetried: boolean; failed: HostId[] };
+  /** The run installs this version of Windows Server instead of updates, which takes `ms` on each node. */
+  upgrade?: { os: ClusterOs; ms: SimMs };
 };
 
 export type UpdateStatus = 'Not approved' | 'Approved' | 'Installed';

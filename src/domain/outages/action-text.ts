@@ -10,6 +10,8 @@ const NOUNS = [
   ['evacuateNode', 'evacuation'],
   ['startMaintenanceMode', 'maintenance'],
   ['updateCluster', 'update'],
+  ['upgradeCluster', 'upgrade'],
+  ['upgradeHost', 'upgrade'],
   ['quickMigrate', 'quick migration'],
   ['liveMigrate', 'live migration'],
   ['vmotion', 'VMotion'],
@@ -35,4 +37,5 @@ export const actionText = (actionEvent: SimEvent, nameOf: NameOf): string =>
   `${actionName(actionEvent, nameOf)} ${actionNoun(actionEvent) ? 'began' : 'was requested'}`;
 
 export const isUpdate = ({ kind, data }: SimEvent): boolean =>
-  kind === 'ordered' && data!.command === jobLabel('updateCluster');
+  kind === 'ordered' &&
+  [jobLabel('updateCluster'), jobLabel('upgradeCluster')].includes(String(data!.command));

@@ -63,7 +63,12 @@ export type NetworkProblem = {
 export type Cluster = {
   id: ClusterId;
   name: string;
+  /** The version of its functional level, which decides its features and limits. A node can run the next version. */
   os: ClusterOs;
+  /** When the first node with the next version joined; left out unless the cluster is in mixed mode. */
+  mixedSince?: SimMs | undefined;
+  /** The version of its storage pool, while that is behind the functional level. */
+  poolOs?: ClusterOs | undefined;
   quorumModel: QuorumModel;
   /** Every configured node, in node-number order. */
   nodes: NodeId[];

@@ -116,10 +116,12 @@ export type Host = {
   /** The cluster that a job is creating with this host as one of its nodes. */
   newCluster: ClusterCreation | null;
   /**
-   * null: not set in the datacenter file. The host then runs the version of any cluster that it joins, and otherwise
-   * 2008.
+   * The installed version. null: not set in the datacenter file. The host then runs the version of any cluster that it
+   * joins, and otherwise 2008.
    */
   os: ClusterOs | null;
+  /** Setup installs `os` during the restart in progress, which takes `ms` longer. The host then has `updateLevel`. */
+  upgrade?: { os: ClusterOs; ms: SimMs; updateLevel: number } | undefined;
   /** null: a Hyper-V host. An ESX host is never a node, and its Windows version and edition are meaningless. */
   esx: EsxHost | null;
   install: Install;

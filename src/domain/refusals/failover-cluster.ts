@@ -118,9 +118,8 @@ export const clusterRefusals = {
   },
   'other-os': {
     title: 'Different version of Windows Server',
-    reason:
-      '{host} runs {os}, but the nodes of {cluster} do not. Clusters with mixed versions are not simulated. Windows allows them only in a rolling upgrade, from 2012 R2 on and one version at a time.',
-    next: 'Install the same version as on the nodes of {cluster}, then try again.',
+    reason: '{host} runs {os}, but {cluster} accepts only nodes with {accepted}.',
+    next: 'Use a host with {accepted}.',
   },
   'edition-cannot-cluster': {
     title: 'No failover clustering in this edition',

@@ -1,6 +1,8 @@
 /** What must be true of a run, in datacenter files, stories, lessons and drills. */
 import type { MemoryStatus } from '../machines/dynamic-memory.ts';
 import type { ValidationResult, ValidationTestName } from '../validation.ts';
+import type { VmVersion } from '../machines/vm-versions.ts';
+import type { ClusterOs } from '../versions/cluster-os.ts';
 
 /**
  * An exact number, or a comparison as it was written: `<=3`, `>=1 <=3`. Times are text, too: `90s`, `<=2m`.
@@ -27,6 +29,7 @@ export type Condition =
       downtime?: string;
       lostMemory?: Amount;
       offlineAction?: string;
+      configurationVersion?: VmVersion;
       apartFrom?: string;
       togetherWith?: string;
       assignedMB?: Amount;
@@ -48,6 +51,8 @@ export type Condition =
       exists?: boolean;
       power?: string;
       node?: string;
+      /** The version that is installed. */
+      os?: ClusterOs;
       machines?: Amount;
       restarted?: Amount;
       /** Its working paths to storage. */
@@ -64,6 +69,7 @@ export type Condition =
       up?: boolean;
       spareVotes?: Amount;
       failedTests?: Amount;
+      functionalLevel?: Amount;
       nodes?: Amount;
       votes?: Amount;
       /** The result of the cluster's validation, or of the named `test`. */

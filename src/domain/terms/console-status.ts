@@ -7,7 +7,7 @@ import type { Group } from '../records/groups.ts';
 import type { Host } from '../records/hardware.ts';
 import type { ActiveFault } from '../records/management.ts';
 import type { Vm, VmPhase } from '../records/virtual-machines.ts';
-import type { UpdateStage } from '../hosts/updates.ts';
+import type { UpdateStage, ShownUpdateStage } from '../hosts/updates.ts';
 import { statusOfVm, type VmStatus } from '../machines/vm-status.ts';
 
 /** The console's words for how a host responds to its management server. */
@@ -69,17 +69,27 @@ const isAsPlanned = ({ power, timer, goingDown }: Host, stage: UpdateStage, node
   );
 };
 
+const IN_UPGRADE: Partial<Record<UpdateStage, ShownUpdateStage>> = {
+  emptying: 'draining',
+  installing: 'draining',
+  restarting: 'rejoining',
+  joining: 'rejoining',
+  checking: 'rejoining',
+};
+
 /**
- * Returns the stage of a cluster's rolling update; null unless it is this host's turn, and everything is going as
- * planned.
+ * Returns the stage of a cluster's rolling update or upgrade; null unless it is this host's turn, and everything is
+ * going as planned. A host that runs Setup shows that with or without such a job.
  */
 export const updateStageOn = (
   host: Host,
   run: Cluster['updateRun'] | undefined,
   node: Node | undefined,
-): Exclude<UpdateStage, 'returning'> | null => {
+): ShownUpdateStage | null => {
+  if (host.upgrade) return 'upgrading';
   if (!run || !node || run.stage === 'returning' || run.nodes[run.turn].host !== host.id) return null;
-  return isAsPlanned(host, run.stage, node) ? run.stage : null;
+  if (!isAsPlanned(host, run.stage, node)) return null;
+  return (run.upgrade && IN_UPGRADE[run.stage]) ?? run.stage;
 };
 
 /** `Host Not Responding`: until the cluster has moved the machine, VMM knows only that its host does not respond. */

@@ -168,7 +168,7 @@ export const SYSTEM_CONFIGURATION = {
   },
   'Validate Operating System Versions': {
     scope: WIZARD,
-    why: 'All nodes must run the same version of Windows Server (events 1546 and 1547). The exception, a rolling upgrade from 2012 R2 on, is not simulated.',
+    why: 'All nodes must run the same version of Windows Server (events 1546 and 1547). The exception is a rolling upgrade to the next version, from 2012 R2 on.',
   },
   'Validate Required Services': {
     scope: WIZARD,

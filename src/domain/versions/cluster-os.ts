@@ -49,14 +49,19 @@ export const UNFIT_OS: Record<ClusterOs, ClusterOs> = {
   '2025': '2019',
 };
 
+/** Whether a node runs a newer version than the functional level of its cluster, which is then in mixed mode. */
+export const isAhead = ({ os }: { os?: ClusterOs | null | undefined }, cluster: { os: ClusterOs }): boolean =>
+  OS_KEYS.indexOf(os ?? DEFAULT_OS) > OS_KEYS.indexOf(cluster.os);
+
 /**
- * Returns the version that a host runs: that of its cluster, or else its own or the default. A wrongly installed host
- * (`otherOs`) runs the `UNFIT_OS` of that.
+ * Returns the version that is installed on a host: that of its cluster unless the host is ahead of it, or else its own
+ * or the default. A wrongly installed host (`otherOs`) runs the `UNFIT_OS` of its cluster's.
  */
 export const hostOs = (
-  { otherOs, os: own }: { otherOs: boolean; os?: ClusterOs | null },
+  { otherOs, os: own }: { otherOs: boolean; os?: ClusterOs | null | undefined },
   cluster: { os: ClusterOs } | null | undefined,
 ): ClusterOs => {
   const os = cluster?.os ?? own ?? DEFAULT_OS;
-  return otherOs ? UNFIT_OS[os] : os;
+  if (otherOs) return UNFIT_OS[os];
+  return isAhead({ os: own }, { os }) ? own! : os;
 };

@@ -60,6 +60,8 @@ const SINCE = {
   failoverByMemory: '2012R2',
   hardAntiAffinity: '2012R2',
   clusterAwareUpdating: '2012R2',
+  /** A running cluster can go to the next version, one node at a time (R-2000). */
+  rollingUpgrade: '2012R2',
   /** The coordinators of shared volumes are spread evenly over the nodes. */
   balancedVolumes: '2012R2',
   /** A node that lost its paths redirects blocks, and a backup needs no redirection. */

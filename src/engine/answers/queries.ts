@@ -59,6 +59,7 @@ import { forecastReplicas } from './forecast/replica.ts';
 import { playDiagnosed } from './forecast/warnings.ts';
 import { workIn } from './work.ts';
 import { copyThreats, listCopies } from './copy-list.ts';
+import { forecastUpgrade } from './forecast/upgrade.ts';
 
 /** Returns each node of the VM's cluster with the refusal or the predicted duration of a migration to it. */
 const migrationTargets = (world: World, id: VmId): MigrationTarget[] | null => {
@@ -136,6 +137,7 @@ const slow = {
   restartForecast: (world, { host, mayBeRough }) => forecastRestarts(world, host, mayBeRough),
   tolerance: (world, { cluster }) => toleranceOf(world, cluster),
   updateForecast: forecastUpdate,
+  upgradeForecast: forecastUpgrade,
   ...serviceAnswers,
   work: (world) => workIn(world),
   cost: periodCost,

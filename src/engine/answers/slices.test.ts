@@ -43,6 +43,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['restartForecast', { host }],
     ['tolerance', { cluster }],
     ['updateForecast', { cluster, updates: 'next', afterward: 'stay' }],
+    ['upgradeForecast', { cluster, installMinutes: 60 }],
     ['loadHistory', { of: host, period: 'hour' }],
     ['services', {}],
     ['serviceTroubles', {}],

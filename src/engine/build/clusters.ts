@@ -1,6 +1,6 @@
 /** Builds clusters with their nodes, first membership and core group, both from a file and when created later. */
 import { CLUSTER_RESILIENCY, definedSettingsOf } from '../../domain/clusters/resiliency.ts';
-import { DEFAULT_OS, type ClusterOs } from '../../domain/versions/cluster-os.ts';
+import { DEFAULT_OS, type ClusterOs, isAhead } from '../../domain/versions/cluster-os.ts';
 import type { ClusterId, ComponentId, HostId, LunId, NodeId } from '../../domain/ids.ts';
 import { CLOUD_ACCOUNT } from '../../domain/clusters/quorum.ts';
 import type { ScenarioCluster, ScenarioHost } from '../../domain/scenario.ts';
@@ -65,6 +65,7 @@ export const buildCluster = (world: World, design: ClusterDesign): ClusterId => 
     id,
     name: design.name,
     os,
+    mixedSince: design.nodes.some((host) => isAhead(world.hosts[host], { os })) ? world.now : undefined,
     quorumModel: design.quorumModel,
     nodes,
     coreGroup: 'group:0',

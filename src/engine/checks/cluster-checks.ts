@@ -12,6 +12,7 @@ import type { ReadWorld } from '../kernel/context.ts';
 import { lunElsewhere } from '../cluster/storage/site-storage.ts';
 import { storageReached } from './storage-checks.ts';
 import { firstOf, refuse, type CheckResult } from './command-rule.ts';
+import { runsVersionOf } from './vm-version.ts';
 
 export const knownGroup = (world: ReadWorld, group: GroupId): CheckResult =>
   Object.hasOwn(world.groups, group) ? null : refuse('unknown-group', 'group', { id: group });
@@ -111,7 +112,8 @@ export const checkTarget = (world: ReadWorld, id: GroupId, to: HostId, subject: 
     return refuse('target-in-other-site', 'to', { host: host.name, lun: world.luns[far].name });
   return isPossibleOwner(world, id, host.node)
     ? storageReached(world, id, to)
-    : refuse('target-not-possible-owner', 'to', { host: host.name, group: group.name });
+    : (firstOf(...vmsOf(world, id).map((vm) => () => runsVersionOf(world, vm, to))) ??
+        refuse('target-not-possible-owner', 'to', { host: host.name, group: group.name }));
 };
 
 /** Refuses while quorum is undecided, which includes the time when a member is silent but not yet declared lost. */

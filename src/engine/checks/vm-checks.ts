@@ -10,6 +10,7 @@ import type { ReadWorld } from '../kernel/context.ts';
 import { disksMounted } from './storage-checks.ts';
 import { checkTarget, clusterIsUp, disksInSite, ownerAnswers } from './cluster-checks.ts';
 import { firstOf, knownHost, refuse, type CheckResult } from './command-rule.ts';
+import { runsVersionOf } from './vm-version.ts';
 
 type Machine = ReadWorld['vms'][string];
 type Group = ReadWorld['groups'][string];
@@ -171,7 +172,11 @@ export const ownerCanStart = (world: ReadWorld, vm: VmId): CheckResult => {
   const { name } = world.vms[vm];
   if (node?.phase.kind !== 'active') return refuse('vm-has-no-host', 'vm', { vm: name });
   if (!isPossibleOwner(world, group.id, node.id))
-    return disksInSite(world, group.id, name, 'vm') ?? refuse('vm-has-no-host', 'vm', { vm: name });
+    return (
+      disksInSite(world, group.id, name, 'vm') ??
+      runsVersionOf(world, vm, node.host, 'vm') ??
+      refuse('vm-has-no-host', 'vm', { vm: name })
+    );
   if (node.hungUntil !== null) return refuse('service-hung', 'vm', { host: node.name });
   if (node.leaving !== null) return refuse('target-leaving', 'vm', { host: node.name });
   return node.paused ? refuse('target-paused', 'vm', { host: node.name }) : null;

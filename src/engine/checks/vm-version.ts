@@ -7,7 +7,7 @@ import {
   vmVersionOf,
   type VmVersion,
 } from '../../domain/machines/vm-versions.ts';
-import { versionOn } from '../hardware/version.ts';
+import { installedOn } from '../hardware/version.ts';
 import { versionOf } from '../hyperv/vm-files.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { refuse, type CheckResult } from './command-rule.ts';
@@ -29,7 +29,7 @@ export const runsVersion = (
   // too old.
   const isUnstated = world.hosts[to].cluster === null && world.hosts[to].os === null;
   if (version === undefined || isUnstated) return null;
-  const [os, able] = [versionOn(world, to), hostsRunning(version)];
+  const [os, able] = [installedOn(world, to), hostsRunning(version)];
   if (able.includes(os)) return null;
   const facts = { vm, version, host: world.hosts[to].name, os: OS_NAMES[os] };
   if (OS_KEYS.indexOf(os) < OS_KEYS.indexOf(able[0]))

@@ -11,6 +11,7 @@ import { mount, unmount } from './lun.ts';
 import { reaches } from './lun-access.ts';
 import { updateSharesOn } from './witness-share.ts';
 import { endTemporarySessions } from './iscsi.ts';
+import { finishSetup, rollBackSetup } from './setup.ts';
 
 /** The pause between a shutdown and the next boot, so that the consequences of the host being off happen first. */
 const RESET_MS = SECOND;
@@ -32,6 +33,7 @@ const logPower = (ctx: Ctx, id: HostId): void =>
 /** Both power supplies fail at once: memory is lost and volumes are unmounted. */
 export const losePower = (ctx: Ctx, id: HostId, cause: CauseId): void => {
   const because = ctx.emit('hostPowerLost', { host: id }, { cause });
+  rollBackSetup(ctx, id, because);
   goDark(ctx, id, because);
   logPower(ctx, id);
   ctx.edit('hosts', id).power = { kind: 'off', since: ctx.world.now, because };
@@ -46,6 +48,7 @@ export const stopError = (
   cause: CauseId,
 ): void => {
   const eventId = ctx.emit('hostStopError', { host: id }, { data: { code, why }, cause });
+  rollBackSetup(ctx, id, eventId);
   goDark(ctx, id, eventId);
   if (dumpMs === 0) return boot(ctx, id, 'stopError', ctx.world.now, eventId);
   const host = ctx.edit('hosts', id);
@@ -99,7 +102,7 @@ export const powerOn = (ctx: Ctx, id: HostId, cause: CauseId): void =>
 
 const boot = (ctx: Ctx, id: HostId, after: HostEnd, since: number, cause: CauseId): void => {
   const host = ctx.edit('hosts', id);
-  const ms = timingOf(ctx.world).hostBoot[host.install];
+  const ms = timingOf(ctx.world).hostBoot[host.install] + (host.upgrade?.ms ?? 0);
   logPower(ctx, id);
   host.power = { kind: 'booting', since, until: ctx.world.now + ms, after };
   updateSharesOn(ctx, id, cause);
@@ -118,6 +121,7 @@ const boot = (ctx: Ctx, id: HostId, after: HostEnd, since: number, cause: CauseI
 export const bootEnds: Rule<'host'> = (ctx, ids) => {
   const { power } = ctx.world.hosts[ids.host];
   ctx.edit('hosts', ids.host).power = { kind: 'on', since: ctx.world.now };
+  finishSetup(ctx, ids.host);
   // Clustered disks wait for the cluster service; the host mounts only its own LUNs.
   for (const lun of allOf(ctx.world.luns))
     if (lun.cluster === null && lun.reservedBy === ids.host && reaches(ctx.world, ids.host, lun))

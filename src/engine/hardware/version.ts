@@ -1,10 +1,12 @@
 /** Which version of Windows Server sets the limits of a host, or of the whole datacenter. */
-import { DEFAULT_OS, type ClusterOs } from '../../domain/versions/cluster-os.ts';
-import type { HostId } from '../../domain/ids.ts';
+import { DEFAULT_OS, type ClusterOs, hostOs, isAhead } from '../../domain/versions/cluster-os.ts';
+import type { HostId, ClusterId, VmId } from '../../domain/ids.ts';
 import { newestOf } from '../../domain/versions/versions.ts';
-import type { ReadWorld } from '../kernel/context.ts';
+import type { ReadWorld, Ctx } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
+import { versionToStore, vmVersionOf } from '../../domain/machines/vm-versions.ts';
 
+/** Returns the version whose features a host has. For a node, that is the functional level of its cluster (R-2002). */
 export const versionOn = (world: ReadWorld, id: HostId): ClusterOs => {
   const { cluster, os } = world.hosts[id];
   return cluster === null ? (os ?? DEFAULT_OS) : world.clusters[cluster].os;
@@ -13,3 +15,31 @@ export const versionOn = (world: ReadWorld, id: HostId): ClusterOs => {
 /** Returns the newest version in the datacenter, for things that have no host yet, such as a hardware profile. */
 export const newestVersion = (world: ReadWorld): ClusterOs =>
   newestOf([...allOf(world.clusters), ...allOf(world.hosts)]);
+
+/** Returns the version that is installed on a host. It decides which virtual machines the host can run (R-2005). */
+export const installedOn = (world: ReadWorld, id: HostId): ClusterOs => {
+  const { cluster, os } = world.hosts[id];
+  return hostOs({ os, otherOs: false }, cluster && world.clusters[cluster]);
+};
+
+/** Returns the nodes that run a newer version than the functional level. */
+export const newerNodesOf = (world: ReadWorld, id: ClusterId): HostId[] => {
+  const cluster = world.clusters[id];
+  return cluster.nodes
+    .map((node) => world.nodes[node].host)
+    .filter((host) => isAhead(world.hosts[host], cluster));
+};
+
+/** Returns the virtual machines without a role that a host has, running or not. */
+export const localVmsOf = (world: ReadWorld, host: HostId): VmId[] =>
+  allOf(world.vms).flatMap(({ id, group, lastHost }) => (group === null && lastHost === host ? id : []));
+
+/**
+ * Preserves the configuration versions of virtual machines when `versionOn` of their host changes (R-2004). A record
+ * stores its version only if it differs from the host's default.
+ */
+export const keepVmVersions = (ctx: Ctx, vms: readonly VmId[], from: ClusterOs, to: ClusterOs): void => {
+  if (from === to) return;
+  for (const id of vms)
+    ctx.edit('vms', id).configurationVersion = versionToStore(vmVersionOf(ctx.world.vms[id], from), to);
+};

@@ -217,6 +217,7 @@ export type RuleIds = {
   'vmm.tipGoesOn': 'job';
   'vmm.tipsChecked': 'cluster';
   'vmm.updateGoesOn': 'cluster';
+  'vmm.updateMixedMode': never;
   'vmm.vmCopied': 'vm';
   'vmm.volumeEmpties': 'lun' | 'job';
 

@@ -12,6 +12,8 @@ export const newCluster = (
   id: input.id,
   name: input.name,
   os: input.os,
+  mixedSince: input.mixedSince ?? undefined,
+  poolOs: input.poolOs ?? undefined,
   quorumModel: input.quorumModel,
   nodes: input.nodes,
   ...(input.votes && { votes: input.votes }),

@@ -62,6 +62,7 @@ export const newHost = (
   hostGroup: input.hostGroup ?? null,
   newCluster: input.newCluster ?? null,
   os: input.os ?? null,
+  upgrade: input.upgrade ?? undefined,
   esx: input.esx ?? null,
   install: input.install,
   edition: input.edition ?? 'Enterprise',

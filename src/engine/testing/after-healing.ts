@@ -29,12 +29,13 @@ const healAll = ({ engine }: Watched, give: Give): boolean =>
     give({ name: 'healFault', args: { fault } }),
   );
 
-/** Waits for rolling updates and site failovers, which can take hours, before anything is checked. */
+/** Waits for rolling updates, Setup and site failovers, which can take hours, before anything is checked. */
 const awaitUpdates = (run: Watched): boolean => {
   const { world } = run.engine;
   const until = world.now + DAY;
   const isBusy = () =>
     Object.values(world.clusters).some(({ updateRun }) => updateRun !== null) ||
+    Object.values(world.hosts).some(({ upgrade }) => upgrade) ||
     Object.values(world.sites).some(({ failover }) => failover?.endedAt === null);
   while (isBusy() && world.now < until) if (!run.reach(world.now + MINUTE)) return false;
   return true;

@@ -37,6 +37,7 @@ import type { PoolAction } from '../../domain/pools/actions.ts';
 import { REPLICA_GENERATORS } from './random-replicas.ts';
 import { SETUP_GENERATORS } from './random-setup.ts';
 import { QUIET_FAULTS } from '../../domain/faults/quiet-faults.ts';
+import { UPGRADE_GENERATORS } from './random-upgrades.ts';
 
 const TABLES = {
   host: 'hosts',
@@ -408,6 +409,7 @@ export const ACTION_GENERATORS: Record<CommandName, ActionGenerator> = {
   ...DATA_PROTECTION_GENERATORS,
   ...REPLICA_GENERATORS,
   ...SETUP_GENERATORS,
+  ...UPGRADE_GENERATORS,
   cancelJob: ({ world }, dice) => {
     const jobs = Object.values(world.jobs);
     return jobs.length === 0
@@ -424,7 +426,7 @@ export const REDESIGNS: readonly CommandName[] = ['createGuestCluster', 'addHost
 
 /**
  * The actions of a general mix. Pool actions are added only if there is a pool. Clearing a host changes nothing in a
- * cluster, and `likelyAtLimits` generates upgrades.
+ * cluster, `likelyAtLimits` upgrades virtual machines, and upgrades of Windows have their own runs.
  */
 export const RANDOM_ACTION_NAMES = (Object.keys(ACTION_GENERATORS) as CommandName[]).filter(
   (name) =>
@@ -435,6 +437,7 @@ export const RANDOM_ACTION_NAMES = (Object.keys(ACTION_GENERATORS) as CommandNam
     !(name in POOL_ACTIONS) &&
     !(name in REPLICA_GENERATORS) &&
     !(name in SETUP_GENERATORS) &&
+    !(name in UPGRADE_GENERATORS) &&
     name !== 'clearNode' &&
     name !== 'updateVmVersion',
 );

@@ -20,6 +20,7 @@ import { likelyAtLimits } from './random-move-limits.ts';
 import { likelyAtReplicas } from './random-replica-steps.ts';
 import { replicaActions } from './random-replicas.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { upgradeStep, UPGRADE_GENERATORS } from './random-upgrades.ts';
 
 export type RunOptions = {
   size?: Size;
@@ -68,6 +69,16 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
     options.hear?.(engine, entry);
     return run.order(entry.name, () => engine.order(entry.name, entry.args as never));
   };
+  const isUpgrade = options.size === 'upgrade';
+  /** Most runs of an upgrade begin with its job, and some let it get far before anything else happens. */
+  const beginUpgrade = (): boolean =>
+    !isUpgrade ||
+    dice.roll() < 0.25 ||
+    (give(UPGRADE_GENERATORS.upgradeCluster(engine, dice)) && run.reach(dice.below(until)));
+  const likely = () =>
+    isUpgrade && dice.roll() < 0.4
+      ? upgradeStep(engine, dice)
+      : (likelyAtLimits(engine, dice) ?? likelyAtReplicas(engine, dice));
   const runActions = (): boolean => {
     for (;;) {
       const soon = journal.at(-1)?.name === 'injectFault' ? followsSoon(dice) : null;
@@ -75,7 +86,7 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
       if (at >= until) return run.reach(until);
       if (!run.reach(at)) return false;
       const entry =
-        (soon === null ? (likelyAtLimits(engine, dice) ?? likelyAtReplicas(engine, dice)) : null) ??
+        (soon === null ? likely() : null) ??
         ACTION_GENERATORS[soon === null ? (likelyAtSites(engine, dice) ?? dice.pick(mix)) : 'injectFault'](
           engine,
           dice,
@@ -83,7 +94,8 @@ export const randomRun = (seed: string, options: RunOptions = {}): RunResult => 
       if (entry && !give(entry)) return false;
     }
   };
-  const sound = run.sound() && runActions() && run.note(...goesOneWay(engine, options.wires));
+  const sound =
+    run.sound() && beginUpgrade() && runActions() && run.note(...goesOneWay(engine, options.wires));
   if (sound && options.heal) afterHealing(run, give);
   const { wrong, instants, tally } = run;
   const { now } = engine.world;

@@ -15,6 +15,7 @@ import { addVoteSettings } from './random-votes.ts';
 import { addNewerMachines } from './random-newer-versions.ts';
 import { addMoveLimits } from './random-move-limits.ts';
 import { withReplicas } from './random-replicas.ts';
+import { nextVersion } from '../../domain/versions/rolling-upgrade.ts';
 
 const GUESTS = ['windows-2008-full', 'windows-2008-core', 'windows-2003-r2', 'sles-10'] as const;
 
@@ -22,7 +23,7 @@ const GUESTS = ['windows-2008-full', 'windows-2008-core', 'windows-2003-r2', 'sl
  * `small` has a few nodes with a few machines each. `full` has up to the maximum of nodes and over a hundred machines.
  * `pool` is small, on Storage Spaces Direct.
  */
-export type Size = 'small' | 'full' | 'pool' | 'replica';
+export type Size = 'small' | 'full' | 'pool' | 'replica' | 'upgrade';
 const SIZES = { small: { nodes: 2, perNode: 1 }, full: { nodes: 13, perNode: 8 } } as const;
 
 const cluster = (seed: string, dice: Dice, size: keyof typeof SIZES): Scenario => {
@@ -298,10 +299,20 @@ const onPool = (seed: string, dice: Dice): Scenario => {
   return scenario;
 };
 
+/** Returns a datacenter whose cluster has a later version to go to. One in four has a pool. */
+const upgradable = (seed: string, dice: Dice): Scenario => {
+  const size = dice.below(4) === 0 ? 'pool' : 'small';
+  for (let i = 0; ; i += 1) {
+    const scenario = randomScenario(`${seed}/${i}`, size);
+    if (nextVersion(scenario.clusters[0]!.os ?? '2008')) return { ...scenario, seed };
+  }
+};
+
 export const randomScenario = (seed: string, size: Size = 'small'): Scenario => {
   const dice = diceOf(`${seed}/world`);
   if (size === 'replica') return withReplicas(seed, dice);
   if (size === 'pool') return onPool(seed, dice);
+  if (size === 'upgrade') return upgradable(seed, dice);
   const scenario = cluster(seed, dice, size);
   const { hosts, clusters, vms } = scenario;
   if (hosts.length > 2 && dice.roll() < 0.2) takeOut(scenario);

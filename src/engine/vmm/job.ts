@@ -79,6 +79,10 @@ const STEPS: Partial<Record<JobKind, readonly { name: string; endedBy: readonly 
     { name: 'Boot', endedBy: ['hostStarted'] },
   ],
   startHost: [{ name: 'Boot', endedBy: ['hostStarted'] }],
+  upgradeHost: [
+    { name: 'Start Setup', endedBy: ['hostShutDown'] },
+    { name: 'Install the next version, and boot', endedBy: ['hostStarted'] },
+  ],
   moveGroup: [
     { name: 'Take offline, change the owner node, bring online', endedBy: ['groupOnline', 'groupOffline'] },
   ],

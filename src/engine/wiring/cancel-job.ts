@@ -16,6 +16,8 @@ import { cancelVmotion } from '../manage/vmware/vmotion.ts';
 import { releaseHosts } from '../manage/clusters/create-cluster.ts';
 import { firstOf, refuse, type CheckResult, type CommandRule } from '../checks/command-rule.ts';
 
+const ROLLING: ReadonlySet<Job['kind']> = new Set(['updateCluster', 'upgradeCluster']);
+
 /** A job that creates a virtual machine, or copies one to the library, can be undone until it ends. */
 const copies = (world: ReadWorld, vm: Job['vm']): boolean => vm !== null && isCopy(world.vms[vm].fileWork);
 
@@ -28,7 +30,7 @@ const canStop = (world: ReadWorld, { id, kind, vm, migration }: DeepReadonly<Job
   if (copies(world, vm)) return true;
   if (kind === 'liveMigrate' || kind === 'vmotion')
     return migration === null || canTurnBack(world.migrations[migration]);
-  if (kind === 'updateCluster') return true;
+  if (ROLLING.has(kind)) return true;
   if (kind === 'failOverSite') return canCancelFailover(world, id);
   if (kind === 'backUpVm' || kind === 'restoreVm') return world.vms[vm!].backupWork!.stage !== 'starting';
   if (kind === 'moveVm' || kind === 'convertVm') return world.vms[vm!].move!.stage !== 'restoring';
@@ -64,7 +66,7 @@ export const cancelJob: CommandRule<'cancelJob'> = (ctx, { job: id }) => {
   endJob(ctx, ctx.edit('jobs', id), 'canceled', cause);
   if (kind === 'liveMigrate') turnBack(ctx, vm!, cause);
   if (kind === 'vmotion') cancelVmotion(ctx, vm!, cause);
-  if (kind === 'updateCluster') cancelUpdate(ctx, world.jobs[id].cluster!, cause);
+  if (ROLLING.has(kind)) cancelUpdate(ctx, world.jobs[id].cluster!, cause);
   if (kind === 'backUpVm' || kind === 'restoreVm')
     ctx.after(0, 'backup.goesOn', { vm: vm! }, { class: PRIORITY.action, cause });
   if (kind === 'moveVm' || kind === 'convertVm')

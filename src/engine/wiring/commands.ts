@@ -48,6 +48,9 @@ import { withPoolGate } from '../manage/pools/gate.ts';
 import { poolActions } from '../manage/pools/actions.ts';
 import { withReplicaGate } from '../manage/replica/gate.ts';
 import { replicaActions } from '../manage/replica/actions.ts';
+import { upgradeHost } from '../manage/upgrades/upgrade-host.ts';
+import { upgradeCluster } from '../manage/upgrades/upgrade-cluster.ts';
+import { updateFunctionalLevel, updateStoragePool } from '../manage/upgrades/functional-level.ts';
 
 const injectFault: CommandRule<'injectFault'> = (ctx, { fault }) => {
   const refusal = checkFault(ctx.world, fault);
@@ -88,6 +91,10 @@ const rules: CommandRules = {
   startMaintenanceMode,
   stopMaintenanceMode,
   updateCluster,
+  upgradeHost,
+  upgradeCluster,
+  updateFunctionalLevel,
+  updateStoragePool,
   ...proActions,
   evacuateNode,
   addNode,

@@ -34,6 +34,7 @@ import { tipsChecked } from '../manage/pro/actions.ts';
 import { haRules } from '../manage/vmware/ha.ts';
 import { vmotionRules } from '../manage/vmware/vmotion.ts';
 import { takeFreeDisks } from '../manage/clusters/free-disks.ts';
+import { updateMixedMode } from '../manage/upgrades/mixed-mode.ts';
 
 /** Rules by name, like those in `wiring.ts`. None of them is queued or triggered before the first action. */
 export const lazyRules: Rules = {
@@ -72,6 +73,7 @@ export const lazyRules: Rules = {
   'vmm.liveTriedAgain': liveTriedAgain,
   'vmm.volumeEmpties': volumeEmpties,
   'vmm.updateGoesOn': continueUpdate,
+  'vmm.updateMixedMode': updateMixedMode,
   'vmm.tipGoesOn': continueTip,
   'vmm.tipsChecked': tipsChecked,
 };

@@ -124,6 +124,7 @@ import {
   volumes,
 } from './subscribers.ts';
 import { withPools } from '../manage/pools/subscribers.ts';
+import { mixedMode } from '../manage/upgrades/subscribers.ts';
 
 const shareLink = { rule: 'cluster.shareLinkLost', class: PRIORITY.resource } as const;
 
@@ -154,9 +155,14 @@ const base: Wiring = {
     pathLost: [esxNetwork, copies, live, routes, volumes],
     pathReturned: [esxNetwork, routes, volumes],
     networkRoleChanged: [routes, volumes, address],
-    nodeJoined: [...comesBack, { rule: 'cluster.networksChange', class: PRIORITY.heartbeat }, volumes],
+    nodeJoined: [
+      ...comesBack,
+      { rule: 'cluster.networksChange', class: PRIORITY.heartbeat },
+      volumes,
+      mixedMode,
+    ],
     nodeRemoved: [balances, awaitsCopies],
-    clusterFormed: [balances, volumes],
+    clusterFormed: [balances, volumes, mixedMode],
     clusterCreated: [{ rule: 'cluster.networksChange', class: PRIORITY.heartbeat }, address],
     volumeLost: [{ rule: 'hyperv.loseVolume', class: PRIORITY.vm }, files],
     volumeNotAccessible: [{ rule: 'hyperv.loseVolume', class: PRIORITY.vm }, files],
@@ -182,8 +188,8 @@ const base: Wiring = {
     ],
     nodeAdded: [job],
     nodeNotAdded: [job],
-    nodeResumed: [balances, receives],
-    nodeEvicted: [job],
+    nodeResumed: [balances, receives, mixedMode],
+    nodeEvicted: [job, mixedMode],
     nodeCleared: [job],
     nodeNotEvicted: [job],
     serviceLeft: [balances, live, volumes, empties, job, awaitsCopies],

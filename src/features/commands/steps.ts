@@ -19,6 +19,7 @@ const WITH_FORECAST = [
   'addHost',
   'createCluster',
   'updateCluster',
+  'upgradeCluster',
   'failOverSite',
   'injectFault:nodePowerLoss',
 ] as const;

@@ -71,6 +71,18 @@ const COMMANDS: Partial<Record<string, Row>> & Record<Exclude<CommandName, 'inje
   ],
   evacuateNode: ['migrate', 'Evacuate {host}', 'drain, drain roles, empty node, move all vms off, patch'],
   updateCluster: ['refresh', 'Update {cluster}', 'rolling update, install updates, wsus, patch cluster, cau'],
+  upgradeHost: ['refresh', 'Upgrade Windows on {host}', 'in-place upgrade, setup, next version'],
+  upgradeCluster: [
+    'refresh',
+    'Upgrade {cluster}',
+    'rolling upgrade, next version, end of support, mixed mode',
+  ],
+  updateFunctionalLevel: [
+    'cluster',
+    'Update the functional level of {cluster}',
+    'end mixed mode, raise level',
+  ],
+  updateStoragePool: ['array', 'Update the storage pool of {cluster}', 'pool version'],
   implementTip: ['hint', 'Implement a PRO tip', 'apply recommendation, optimize, drs'],
   dismissTip: ['hint', 'Dismiss a PRO tip', 'ignore recommendation'],
   configurePro: ['settings', 'Change the PRO settings of {cluster}', 'dynamic optimization, automatic tips'],

@@ -10,6 +10,7 @@ import { assumedIn, conditionsOf } from '../../domain/cost/assumed.ts';
 import type { Recommendation } from '../../domain/cost/recommend.ts';
 import type { ComparedDesigns } from './compared.ts';
 import { FigureInputs } from './figure-inputs.tsx';
+import { SupportEnd } from '../../components/plan-page/support-end.tsx';
 
 const COMPANY: FigureName[] = ['employees', 'hourOfWork', 'dependencePercent', 'salesPerDay'];
 
@@ -26,6 +27,8 @@ const useAssumedTimes = ({ all }: Recommendation): FigureName[] => {
 };
 
 export function Assumptions({ decision, money, job, targetsAssumed }: ComparedDesigns) {
+  // The caveats of an import name the end of support that its files show.
+  const isImported = (job.saved.datacenter as CostedFile).assumptions !== undefined;
   const sentences = [
     importedCostsText(job.saved.datacenter as CostedFile),
     'A cell shows the virtual machine that is down longest, in the worst single failure of its row.',
@@ -36,6 +39,7 @@ export function Assumptions({ decision, money, job, targetsAssumed }: ComparedDe
       <FigureInputs title="Assumed times" names={useAssumedTimes(decision)} money={money} />
       <FigureInputs title="The company, for the cost of an hour" names={COMPANY} money={money} />
       <ul className="cost-reasons">{sentences.map((text) => text && <li key={text}>{text}</li>)}</ul>
+      {!isImported && <SupportEnd />}
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** The columns of the Hosts grid, with the names from VMM 2008. */
 import type { NodeState } from '../../domain/records/failover-cluster.ts';
 import type { HostStatus } from '../../domain/terms/console-status.ts';
-import { useEntity } from '../../store/hooks.tsx';
+import { useEntity, useDatacenter } from '../../store/hooks.tsx';
 import type { MeasuredHost } from '../../store/selectors/hosts/measured-hosts.ts';
 import { Bar } from '../../ui/controls/bar.tsx';
 import { formatMB } from '../../lib/format/format.ts';
@@ -10,6 +10,8 @@ import type { GridColumn } from '../../ui/grid/grid-types.ts';
 import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
 import { AlertShape } from '../../components/alert-shape.tsx';
 import { MEMORY_COLUMN } from './memory-column.tsx';
+import { mixedVersionOf } from '../../store/selectors/hosts/mixed-version.ts';
+import { OS_NAMES, OS_YEARS } from '../../domain/versions/cluster-os.ts';
 
 export const HOST_STATUSES: Record<HostStatus, Status> = {
   OK: 'running',
@@ -40,6 +42,18 @@ function Evacuating({ id }: Pick<MeasuredHost, 'id'>) {
   );
 }
 
+/** The version of a node, while its cluster is in mixed mode. */
+function MixedVersion({ id }: Pick<MeasuredHost, 'id'>) {
+  const os = useDatacenter(({ tables }) => mixedVersionOf(tables.hosts.get(id), tables));
+  return (
+    os && (
+      <span className="ui-muted" title={OS_NAMES[os]}>
+        &nbsp;· {OS_YEARS[os]}
+      </span>
+    )
+  );
+}
+
 /** Shows the node state instead of the host status where it is more specific. */
 const badgeOf = (status: HostStatus, node: NodeState | null): { status: Status; text: string } => {
   const isVague = status === 'OK' || status === 'Needs Attention';
@@ -66,6 +80,7 @@ export const hostColumns = (cpu: GridColumn<MeasuredHost>): GridColumn<MeasuredH
       ) : (
         <>
           <StatusBadge {...badgeOf(status, node)} />
+          <MixedVersion id={id} />
           <AlertShape id={id} shown={badgeOf(status, node).status} />
         </>
       ),

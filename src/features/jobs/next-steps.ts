@@ -11,6 +11,8 @@ const NEXT: Partial<Record<SimEventName, string>> = {
   vmStateKept: 'Nothing in memory was lost.',
   updateStopped:
     'Nodes that were updated keep their updates. Remove the cause, and resume any node that is paused.',
+  upgradeStopped:
+    'Upgraded nodes keep their version. Remove the cause, resume any node that is paused, and upgrade the cluster again.',
   tipNotImplemented: 'If the condition lasts, implement the tip again from the top bar.',
   hostPowerLost: 'Restore power to the host first.',
   hostStopError: 'Wait until the host has restarted.',

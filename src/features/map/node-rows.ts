@@ -17,6 +17,8 @@ import type { FramePlacement } from './places.ts';
 import type { Slot } from './slots.ts';
 import { NEWS_MS, tileAppearance, type TileAppearance } from '../../view-models/picture/tile-appearance.ts';
 import { copiesByHost, replicaNotes, type ReplicaNote } from '../../view-models/picture/replicas.ts';
+import { mixedVersionOf } from '../../store/selectors/hosts/mixed-version.ts';
+import { OS_YEARS } from '../../domain/versions/cluster-os.ts';
 
 export type TileRow = {
   kind: 'tile';
@@ -49,9 +51,17 @@ export type NodeRow = HostRow & {
   tiles: (TileRow | OutlineRow)[];
   removedAt: SimMs | null;
   countdown: Countdown | null;
-  /** For an ESX host: its version, and whether VMM lacks its credentials. */
+  /** The version of an ESX host or of a node in mixed mode, and whether VMM lacks the credentials of an ESX host. */
   platform: string | null;
   replicas: ReplicaNote[];
+};
+
+const platformOf = (host: Host, { tables }: DatacenterState): string | null => {
+  const { esx, power } = host;
+  if (esx)
+    return `${ESX_NAMES[esx.version]}${esx.credentials || power.kind !== 'on' ? '' : ', no credentials'}`;
+  const os = mixedVersionOf(host, tables);
+  return os && `Server ${OS_YEARS[os]}`;
 };
 
 const movedInOutage = ({ outage }: Vm, move: OwnerMove | null): boolean =>
@@ -147,9 +157,7 @@ export const nodeRowsOf = (state: DatacenterState, places: FramePlacement): Node
             ? removedAt
             : null,
         countdown: countdownOf(host, tiles, state),
-        platform:
-          host.esx &&
-          `${ESX_NAMES[host.esx.version]}${host.esx.credentials || host.power.kind !== 'on' ? '' : ', no credentials'}`,
+        platform: platformOf(host, state),
       },
     ];
   });

@@ -27,6 +27,7 @@ import { PricesContext, usePrices } from './prices.tsx';
 import { Status } from './status.tsx';
 import { useAnalysis, type AnalysisRun } from './use-analysis.ts';
 import { useWatching, type DrawWatched } from './use-watching.tsx';
+import { SupportEnd } from '../../components/plan-page/support-end.tsx';
 
 type RisksViewProps = Pick<ViewProps, 'goTo'> & {
   find: FindRisks;
@@ -103,6 +104,7 @@ export function RisksView(props: RisksViewProps) {
       analysis.cases.length > 1 ? `All ${formatQuantity(analysis.cases.length, 'failure')}` : 'All failures',
       <>
         {result && <Analyzed {...details} />}
+        {!analysis.imported && <SupportEnd />}
         <AllFailures {...details} />
       </>,
     ),

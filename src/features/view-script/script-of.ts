@@ -24,6 +24,7 @@ import { PRO_SCRIPTS } from './pro.ts';
 import { STORAGE_SCRIPTS } from './storage.ts';
 import { VMWARE_SCRIPTS } from './vmware.ts';
 import { REPLICA_SCRIPTS } from './replicas.ts';
+import { UPGRADE_SCRIPTS } from './upgrades.ts';
 
 const WITHOUT = Object.fromEntries(
   Object.entries(NO_SCRIPTS).map(([name, none]) => [name, (): NoScript => ({ none })]),
@@ -37,6 +38,7 @@ export const SCRIPTS: { readonly [N in CommandName]: ScriptWriter<N> } = {
   ...INFRASTRUCTURE_SCRIPTS,
   ...VMWARE_SCRIPTS,
   ...UPDATE_SCRIPTS,
+  ...UPGRADE_SCRIPTS,
   ...PRO_SCRIPTS,
   ...GROUP_SCRIPTS,
   ...PROVISIONING_SCRIPTS,

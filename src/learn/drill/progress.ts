@@ -9,6 +9,7 @@ import { shareOf, type Finding } from '../../replay/conditions/unmet.ts';
 import { machineWith } from './figures.ts';
 import type { DrillRun } from './run.ts';
 import { MONOTONIC_FIELDS, type CriterionStatus } from './criterion-status.ts';
+import { OS_NAMES, type ClusterOs } from '../../domain/versions/cluster-os.ts';
 
 type DescribeFinding = (finding: Finding, run: DrillRun, soFar: string) => string;
 
@@ -68,6 +69,8 @@ const DESCRIBERS: Partial<Record<string, DescribeFinding>> = {
   state: stateText,
   node: ({ subject, found }) =>
     found === 'none' ? `${subject} is not in a cluster` : `${subject} is ${found}`,
+  os: ({ subject, found }) => `${subject} runs ${OS_NAMES[found as ClusterOs]}`,
+  functionalLevel: ({ subject, found }) => `${subject} is at functional level ${found}`,
   inService: ({ subject, found }) => `${subject} ${found ? 'can' : 'cannot'} receive virtual machines`,
   paths: ({ subject, found }) => `${subject} has ${formatQuantity(Number(found), 'path')} to storage`,
   restarted: ({ subject, found }) => (found === 0 ? `${subject} has not restarted` : ''),

@@ -51,7 +51,7 @@ const isHealthy = (world: World, tally: Tally, { of, name }: Power): boolean => 
  */
 const takesDown = (move: DrillMove, { of, name, step }: Power): boolean => {
   if (!('do' in move)) return false;
-  if (of === 'host' && move.do === 'updateCluster') return true;
+  if (of === 'host' && (move.do === 'updateCluster' || move.do === 'upgradeCluster')) return true;
   if (of === 'vm' && step === 'restart') return move.do === 'resetVm' && move.vm === name;
   if (of === 'vm' && (move.do === 'plannedFailover' || move.do === 'saveVm')) return move.vm === name;
   const other = powerIn(move);

@@ -23,10 +23,11 @@ import { RESOURCE_CMDLETS } from './resources.ts';
 import { invokeCauRun } from './updating.ts';
 import { testCluster } from './validation.ts';
 import { VOLUME_CMDLETS } from './volumes.ts';
+import { UPGRADE_CMDLETS } from './upgrading.ts';
 
-/** In Microsoft's reference, only these have -WhatIf and -Confirm. */
+/** In Microsoft's reference, only these have -WhatIf and -Confirm. So has the one that exists only here. */
 const WITH_WHAT_IF =
-  /^(Stop-Cluster(Node|Resource)?|Suspend-.*|Remove-Cluster(Node|Group|Resource|SharedVolume)|Invoke-CauRun)$/;
+  /^(Stop-Cluster(Node|Resource)?|Suspend-.*|Remove-Cluster(Node|Group|Resource|SharedVolume)|Invoke-CauRun|Update-.*|Start-LabSetup)$/;
 
 const marked = (one: Cmdlet<Connection>): Cmdlet<Connection> =>
   one.changes && !WITH_WHAT_IF.test(one.name) ? { ...one, changes: 'labOnly' } : one;
@@ -50,4 +51,5 @@ export const CLUSTER_COMMANDS: readonly DatacenterCommand[] = [
   testCluster,
   getLog,
   invokeCauRun,
+  ...UPGRADE_CMDLETS,
 ].map(marked);

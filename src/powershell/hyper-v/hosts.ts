@@ -7,7 +7,7 @@ import type { Arguments } from '../language/cmdlet.ts';
 import { ignored } from '../language/unlike-windows.ts';
 import { each, cmdletAction } from '../vmm/change.ts';
 import type { CmdletCall } from '../vmm/define.ts';
-import { hostOf, serverOf } from '../vmm/inventory.ts';
+import { hostOf, serverOf, installedOs } from '../vmm/inventory.ts';
 import { hostsOfCluster } from '../vmm/objects/hosts.ts';
 import { HyperV } from '../vmm/objects/types.ts';
 import { definedFields, isEmpty, settingFor, valuesOf } from '../vmm/values.ts';
@@ -157,8 +157,9 @@ export const HOST_CMDLETS = [
     run: async (args, call) =>
       each(call, await hostsOf(call, args), async (host) => {
         const server = await serverOf(call.context, host);
-        needs('Get-VMHostSupportedVersion', 'versionUpgrades', server);
-        return vmVersionsOn(server.os)
+        const os = await installedOs(call.context, host);
+        needs('Get-VMHostSupportedVersion', 'versionUpgrades', { name: host.name, os });
+        return vmVersionsOn(os)
           .map((version) => ({ version, isDefault: version === defaultVmVersion(server.os) }))
           .filter(({ isDefault }) => isDefault || !args.Default)
           .map((one) => SUPPORTED_VERSION.of(one));

@@ -13,7 +13,7 @@ import { toDate, toText } from '../language/convert.ts';
 import { method } from '../language/members/builtin.ts';
 import { DateTime, type Value } from '../language/values.ts';
 import { dateText } from '../language/values/time-text.ts';
-import { hostReading, serverOf } from '../vmm/inventory.ts';
+import { hostReading, serverOf, installedOs } from '../vmm/inventory.ts';
 
 /** Like a real WMI instance, it holds the values from when it was read. */
 export type HostInfo = {
@@ -28,7 +28,7 @@ export async function hostInfoOf(c: Connection, host: ApiRecord<'hosts'>): Promi
   const server = await serverOf(c, host);
   return {
     host,
-    os: server.os,
+    os: await installedOs(c, host),
     reading: await hostReading(c, server),
     bootedMs: await c.date(host.power.since),
     nowMs: await c.date(),

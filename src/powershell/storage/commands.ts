@@ -118,6 +118,23 @@ export const STORAGE_COMMANDS: readonly DatacenterCommand[] = [
     },
   }),
   cmdlet({
+    name: 'Update-StoragePool',
+    module: MODULE,
+    summary:
+      'Gives the pool the version of the functional level, for good. Asks first, unless -Confirm:$false is given.',
+    example: 'Get-StoragePool -IsPrimordial $false | Update-StoragePool -WhatIf',
+    parameters: { FriendlyName, InputObject: StoragePool, CimSession },
+    notSimulated: ['UniqueId', 'Name', 'PassThru'],
+    changes: 'asks',
+    outputs: [],
+    run: async ({ InputObject, ...args }, call) => {
+      const found = await poolIn(call, { ...args, StoragePool: InputObject });
+      for (const { name, pool } of matching([found], (it) => it.name, args.FriendlyName))
+        if (await call.shouldProcess(name))
+          await call.context.run('updateStoragePool', { cluster: pool.cluster });
+    },
+  }),
+  cmdlet({
     name: 'Get-VirtualDisk',
     module: MODULE,
     summary: 'Gets the volumes of a pool with their health.',

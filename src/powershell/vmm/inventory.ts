@@ -90,10 +90,16 @@ export async function hostOf(c: Connection, input: ObjectOrName): Promise<ApiRec
 export const hostById = async (c: Connection, id: HostId): Promise<ApiRecord<'hosts'>> =>
   (await c.table('hosts')).get(id)!;
 
+/** Returns the version that is installed on a host. That of `serverOf` is the functional level of its cluster. */
+export const installedOs = async (c: Connection, host: ApiRecord<'hosts'>): Promise<ClusterOs> =>
+  hostOs(host, host.cluster && (await c.table('clusters')).get(host.cluster));
+
 const versions = (c: Connection): Promise<Map<HostId, ClusterOs>> =>
   c.keep('versions of hosts', async () => {
     const [hosts, clusters] = await Promise.all([c.list('hosts'), c.table('clusters')]);
-    return new Map(hosts.map((host) => [host.id, hostOs(host, host.cluster && clusters.get(host.cluster))]));
+    const levelOf = ({ otherOs, os, cluster }: ApiRecord<'hosts'>) =>
+      hostOs({ otherOs, os: cluster ? clusters.get(cluster)?.os : os }, null);
+    return new Map(hosts.map((host) => [host.id, levelOf(host)]));
   });
 
 export const serverOf = async (c: Connection, host: ApiRecord<'hosts'>): Promise<HostRef> => ({

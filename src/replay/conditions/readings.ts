@@ -16,6 +16,9 @@ import { validate } from '../../engine/manage/validation/report.ts';
 import { lastOutageMs, sumsOf, type Service, type Tally } from './tally.ts';
 import { isReplicated } from '../../engine/manage/replica/ends.ts';
 import { pathsOf } from '../../domain/storage/fabrics.ts';
+import { configurationOf } from '../../engine/checks/vm-version.ts';
+import { installedOn } from '../../engine/hardware/version.ts';
+import { FUNCTIONAL_LEVELS } from '../../domain/versions/rolling-upgrade.ts';
 
 export type Value = string | number | boolean | null;
 type About<Subject extends string> = Extract<Condition, Record<Subject, unknown>>;
@@ -65,6 +68,7 @@ export const ofVm = (world: World, tally: Tally, condition: About<'vm'>): Readin
     coldBoot: () => wasColdBooted(vm, world.now),
     available: () => isServing(vm),
     offlineAction: () => vm.offlineAction,
+    configurationVersion: () => configurationOf(world, vm.id) ?? null,
     apartFrom: () => placed(condition.apartFrom!, false),
     togetherWith: () => placed(condition.togetherWith!, true),
   };
@@ -74,6 +78,7 @@ export const ofHost = (world: World, tally: Tally, name: string): Readings<'host
   const { id, power, node, vms, maintenance } = named(world, 'hosts', name)!;
   return {
     power: () => power.kind,
+    os: () => installedOn(world, id),
     node: () => (node === null ? 'none' : shownState(world, node)),
     parked: () => drawOf(world, id).parked,
     watts: () => drawOf(world, id).watts,
@@ -101,6 +106,7 @@ export const ofCluster = (world: World, { cluster, test }: About<'cluster'>): Re
     },
     failedTests: () => validate(world, id)!.tests.filter(({ result }) => result === 'Failed').length,
     up: () => component !== null,
+    functionalLevel: () => FUNCTIONAL_LEVELS[world.clusters[id].os] ?? 0,
     votes: () => votes,
     spareVotes: () => votes - need,
     nodes: () => nodes.length,

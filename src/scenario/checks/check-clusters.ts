@@ -5,6 +5,7 @@ import { checkKnown, checkUnique } from './check-names.ts';
 import { checkStart, checkVotes } from './check-votes.ts';
 import type { FileIndex, ReportProblem } from './check.ts';
 import type { DatacenterFile } from '../schema/file-schema.ts';
+import { nextVersion } from '../../domain/versions/rolling-upgrade.ts';
 
 type Cluster = DatacenterFile['clusters'][number];
 
@@ -84,7 +85,8 @@ export const checkClusters = (file: DatacenterFile, index: FileIndex, report: Re
         );
       taken.set(node, cluster.name);
       const os = index.hosts.get(node)?.os;
-      if (os !== undefined && os !== cluster.os)
+      // A node with the next version puts the cluster into mixed mode (R-2002).
+      if (os !== undefined && os !== cluster.os && os !== nextVersion(cluster.os))
         report(
           path,
           `${node} runs ${OS_NAMES[os]}, but ${cluster.name} runs ${OS_NAMES[cluster.os]}.`,

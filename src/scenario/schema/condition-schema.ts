@@ -15,6 +15,8 @@ import { LIMITS } from '../limits.ts';
 import { amount, timeAmount } from './comparison.ts';
 import { duration, name, noteText, oneOf, whole } from './fields.ts';
 import { REPLICA_HEALTHS, REPLICA_STATES } from '../../domain/replica/replica.ts';
+import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
+import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
 
 const VM_STATES = [
   'Running',
@@ -133,6 +135,11 @@ export const condition = z
     votes: amount(17)
       .optional()
       .meta({ description: 'For a cluster or guest cluster: current number of votes' }),
+    configurationVersion: oneOf(VM_VERSIONS)
+      .optional()
+      .meta({ description: 'For a VM: its configuration version' }),
+    os: oneOf(OS_KEYS).optional().meta({ description: 'For a host: its version of Windows Server' }),
+    functionalLevel: amount(100).optional().meta({ description: 'For a cluster: its functional level' }),
     failedTests: amount(100).optional().meta({ description: 'How many tests of its validation fail.' }),
     spareVotes: amount(17)
       .optional()

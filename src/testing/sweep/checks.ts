@@ -29,6 +29,7 @@ import {
   untrueMoveForecast,
   untrueSiteFailoverForecast,
   untrueUpdateForecast,
+  untrueUpgradeForecast,
 } from './checks/job-forecasts.ts';
 import { menus, menusAfterEvent, ofForms } from './checks/menus.ts';
 import { unreportedHealthFaults } from './checks/pools.ts';
@@ -99,4 +100,5 @@ export const CHECKS: Record<string, Check> = {
   siteFailoverForecast: { when: 'end', untrue: untrueSiteFailoverForecast },
   replicaForecast: { when: 'end', untrue: untrueReplicaForecast },
   copies: { when: 'end', untrue: untrueCopies },
+  upgradeForecast: { when: 'end', untrue: untrueUpgradeForecast },
 };

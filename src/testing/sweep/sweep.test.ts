@@ -8,6 +8,7 @@ import { replicaHistory } from './replica-histories.ts';
 import { sweptDatacenter, sweptHistory } from './histories.ts';
 import { historyOf, shrinkHistory } from './shrunk.ts';
 import { sweep } from './sweep.ts';
+import { upgradeHistory } from './upgrade-histories.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => `sample-sweep-${i}`);
 
@@ -39,6 +40,13 @@ describe('the sweep', () => {
     'given the history %s with replicas, then all that the console claims is true',
     (seed) => {
       expect(sweep(replicaHistory(seed))).toEqual([]);
+    },
+  );
+
+  it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-upgrade-${i}`))(
+    'given the history %s with an upgrade, then all that the console claims is true',
+    (seed) => {
+      expect(sweep(upgradeHistory(seed))).toEqual([]);
     },
   );
 

@@ -1,4 +1,4 @@
-/** The headline while a cluster is being updated. */
+/** The headline while a cluster is being updated or upgraded. */
 import { UPDATE_STAGES } from '../../domain/hosts/update-stages.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { updateStageOf } from '../../store/selectors/hosts/updating.ts';
@@ -17,10 +17,11 @@ export const updateLines = (
     const host = tables.hosts.get(run.nodes[run.turn].host);
     const stage = host && updateStageOf(host, tables);
     if (!stage) continue;
+    const [done, noun] = run.upgrade ? ['upgraded', 'upgrade'] : ['updated', 'update'];
     const sentence =
       tables.jobs.get(run.job)?.state === 'running'
-        ? `${name} is being updated${isAlone && !run.cau?.failed.length ? ' as planned' : ''}: node ${run.turn + 1} of ${run.nodes.length}${run.cau?.failed.length ? `; the update of ${listed(run.cau.failed.map(nameOfIn(tables)), 2)} has failed` : ''}.`
-        : `The update of ${name} was canceled, and ends after this node.`;
+        ? `${name} is being ${done}${isAlone && !run.cau?.failed.length ? ' as planned' : ''}: node ${run.turn + 1} of ${run.nodes.length}${run.cau?.failed.length ? `; the update of ${listed(run.cau.failed.map(nameOfIn(tables)), 2)} has failed` : ''}.`
+        : `The ${noun} of ${name} was canceled, and ends after this node.`;
     return { sentence, doing: `${host.name} ${UPDATE_STAGES[stage].text}.` };
   }
   return null;

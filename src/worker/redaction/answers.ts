@@ -42,6 +42,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   tolerance: FORECAST,
   growth: FORECAST,
   updateForecast: FORECAST,
+  upgradeForecast: FORECAST,
   backupOutlook: FORECAST,
   copyThreats: FORECAST,
   replicaForecast: FORECAST,

@@ -37,6 +37,7 @@ const MASKS: { [K in WarningFinding['kind']]: Mask<K> } = {
   drainFailed: 'shown',
   maintenance: 'shown',
   updating: 'shown',
+  mixedMode: 'shown',
   storagePaths: 'hidden',
   noLink: 'hidden',
   array: ({ why }) => (why === 'oneController' ? null : { why: 'unreachable', since: null }),

@@ -43,7 +43,7 @@ const TESTS: { [K in Table]: Test<K> } = {
     nics.some(({ link }) => link === 'down'),
   nodes: ({ phase, paused, hungUntil, quarantine, isolation, leaving }) =>
     phase.kind !== 'active' || paused || hungUntil !== null || Boolean(quarantine ?? isolation ?? leaving),
-  clusters: ({ updateRun }) => updateRun !== null,
+  clusters: ({ updateRun, mixedSince }) => updateRun !== null || mixedSince !== undefined,
   resources: ({ state, type }) => state !== 'Online' && (type === 'Network Name' || type === 'IP Address'),
   arrays: (array) =>
     isImpaired(array) || isWeakened(array) || lacksCopy(array) || array.speedPercent !== undefined,

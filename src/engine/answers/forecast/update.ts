@@ -85,7 +85,7 @@ const turnsIn = (world: World, facts: readonly SimEvent[], run: StartedRun): Upd
 };
 
 /** Records planned outages as they end, because the datacenter retains only a limited number. */
-const noteOutages = (copy: World, from: number, seen: Map<string, { vm: VmId; ms: number }>): void => {
+export const noteOutages = (copy: World, from: number, seen: Map<string, { vm: VmId; ms: number }>): void => {
   const { past } = copy.outages;
   for (let i = past.length - 1; i >= 0 && past[i].to === copy.now && copy.now > from; i -= 1) {
     const { vm, to, from: began, planned } = past[i];
@@ -140,7 +140,9 @@ export function* forecastUpdate(
   if (played === null) return { ...NOTHING, refusal };
   const { world: after, started: run } = played;
   const facts = eventsSince(after.history, world.nextFact);
-  const stopped = facts.find(({ kind, ids }) => kind === 'updateStopped' && ids.cluster === cluster);
+  const stopped = facts.find(
+    ({ kind, ids }) => ['updateStopped', 'upgradeStopped'].includes(kind) && ids.cluster === cluster,
+  );
   const lowest = Math.min(...hostsOf(world, cluster).map((host) => world.hosts[host].updateLevel));
   const moves = movesIn(after, facts, run);
   const machines = machinesOf(moves, outages.values());

@@ -9,6 +9,7 @@ import type { RefusalCode } from '../../../domain/refusals.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { readAll } from '../../kernel/small-tables.ts';
+import { INSTALL_MINUTES } from '../../../domain/versions/rolling-upgrade.ts';
 
 type Form<N extends FormAction> = {
   /** `id` is the object and `to` an optional target. Their types depend on the action. */
@@ -94,6 +95,7 @@ export const FORMS: { [N in FormAction]: Form<N> } = {
   startInitialReplication: { args: (_, vm) => ({ vm }) },
   suspendVmReplication: { args: (_, vm) => ({ vm }) },
   resumeVmReplication: { args: (_, vm) => ({ vm }) },
+  upgradeHost: { args: (_, host) => ({ host, installMinutes: INSTALL_MINUTES.usual }) },
   changePowerPlan: { args: (_, host) => ({ host, plan: 'balanced' }) },
   addHostAdapter: { args: (_, host) => ({ host, network: null }) },
   installFeatures: { args: (_, host) => ({ host, clustering: true, multipath: true }) },

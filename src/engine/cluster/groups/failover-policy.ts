@@ -7,6 +7,8 @@ import { inPreferredSite, lunElsewhere } from '../storage/site-storage.ts';
 import { isActiveNode, resourcesOf } from '../resources/resource.ts';
 import { freeMemoryIn, withCapacityFirst } from './failover-memory.ts';
 import { reachesWitness } from '../quorum/witness-reach.ts';
+import { installedOn } from '../../hardware/version.ts';
+import { vmVersionsOn } from '../../../domain/machines/vm-versions.ts';
 
 /** Preferred owners in their order, then the other nodes by number. */
 export const nodeList = (world: ReadWorld, group: GroupId): NodeId[] => {
@@ -17,17 +19,26 @@ export const nodeList = (world: ReadWorld, group: GroupId): NodeId[] => {
   ];
 };
 
-const mayRunOn = ({ possibleOwners }: ReadWorld['resources'][string], node: NodeId): boolean =>
-  possibleOwners === null || possibleOwners.includes(node);
+type Resource = ReadWorld['resources'][string];
 
-export const allMayRunOn = (resources: readonly ReadWorld['resources'][string][], node: NodeId): boolean => {
-  for (const resource of resources) if (!mayRunOn(resource, node)) return false;
+/**
+ * Whether a node is a possible owner, and runs the configuration version of the resource's virtual machine (R-2005).
+ * The default version of a functional level, which is not stored, runs on all nodes.
+ */
+const mayRunOn = (world: ReadWorld, { possibleOwners, vm }: Resource, node: NodeId): boolean => {
+  if (possibleOwners !== null && !possibleOwners.includes(node)) return false;
+  const version = vm === null ? undefined : world.vms[vm].configurationVersion;
+  return version === undefined || vmVersionsOn(installedOn(world, world.nodes[node].host)).includes(version);
+};
+
+export const allMayRunOn = (world: ReadWorld, resources: readonly Resource[], node: NodeId): boolean => {
+  for (const resource of resources) if (!mayRunOn(world, resource, node)) return false;
   return true;
 };
 
 export const isPossibleOwner = (world: ReadWorld, group: GroupId, node: NodeId): boolean => {
   return (
-    allMayRunOn(resourcesOf(world, world.groups[group]), node) &&
+    allMayRunOn(world, resourcesOf(world, world.groups[group]), node) &&
     lunElsewhere(world, group, world.nodes[node].host) === null
   );
 };

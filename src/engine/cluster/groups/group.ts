@@ -351,7 +351,7 @@ const bringOnline = (ctx: Ctx, group: AsRead): void => {
   for (const resource of resources) {
     if (!isStartable(resources, resource)) continue;
     // The owner may have been paused (I-13) or removed from the possible owners (I-14) meanwhile.
-    mayStart ||= !ctx.world.nodes[group.owner].paused && allMayRunOn(resources, group.owner);
+    mayStart ||= !ctx.world.nodes[group.owner].paused && allMayRunOn(ctx.world, resources, group.owner);
     if (!mayStart) return leaveNode(ctx, id);
     startOnline(ctx, group, resource);
   }

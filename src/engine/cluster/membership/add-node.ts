@@ -18,6 +18,9 @@ import { setWeights } from '../quorum/weights.ts';
 import { hasRoute } from './routes.ts';
 import { adoptShutdownTimeout } from './shutdown-timeout.ts';
 import { lacksDisk } from '../quorum/witness-reach.ts';
+import { keepVmVersions, localVmsOf } from '../../hardware/version.ts';
+import { nextVersion } from '../../../domain/versions/rolling-upgrade.ts';
+import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
 
 /** Adding a node takes as long as any other join (rules R-03, R-16). */
 export const JOINS_MS = 5_000;
@@ -37,11 +40,17 @@ export const isTrunkCut = (world: ReadWorld, cluster: ClusterId): boolean =>
     ({ fault }) => fault.kind === 'trunkLoss' && world.hosts[fault.host].cluster === cluster,
   );
 
+/** Returns the versions that the nodes of a cluster may run (R-2000). */
+export const acceptedVersions = ({ os }: { os: ClusterOs }): ClusterOs[] =>
+  [os, nextVersion(os) ?? []].flat();
+
 /** Returns why the host cannot be added, or null. Conditions may have changed while it was being configured. */
 const whyNot = (world: ReadWorld, cluster: ClusterId, host: HostId): string | null => {
-  const { power, goingDown } = world.hosts[host];
+  const { power, goingDown, os } = world.hosts[host];
   if (power.kind !== 'on' || goingDown !== null) return 'the host is no longer on';
   if (world.clusters[cluster].component === null) return 'the cluster is down';
+  if (os !== null && !acceptedVersions(world.clusters[cluster]).includes(os))
+    return `the cluster no longer accepts ${OS_NAMES[os]}`;
   const maxNodes = VERSIONS[world.clusters[cluster].os].nodes;
   if (world.clusters[cluster].nodes.length >= maxNodes) return `the cluster already has ${maxNodes} nodes`;
   if (isTrunkCut(world, cluster)) return 'the trunk between the switches of the cluster is cut';
@@ -103,6 +112,7 @@ const addNode = (ctx: Ctx, clusterId: ClusterId, host: HostId): void => {
     }),
   );
   const edited = ctx.edit('hosts', host);
+  keepVmVersions(ctx, localVmsOf(ctx.world, host), edited.os ?? os, os);
   edited.node = id;
   edited.cluster = clusterId;
   edited.hostGroup = ctx.world.hosts[ctx.world.nodes[ctx.world.clusters[clusterId].nodes[0]].host].hostGroup;

@@ -12,6 +12,7 @@ import { rediscoverCluster } from './service.ts';
 import { adoptShutdownTimeout } from './shutdown-timeout.ts';
 import { setWeights } from '../quorum/weights.ts';
 import { DEFAULT_OS } from '../../../domain/versions/cluster-os.ts';
+import { keepVmVersions, localVmsOf, versionOn } from '../../hardware/version.ts';
 
 /**
  * Removes an evicted node from the vote settings. If no remaining node has an assigned vote, all of them get one,
@@ -79,6 +80,7 @@ const removeNode = (ctx: Ctx, id: NodeId, cause: CauseId): void => {
   host.cluster = null;
   // The host keeps its cluster's Windows version. A standalone host without `os` runs the default version.
   if (cluster.os !== DEFAULT_OS) host.os ??= cluster.os;
+  keepVmVersions(ctx, localVmsOf(ctx.world, hostId), cluster.os, versionOn(ctx.world, hostId));
   adoptShutdownTimeout(host, null);
   ctx.remove('nodes', id);
   forgetVote(ctx, clusterId, id);

@@ -5,7 +5,7 @@ import { canCluster } from '../../../domain/versions/limits.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { VERSIONS } from '../../../domain/versions/versions.ts';
-import { unreachableMember, JOINS_MS } from '../../cluster/membership/add-node.ts';
+import { unreachableMember, JOINS_MS, acceptedVersions } from '../../cluster/membership/add-node.ts';
 import { otherOs } from '../../cluster/membership/start-failure.ts';
 import { lacksDisk, witnessLun } from '../../cluster/quorum/witness-reach.ts';
 import { answers } from '../../hardware/directory.ts';
@@ -64,16 +64,17 @@ const seesDisk = (world: ReadWorld, id: ClusterId, host: HostId): CheckResult =>
     ? refuse('lun-not-reached', 'host', { host: world.hosts[host].name, lun: witnessLun(world, id)!.name })
     : null;
 
-/** Versions do not mix (F-44): rolling upgrades are not simulated. */
+/** A node runs the version of the functional level (F-44), or the next one (R-2000). */
 export const isAlike = (world: ReadWorld, cluster: ClusterId, id: HostId): CheckResult => {
   const { name: host, otherOs: differs, os } = world.hosts[id];
-  const isBuiltOtherwise =
-    os !== null && os !== world.clusters[cluster].os && world.hosts[id].cluster === null;
+  const accepted = acceptedVersions(world.clusters[cluster]);
+  const isBuiltOtherwise = os !== null && !accepted.includes(os) && world.hosts[id].cluster === null;
   return differs || isBuiltOtherwise
     ? refuse('other-os', 'host', {
         host,
         os: isBuiltOtherwise ? OS_NAMES[os] : otherOs(world, cluster),
         cluster: world.clusters[cluster].name,
+        accepted: accepted.map((it) => OS_NAMES[it]).join(' or '),
       })
     : null;
 };

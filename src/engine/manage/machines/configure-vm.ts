@@ -24,6 +24,7 @@ import { forgetLoad } from '../../kernel/activity-log.ts';
 import { saveHardwareInCheckpoints } from '../../hyperv/checkpoint-actions.ts';
 import { defaultVmVersion } from '../../../domain/machines/vm-versions.ts';
 import { OS_NAMES } from '../../../domain/versions/cluster-os.ts';
+import { endedMixedMode } from '../upgrades/checks.ts';
 
 /** Renames a virtual machine, and the group and resources named after it. */
 const rename = (ctx: Ctx, vm: Vm, name: string): void => {
@@ -188,7 +189,9 @@ export const reconnectVm: CommandRule<'reconnectVm'> = (ctx, { vm: id }) => {
 /** The conditions are those of Update-SCVMVersion. */
 const canUpgrade = (world: ReadWorld, id: VmId): CheckResult => {
   const machine = world.vms[id];
-  const { name: vm, configurationVersion, checkpoints } = machine;
+  const { name: vm, configurationVersion, checkpoints, lastHost } = machine;
+  const inMixedMode = endedMixedMode(world, world.hosts[lastHost].cluster, vm, 'vm');
+  if (inMixedMode) return inMixedMode;
   if (configurationVersion === undefined)
     return refuse('vm-version-is-newest', 'vm', { vm, os: OS_NAMES[versionOf(world, id)] });
   const withMemory = checkpoints.find(({ memory, deleted }) => memory !== null && !deleted);

@@ -4,7 +4,7 @@
  */
 import type { ActionName } from '../../../domain/actions.ts';
 import { witnessKind } from '../../../domain/clusters/quorum.ts';
-import type { HostId } from '../../../domain/ids.ts';
+import type { HostId, ClusterId } from '../../../domain/ids.ts';
 import { LAYOUTS, POOL_SERVERS } from '../../../domain/pools/layouts.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { Args } from '../../../protocol/commands.ts';
@@ -26,6 +26,15 @@ const mayDrain = (world: ReadWorld, { host }: { host: HostId }): CheckResult => 
     serverIn(pool, host).maintenance === 'drain' && pool.gaps.every((gap) => gap.host === host);
   return isOwnWork ? null : volumesAreHealthy(world, pool.cluster, 'host');
 };
+
+/** Setup may start while only the drives of its own server are behind (R-2006). */
+const mayInstall = (world: ReadWorld, { host }: { host: HostId }): CheckResult => {
+  const pool = poolOfHost(world, host)?.pool;
+  return pool?.gaps.some((gap) => gap.host !== host) ? volumesAreHealthy(world, pool.cluster, 'host') : null;
+};
+
+const mayRoll = (world: ReadWorld, { cluster }: { cluster: ClusterId }): CheckResult =>
+  recordIn(world.clusters, cluster)?.updateRun ? null : volumesAreHealthy(world, cluster, 'cluster');
 
 const keepsDrives = (world: ReadWorld, host: HostId, field: string): CheckResult => {
   const found = poolOfHost(world, host);
@@ -52,8 +61,9 @@ const mayJoin = (world: ReadWorld, { cluster, host }: Args<'addNode'>): CheckRes
 const GATES: { [N in ActionName]?: (world: ReadWorld, args: Args<N>) => CheckResult } = {
   evacuateNode: mayDrain,
   startMaintenanceMode: mayDrain,
-  updateCluster: (world, { cluster }) =>
-    recordIn(world.clusters, cluster)?.updateRun ? null : volumesAreHealthy(world, cluster, 'cluster'),
+  updateCluster: mayRoll,
+  upgradeCluster: mayRoll,
+  upgradeHost: mayInstall,
   addNode: mayJoin,
   removeHost: (world, { host }) => keepsDrives(world, host, 'host'),
   createCluster: (world, { nodes }) =>

@@ -25,13 +25,17 @@ export const isBeingDrained = (world: ReadWorld, host: HostId): boolean => {
   return evacuation !== null || run?.nodes[run.turn].host === host;
 };
 
-/** R-1511: from 2022, a drain turns storage maintenance mode on, and resuming the node turns it off. */
+/**
+ * From 2022, a drain turns storage maintenance mode on (R-1511), and in every version an upgrade does (R-2006).
+ * Resuming the node turns it off.
+ */
 const updateDrain = (it: PoolUpdateContext, server: PoolServer): void => {
   const { world } = it.ctx;
   const { os } = world.clusters[it.pool.cluster];
-  const { id: host, node } = world.hosts[server.host];
+  const { id: host, node, upgrade } = world.hosts[server.host];
   const isPaused = node !== null && world.nodes[node].paused;
-  if (server.maintenance === null && isBeingDrained(world, host) && can(os, 'drainStopsStorage')) {
+  const stopsStorage = upgrade ? isPaused : isBeingDrained(world, host) && can(os, 'drainStopsStorage');
+  if (server.maintenance === null && stopsStorage) {
     server.maintenance = 'drain';
     it.cause = emitPoolEvent(it, 'storageMaintenanceStarted', { host });
   } else if (server.maintenance === 'drain' && !isPaused) {

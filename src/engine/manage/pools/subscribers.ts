@@ -21,6 +21,7 @@ const EVENTS: readonly SimEventName[] = [
   'faultHealed',
   'hostStopError',
   'hostForcedOff',
+  'hostUpgrading',
   'serviceLeft',
   'serviceStopped',
   'serviceDisowned',

@@ -58,7 +58,8 @@ const layoutIn = (world: ReadWorld, id: ArrayId, chosen?: Resiliency): VolumeLay
     return chosen && array ? refuse('array-is-no-pool', 'resiliency', { array: array.name }) : undefined;
   const { servers, drives, cluster } = array.pool;
   const resiliency = chosen ?? defaultResiliency(servers.length);
-  const why = whyNotOffered(resiliency, { servers: servers.length, drives, os: world.clusters[cluster].os });
+  const { os, poolOs = os } = world.clusters[cluster];
+  const why = whyNotOffered(resiliency, { servers: servers.length, drives, os: poolOs });
   return why === null
     ? layoutOf(resiliency, servers.length, array.pool)
     : refuse('resiliency-not-offered', 'resiliency', { resiliency: LAYOUTS[resiliency].label, why });

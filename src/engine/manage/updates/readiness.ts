@@ -10,12 +10,22 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { allEvents } from '../../kernel/history.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { can } from '../../../domain/versions/versions.ts';
+import { refuse, type CheckResult } from '../../checks/command-rule.ts';
 
 /** `why` is a clause. `cause` is the event behind it, if one is recorded. */
 export type UpdateObstacle = { why: string; cause?: CauseId };
 
 export const hostsOf = (world: ReadWorld, cluster: ClusterId): HostId[] =>
   world.clusters[cluster].nodes.map((node) => world.nodes[node].host);
+
+/** Refuses while the cluster is being updated or upgraded. */
+export const hasNoRun = (world: ReadWorld, id: ClusterId, field: string): CheckResult => {
+  const { updateRun, name: cluster } = world.clusters[id];
+  return (
+    updateRun &&
+    refuse('update-in-progress', field, { cluster, what: updateRun.upgrade ? 'upgrade' : 'update' })
+  );
+};
 
 /** Returns why a host is not on, or null. */
 export const whyNotOn = (world: ReadWorld, id: HostId): UpdateObstacle | null => {
@@ -55,7 +65,7 @@ export const whyNotWorking = (world: ReadWorld, id: HostId): UpdateObstacle | nu
 export const isPaused = (world: ReadWorld, host: HostId): boolean =>
   world.nodes[world.hosts[host].node!].paused;
 
-const whyNotUp = (world: ReadWorld, id: HostId): UpdateObstacle | null => {
+export const whyNotUp = (world: ReadWorld, id: HostId): UpdateObstacle | null => {
   const { name } = world.hosts[id];
   const paused = { why: `${name} is paused` };
   return whyNotWorking(world, id) ?? (isPaused(world, id) ? paused : null);

@@ -1,6 +1,6 @@
 /**
- * Control flow of a rolling update: each node's turn, the stages, the job's steps, and how a run ends (R-381, R-384,
- * R-385).
+ * Control flow of a rolling update or upgrade: each node's turn, the stages, the job's steps, and how a run ends
+ * (R-381, R-384, R-385, R-2007, R-2008).
  */
 import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
@@ -14,11 +14,26 @@ import { completeStep, endJob } from '../../vmm/job.ts';
 import { firstToStay } from './moves.ts';
 import { hostsOf, isPaused, whyLost, whyNotWhole, whyTooManyFailed, whyNotWorking } from './readiness.ts';
 import { whyUnhealthy } from '../pools/health.ts';
+import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
 
 export type ReadUpdateRun = DeepReadonly<UpdateRun>;
 
 /** The context that the update rules pass around. `run` is the cluster's read-only record; change it through `edit`. */
 export type UpdateRunContext = { ctx: Ctx; cluster: ClusterId; run: ReadUpdateRun };
+
+type RunInput = Omit<UpdateRun, 'turn' | 'stage' | 'since' | 'moving' | 'homes' | 'stopped'>;
+
+export const newRun = ({ now }: ReadWorld, { cau, upgrade, ...input }: RunInput): UpdateRun => ({
+  ...input,
+  turn: 0,
+  stage: 'emptying',
+  since: now,
+  moving: null,
+  homes: [],
+  stopped: [],
+  ...(cau && { cau }),
+  ...(upgrade && { upgrade }),
+});
 
 export const edit = ({ ctx, cluster }: UpdateRunContext): UpdateRun =>
   ctx.edit('clusters', cluster).updateRun!;
@@ -37,12 +52,29 @@ export const endStep = (it: UpdateRunContext, cause: CauseId = it.run.because): 
   if (!isCanceled(it)) completeStep(it.ctx, it.run.job, cause);
 };
 
-type Planned = Pick<ReadUpdateRun, 'afterward' | 'nodes' | 'cau'>;
+type Planned = Pick<ReadUpdateRun, 'afterward' | 'nodes' | 'cau' | 'upgrade'>;
 
-const returnsAny = ({ afterward, nodes, cau }: Planned): boolean =>
-  !cau && afterward !== 'stay' && nodes.some(({ restarts }) => restarts);
+/** Whether the cluster drains each node and fails its roles back. Otherwise the job moves each virtual machine. */
+export const drains = ({ cau, upgrade }: Planned): boolean => (cau ?? upgrade) !== undefined;
 
-export const stepsOf = (world: ReadWorld, run: Planned): string[] => [
+const returnsAny = (run: Planned): boolean =>
+  !drains(run) && run.afterward !== 'stay' && run.nodes.some(({ restarts }) => restarts);
+
+const upgradeSteps = (world: ReadWorld, { nodes }: Planned, os: string): string[] => [
+  'Check that the cluster can spare a node',
+  ...nodes.flatMap(({ host }) => {
+    const { name } = world.hosts[host];
+    return [
+      `Pause and drain ${name}`,
+      `Start Setup on ${name}`,
+      `Install ${os} on ${name}`,
+      `Check and resume ${name}`,
+    ];
+  }),
+  `Check that all nodes run ${os}`,
+];
+
+const updateSteps = (world: ReadWorld, run: Planned): string[] => [
   'Approve the updates in WSUS',
   ...run.nodes.flatMap(({ host, restarts }) => {
     const { name } = world.hosts[host];
@@ -60,6 +92,9 @@ export const stepsOf = (world: ReadWorld, run: Planned): string[] => [
   ...(returnsAny(run) ? ['Move virtual machines back'] : []),
 ];
 
+export const stepsOf = (world: ReadWorld, run: Planned): string[] =>
+  run.upgrade ? upgradeSteps(world, run, OS_NAMES[run.upgrade.os]) : updateSteps(world, run);
+
 /**
  * Ranks the targets for a node's virtual machines. The most recently updated node comes first: it is empty and will not
  * restart again. Those of the first node go to the last one, so only they move twice.
@@ -76,7 +111,7 @@ export const preferredTargets = (
 
 export const beginInstalling = (it: UpdateRunContext): void => {
   const { host, count } = turnOf(it.run);
-  it.ctx.emit('updatesInstalling', { host }, { data: { count }, cause: it.run.because });
+  if (!it.run.upgrade) it.ctx.emit('updatesInstalling', { host }, { data: { count }, cause: it.run.because });
   enter(it, 'installing');
 };
 
@@ -149,9 +184,8 @@ export const beginTurn = (it: UpdateRunContext): void => {
   if (!restarts) return beginInstalling(it);
   pauseNode(ctx, ctx.world.hosts[host].node!, run.because);
   enter(it, 'emptying');
-  if (!run.cau) return;
-  Object.assign(edit(it).cau!, { retries: 0, isRetried: false });
-  for (const vm of movableOn(ctx.world, host)) drainVm(ctx, vm, run.job, run.because);
+  if (run.cau) Object.assign(edit(it).cau!, { retries: 0, isRetried: false });
+  if (drains(run)) for (const vm of movableOn(ctx.world, host)) drainVm(ctx, vm, run.job, run.because);
 };
 
 export const endRun = ({ ctx, cluster }: UpdateRunContext): void => {
@@ -163,6 +197,16 @@ export const endTurn = (it: UpdateRunContext): void => {
   nextTurn(it);
 };
 
+/** The job stops before the point of no return. A node that was added meanwhile may still run the older version. */
+const endUpgrade = (it: UpdateRunContext, os: ClusterOs): void => {
+  const { ctx, cluster, run } = it;
+  const older = hostsOf(ctx.world, cluster).find((host) => ctx.world.hosts[host].os !== os);
+  if (older)
+    return stop(it, { why: `${ctx.world.hosts[older].name} was added with the older version` }, false);
+  endStep(it, ctx.emit('clusterUpgraded', { cluster }, { data: { os: OS_NAMES[os] }, cause: run.because }));
+  endRun(it);
+};
+
 const nextTurn = (it: UpdateRunContext): void => {
   const { ctx, cluster, run } = it;
   if (isCanceled(it)) return endRun(it);
@@ -170,6 +214,7 @@ const nextTurn = (it: UpdateRunContext): void => {
     edit(it).turn += 1;
     return beginTurn(it);
   }
+  if (run.upgrade) return endUpgrade(it, run.upgrade.os);
   const failed = (run.cau?.failed ?? []).flatMap((host) => ctx.world.hosts[host]?.name ?? []);
   if (failed.length > 0) return stop(it, { why: `${listed(failed)} could not be updated` }, false);
   for (const { id, fault } of allOf(ctx.world.faults))
@@ -198,7 +243,7 @@ export const stop = (
 ): void => {
   const { ctx, cluster, run } = it;
   const eventId = ctx.emit(
-    'updateStopped',
+    run.upgrade ? 'upgradeStopped' : 'updateStopped',
     { cluster },
     { data: { reason: why }, cause: cause ?? run.because },
   );

@@ -41,11 +41,13 @@ import {
   turnOf,
   type ReadUpdateRun,
   type UpdateRunContext,
+  drains,
 } from './run.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { drainRest, giveUpRoles } from '../roles/drain-rest.ts';
 import { whyUnhealthy } from '../pools/health.ts';
 import { noteQuickDrain } from '../roles/drain.ts';
+import { beginSetup } from '../upgrades/upgrade-host.ts';
 
 // All of these durations are our own estimates.
 const CHECK_EVERY_MS = 5 * SECOND;
@@ -115,12 +117,12 @@ const isDrained = (it: UpdateRunContext): boolean => {
 
 const empty = (it: UpdateRunContext): void => {
   if (!hasArrived(it)) return;
-  if (it.run.cau && isDraining(it)) return enter(it, 'emptying');
+  if (drains(it.run) && isDraining(it)) return enter(it, 'emptying');
   const { world } = it.ctx;
   const { host } = turnOf(it.run);
   const vm = leaversOf(world, host).at(0);
   if (vm === undefined) {
-    if (it.run.cau && !isDrained(it)) return;
+    if (drains(it.run) && !isDrained(it)) return;
     if (isInTransit(world, host)) return waitOrStop(it, `${world.hosts[host].name} did not become empty`);
     endStep(it);
     return beginInstalling(it);
@@ -129,8 +131,8 @@ const empty = (it: UpdateRunContext): void => {
   if ('to' in target) return move(it, vm, target.to);
   const why = cannotMove(world, vm, target);
   if (target.passes) return waitOrStop(it, why);
-  if (it.run.cau && awaitsRest(it)) return;
-  if (it.run.cau) giveUpRoles(it.ctx, host, it.run.because);
+  if (drains(it.run) && awaitsRest(it)) return;
+  if (drains(it.run)) giveUpRoles(it.ctx, host, it.run.because);
   stop(it, { why });
 };
 
@@ -150,7 +152,8 @@ const restart = (it: UpdateRunContext): void => {
   endStep(it);
   edit(it).stopped = vms.filter((vm) => ctx.world.vms[vm].phase.kind !== 'stopping');
   for (const vm of run.stopped) if (isController(ctx.world, vm)) startShutdown(ctx, vm, run.because);
-  beginShutdown(ctx, host, true, run.because);
+  if (run.upgrade) beginSetup(ctx, host, { ...run.upgrade, updateLevel: run.level }, run.because);
+  else beginShutdown(ctx, host, true, run.because);
   enter(it, 'restarting');
   if (run.cau) Object.assign(edit(it).cau!, { since: ctx.world.now, isRetried: false });
 };
@@ -192,11 +195,13 @@ const retryRestart = (it: UpdateRunContext): void => {
 const awaitBoot = (it: UpdateRunContext): void => {
   const { ctx, run } = it;
   const { host } = turnOf(run);
-  const { power, timer, name } = ctx.world.hosts[host];
+  const { power, timer, name, os, upgrade } = ctx.world.hosts[host];
+  if (run.upgrade && !upgrade && os !== run.upgrade.os)
+    return stop(it, { ...whyNotOn(ctx.world, host), why: `Setup on ${name} was interrupted` });
   if (power.kind === 'off' ? timer === null : power.kind === 'booting' && power.after !== 'shutdown')
     return restartFails(it, { ...whyNotOn(ctx.world, host), why: `the restart of ${name} failed` });
   if (power.kind !== 'on' || power.since <= run.since) return;
-  noteInstalled(it);
+  if (!run.upgrade) noteInstalled(it);
   startStopped(it);
   enter(it, 'joining');
 };
@@ -221,7 +226,7 @@ const check = (it: UpdateRunContext): void => {
   if (obstacle !== null) return stop(it, obstacle);
   if (elapsed(it) < READ_LOG_MS && whyNotWhole(world, it.cluster, host) === null) return;
   release(it, it.run.because);
-  if (it.run.cau && isFailingBack(it)) enter(it, 'failingBack');
+  if (drains(it.run) && isFailingBack(it)) enter(it, 'failingBack');
   else endTurnWhenRepaired(it);
 };
 
@@ -309,8 +314,21 @@ const STAGES: Record<UpdateStage, (it: UpdateRunContext) => void> = {
   returning: whileWhole(moveBack),
 };
 
+/** While Setup runs, the job can only wait. It then polls less often, which keeps a rehearsal short. */
+const untilNextCheck = ({ clusters, hosts, now }: ReadWorld, cluster: ClusterId): number => {
+  const run = clusters[cluster].updateRun;
+  const host = run?.upgrade && hosts[turnOf(run).host];
+  const isInSetup = host?.upgrade && host.power.kind === 'booting' && host.power.until > now + MINUTE;
+  return isInSetup ? MINUTE : CHECK_EVERY_MS;
+};
+
 export const scheduleCheck = (ctx: Ctx, cluster: ClusterId, job: JobId, cause = ctx.cause): void =>
-  ctx.after(CHECK_EVERY_MS, 'vmm.updateGoesOn', { cluster, job }, { class: PRIORITY.action, cause });
+  ctx.after(
+    untilNextCheck(ctx.world, cluster),
+    'vmm.updateGoesOn',
+    { cluster, job },
+    { class: PRIORITY.action, cause },
+  );
 
 /** Rule: polls the progress of a cluster's update. */
 export const continueUpdate: Rule<'cluster'> = (ctx, ids) => {

@@ -5,8 +5,8 @@ import type { NodeUpdate, UpdateChoice } from '../../../domain/hosts/updates.ts'
 import type { ReadWorld } from '../../kernel/context.ts';
 import { fewestRolesFirst, isClusterAware } from './cluster-aware.ts';
 import { firstToStay } from './moves.ts';
-import { hostsOf, whyNotWhole } from './readiness.ts';
-import { beginTurn, endStep, preferredTargets, stepsOf } from './run.ts';
+import { hostsOf, whyNotWhole, hasNoRun } from './readiness.ts';
+import { beginTurn, endStep, preferredTargets, stepsOf, newRun } from './run.ts';
 import { scheduleCheck } from './stages.ts';
 import { neededBy, offeredIn } from './wsus.ts';
 import { clusterIsUp } from '../../checks/cluster-checks.ts';
@@ -38,11 +38,6 @@ const planOf = (world: ReadWorld, cluster: ClusterId, choice: UpdateChoice) => {
   return { level, ahead, nodes: inTurns, newlyApproved: level - approved };
 };
 
-const isIdle = (world: ReadWorld, cluster: ClusterId): CheckResult => {
-  const { updateRun, name } = world.clusters[cluster];
-  return updateRun === null ? null : refuse('update-in-progress', 'cluster', { cluster: name });
-};
-
 const isWhole = (world: ReadWorld, cluster: ClusterId): CheckResult => {
   const obstacle = whyNotWhole(world, cluster);
   if (obstacle === null) return null;
@@ -69,7 +64,7 @@ export const updateCluster: CommandRule<'updateCluster'> = (ctx, args) => {
   const refusal = firstOf(
     () =>
       Object.hasOwn(world.clusters, cluster) ? null : refuse('unknown-cluster', 'cluster', { id: cluster }),
-    () => isIdle(world, cluster),
+    () => hasNoRun(world, cluster, 'cluster'),
     () => clusterIsUp(world, cluster, 'cluster'),
     () => isWhole(world, cluster),
     () => canBegin(world, cluster, planOf(world, cluster, updates).nodes),
@@ -86,21 +81,7 @@ export const updateCluster: CommandRule<'updateCluster'> = (ctx, args) => {
   ctx.edit('jobs', job).forecast = forecast;
   const edited = ctx.edit('clusters', cluster);
   edited.approvedLevel = level;
-  edited.updateRun = {
-    job,
-    because: cause,
-    level,
-    ahead,
-    afterward,
-    nodes,
-    turn: 0,
-    stage: 'emptying',
-    since: world.now,
-    moving: null,
-    homes: [],
-    stopped: [],
-    ...cau,
-  };
+  edited.updateRun = newRun(world, { job, because: cause, level, ahead, afterward, nodes, ...cau });
   const it = { ctx, cluster, run: edited.updateRun };
   endStep(it, count === 0 ? cause : ctx.emit('updatesApproved', { cluster }, { data: { count }, cause }));
   beginTurn(it);

@@ -15,6 +15,10 @@ import {
   type ValidationContext,
 } from './context.ts';
 import { lacks } from '../../../domain/hosts/bare.ts';
+import { FUNCTIONAL_LEVELS, MIXED_MODE_DAYS, nextVersion } from '../../../domain/versions/rolling-upgrade.ts';
+import { DAY } from '../../../domain/units.ts';
+import { newerNodesOf } from '../../hardware/version.ts';
+import { acceptedVersions } from '../../cluster/membership/add-node.ts';
 
 const directory: ValidationCheck = ({ world, cluster, isDraft }) => {
   const obstacle = nameObstacle(world, cluster.id);
@@ -46,6 +50,23 @@ const directory: ValidationCheck = ({ world, cluster, isDraft }) => {
   ]);
 };
 
+/** Mixed mode is supported, but only as a passage (R-2002). Nodes that are off count too, since they keep it going. */
+const mixedMode = ({ world, cluster, isDraft }: ValidationContext) => {
+  const newer = isDraft ? [] : newerNodesOf(world, cluster.id).map((id) => world.hosts[id]);
+  if (newer.length === 0) return [];
+  const days = Math.floor((world.now - (cluster.mixedSince ?? world.now)) / DAY);
+  const advice =
+    days >= MIXED_MODE_DAYS ? ` It began ${days} days ago, and Microsoft advises` : ' Microsoft advises';
+  const rest = newer.length < cluster.nodes.length ? 'Upgrade the other nodes, then update' : 'Update';
+  return [
+    warning(
+      newer,
+      `${names(newer)} ${verb(newer, 'runs', 'run')} ${OS_NAMES[nextVersion(cluster.os)!]} at functional level ${FUNCTIONAL_LEVELS[cluster.os]}, so the cluster is in mixed mode.${advice} ending it within four weeks.`,
+      `${rest} the functional level. Until then, do not create or resize storage on the newer nodes.`,
+    ),
+  ];
+};
+
 /**
  * An existing cluster sets the required version. For a draft it is the newest among the hosts, so that none is
  * downgraded.
@@ -68,10 +89,11 @@ const versions: ValidationCheck = (context) => {
           `${running(hosts, os)} and cannot join the cluster, because the other nodes run ${OS_NAMES[wanted]}.`,
           `Install ${OS_NAMES[wanted]} on ${names(hosts)}.`,
         );
-  return checkResult(
-    `All nodes run ${OS_NAMES[wanted]}.`,
-    [...byOs].filter(([os]) => os !== wanted).map(finding),
-  );
+  const accepted = context.isDraft ? [wanted] : acceptedVersions(context.cluster);
+  return checkResult(`All nodes run ${OS_NAMES[wanted]}.`, [
+    ...[...byOs].filter(([os]) => !accepted.includes(os)).map(finding),
+    ...mixedMode(context),
+  ]);
 };
 
 /** Hyper-V needs this service, but failover clustering does not, so the wizard does not fail for it. */
@@ -126,8 +148,11 @@ const services: ValidationCheck = (context) => {
   ]);
 };
 
-/** Nodes that are updated one at a time differ until the last one has its updates. */
-const updates: ValidationCheck = ({ hosts }) => {
+/**
+ * Nodes that are updated one at a time differ until the last one has its updates. In mixed mode, each version has its
+ * own updates, so their levels are not compared.
+ */
+const updates: ValidationCheck = ({ hosts, cluster }) => {
   const newer = hosts.filter(({ otherUpdates }) => otherUpdates);
   const processor = hosts.filter(({ processorUpdate }) => processorUpdate);
   const highest = Math.max(...hosts.map(({ updateLevel }) => updateLevel));
@@ -144,7 +169,7 @@ const updates: ValidationCheck = ({ hosts }) => {
         ];
   return checkResult('All nodes have the same updates.', [
     ...differ(newer, 'updates'),
-    ...differ(ahead, 'updates from WSUS'),
+    ...(cluster.mixedSince === undefined ? differ(ahead, 'updates from WSUS') : []),
     ...differ(processor, 'an update for six-core processors'),
   ]);
 };

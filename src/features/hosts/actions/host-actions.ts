@@ -14,6 +14,8 @@ import { movedAway } from '../../../store/selectors/vms/moved-away.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import type { ViewProps } from '../../../ui/layout/view-props.ts';
 import { isUnfinished } from '../../../domain/hosts/bare.ts';
+import { nextVersion } from '../../../domain/versions/rolling-upgrade.ts';
+import { DEFAULT_OS } from '../../../domain/versions/cluster-os.ts';
 
 export type HostActionCallbacks = Pick<ViewProps, 'goTo'> & {
   onPause: (host: HostId) => void;
@@ -48,6 +50,7 @@ const ENTRIES = {
   plan: { label: 'Change power plan…', icon: 'chart', separatorBefore: true },
   evict: { label: 'Evict node…', icon: 'remove', word: 'evictNode' },
   force: { label: 'Force quorum…', icon: 'cluster', word: 'forceQuorum' },
+  upgrade: { label: 'Upgrade Windows…', icon: 'refresh' },
   adapter: { label: 'Add network adapter…', icon: 'network', separatorBefore: true },
   features: { label: 'Install features…', icon: 'add' },
   virtualSwitch: { label: 'Create virtual switch…', icon: 'network' },
@@ -175,6 +178,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         ...[evacuate, bringBack].filter((move) => !moves.includes(move)),
         state.tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
         form('force', 'forceQuorum'),
+        ...(nextVersion(os ?? host.os ?? DEFAULT_OS) ? [form('upgrade', 'upgradeHost')] : []),
         form('adapter', 'addHostAdapter'),
         settings('reserves', 'configureHostReserves'),
         settings('placement', 'configurePlacement'),

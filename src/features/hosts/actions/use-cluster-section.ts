@@ -7,6 +7,7 @@ import { useReadOnly } from '../../../store/selectors/rows.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import type { ViewProps } from '../../../ui/layout/view-props.ts';
+import { nextVersion } from '../../../domain/versions/rolling-upgrade.ts';
 
 type Section = { title: string; actions: Action[] };
 
@@ -75,6 +76,9 @@ export const useClusterSection = (
             disabled: readOnly,
             run: () => onCommand('updateCluster', cluster.id),
           },
+          ...((nextVersion(cluster.os) ?? cluster.poolOs)
+            ? [form('upgradeCluster', 'Upgrade cluster…', 'refresh')]
+            : []),
           {
             id: 'pro',
             label: 'PRO settings…',

@@ -22,6 +22,7 @@ import { clusterVoteProperties } from './vote-properties.ts';
 import { Votes } from './votes.tsx';
 import { Witness } from './witness.tsx';
 import { witnessWord } from './witness-word.ts';
+import { FUNCTIONAL_LEVELS } from '../../../domain/versions/rolling-upgrade.ts';
 
 type ClusterOverviewProps = Pick<ViewProps, 'goTo'> & { health: ClusterHealth };
 
@@ -130,7 +131,12 @@ function Configuration({ health }: { health: ClusterHealth }) {
               },
             ]
           : []),
-        { name: 'Operating system', value: OS_NAMES[cluster.os] },
+        cluster.mixedSince === undefined
+          ? { name: 'Operating system', value: OS_NAMES[cluster.os] }
+          : {
+              name: 'Mixed mode',
+              value: `Functional level ${FUNCTIONAL_LEVELS[cluster.os]} (${OS_NAMES[cluster.os]})`,
+            },
       ]}
     />
   );

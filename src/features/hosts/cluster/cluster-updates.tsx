@@ -51,6 +51,9 @@ export function ClusterUpdates({ id, goTo, onCommand }: Props) {
               Update {cluster.name}…
             </Button>
           )}
+          {(cluster.mixedSince ?? cluster.poolOs) !== undefined && readOnly === undefined && (
+            <Button onClick={() => onCommand('upgradeCluster', id)}>Continue the upgrade…</Button>
+          )}
           <span>
             {open === 0 ? 'All updates are installed.' : `${formatQuantity(open, 'update')} to install.`}
           </span>
@@ -90,7 +93,7 @@ export function ClusterUpdates({ id, goTo, onCommand }: Props) {
 
 function NodeStatus({ node, run }: { node: Offer['nodes'][number]; run: UpdateRun | null }) {
   if (run && run.stage !== 'returning' && run.nodes[run.turn].host === node.host)
-    return <StatusBadge status="busy" text={UPDATE_STAGES[run.stage].word} />;
+    return <StatusBadge status="busy" text={UPDATE_STAGES[run.upgrade ? 'upgrading' : run.stage].word} />;
   const needs = node.needed === 0 ? 'Up to date' : `Needs ${formatQuantity(node.needed, 'update')}`;
   return node.hasOthers ? (
     <StatusBadge status="warning" text={`${needs}; has some that others lack`} />
@@ -123,7 +126,9 @@ function Progress({ id, run, goTo }: Pick<Props, 'id' | 'goTo'> & { run: UpdateR
       )}
       {job && <LinkButton onClick={() => goTo('jobs', job.id)}>Show job</LinkButton>}
       {step && readOnly === undefined && (
-        <Button onClick={() => void runAction('cancelJob', { job: run.job })}>Cancel update</Button>
+        <Button onClick={() => void runAction('cancelJob', { job: run.job })}>
+          Cancel {run.upgrade ? 'upgrade' : 'update'}
+        </Button>
       )}
     </div>
   );

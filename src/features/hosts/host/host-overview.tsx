@@ -1,5 +1,5 @@
 import { isUnknown } from '../../../domain/terms/console-status.ts';
-import { DEFAULT_OS, OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
+import { hostOs, OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
 import { editionIn } from '../../../domain/versions/limits.ts';
 import { parentMB } from '../../../domain/hosts/memory.ts';
 import type { Host, Nic } from '../../../domain/records/hardware.ts';
@@ -31,7 +31,7 @@ export function HostOverview({ row }: { row: MeasuredHost }) {
   const clock = useClockText();
   const now = useNow();
   if (!host) return null;
-  const os = cluster?.os ?? host.os ?? DEFAULT_OS;
+  const os = hostOs({ os: host.os, otherOs: false }, cluster);
   return (
     <div className="hosts-stack">
       <EvacuationProgress host={row} />

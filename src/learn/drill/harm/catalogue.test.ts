@@ -15,7 +15,8 @@ const words = (text: string): string[] => text.match(/\w+/g) ?? [];
 const ACTIONS = {
   interruption: `quickMigrate shutDownVm turnOffVm saveVm pauseVm resetVm discardSavedState backUpVm offlineGroup moveVm
     restartHost updateCluster implementTip forceQuorum failOverSite updateSiteAddresses changeDriveLetter cancelJob
-    prepareFailover plannedFailover failOverVm cancelFailover convertVm convertDisk updateVmVersion`,
+    prepareFailover plannedFailover failOverVm cancelFailover convertVm convertDisk updateVmVersion
+    upgradeHost upgradeCluster`,
   loss: `storeVm deleteVm createTemplate removeDisk restoreCheckpoint restoreVm removeHighAvailability evictNode removeHost
     removeLibraryItem deleteLun presentLun removeVmReplication deleteOtherCopy completeFailover configureMemory`,
   leftover: `createCheckpoint startTestFailover pauseNode evacuateNode shutDownHost stopClusterService startMaintenanceMode
@@ -30,7 +31,8 @@ const ACTIONS = {
     prepareDisk addReplicaBroker enableReplication startInitialReplication importInitialReplica resyncVmReplication
     resumeVmReplication reverseVmReplication expandReplica stopTestFailover startReplica turnOffReplica markAsReplica
     resetReplicaStatistics createHardwareProfile createGuestProfile createHostGroup renameHostGroup deleteHostGroup moveHost
-    moveCluster changePowerPlan configureMoney setTargets configurePlacement configurePro dismissTip writeNote saveNote`,
+    moveCluster changePowerPlan configureMoney setTargets configurePlacement configurePro dismissTip writeNote saveNote
+    updateFunctionalLevel updateStoragePool`,
 };
 
 type Fields = Record<string, unknown>;

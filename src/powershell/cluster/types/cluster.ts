@@ -19,7 +19,6 @@ import { change } from '../acting.ts';
 import { MODULE, NAMESPACE, notFound, runningCluster, type ClusterItem } from '../items.ts';
 import { named } from '../scope.ts';
 import { NODES } from '../sources.ts';
-import { BUILDS } from './builds.ts';
 import { RESILIENCY_LEVEL } from './enums.ts';
 import {
   fixed,
@@ -31,6 +30,7 @@ import {
   type ClusterProperty,
   type ClusterProperties,
 } from './properties.ts';
+import { FUNCTIONAL_LEVELS } from '../../../domain/versions/rolling-upgrade.ts';
 
 const about = async (c: Connection, of: ClusterItem) => ({ cluster: (await runningCluster(c, of)).id });
 
@@ -160,7 +160,7 @@ const PROPERTIES: ClusterProperties<ClusterItem> = {
   ...since<ClusterItem>('sharedVolumes', { SharedVolumesRoot: { get: () => String.raw`C:\ClusterStorage` } }),
   // Both properties came with the same Windows version as site awareness.
   ...since<ClusterItem>('siteAwareness', {
-    ClusterFunctionalLevel: { get: ({ os }) => BUILDS[os].level },
+    ClusterFunctionalLevel: { get: async (item, c) => FUNCTIONAL_LEVELS[(await c.record(item)).os]! },
     S2DEnabled: {
       get: async ({ id }, c) => Number((await c.list('arrays')).some(({ pool }) => pool?.cluster === id)),
     },

@@ -19,6 +19,7 @@ import { BUILDS } from './builds.ts';
 import { changeVotes, clusterOf } from './cluster.ts';
 import { DRAIN_STATUS, NODE_STATE, NODE_STATUS, NODE_TYPE } from './enums.ts';
 import { since, toFlag } from './properties.ts';
+import { hostOs } from '../../../domain/versions/cluster-os.ts';
 
 type NodeItem = ClusterObject<'nodes'>;
 
@@ -76,13 +77,19 @@ const setWeight = async (c: Connection, item: NodeItem, hasVote: boolean): Promi
   await changeVotes(c, item.of, { nodesWithoutVote: hasVote ? others : [...others, host] });
 };
 
+/** In mixed mode, the nodes of a cluster differ. */
+const buildOf = async (item: NodeItem, c: Connection) => {
+  const { os } = (await c.table('hosts')).get((await c.record(item)).host)!;
+  return BUILDS[hostOs({ os, otherOs: false }, item.of)];
+};
+
 export const NODE = objectType<NodeItem>({
   name: `${NAMESPACE}.ClusterNode`,
   module: MODULE,
   reference: { kind: 'nodes', id: ({ id }) => id },
   text: ({ name }) => name,
   properties: {
-    BuildNumber: ({ of }) => BUILDS[of.os].build,
+    BuildNumber: async (item, c) => (await buildOf(item, c)).build,
     Cluster: clusterOf,
     ...since<NodeItem>('drain', {
       DrainStatus: { get: async (item, c) => DRAIN_STATUS.of(await drainStatus(c, item)) },
@@ -93,8 +100,8 @@ export const NODE = objectType<NodeItem>({
       },
     }),
     Id: async (item, c) => `${(await c.record(item)).number}`,
-    MajorVersion: ({ of }) => BUILDS[of.os].major,
-    MinorVersion: ({ of }) => BUILDS[of.os].minor,
+    MajorVersion: async (item, c) => (await buildOf(item, c)).major,
+    MinorVersion: async (item, c) => (await buildOf(item, c)).minor,
     Model: async (item, c) => (await c.table('hosts')).get((await c.record(item)).host)!.model,
     Name: ({ name }) => name,
     NodeName: ({ name }) => name,

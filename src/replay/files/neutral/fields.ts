@@ -14,7 +14,7 @@ const WITHOUT_NAMES = new Set(
   criticalErrorAction currency curve curves diskType do downtime edition end fabric fact fault goal guest hostsOn install kind
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
-  result role roles failedTests spareVotes stage startAction startsAt state test times tip topic transfer transport type unavailable updates used
+  result role roles failedTests functionalLevel spareVotes stage startAction startsAt state test times tip topic transfer transport type unavailable updates used
   vendor version votes watts when checked notChecked notInFiles product`.split(/\s+/),
 );
 

@@ -6,5 +6,5 @@ import type { Tables } from '../../datacenter-store.ts';
 /** Returns null unless this host is being updated as planned. */
 export const updateStageOf = (host: Host, tables: Tables): ReturnType<typeof updateStageOn> => {
   const run = host.cluster && tables.clusters.get(host.cluster)?.updateRun;
-  return run ? updateStageOn(host, run, tables.nodes.get(host.node!)) : null;
+  return updateStageOn(host, run, tables.nodes.get(host.node!));
 };

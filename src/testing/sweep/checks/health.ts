@@ -95,6 +95,8 @@ const OPERATIONS: ReadonlySet<CommandName> = new Set([
   'startMaintenanceMode',
   'stopMaintenanceMode',
   'updateCluster',
+  'upgradeCluster',
+  'upgradeHost',
   'quickMigrate',
   'liveMigrate',
   'moveGroup',

@@ -14,7 +14,7 @@ import type { Args, CommandName } from '../../../protocol/commands.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** The jobs whose arguments are drawn at random, and whose forecast takes the same arguments. */
-type Drawn = Extract<CommandName, 'moveVm' | 'updateCluster' | 'failOverSite'>;
+type Drawn = Extract<CommandName, 'moveVm' | 'updateCluster' | 'upgradeCluster' | 'failOverSite'>;
 
 /** Runs until the jobs have ended, or for `maxMs`. */
 const finish = (engine: Engine, jobs: readonly JobId[], maxMs: SimMs): void => {
@@ -146,6 +146,18 @@ const PREDICTIONS: { [N in Drawn]: (engine: Engine, args: Args<N>) => Prediction
     const { refusal, ms, stops } = answer(engine, 'updateForecast', args);
     return { refusal, ms, fails: stops !== null };
   },
+  upgradeCluster: (engine, args) => {
+    const cluster = engine.world.clusters[args.cluster];
+    if (cluster?.updateRun !== null || cluster.groups.length > MAX_UPDATED_GROUPS) return null;
+    const { next, refusal, rounds } = answer(engine, 'upgradeForecast', args);
+    if (next !== 'upgradeCluster') return null;
+    const [round] = rounds;
+    return {
+      refusal,
+      ms: round?.ms ?? null,
+      fails: Boolean(round?.blocker?.startsWith('The job will stop')),
+    };
+  },
   failOverSite: (engine, args) => {
     const { refusal, outcome } = answer(engine, 'siteFailoverForecast', args);
     const endedAt = outcome?.endedAt ?? null;
@@ -183,4 +195,5 @@ const untrueJob =
 
 export const untrueMoveForecast = untrueJob('moveVm');
 export const untrueUpdateForecast = untrueJob('updateCluster');
+export const untrueUpgradeForecast = untrueJob('upgradeCluster');
 export const untrueSiteFailoverForecast = untrueJob('failOverSite');

@@ -77,7 +77,7 @@ const ofHost = (world: World, host: Host): Reading => {
   );
   return [
     // The effects of an update on its current node are reported as that update.
-    ...(run && run.nodes[run.turn].host === id
+    ...(host.upgrade || (run && run.nodes[run.turn].host === id)
       ? [...own, 'updating'].map((what) => what && `${id} ${what.replace('?', '')}?`)
       : own.map((what) => what && `${id} ${what}`)),
     ...(power.kind === 'on'
@@ -100,6 +100,15 @@ const ofCluster = (world: World, { id, component, witness, witnessFailure, coreG
       ? `${id} name`
       : others.some((it) => it.state !== 'Online') && `${id} name?`,
   ];
+};
+
+/** A node with a newer version begins mixed mode when it joins. */
+const ofVersions = (world: World, { id, os, nodes, updateRun }: Cluster): Reading[number] => {
+  const newer = nodes
+    .map((node) => world.nodes[node])
+    .filter(({ host }) => (world.hosts[host].os ?? os) !== os);
+  if (newer.length === 0 || updateRun?.upgrade) return null;
+  return `${id} mixed${newer.some(({ phase }) => phase.kind === 'active') ? '' : '?'}`;
 };
 
 const isDark = ({ down, dataLost, controllers, controllersOut }: World['arrays'][string]) =>
@@ -146,7 +155,10 @@ const ofCopy = (world: World, { id, replication }: World['arrays'][string]): Rea
 const readRecords = (world: World): string[] =>
   [
     ...Object.values(world.hosts).flatMap((host) => ofHost(world, host)),
-    ...Object.values(world.clusters).flatMap((cluster) => ofCluster(world, cluster)),
+    ...Object.values(world.clusters).flatMap((cluster) => [
+      ...ofCluster(world, cluster),
+      ofVersions(world, cluster),
+    ]),
     ...Object.values(world.arrays).map(
       (it) => (isDark(it) || it.controllersOut.length > 0) && `${it.id} array`,
     ),
@@ -205,6 +217,7 @@ const WHAT: Record<
   drainFailed: 'paused',
   maintenance: 'maintenance',
   updating: 'updating',
+  mixedMode: 'mixed',
   storagePaths: 'paths',
   storageMaintenance: 'drives',
   drivesOut: 'media',

@@ -15,6 +15,7 @@ import { replicaWarnings } from './replicas.ts';
 import { leftCheckpointWarnings, quietHostWarnings, slowArrayWarnings } from './quiet.ts';
 import { isEncrypted } from '../../../../domain/machines/encryption.ts';
 import { sparingCopies } from './sparing-copies.ts';
+import { mixedModeWarnings } from './mixed-mode.ts';
 
 /**
  * Also checks every node of a suspect or troubled cluster, because a node's own record may not show that it was removed
@@ -45,6 +46,7 @@ export const warningsAmong = (
     ...inOrder([...suspects.vms].filter((id) => world.vms[id].checkpoint !== null)).flatMap((id) =>
       leftCheckpointWarnings(world, world.vms[id]),
     ),
+    ...inOrder(suspects.clusters).flatMap((id) => mixedModeWarnings(world, id)),
     ...siteWitnessWarnings(world),
     ...poolsIn(world).flatMap((it) => poolWarnings(world, it)),
     ...pathWarnings(world, hosts),

@@ -1,0 +1,35 @@
+/** The rehearsal of a rolling upgrade over one or more versions. */
+import type { WithWarnings } from '../forecasts/forecast.ts';
+import type { ClusterId, HostId, VmId } from '../ids.ts';
+import type { Refusal } from '../refusals.ts';
+import type { SimMs } from '../units.ts';
+import type { ClusterOs } from '../versions/cluster-os.ts';
+
+/** Without `to`, the upgrade goes to the next version. */
+export type UpgradeChoice = { cluster: ClusterId; to?: ClusterOs | undefined; installMinutes: number };
+
+/** One job that upgrades the nodes, followed by the update of the functional level. */
+export type UpgradeRound = {
+  os: ClusterOs;
+  /** The virtual machines that are shut down first, because `os` cannot run their configuration version. */
+  vmVersions: VmId[];
+  /** The nodes whose turn began, in that order. */
+  nodes: HostId[];
+  /** How long the job takes, or runs until it stops. */
+  ms: SimMs;
+  /** How long the cluster could not lose a further node, for lack of memory, votes or copies in its pool. */
+  noSpareMs: SimMs;
+  /** Why this round does not reach its end, in sentences. No further round follows. */
+  blocker: string | null;
+};
+
+export type UpgradeForecast = WithWarnings & {
+  /** The action that comes next. `refusal` says why it would be refused now. */
+  next: 'upgradeCluster' | 'updateFunctionalLevel' | 'updateStoragePool';
+  refusal: Refusal | null;
+  rounds: UpgradeRound[];
+  /** The time of all rounds, without waits between them; null unless the rehearsal reached the chosen version. */
+  ms: SimMs | null;
+  /** The virtual machines that stop or are saved. The short pause of a live migration does not count. */
+  machines: { vm: VmId; downtimeMs: SimMs }[];
+};

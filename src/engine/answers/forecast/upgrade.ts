@@ -1,0 +1,191 @@
+/**
+ * Rehearses a rolling upgrade. It plays what an administrator would do for each version: upgrade the virtual machines
+ * that are too old, run the job, and update the functional level.
+ */
+import { spareVotesOf } from '../../../domain/clusters/quorum.ts';
+import type { WithWarnings } from '../../../domain/forecasts/forecast.ts';
+import type { UpgradeChoice, UpgradeForecast, UpgradeRound } from '../../../domain/hosts/upgrades.ts';
+import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
+import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
+import { refusalText, type Refusal } from '../../../domain/refusals.ts';
+import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
+import { DAY, HOUR, type SimMs } from '../../../domain/units.ts';
+import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
+import { laterVersions } from '../../../domain/versions/rolling-upgrade.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
+import type { Sliced } from '../../../lib/slices.ts';
+import { memoryReserve } from '../../checks/memory-reserve.ts';
+import { livingMembers } from '../../cluster/membership/component.ts';
+import { votesOf } from '../../cluster/quorum/quorum.ts';
+import { witnessVotes } from '../../cluster/quorum/witness.ts';
+import { poolOfCluster } from '../../hardware/pools.ts';
+import { newerNodesOf } from '../../hardware/version.ts';
+import { eventsSince } from '../../kernel/history.ts';
+import { numberOf, type World } from '../../kernel/world.ts';
+import { turnOf } from '../../manage/updates/run.ts';
+import { strandedBy, vmsIn } from '../../manage/upgrades/checks.ts';
+import type { Engine } from '../../wiring/core.ts';
+import { refusalOf } from '../offers/refusal.ts';
+import { playTypical, type ForecastAction } from './play.ts';
+import { noteOutages } from './update.ts';
+import { playDiagnosed } from './warnings.ts';
+
+/** Enough for sixteen nodes with fifty virtual machines each, and for the repairs of a pool on hard disks. */
+const LIMITS = { ms: 14 * DAY, work: 100_000 };
+const TOO_LARGE = 'This cluster is too large to rehearse its upgrade to the end.';
+
+/** The copy that the rehearsal has reached, and what it has found so far. */
+type Rehearsal = UpgradeChoice &
+  WithWarnings & { world: World; outages: Map<string, { vm: VmId; ms: SimMs }> };
+
+type Step = Pick<ForecastAction<unknown>, 'watch' | 'limits'> & {
+  /** Starts actions, and returns their replies. */
+  act: (engine: Engine) => ({ ok: true } | Refusal)[];
+  isOver: (world: World) => boolean;
+};
+
+/** Continues the rehearsal by one step. Returns the text of the first refusal, if there is one. */
+function* play(
+  it: Rehearsal,
+  { act, isOver, watch, limits }: Step,
+  player = playTypical,
+): Sliced<string | null> {
+  const from = it.world.now;
+  let refusal: Refusal | undefined;
+  const played = yield* player(it.world, {
+    clusters: [it.cluster],
+    limits: limits ?? { ...LIMITS, ms: HOUR },
+    start: (engine) => ((refusal = act(engine).find((reply) => !reply.ok)) ? null : true),
+    watch: (copy) => (noteOutages(copy, from, it.outages), watch?.(copy, true)),
+    isOver,
+  });
+  if (played === null) return reasonAndNext(refusalText(refusal!));
+  noteOutages(played.world, from, it.outages);
+  Object.assign(it, { world: played.world }, played.warnings && { warnings: played.warnings });
+  return null;
+}
+
+const haveNoJob = (vms: readonly VmId[]) => (world: World) => vms.every((vm) => world.vms[vm].job === null);
+
+function* upgradeVmVersions(it: Rehearsal, vms: readonly VmId[]): Sliced<string | null> {
+  const running = vms.filter((vm) => isActive(it.world.vms[vm].phase));
+  return (
+    (yield* play(it, {
+      act: (engine) => running.map((vm) => engine.order('shutDownVm', { vm })),
+      isOver: haveNoJob(running),
+    })) ??
+    (yield* play(it, {
+      act: (engine) => vms.map((vm) => engine.order('updateVmVersion', { vm })),
+      isOver: () => true,
+    })) ??
+    (yield* play(it, {
+      act: (engine) => running.map((vm) => engine.order('startVm', { vm })),
+      isOver: (world) => running.every((vm) => isServing(world.vms[vm])),
+    }))
+  );
+}
+
+const hasSpareNode = (world: World, cluster: ClusterId): boolean => {
+  const { component, quorumModel } = world.clusters[cluster];
+  if (component === null || poolOfCluster(world, cluster)?.pool.spare === 0) return false;
+  const members = livingMembers(world, component);
+  const count = votesOf(world, cluster, members, witnessVotes(world, cluster));
+  return spareVotesOf(quorumModel, count, members.length) > 0 && memoryReserve(world, cluster).survives > 0;
+};
+
+/** `hasSpare` is determined once, as soon as the node has left the cluster and runs Setup. */
+type Turn = { host: HostId; from: SimMs; hasSpare?: boolean };
+
+const noteTurn = (world: World, cluster: ClusterId, turns: Turn[]): void => {
+  const run = world.clusters[cluster].updateRun;
+  if (run === null) return;
+  const { host } = turnOf(run);
+  if (turns.at(-1)?.host !== host) turns.push({ host, from: world.now });
+  if (world.hosts[host].power.kind === 'booting') turns.at(-1)!.hasSpare ??= hasSpareNode(world, cluster);
+};
+
+/** Plays the job, or the rest of the one in progress. Only the first job is diagnosed, because the others repeat it. */
+function* upgradeNodes(it: Rehearsal, isFirst: boolean): Sliced<Omit<UpgradeRound, 'os' | 'vmVersions'>> {
+  const { cluster, installMinutes } = it;
+  const { now: from, nextFact, clusters } = it.world;
+  const isRunning = clusters[cluster].updateRun?.upgrade !== undefined;
+  const turns: Turn[] = [];
+  const job: Step = {
+    act: (engine) => (isRunning ? [] : [engine.order('upgradeCluster', { cluster, installMinutes })]),
+    isOver: (world) => world.clusters[cluster].updateRun === null,
+    watch: (world) => noteTurn(world, cluster, turns),
+    limits: LIMITS,
+  };
+  const refused = yield* play(it, job, isFirst ? playDiagnosed : playTypical);
+  const { now, history } = it.world;
+  const stopped = eventsSince(history, nextFact).find(
+    ({ kind, ids }) => kind === 'upgradeStopped' && ids.cluster === cluster,
+  );
+  const unfinished = job.isOver(it.world) ? null : TOO_LARGE;
+  const turnsMs = turns.map((turn, i) => ({ ...turn, ms: (turns[i + 1]?.from ?? now) - turn.from }));
+  return {
+    nodes: turns.map(({ host }) => host),
+    ms: now - from,
+    noSpareMs: sumOf(turnsMs, ({ hasSpare, ms }) => (hasSpare === false ? ms : 0)),
+    blocker: refused ?? (stopped ? `The job will stop: ${stopped.data!.reason}.` : unfinished),
+  };
+}
+
+const awaitsLevel = (world: World, cluster: ClusterId): boolean => {
+  const { nodes, updateRun } = world.clusters[cluster];
+  return updateRun === null && newerNodesOf(world, cluster).length === nodes.length;
+};
+
+function* playRound(it: Rehearsal, os: ClusterOs, isFirst: boolean): Sliced<UpgradeRound> {
+  const { cluster } = it;
+  const vmVersions = strandedBy(it.world, vmsIn(it.world, cluster), os);
+  const round: UpgradeRound = { os, vmVersions, nodes: [], ms: 0, noSpareMs: 0, blocker: null };
+  if (vmVersions.length > 0) round.blocker = yield* upgradeVmVersions(it, vmVersions);
+  if (round.blocker === null && !awaitsLevel(it.world, cluster))
+    Object.assign(round, yield* upgradeNodes(it, isFirst));
+  round.blocker ??= yield* play(it, {
+    act: (engine) => [engine.order('updateFunctionalLevel', { cluster })],
+    // The next round can begin when no role is moving.
+    isOver: ({ clusters, groups }) => clusters[cluster].groups.every((id) => groups[id].work.kind === 'none'),
+  });
+  return round;
+}
+
+const nextActionOf = (world: World, { cluster, installMinutes }: UpgradeChoice) => {
+  const isKnown = Object.hasOwn(world.clusters, cluster);
+  if (isKnown && awaitsLevel(world, cluster))
+    return {
+      next: 'updateFunctionalLevel',
+      refusal: refusalOf(world, 'updateFunctionalLevel', { cluster }),
+    } as const;
+  if (isKnown && refusalOf(world, 'updateStoragePool', { cluster }) === null)
+    return { next: 'updateStoragePool', refusal: null } as const;
+  return {
+    next: 'upgradeCluster',
+    refusal: refusalOf(world, 'upgradeCluster', { cluster, installMinutes }),
+  } as const;
+};
+
+export function* forecastUpgrade(world: World, choice: UpgradeChoice): Sliced<UpgradeForecast> {
+  const { cluster, to } = choice;
+  const next = nextActionOf(world, choice);
+  const later = Object.hasOwn(world.clusters, cluster) ? laterVersions(world.clusters[cluster].os) : [];
+  const versions = later.slice(0, to ? later.indexOf(to) + 1 : 1);
+  const it: Rehearsal = { ...choice, world, outages: new Map() };
+  const rounds: UpgradeRound[] = [];
+  for (const os of versions) {
+    rounds.push(yield* playRound(it, os, rounds.length === 0));
+    if (rounds.at(-1)!.blocker !== null) break;
+  }
+  const machines = Array.from(
+    Map.groupBy(it.outages.values(), ({ vm }) => vm),
+    ([vm, outages]) => ({ vm, downtimeMs: sumOf(outages, ({ ms }) => ms) }),
+  );
+  return {
+    ...next,
+    rounds,
+    ms: rounds.at(-1)?.blocker === null ? it.world.now - world.now : null,
+    machines: machines.toSorted((a, b) => b.downtimeMs - a.downtimeMs || numberOf(a.vm) - numberOf(b.vm)),
+    ...(it.warnings && { warnings: it.warnings }),
+  };
+}

@@ -1,0 +1,112 @@
+import { useState } from 'react';
+import { useUpgradeForecast } from '../../../api/client/forecasts.ts';
+import { useRunAction } from '../../../api/client/run-action.tsx';
+import { ViewScript, type ScriptAction } from '../../../api/client/view-script.tsx';
+import type { UpgradeForecast } from '../../../domain/hosts/upgrades.ts';
+import type { ClusterId } from '../../../domain/ids.ts';
+import { refusalText } from '../../../domain/refusals.ts';
+import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
+import { HIDDEN } from '../../../domain/terms/hidden.ts';
+import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
+import { INSTALL_MINUTES, laterVersions } from '../../../domain/versions/rolling-upgrade.ts';
+import { useDatacenter, useEntity } from '../../../store/hooks.tsx';
+import { useReadOnly } from '../../../store/selectors/rows.ts';
+import { Button } from '../../../ui/controls/button.tsx';
+import { ConfirmButton } from '../../../ui/controls/confirm-button.tsx';
+import { EmptyState } from '../../../ui/controls/empty-state.tsx';
+import { Dialog } from '../../../ui/layout/dialog.tsx';
+import { ChoiceRow } from '../setup/setup-fields.tsx';
+import { Rehearsal } from './upgrade-rehearsal.tsx';
+import '../hosts.css';
+
+type Next = UpgradeForecast['next'];
+
+const STEPS: Record<Next, { button: string; description: string }> = {
+  upgradeCluster: {
+    button: 'Upgrade the nodes',
+    description:
+      'One node at a time is drained, installs the next version, and gets its roles back. The job stops before the functional level, so you can still go back.',
+  },
+  updateFunctionalLevel: {
+    button: 'Update functional level',
+    description:
+      'All nodes are upgraded. Updating the functional level ends mixed mode and cannot be undone: no node with the older version can join again.',
+  },
+  updateStoragePool: {
+    button: 'Update storage pool',
+    description:
+      'The storage pool still has an older version. It is updated online, and that cannot be undone.',
+  },
+};
+
+const MINUTES = [15, 30, 45, 60, 90, 120, 180];
+
+/** Rehearses the upgrade to a chosen version, and starts its next step. */
+export function UpgradeDialog({ cluster, onClose }: { cluster: ClusterId; onClose: () => void }) {
+  const runAction = useRunAction();
+  const readOnly = useReadOnly();
+  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const record = useEntity('clusters', cluster);
+  const later = record ? laterVersions(record.os) : [];
+  const [chosen, choose] = useState<ClusterOs>();
+  const [installMinutes, setMinutes] = useState<number>(INSTALL_MINUTES.usual);
+  const to = later.find((os) => os === chosen) ?? later.at(0);
+  const forecast = useUpgradeForecast({ cluster, to, installMinutes });
+  // A drill hides the rehearsal. The engine then refuses the job if it is not the next step.
+  const next = forecast?.next ?? 'upgradeCluster';
+  const refused = forecast?.refusal ? reasonAndNext(refusalText(forecast.refusal)) : undefined;
+  const action: ScriptAction =
+    next === 'upgradeCluster'
+      ? { name: next, args: { cluster, installMinutes } }
+      : { name: next, args: { cluster } };
+  const start = async () => {
+    const round = forecast?.rounds.at(0);
+    const predicted =
+      round?.blocker === null ? { ms: round.ms, leastMs: round.ms, mostMs: round.ms } : undefined;
+    const started = await (next === 'upgradeCluster'
+      ? runAction(next, { cluster, installMinutes, forecast: predicted })
+      : runAction(next, { cluster }));
+    if (started) onClose();
+  };
+  return (
+    <Dialog
+      title={`Upgrade ${record?.name ?? 'cluster'}`}
+      topic="Upgrade cluster"
+      open
+      wide
+      onClose={onClose}
+      description={STEPS[next].description}
+      buttons={
+        <>
+          <Button onClick={onClose}>Cancel</Button>
+          <ConfirmButton disabled={readOnly ?? refused} onClick={() => void start()}>
+            {STEPS[next].button}
+          </ConfirmButton>
+        </>
+      }
+    >
+      {to && (
+        <div className="hosts-halves">
+          <ChoiceRow
+            label="Rehearse up to"
+            value={to}
+            options={later.map((os) => [os, OS_NAMES[os]])}
+            onChange={choose}
+          />
+          <ChoiceRow
+            label="Setup on one node"
+            value={`${installMinutes}`}
+            options={MINUTES.map((minutes) => [`${minutes}`, `${minutes} minutes`])}
+            onChange={(minutes) => setMinutes(Number(minutes))}
+          />
+        </div>
+      )}
+      {forecast === undefined && <EmptyState title="Rehearsing the upgrade…" />}
+      {forecast === null && (
+        <EmptyState title={isRedacted ? HIDDEN.forecast : 'The rehearsal could not be loaded'} />
+      )}
+      {forecast && forecast.rounds.length > 0 && <Rehearsal forecast={forecast} />}
+      <ViewScript orders={() => [action]} />
+    </Dialog>
+  );
+}

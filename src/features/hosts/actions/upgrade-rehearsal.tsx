@@ -1,0 +1,81 @@
+/** The result of a rehearsed upgrade: its rounds, what blocks it, and who has downtime. */
+import { ForecastWarnings } from '../../../components/forecast-warnings.tsx';
+import type { UpgradeForecast, UpgradeRound } from '../../../domain/hosts/upgrades.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { OS_NAMES, OS_YEARS } from '../../../domain/versions/cluster-os.ts';
+import { FUNCTIONAL_LEVELS } from '../../../domain/versions/rolling-upgrade.ts';
+import { formatDuration, formatQuantity } from '../../../lib/format/format.ts';
+import { useNameOf } from '../../../store/hooks.tsx';
+import { ForecastSentence } from '../../../ui/controls/forecast-sentence.tsx';
+import { PlainTable } from '../../../ui/controls/plain-table.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
+
+const MAX_NAMES = 4;
+
+const durationOrNone = (ms: number): string => (ms === 0 ? 'None' : formatDuration(ms));
+
+const endOf = ({ os, blocker }: UpgradeRound): string =>
+  blocker === null ? `Functional level ${FUNCTIONAL_LEVELS[os]}` : 'Blocked';
+
+export function Rehearsal({ forecast }: { forecast: UpgradeForecast }) {
+  const nameOf = useNameOf();
+  const { rounds, ms, machines } = forecast;
+  const { os: goal, blocker } = rounds.at(-1)!;
+  return (
+    <div className="hosts-stack" role="status">
+      {ms === null && (
+        <StatusBadge status="warning" text={`The round to ${OS_YEARS[goal]} is blocked. ${blocker}`} />
+      )}
+      {Boolean(ms) && (
+        <ForecastSentence>
+          {OS_NAMES[goal]} takes {formatQuantity(rounds.length, 'round')} and about{' '}
+          <strong>{formatDuration(ms!)}</strong>.{' '}
+          {machines.length === 0
+            ? 'No virtual machine stops.'
+            : `It stops ${formatQuantity(machines.length, 'virtual machine')}.`}
+        </ForecastSentence>
+      )}
+      <PlainTable
+        title="Rounds"
+        rows={rounds}
+        rowId={({ os }) => os}
+        columns={[
+          { title: 'To', cell: ({ os }) => OS_YEARS[os] },
+          { title: 'Nodes, in order', cell: ({ nodes }) => listed(nodes.map(nameOf), MAX_NAMES) || 'None' },
+          { title: 'Duration', numeric: true, cell: (round) => durationOrNone(round.ms) },
+          {
+            title: 'Time without a spare node',
+            numeric: true,
+            cell: (round) => durationOrNone(round.noSpareMs),
+          },
+          { title: 'Then, for good', cell: endOf },
+        ]}
+      />
+      {rounds.map(
+        ({ os, vmVersions }) =>
+          vmVersions.length > 0 && (
+            <StatusBadge
+              key={os}
+              status="warning"
+              text={`Before ${OS_YEARS[os]}, shut down ${listed(vmVersions.map(nameOf), MAX_NAMES)}, and upgrade the configuration version. That cannot be undone.`}
+            />
+          ),
+      )}
+      <ForecastWarnings of={forecast} />
+      {machines.length > 0 && (
+        <PlainTable
+          title="What users will notice"
+          rows={machines}
+          rowId={({ vm }) => vm}
+          columns={[
+            { title: 'Virtual machine', cell: ({ vm }) => nameOf(vm) },
+            { title: 'Downtime', numeric: true, cell: ({ downtimeMs }) => formatDuration(downtimeMs) },
+          ]}
+        />
+      )}
+      <p className="ui-muted">
+        A rehearsal shows order and capacity. It cannot predict faults between versions, or of drivers.
+      </p>
+    </div>
+  );
+}

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { questionFile, QUESTIONS } from '../../src/features/questions/questions.ts';
+import { questionFile, FAILURE_QUESTIONS } from '../../src/features/questions/questions.ts';
 import { axeFindings } from '../axe.ts';
 import { beginItem } from '../learn.ts';
 import { PICTURES } from './contact-sheet.ts';
@@ -8,7 +8,7 @@ import { tour } from './tour.ts';
 tour('questions: answer and change', async ({ page, lab, look }) => {
   const band = page.getByRole('region', { name: 'Question' });
   const ask = async (asked: string) => {
-    const { title } = QUESTIONS.find(({ id }) => id === asked)!;
+    const { title } = FAILURE_QUESTIONS.find(({ id }) => id === asked)!;
     await beginItem(page, title);
     await band.getByRole('heading', { name: title }).waitFor();
   };
@@ -26,16 +26,16 @@ tour('questions: answer and change', async ({ page, lab, look }) => {
   await ask('guest-hangs');
 
   // A design of the user's own has no answer, even with the name of a question, and only this one is kept.
-  await lab.runFile({ ...questionFile(QUESTIONS[1]), orders: [] }, 60_000);
+  await lab.runFile({ ...questionFile(FAILURE_QUESTIONS[1]), orders: [] }, 60_000);
   await page.goto('./#question=unknown');
   await page.getByRole('dialog').getByRole('alert').waitFor();
   await look('questions-unknown');
-  await expect(page.getByText(QUESTIONS[1].remedy)).toBeHidden();
+  await expect(page.getByText(FAILURE_QUESTIONS[1].remedy)).toBeHidden();
   await ask('power-is-back');
   await band.getByRole('button', { name: 'Hide answer' }).click();
   await lab.choose('File', /^Open/);
   const { kept } = lab;
-  await expect(kept.filter({ hasText: QUESTIONS[1].name })).toHaveCount(1);
+  await expect(kept.filter({ hasText: FAILURE_QUESTIONS[1].name })).toHaveCount(1);
   await expect(kept.filter({ hasText: /no witness|Dell/ })).toHaveCount(0);
 
   await page.goto('./questions.html');
@@ -43,7 +43,7 @@ tour('questions: answer and change', async ({ page, lab, look }) => {
   expect(await axeFindings(page)).toEqual([]);
 });
 
-for (const { id, title } of QUESTIONS)
+for (const { id, title } of FAILURE_QUESTIONS)
   test(`questions: in a new browser, ${id} shows its failure within 4 s of the question`, async ({
     page,
   }) => {

@@ -26,7 +26,7 @@ export const questionsPage = (): string => `<!doctype html>
   <body>
     <main>
       <h1>Questions about Hyper-V failover clusters</h1>
-      <p>Choose a question to watch it happen in <a href="./">Failover Lab</a>, a simulation that runs in your browser. Each link opens a small cluster with the virtual machines SQL01, FILE01, DC01 and WEB01, one second before the failure.</p>
+      <p>Choose a question to watch it happen in <a href="./">Failover Lab</a>, a simulation that runs in your browser. Each link opens a small cluster with the virtual machines SQL01, FILE01, DC01 and WEB01, one second before it happens.</p>
       <p>Unless an answer names another version, it applies to Windows Server 2008 and 2008 R2. All times are simulated.</p>${QUESTIONS.map(sectionOf).join('')}
     </main>
   </body>

@@ -26,7 +26,6 @@ export const ACTIONS = {
   ...PROVISIONING_ACTIONS,
   ...LIFECYCLE_ACTIONS,
   ...NODE_ACTIONS,
-  ...UPGRADE_ACTIONS,
   ...PLACEMENT_ACTIONS,
   ...CLUSTER_ACTIONS,
   ...BUSINESS_ACTIONS,
@@ -40,6 +39,7 @@ export const ACTIONS = {
   ...INFRASTRUCTURE_ACTIONS,
   ...SETUP_ACTIONS,
   ...SITE_ACTIONS,
+  ...UPGRADE_ACTIONS,
   injectFault: { on: null, path: null, summary: 'Inject fault', fields: { fault: { is: 'fault' } } },
   healFault: { on: 'fault', path: null, summary: 'Heal fault: the fault ends, and its cause is repaired' },
   healEverything: {

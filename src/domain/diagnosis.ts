@@ -205,7 +205,8 @@ export type Blocker =
   /** `hostStaysOn`: only the service is terminated at `until` (R-1452). */
   | { kind: 'serviceHung'; host: HostId; until: SimMs; hostStaysOn: boolean }
   /** None of the machine's possible `owners` can take it. `site`: they are all the nodes in the site of its disks. */
-  | { kind: 'noOwner'; owners: AbsentHost[]; site?: SiteId }
+  /** `unfit`: the nodes that do not run the machine's configuration version. */
+  | { kind: 'noOwner'; owners: AbsentHost[]; site?: SiteId; unfit?: HostId[] }
   /**
    * The machine's disks are in `site`, where no node can run it. `copyIn` has a copy that a failover would make
    * writable; with `isAutomatic`, the cluster will do that.

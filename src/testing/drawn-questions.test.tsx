@@ -5,7 +5,7 @@ import { restoreEngine } from '../engine/engine.ts';
 import type { PartState } from '../view-models/picture/part-state.ts';
 import { consoleOf } from '../view-models/testing/datacenter.ts';
 import { drawnOn, withPanes, type MapName } from '../features/map/testing/drawn.tsx';
-import { questionFile, QUESTIONS } from '../features/questions/questions.ts';
+import { questionFile, FAILURE_QUESTIONS } from '../features/questions/questions.ts';
 import { plansOf } from '../analysis/what-if/history.ts';
 import { Replay, type ReplayPlan } from '../analysis/what-if/replay.ts';
 import { finished } from '../analysis/what-if/testing/histories.ts';
@@ -13,7 +13,7 @@ import { scenarioIn } from './case-file.ts';
 
 withPanes();
 
-type Question = (typeof QUESTIONS)[number];
+type Question = (typeof FAILURE_QUESTIONS)[number];
 
 /** `parts`: the state of each part, by the text that it begins with. `texts` can be read anywhere in the picture. */
 type Claim = { at: number; parts: Record<string, PartState>; texts?: string[]; steps?: string[] };
@@ -168,7 +168,7 @@ const seen = (plan: ReplayPlan, map: MapName, claim: Claim): Claim => {
   };
 };
 
-describe.each(QUESTIONS)('$id', (question) => {
+describe.each(FAILURE_QUESTIONS)('$id', (question) => {
   const { asked, tried } = CLAIMS[question.id];
   let plans: ReturnType<typeof plansFor>;
   beforeAll(() => {

@@ -163,6 +163,7 @@ const NEVER_GIVEN: readonly CommandName[] = [
 ];
 
 const SELDOM_REFUSED: readonly RefusalCode[] = [
+  'host-runs-vms',
   'witness-is-shared-volume',
   'adapters-need-generation-2',
   'backup-pass-through',
@@ -219,6 +220,8 @@ const SELDOM_REFUSED: readonly RefusalCode[] = [
 ];
 
 const SELDOM_EMITTED: readonly SimEventName[] = [
+  'storagePoolUpdated',
+  'upgradeRolledBack',
   'addressWithoutAdapter',
   'applicationFailed',
   'arrayBears',
@@ -275,8 +278,12 @@ const SELDOM_EMITTED: readonly SimEventName[] = [
   'volumeRedirected',
 ];
 
-/** These need a completed site failover. */
-const SELDOM_ACCEPTED: readonly CommandName[] = ['resyncReplication', 'updateSiteAddresses'];
+/** These need a completed site failover, or a completed upgrade of a pool. */
+const SELDOM_ACCEPTED: readonly CommandName[] = [
+  'resyncReplication',
+  'updateSiteAddresses',
+  'updateStoragePool',
+];
 
 /**
  * What a swarm need not reach; a scenario or a test must cover it instead. `orders` are actions, and `facts` are

@@ -3,14 +3,14 @@ import { expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../domain/units.ts';
 import { buildWorld } from '../engine/build.ts';
 import { changesAgainst } from '../view-models/advice/changes-to-try.ts';
-import { questionFile, QUESTIONS, type Question } from '../features/questions/questions.ts';
+import { questionFile, FAILURE_QUESTIONS, type Question } from '../features/questions/questions.ts';
 import { tablesOf } from '../features/view-script/testing/tables-of.ts';
 import { reasonsOf } from '../analysis/what-if/prove.ts';
 import { report } from '../analysis/what-if/report/report.ts';
 import { finished } from '../analysis/what-if/testing/histories.ts';
 import { scenarioIn } from './case-file.ts';
 
-type Id = (typeof QUESTIONS)[number]['id'];
+type Id = (typeof FAILURE_QUESTIONS)[number]['id'];
 
 const opened = (question: Question, at: number) => {
   const scenario = scenarioIn(questionFile(question));
@@ -19,7 +19,7 @@ const opened = (question: Question, at: number) => {
     tables: tablesOf(buildWorld(scenario, scenario.seed)),
   };
 };
-const asked = (id: Id) => QUESTIONS.find((one) => one.id === id)!;
+const asked = (id: Id) => FAILURE_QUESTIONS.find((one) => one.id === id)!;
 
 const REASONS: Record<Id, RegExp> = {
   'no-witness': /had only 1 of 2 votes.*no witness/,
@@ -37,10 +37,13 @@ const REASONS: Record<Id, RegExp> = {
   'power-is-back': /no domain controller responded: DC01 was a virtual machine/,
 };
 
-it.each(QUESTIONS)('given the end of the question $id, then its report gives the reason', (question) => {
-  const { machines } = finished(report(opened(question, question.minutes * MINUTE).history));
-  expect(machines.map(({ reason }) => reason).join('\n')).toMatch(REASONS[question.id]);
-});
+it.each(FAILURE_QUESTIONS)(
+  'given the end of the question $id, then its report gives the reason',
+  (question) => {
+    const { machines } = finished(report(opened(question, question.minutes * MINUTE).history));
+    expect(machines.map(({ reason }) => reason).join('\n')).toMatch(REASONS[question.id]);
+  },
+);
 
 it('given that the power is back, then Why? tries a domain controller, and nothing about votes', () => {
   const { history, tables } = opened(asked('power-is-back'), 8 * MINUTE);

@@ -5,7 +5,7 @@ import { isServing } from '../domain/machines/vm-status.ts';
 import { createEngine } from '../engine/engine.ts';
 import { runTimedAction } from '../engine/wiring/by-name.ts';
 import { randomHistory } from '../engine/testing/random-history.ts';
-import { QUESTIONS, questionFile } from '../features/questions/questions.ts';
+import { FAILURE_QUESTIONS, questionFile } from '../features/questions/questions.ts';
 import { createPlayer } from '../replay/play/player.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { PRODUCT_DATACENTERS } from '../testing/product-datacenters.ts';
@@ -24,7 +24,7 @@ describe('random histories', () => {
 });
 
 /** The reason that each answer gives, and from when on it is the reason. */
-const REASONS: Record<(typeof QUESTIONS)[number]['id'], [RegExp, number?]> = {
+const REASONS: Record<(typeof FAILURE_QUESTIONS)[number]['id'], [RegExp, number?]> = {
   'no-witness': [/not a majority|only 1 of 2 votes.*no witness/],
   'switch-failed': [/cannot reach each other because the LAN network is down/],
   'how-many-hosts': [/not a majority|only 2 of 4 votes.*NODE2 and NODE4 have no power/, 3 * MINUTE],
@@ -43,7 +43,7 @@ const REASONS: Record<(typeof QUESTIONS)[number]['id'], [RegExp, number?]> = {
 };
 
 describe('the questions', () => {
-  it.each(QUESTIONS)(
+  it.each(FAILURE_QUESTIONS)(
     'given $id, then while a machine is down, the headline names the reason of the answer',
     (question) => {
       const read = parseScenario(questionFile(question));

@@ -64,7 +64,7 @@ it('given a lesson, then its length is that of reading 150 words a minute, and a
 const path = pathThrough(ITEMS);
 
 it('given the path, then it begins gently, takes every lesson and drill once, and ends with the hard drills', () => {
-  expect(path.slice(0, 18).map(keyOf)).toEqual([
+  expect(path.slice(0, 19).map(keyOf)).toEqual([
     'what-a-cluster-is',
     'story-a-host-dies',
     'what-a-failover-costs',
@@ -76,6 +76,7 @@ it('given the path, then it begins gently, takes every lesson and drill once, an
     'maintenance-and-patching',
     'drain-and-update',
     'checkpoints',
+    'upgrading-a-cluster',
     'restart-two-hosts',
     'story-left-behind',
     'a-new-virtual-machine',

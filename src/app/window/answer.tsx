@@ -31,6 +31,9 @@ export function Answer({ files, onOpen }: { files: LazyFiles; onOpen: (dialog: O
     <QuestionBand
       question={question}
       onCompare={(request) => onOpen({ kind: 'compare', ...request })}
+      onRehearse={() =>
+        onOpen({ kind: 'orders', what: 'everything', on: 'cluster:1', command: 'upgradeCluster' })
+      }
       onMore={() => onOpen({ kind: 'learn' })}
       onHide={() => hideIn(run)}
     />

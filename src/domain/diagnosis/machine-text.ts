@@ -110,6 +110,19 @@ const ofOwners = ({ owners, site }: Of<'noOwner'>, context: BlockerTextContext):
   };
 };
 
+/** Adds the nodes that are no owners because of their version of Windows Server (R-2005). */
+const withUnfit = (
+  explanation: Explanation,
+  { owners, unfit }: Of<'noOwner'>,
+  context: BlockerTextContext,
+): Explanation => {
+  if (!unfit) return explanation;
+  return {
+    reason: `${explanation.reason} ${namesOf(unfit, context)} cannot run ${context.v.its} configuration version.`,
+    next: owners.length === 0 ? 'Add a node with the other version of Windows Server.' : explanation.next,
+  };
+};
+
 const ofUnclustered = (
   { host, startsWithHost }: Of<'notClustered'>,
   context: BlockerTextContext,
@@ -264,7 +277,7 @@ const ofBlocker = (
         next: `The ${blocker.hostStaysOn ? 'service will be terminated' : 'node will be restarted'} in ${timeLeftText(blocker.until - now)}.`,
       };
     case 'noOwner':
-      return ofOwners(blocker, context);
+      return withUnfit(ofOwners(blocker, context), blocker, context);
     case 'haRestart':
     case 'noEsxHost':
       return explainEsx(blocker, context);

@@ -34,7 +34,14 @@ export const STAY_DOWN_REASONS = [
 export type StayDownReason = (typeof STAY_DOWN_REASONS)[number];
 
 /** Why the cluster skips a host that is on. `noMember`: the host is cut off, or its cluster service does not work. */
-export const EXCLUSION_REASONS = ['notOwner', 'quarantined', 'noMember', 'maintenance', 'paused'] as const;
+export const EXCLUSION_REASONS = [
+  'notOwner',
+  'quarantined',
+  'noMember',
+  'maintenance',
+  'paused',
+  'vmVersion',
+] as const;
 export type ExcludedHost = { host: HostId; why: (typeof EXCLUSION_REASONS)[number] };
 
 /** What becomes of a virtual machine whose host loses power. */

@@ -23,6 +23,7 @@ export const COURSE = [
   { id: 'coming-from-vsphere', title: 'Hyper-V for those who know vSphere', minutes: 12 },
   { id: 'hyper-v-replica', title: 'Test, planned and unplanned failover', minutes: 10 },
   { id: 'from-bare-hosts', title: 'From bare hosts to a cluster', minutes: 15 },
+  { id: 'upgrading-a-cluster', title: 'Upgrading a cluster', minutes: 8 },
 ] as const;
 
 export type LessonId = (typeof COURSE)[number]['id'];

@@ -64,4 +64,10 @@ export const DRILLS: readonly (DrillCard & { id: string })[] = [
     takes: '6 minutes',
   },
   { id: 'the-replica-is-encrypted', title: 'The replica is encrypted, too', level: 3, takes: '6 minutes' },
+  {
+    id: 'halfway-through-the-upgrade',
+    title: 'Halfway through the upgrade',
+    level: 2,
+    takes: '6 minutes, most of them in fast forward',
+  },
 ];

@@ -65,6 +65,8 @@ export type LessonStep = {
   /** The step is done once these conditions hold and the events have occurred. They make `result` true. */
   until: Condition[];
   events?: [kind: SimEventName, about: string][];
+  /** The longest time until the result, if that can exceed the usual 50 minutes. */
+  horizonMs?: SimMs;
   seenAt: ConsoleLocation;
   /** Where to look while waiting for the result. */
   watch: string;

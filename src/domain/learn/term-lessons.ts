@@ -23,6 +23,7 @@ export const LESSON_TERMS: Record<LessonId, readonly GlossaryTerm[]> = {
   'how-many-nodes-may-fail': ['clusterReserve', 'overCommitted'],
   'a-new-virtual-machine': [],
   'from-bare-hosts': [],
+  'upgrading-a-cluster': [],
   'building-a-cluster': ['validation'],
   'votes-that-adapt': ['dynamicQuorum'],
   'what-a-cluster-is': ['failoverCluster', 'node'],

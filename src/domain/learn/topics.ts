@@ -34,8 +34,9 @@ const GROUPS = {
       id: 'patching',
       title: 'How do I patch without downtime?',
       story: ['updates-during-office-hours', 'a-whole-cluster-in-an-afternoon'],
-      lesson: ['maintenance-and-patching', 'drain-and-update', 'checkpoints'],
-      drill: ['restart-two-hosts', 'patch-night'],
+      question: ['straight-to-2025'],
+      lesson: ['maintenance-and-patching', 'drain-and-update', 'checkpoints', 'upgrading-a-cluster'],
+      drill: ['restart-two-hosts', 'patch-night', 'halfway-through-the-upgrade'],
     },
     {
       id: 'building',

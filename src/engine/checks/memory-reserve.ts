@@ -15,12 +15,18 @@ import { isApart } from '../../domain/sites/reach.ts';
 import { freeMemoryMB } from '../hardware/free-memory.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf, allWhere } from '../kernel/small-tables.ts';
+import { mayRunOn } from '../cluster/groups/failover-policy.ts';
 
 const loadOf = (world: ReadWorld, id: VmId): LoadVm[] => {
-  const { name, ramMB, resource } = world.vms[id];
+  const { name, ramMB, resource, group } = world.vms[id];
   // A virtual machine that is not clustered never starts on another node.
   if (resource === null) return [];
-  const may = world.resources[resource].possibleOwners;
+  const { nodes, mixedSince } = world.clusters[world.groups[group!].cluster];
+  // In mixed mode, some nodes may not run its configuration version.
+  const may =
+    mixedSince === undefined
+      ? world.resources[resource].possibleOwners
+      : nodes.filter((node) => mayRunOn(world, world.resources[resource], node));
   return [{ id, name, mb: vmMemoryMB(ramMB), may: may === null ? null : [...may] }];
 };
 

@@ -45,6 +45,7 @@ const RESULTS: Record<(typeof QUESTIONS)[number]['id'], RegExp> = {
   'guest-hangs': /FILE01 stopped responding/,
   'shared-lun': /FILE01 and WEB01 moved to NODE1/,
   'four-minutes': /available again after up to 5 min/,
+  'straight-to-2025': /mixed mode/,
   'storage-timeout': /4 virtual machines are restarting/,
   'power-is-back': /have power again. 4 virtual machines are unavailable/,
 };

@@ -11,11 +11,12 @@ import './questions.css';
 type QuestionBandProps = {
   question: Question;
   onCompare: (request: CompareRequest) => void;
+  onRehearse: () => void;
   onMore: () => void;
   onHide: () => void;
 };
 
-export function QuestionBand({ question, onCompare, onMore, onHide }: QuestionBandProps) {
+export function QuestionBand({ question, onCompare, onRehearse, onMore, onHide }: QuestionBandProps) {
   const { title, answer, remedy, change, minutes } = question;
   // On a phone, the buttons are shortened, because each row of them takes space from the picture.
   const isColumn = useIsColumn();
@@ -28,12 +29,18 @@ export function QuestionBand({ question, onCompare, onMore, onHide }: QuestionBa
         </p>
       </div>
       <div className="question-buttons">
-        <Button
-          look="primary"
-          onClick={() => onCompare({ change, from: 'difference', until: minutes * MINUTE })}
-        >
-          Try: {CHANGES[change.kind].label}
-        </Button>
+        {change ? (
+          <Button
+            look="primary"
+            onClick={() => onCompare({ change, from: 'difference', until: minutes * MINUTE })}
+          >
+            Try: {CHANGES[change.kind].label}
+          </Button>
+        ) : (
+          <Button look="primary" onClick={onRehearse}>
+            Rehearse the upgrade…
+          </Button>
+        )}
         <Button onClick={onMore}>{isColumn ? 'More…' : 'More in Learn…'}</Button>
         {!isColumn && <Button onClick={onHide}>Hide answer</Button>}
       </div>

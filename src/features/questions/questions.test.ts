@@ -8,7 +8,8 @@ import { scenarioIn } from '../../testing/case-file.ts';
 import { plansOf } from '../../analysis/what-if/history.ts';
 import { Replay, type ReplayPlan } from '../../analysis/what-if/replay.ts';
 import { finished } from '../../analysis/what-if/testing/histories.ts';
-import { questionFile, QUESTIONS } from './questions.ts';
+import { FAILURE_QUESTIONS, questionFile, QUESTIONS } from './questions.ts';
+import { laterVersions } from '../../domain/versions/rolling-upgrade.ts';
 
 const outcomeOf = (plan: ReplayPlan, until: number) => {
   const { world, outages, refused } = finished(new Replay(plan).run(until));
@@ -34,7 +35,7 @@ type Outcome = ReturnType<typeof outcomeOf>;
 const ALL = 'DC01 FILE01 SQL01 WEB01';
 const ON_NODE2 = 'FILE01 WEB01';
 
-const CLAIMS: Record<(typeof QUESTIONS)[number]['id'], (asked: Outcome, changed: Outcome) => void> = {
+const CLAIMS: Record<(typeof FAILURE_QUESTIONS)[number]['id'], (asked: Outcome, changed: Outcome) => void> = {
   'no-witness': (asked, changed) => {
     expect([asked.down, asked.votes('quorumLost')]).toEqual([ALL, ['1 of 2']]);
     expect([changed.hit, changed.votes('quorumKept')]).toEqual([ON_NODE2, ['2 of 3']]);
@@ -100,7 +101,7 @@ const CLAIMS: Record<(typeof QUESTIONS)[number]['id'], (asked: Outcome, changed:
   },
 };
 
-describe.each(QUESTIONS)('$title', (question) => {
+describe.each(FAILURE_QUESTIONS)('$title', (question) => {
   it('given its datacenter, when it runs without and with the change, then the answer is true', () => {
     const scenario = scenarioIn(questionFile(question));
     const plans = plansOf({ scenario, actions: [], at: 0, shown: '' });
@@ -114,7 +115,19 @@ describe.each(QUESTIONS)('$title', (question) => {
     expect(changed.down).toBe('');
     CLAIMS[question.id](asked, changed);
   });
+});
 
+it('given the question about an upgrade, then its round ends on 2019 without a restart, and two more remain', () => {
+  const scenario = scenarioIn(questionFile(QUESTIONS.find(({ id }) => id === 'straight-to-2025')!));
+  const { events, restarted, down } = outcomeOf(
+    plansOf({ scenario, actions: [], at: 0, shown: '' }).original,
+    scenario.untilMs,
+  );
+  expect([events('clusterUpgraded')[0].data!.os, restarted, down]).toEqual(['Windows Server 2019', '', '']);
+  expect(laterVersions('2016')).toEqual(['2019', '2022', '2025']);
+});
+
+describe.each(QUESTIONS)('$title', (question) => {
   it('given the README, then it has the link', () => {
     expect(readFileSync(new URL('../../../README.md', import.meta.url), 'utf8')).toContain(
       `[${question.title}](http://localhost:4173/${QUESTION_START}${question.id})`,

@@ -10,9 +10,10 @@ export type Question = {
   /** The name of its datacenter. */
   name: string;
   answer: string;
-  /** The text that describes the effect of `change`. */
+  /** The text that describes the effect of `change`, or else of rehearsing the upgrade. */
   remedy: string;
-  change: Change;
+  /** What helps against the failure. The question about an upgrade has no failure. */
+  change?: Change;
   design: SmallClusterDesign;
   orders: Record<string, unknown>[];
   /**
@@ -38,7 +39,7 @@ const migration = (vm: string, to: string) => ({ at: '1s', do: 'quickMigrate', v
 const inCluster = (kind: Change['kind']): Change => ({ kind, name: 'CLUSTER1' });
 const SHARED = { luns: ['LUN-SHARED'] };
 
-export const QUESTIONS = [
+export const FAILURE_QUESTIONS = [
   {
     id: 'no-witness',
     title: 'Two nodes and no witness: what happens?',
@@ -229,6 +230,22 @@ export const QUESTIONS = [
     minutes: 40,
   },
 ] as const satisfies Question[];
+
+const UPGRADE_QUESTION = {
+  id: 'straight-to-2025',
+  title: 'Can I go from 2016 straight to 2025?',
+  name: 'A cluster of 2016',
+  answer:
+    'Not while the cluster runs. It accepts only nodes with the next version, so it goes to 2019, 2022 and 2025 in three rounds. This is the first, and no virtual machine restarts.',
+  remedy: 'Rehearse all three rounds, or build a new cluster and move the virtual machines.',
+  design: { isOfToday: true, os: '2016' },
+  orders: [{ at: '1s', do: 'upgradeCluster', cluster: 'CLUSTER1', installMinutes: 10 }],
+  sentencesAt: [1_000, 1_081_000],
+  resultAt: 2_400_000,
+  minutes: 40,
+} as const satisfies Question;
+
+export const QUESTIONS = [...FAILURE_QUESTIONS, UPGRADE_QUESTION] as const;
 
 export const questionFile = ({ name, title, design, orders, minutes }: Question) => ({
   ...smallCluster(design),

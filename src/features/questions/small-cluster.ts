@@ -28,6 +28,8 @@ export type SmallClusterDesign = {
   nodes?: number;
   /** If true, uses Windows Server 2022, with all virtual machines on one Cluster Shared Volume. */
   isOfToday?: boolean;
+  /** With `isOfToday`, an earlier version for the cluster and its guests. */
+  os?: '2016';
   ramMB?: number;
   hasWitness?: boolean;
   hasHeartbeatNetwork?: boolean;
@@ -38,7 +40,7 @@ export type SmallClusterDesign = {
 
 /** Assigns the virtual machines to the nodes round-robin: with two nodes, NODE2 has FILE01 and WEB01. */
 export const smallCluster = (design: SmallClusterDesign) => {
-  const { ramMB = 16_384, hasWitness = true, hasHeartbeatNetwork = true, servers } = design;
+  const { ramMB = 16_384, hasWitness = true, hasHeartbeatNetwork = true, servers, os = '2022' } = design;
   const nodes = Array.from({ length: design.nodes ?? 2 }, (_, place) => `NODE${place + 1}`);
   const networks = NETWORKS.filter(({ purpose }) => hasHeartbeatNetwork || purpose !== 'heartbeat');
   const nics = networks.map(({ name, purpose }) => ({ name, purpose, network: name }));
@@ -49,7 +51,7 @@ export const smallCluster = (design: SmallClusterDesign) => {
     luns: [`LUN-${name}`],
     on: nodes[place % nodes.length],
     ...machine,
-    ...(design.isOfToday && { guest: 'windows-2022', luns: ['CSV1'] }),
+    ...(design.isOfToday && { guest: `windows-${os}`, luns: ['CSV1'] }),
     ...design.vms?.[name as MachineName],
   }));
   const luns = Array.from(new Set(vms.flatMap((vm) => vm.luns)), (name) => ({
@@ -65,7 +67,7 @@ export const smallCluster = (design: SmallClusterDesign) => {
     networks,
     hosts: nodes.map((name) => ({ name, install: 'Core', ramMB, fabric: 'iscsi-2x1g', nics })),
     arrays: [{ ...ARRAY, luns: [...witness, ...luns] }],
-    clusters: [{ name: 'CLUSTER1', nodes, ...quorum, ...(design.isOfToday && { os: '2022' as const }) }],
+    clusters: [{ name: 'CLUSTER1', nodes, ...quorum, ...(design.isOfToday && { os }) }],
     vms,
     ...(servers && { servers }),
   };

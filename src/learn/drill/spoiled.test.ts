@@ -79,6 +79,7 @@ const BREACHES: Partial<Record<string, Breach[]>> = {
   'fail-over-and-back': [later(14)],
   'four-minutes-of-battery': [later(4), interrupts('VM-RDS01', 10)],
   'four-minutes-too-long': [also({ at: 10 * MINUTE, do: 'liveMigrate', vm: 'VM-SHOP01', to: 'HVNODE01' })],
+  'halfway-through-the-upgrade': [interrupts('VM-SQL01', 330)],
   'patch-four-servers': [interrupts('VM-SQL01', 150)],
   'patch-night': [interrupts('VM-SQL01', 175)],
   'place-a-new-server': [interrupts('VM-SQL01', 60)],

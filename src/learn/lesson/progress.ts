@@ -25,8 +25,10 @@ import { astrayText } from './astray.ts';
 import { isReached, resultOf } from './result.ts';
 import { runOf, type LessonHistory, type LessonRun } from './run.ts';
 
-/** No result of a lesson takes longer. */
+/** No result of a lesson takes longer, unless its step says so. */
 const HORIZON_MS = 50 * MINUTE;
+
+const horizonOf = ({ horizonMs = HORIZON_MS }: LessonStep): SimMs => horizonMs;
 
 const timed = ({ solution }: LessonStep, at: SimMs) =>
   solution.map((action) => ({ ...action, at }) as TimedAction);
@@ -44,7 +46,7 @@ const resultIn = (run: LessonRun, step: StepOutcome, from: SimMs, to: SimMs): St
 export const stateOf = (step: LessonStep, history: LessonHistory, since: SimMs): StepState => {
   const { now } = history;
   const isObservation = step.solution.length === 0;
-  const [from, to] = isObservation ? [now, now] : [since, Math.max(now, since) + HORIZON_MS];
+  const [from, to] = isObservation ? [now, now] : [since, Math.max(now, since) + horizonOf(step)];
   const result = resultIn(runOf(history), step, from, to);
   if (result) return { kind: 'done', result };
   if (!resultIn(runOf(history, timed(step, Math.max(now, from))), step, from, to))
@@ -104,7 +106,7 @@ export const afterSteps = ({ steps, opensAt = 0 }: Lesson, start: Scenario, coun
   steps.slice(0, count).reduce(
     ({ scenario, at }, step) => {
       const next = { ...scenario, orders: [...scenario.orders, ...timed(step, at + SECOND)] };
-      const result = resultIn(runOf({ scenario: next, actions: [] }), step, at, at + HORIZON_MS);
+      const result = resultIn(runOf({ scenario: next, actions: [] }), step, at, at + horizonOf(step));
       return { scenario: next, at: result!.at };
     },
     { scenario: start, at: opensAt },

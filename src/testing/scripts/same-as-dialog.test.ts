@@ -16,13 +16,15 @@ import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { bothWays } from './both-ways.ts';
 import { fixedCases, randomCases, REPLICA_FILES, WITHOUT_REPLICAS, type Case } from './cases.ts';
 
-/** These begin with a step on the array or inside guests, which has no command. View Script shows the rest without Run. */
+/** These have a step on the array, inside guests or in Setup, which has no command. View Script shows the rest without Run. */
 const BY_HAND: readonly ActionName[] = [
   'createLun',
   'presentLun',
   'extendLun',
   'deleteLun',
   'createGuestCluster',
+  'upgradeHost',
+  'upgradeCluster',
 ];
 
 const SCRIPTED = ACTION_NAMES.filter((name) => !(name in NO_SCRIPTS) && !BY_HAND.includes(name));

@@ -15,6 +15,7 @@ const nodeWord = ({ esx }: LostHost): string => (esx ? 'host' : 'node');
 
 const BAR_TEXTS: Record<ExcludedHost['why'], [one: string, several: string]> = {
   notOwner: ['is not a possible owner', 'are not possible owners'],
+  vmVersion: ['does not run the configuration version', 'do not run the configuration version'],
   quarantined: ['is in quarantine', 'are in quarantine'],
   noMember: ['is then not an active member of the cluster', 'are then not active members of the cluster'],
   maintenance: ['is in maintenance mode', 'are in maintenance mode'],

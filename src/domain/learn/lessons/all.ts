@@ -13,6 +13,7 @@ import { hyperVReplica } from './replica.ts';
 import { drainAndUpdate, storageSpacesDirect } from './updating.ts';
 import { comingFromVsphere } from './vsphere.ts';
 import { fromBareHosts } from './bare-hosts.ts';
+import { upgradingACluster } from './upgrading.ts';
 
 export const LESSONS: Record<LessonId, Lesson> = {
   'what-a-failover-costs': whatAFailoverCosts,
@@ -38,4 +39,5 @@ export const LESSONS: Record<LessonId, Lesson> = {
   'coming-from-vsphere': comingFromVsphere,
   'hyper-v-replica': hyperVReplica,
   'from-bare-hosts': fromBareHosts,
+  'upgrading-a-cluster': upgradingACluster,
 };

@@ -4,7 +4,7 @@ import type { HostId } from '../../../domain/ids.ts';
 import { isUnderCreation } from '../../../domain/machines/vm-status.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import { livingMembers } from '../../cluster/membership/component.ts';
-import { isEligible, isPossibleOwner } from '../../cluster/groups/failover-policy.ts';
+import { isEligible, isPossibleOwner, lacksVmVersion } from '../../cluster/groups/failover-policy.ts';
 import { isPending, resourcesOf } from '../../cluster/resources/resource.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { roleBlocker } from './roles.ts';
@@ -72,7 +72,8 @@ const noOwner = (world: ReadWorld, { id, cluster }: Group): Blocker => {
     owners.length === near.length &&
     near.length < nodes.length &&
     world.hosts[owners[0].host].site;
-  return { kind: 'noOwner', owners, ...(site && { site }) };
+  const unfit = nodes.flatMap((node) => (lacksVmVersion(world, id, node) ? world.nodes[node].host : []));
+  return { kind: 'noOwner', owners, ...(site && { site }), ...(unfit.length > 0 && { unfit }) };
 };
 
 /** No group changes its owner or starts anything until a lost node has been removed and quorum is decided. */

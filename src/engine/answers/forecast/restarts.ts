@@ -12,7 +12,7 @@ import { isApart } from '../../../domain/sites/reach.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { memberAbsence } from '../../checks/absence.ts';
 import { obstacleOn } from '../../checks/obstacles.ts';
-import { isPossibleOwner } from '../../cluster/groups/failover-policy.ts';
+import { isPossibleOwner, lacksVmVersion } from '../../cluster/groups/failover-policy.ts';
 import { reaches } from '../../hardware/lun-access.ts';
 import { startFailure } from '../../hyperv/start-checks.ts';
 import { eventsSince } from '../../kernel/history.ts';
@@ -59,6 +59,7 @@ const reasonOf = (blocker: Blocker): StayDownReason | undefined => {
 
 const barOf = (world: World, group: GroupId, id: NodeId): ExcludedHost['why'] | null => {
   const { host, cluster, paused, quarantine } = world.nodes[id];
+  if (lacksVmVersion(world, group, id)) return 'vmVersion';
   if (!isPossibleOwner(world, group, id)) return 'notOwner';
   if (quarantine) return 'quarantined';
   if (world.clusters[cluster].component === null || memberAbsence(world, id) !== null) return 'noMember';

@@ -11,7 +11,7 @@ import type {
 } from '../../../domain/hosts/updates.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
-import { eventsSince } from '../../kernel/history.ts';
+import { eventsSince, eventOf } from '../../kernel/history.ts';
 import { numberOf, type World } from '../../kernel/world.ts';
 import { hostsOf } from '../../manage/updates/readiness.ts';
 import type { ReadUpdateRun } from '../../manage/updates/run.ts';
@@ -84,12 +84,16 @@ const turnsIn = (world: World, facts: readonly SimEvent[], run: StartedRun): Upd
   });
 };
 
+/** `isPause`: the outage is the short pause of a live migration. */
+export type NotedOutage = { vm: VmId; ms: number; isPause: boolean };
+
 /** Records planned outages as they end, because the datacenter retains only a limited number. */
-export const noteOutages = (copy: World, from: number, seen: Map<string, { vm: VmId; ms: number }>): void => {
+export const noteOutages = (copy: World, from: number, seen: Map<string, NotedOutage>): void => {
   const { past } = copy.outages;
   for (let i = past.length - 1; i >= 0 && past[i].to === copy.now && copy.now > from; i -= 1) {
-    const { vm, to, from: began, planned } = past[i];
-    if (planned) seen.set(`${vm} ${began}`, { vm, ms: to - Math.max(began, from) });
+    const { vm, to, from: began, planned, because } = past[i];
+    const isPause = eventOf(copy.history, because)?.kind === 'livePaused';
+    if (planned) seen.set(`${vm} ${began}`, { vm, ms: to - Math.max(began, from), isPause });
   }
 };
 
@@ -121,7 +125,7 @@ export function* forecastUpdate(
   { cluster, ...settings }: UpdateSettings & { cluster: ClusterId },
 ): Sliced<UpdateForecast> {
   const isKnown = Object.hasOwn(world.clusters, cluster);
-  const outages = new Map<string, { vm: VmId; ms: number }>();
+  const outages = new Map<string, NotedOutage>();
   let refusal: Refusal | null = null;
   const played = yield* playDiagnosed<StartedRun>(world, {
     clusters: isKnown ? [cluster] : [],

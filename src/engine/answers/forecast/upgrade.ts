@@ -27,7 +27,7 @@ import { strandedBy, vmsIn } from '../../manage/upgrades/checks.ts';
 import type { Engine } from '../../wiring/core.ts';
 import { refusalOf } from '../offers/refusal.ts';
 import { playTypical, type ForecastAction } from './play.ts';
-import { noteOutages } from './update.ts';
+import { noteOutages, type NotedOutage } from './update.ts';
 import { playDiagnosed } from './warnings.ts';
 
 /** Enough for sixteen nodes with fifty virtual machines each, and for the repairs of a pool on hard disks. */
@@ -35,8 +35,7 @@ const LIMITS = { ms: 14 * DAY, work: 100_000 };
 const TOO_LARGE = 'This cluster is too large to rehearse its upgrade to the end.';
 
 /** The copy that the rehearsal has reached, and what it has found so far. */
-type Rehearsal = UpgradeChoice &
-  WithWarnings & { world: World; outages: Map<string, { vm: VmId; ms: SimMs }> };
+type Rehearsal = UpgradeChoice & WithWarnings & { world: World; outages: Map<string, NotedOutage> };
 
 type Step = Pick<ForecastAction<unknown>, 'watch' | 'limits'> & {
   /** Starts actions, and returns their replies. */
@@ -178,7 +177,10 @@ export function* forecastUpgrade(world: World, choice: UpgradeChoice): Sliced<Up
     if (rounds.at(-1)!.blocker !== null) break;
   }
   const machines = Array.from(
-    Map.groupBy(it.outages.values(), ({ vm }) => vm),
+    Map.groupBy(
+      [...it.outages.values()].filter(({ isPause }) => !isPause),
+      ({ vm }) => vm,
+    ),
     ([vm, outages]) => ({ vm, downtimeMs: sumOf(outages, ({ ms }) => ms) }),
   );
   return {

@@ -22,14 +22,20 @@ export const nodeList = (world: ReadWorld, group: GroupId): NodeId[] => {
 type Resource = ReadWorld['resources'][string];
 
 /**
- * Whether a node is a possible owner, and runs the configuration version of the resource's virtual machine (R-2005).
- * The default version of a functional level, which is not stored, runs on all nodes.
+ * Whether a node runs the configuration version of the resource's virtual machine (R-2005). The default version of a
+ * functional level, which is not stored, runs on all nodes.
  */
-const mayRunOn = (world: ReadWorld, { possibleOwners, vm }: Resource, node: NodeId): boolean => {
-  if (possibleOwners !== null && !possibleOwners.includes(node)) return false;
+const runsVersionOn = (world: ReadWorld, { vm }: Resource, node: NodeId): boolean => {
   const version = vm === null ? undefined : world.vms[vm].configurationVersion;
   return version === undefined || vmVersionsOn(installedOn(world, world.nodes[node].host)).includes(version);
 };
+
+export const lacksVmVersion = (world: ReadWorld, group: GroupId, node: NodeId): boolean =>
+  resourcesOf(world, world.groups[group]).some((resource) => !runsVersionOn(world, resource, node));
+
+export const mayRunOn = (world: ReadWorld, resource: Resource, node: NodeId): boolean =>
+  (resource.possibleOwners === null || resource.possibleOwners.includes(node)) &&
+  runsVersionOn(world, resource, node);
 
 export const allMayRunOn = (world: ReadWorld, resources: readonly Resource[], node: NodeId): boolean => {
   for (const resource of resources) if (!mayRunOn(world, resource, node)) return false;

@@ -23,7 +23,7 @@ const moveClusterGroup = (ctx: Ctx, cluster: ClusterId, newer: readonly HostId[]
   if (to) beginMove(ctx, core.id, to, 'move', ctx.cause);
 };
 
-/** Rule: a node of a cluster with several versions has joined, was resumed, or was evicted. */
+/** Rule: a node of a cluster with several versions has joined, was resumed or was evicted, or the cluster has formed. */
 export const updateMixedMode: Rule = (ctx, ids) => {
   const { world } = ctx;
   const cluster = ids.cluster ?? world.nodes[ids.node!].cluster;

@@ -18,7 +18,7 @@ const JOB = { cluster, installMinutes: 60 } as const;
 
 /** Four nodes with two virtual machines each, on an array. */
 const fourNodes = (os: ClusterOs, change?: (scenario: Scenario) => unknown): Engine => {
-  const { pools: _, ...file } = poolFile({ servers: 4, vmsPerServer: 2, cluster: { os } });
+  const { pools: _, ...file } = poolFile({ servers: 4, vmsPerServer: 2, cluster: { os, quorumModel: 'NM' } });
   const array = {
     name: 'ARRAY1',
     model: 'Flash',
@@ -171,6 +171,18 @@ describe('mixed mode', () => {
     );
     engine.runUntil(30 * DAY);
     expect(JSON.stringify(answer(engine, 'validation', { cluster }))).toContain('It began 30 days ago');
+  });
+
+  it('given a virtual machine of version 5.0 whose only older node fails, then the diagnosis names the version', () => {
+    const engine = fourNodes('2019', ({ hosts, vms }) => {
+      for (const host of hosts.slice(1)) host.os = '2022';
+      vms[0].configurationVersion = '5.0';
+    });
+    engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
+    engine.runUntil(20 * MINUTE);
+    expect(JSON.stringify(answer(engine, 'diagnosis', {}))).toContain(
+      'NODE2, NODE3 and NODE4 cannot run its configuration version',
+    );
   });
 
   it('given a newer node that is evicted, then its virtual machine without a role keeps its version', () => {

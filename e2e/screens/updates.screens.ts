@@ -1,4 +1,4 @@
-import { powerLoss, sample, withOrders } from '../datacenters.ts';
+import { clusterOf2016, powerLoss, sample, withOrders } from '../datacenters.ts';
 import { tour } from './tour.ts';
 import { PHONE, WINDOWS } from './windows.ts';
 
@@ -29,6 +29,19 @@ tour('updates: a rolling update', async ({ page, lab, look }) => {
   await lab.show('Jobs');
   await lab.select('Jobs', 'Update cluster');
   await look('updates-failed');
+});
+
+tour('updates: a rolling upgrade', async ({ page, lab, look }) => {
+  await lab.runFile(clusterOf2016(), 20_000);
+  await lab.show('Hosts');
+  await lab.actIn(/CLUSTER/, /^Upgrade cluster/);
+  await page.getByLabel('Rehearse up to').selectOption('2025');
+  await page.getByText(/takes 3\srounds/).waitFor();
+  await look('upgrade-cluster');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await lab.runFile(withOrders(clusterOf2016(), { ...update, do: 'upgradeCluster' }), 6_000_000);
+  await lab.show('Overview');
+  await look('upgrade-overview');
 });
 
 const surges = ['VM-WEB01', 'VM-SQL01'].map((vm) => ({ at: '1s', do: 'injectFault', fault: 'cpuSurge', vm }));

@@ -59,7 +59,8 @@ const DOCUMENTED: Record<WindowsEvent['log'], Partial<Record<EventLevel, readonl
       1559, 1563, 1569, 1573, 5120, 5121, 5142, 5396, 5398, 6008, 7024, 7031,
     ],
     warning: [1011, 1045, 1066, 1119, 1126, 1155, 1251, 1558, 1562, 1673, 1675, 1676, 1681],
-    info: [1007, 1061, 1062, 1063, 1125, 1128, 1680, 1682, 6005, 6006, 7036],
+    // The levels of 1548 and 1594 are unconfirmed.
+    info: [1007, 1061, 1062, 1063, 1125, 1128, 1548, 1594, 1680, 1682, 6005, 6006, 7036],
   },
   'FailoverClustering/Operational': { info: [1153, 1154, 1200, 1201, 1203, 1204] },
   // No source gives the level of 103.

@@ -6,8 +6,8 @@ import { UNCLEAR } from './testing/unclear.ts';
 
 /** What an administrator can do in the console, in the words of its buttons. */
 const VERBS =
-  'Add|Bring|Change|Choose|Check|Configure|Connect|Convert|Create|Cut|Enable|Enter|Evict|Extend|Fail|Free up|Heal|' +
-  'Install|Mark|Move|Present|Reconnect|Remove|Replace|Reset|Restore|Resume|Save|Shut down|Start|Stop|Turn|Use|Wait';
+  'Add|Bring|Change|Choose|Check|Configure|Connect|Convert|Create|Cut|Drain|Enable|Enter|Evict|Extend|Fail|Free up|Heal|' +
+  'Install|Mark|Move|Present|Reconnect|Remove|Replace|Reset|Restore|Resume|Save|Shut down|Start|Stop|Turn|Upgrade|Use|Wait';
 const BEGINS_WITH_VERB = new RegExp(`^(If [^,]+, (${VERBS.toLowerCase()})|(${VERBS}))\\b`);
 
 const all = Object.entries(REFUSALS);

@@ -32,7 +32,7 @@ export const updateRefusals = {
   'level-is-behind': {
     title: 'One version at a time',
     reason: '{name} already {runs} {os}, and {cluster} is still at functional level {level}.',
-    next: 'When all nodes run {os}, update the functional level.',
+    next: 'Upgrade any older nodes, then update the functional level.',
   },
   'node-not-drained': {
     title: 'The node is not drained',
@@ -47,7 +47,7 @@ export const updateRefusals = {
   'upgrade-strands-vm': {
     title: 'A configuration version is too old',
     reason: '{os} cannot run {vms}, with configuration version {version}.',
-    next: 'Shut down {vms}, and upgrade the configuration version first.',
+    next: 'Shut down {vms}, and upgrade the configuration version first. That is possible only while no node runs {os}.',
   },
   'upgrade-blocked': {
     title: 'The cluster cannot spare a node',

@@ -240,7 +240,7 @@ const UPGRADE_QUESTION = {
   remedy: 'Rehearse all three rounds, or build a new cluster and move the virtual machines.',
   design: { isOfToday: true, os: '2016' },
   orders: [{ at: '1s', do: 'upgradeCluster', cluster: 'CLUSTER1', installMinutes: 10 }],
-  sentencesAt: [1_000, 1_081_000],
+  sentencesAt: [1_000, 1_081_000, 2_136_000, 2_137_738, 2_142_502],
   resultAt: 2_400_000,
   minutes: 40,
 } as const satisfies Question;

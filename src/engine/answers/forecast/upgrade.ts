@@ -37,7 +37,8 @@ const TOO_LARGE = 'This cluster is too large to rehearse its upgrade to the end.
 /** The copy that the rehearsal has reached, and what it has found so far. */
 type Rehearsal = UpgradeChoice & WithWarnings & { world: World; outages: Map<string, NotedOutage> };
 
-type Step = Pick<ForecastAction<unknown>, 'watch' | 'limits'> & {
+type Step = Pick<ForecastAction<unknown>, 'limits'> & {
+  watch?: (world: World) => void;
   /** Starts actions, and returns their replies. */
   act: (engine: Engine) => ({ ok: true } | Refusal)[];
   isOver: (world: World) => boolean;
@@ -54,8 +55,14 @@ function* play(
   const played = yield* player(it.world, {
     clusters: [it.cluster],
     limits: limits ?? { ...LIMITS, ms: HOUR },
-    start: (engine) => ((refusal = act(engine).find((reply) => !reply.ok)) ? null : true),
-    watch: (copy) => (noteOutages(copy, from, it.outages), watch?.(copy, true)),
+    start: (engine) => {
+      refusal = act(engine).find((reply) => !reply.ok);
+      return refusal ? null : true;
+    },
+    watch: (copy) => {
+      noteOutages(copy, from, it.outages);
+      watch?.(copy);
+    },
     isOver,
   });
   if (played === null) return reasonAndNext(refusalText(refusal!));
@@ -137,7 +144,9 @@ const awaitsLevel = (world: World, cluster: ClusterId): boolean => {
 
 function* playRound(it: Rehearsal, os: ClusterOs, isFirst: boolean): Sliced<UpgradeRound> {
   const { cluster } = it;
-  const vmVersions = strandedBy(it.world, vmsIn(it.world, cluster), os);
+  // In mixed mode it is too late to upgrade them, which the refusal of the job then says.
+  const isMixed = newerNodesOf(it.world, cluster).length > 0;
+  const vmVersions = isMixed ? [] : strandedBy(it.world, vmsIn(it.world, cluster), os);
   const round: UpgradeRound = { os, vmVersions, nodes: [], ms: 0, noSpareMs: 0, blocker: null };
   if (vmVersions.length > 0) round.blocker = yield* upgradeVmVersions(it, vmVersions);
   if (round.blocker === null && !awaitsLevel(it.world, cluster))

@@ -22,7 +22,7 @@ import { isRunning, vmChecks } from '../../checks/vm-checks.ts';
 import { changesIn, checkChanges, type VmPropertyChanges, isOff } from './vm-properties.ts';
 import { forgetLoad } from '../../kernel/activity-log.ts';
 import { saveHardwareInCheckpoints } from '../../hyperv/checkpoint-actions.ts';
-import { defaultVmVersion } from '../../../domain/machines/vm-versions.ts';
+import { defaultVmVersion, VM_VERSIONS } from '../../../domain/machines/vm-versions.ts';
 import { OS_NAMES } from '../../../domain/versions/cluster-os.ts';
 import { endedMixedMode } from '../upgrades/checks.ts';
 
@@ -192,7 +192,9 @@ const canUpgrade = (world: ReadWorld, id: VmId): CheckResult => {
   const { name: vm, configurationVersion, checkpoints, lastHost } = machine;
   const inMixedMode = endedMixedMode(world, world.hosts[lastHost].cluster, vm, 'vm');
   if (inMixedMode) return inMixedMode;
-  if (configurationVersion === undefined)
+  // A machine that came with a newer node can be ahead of its cluster.
+  const newest = VM_VERSIONS.indexOf(defaultVmVersion(versionOf(world, id))!);
+  if (configurationVersion === undefined || VM_VERSIONS.indexOf(configurationVersion) > newest)
     return refuse('vm-version-is-newest', 'vm', { vm, os: OS_NAMES[versionOf(world, id)] });
   const withMemory = checkpoints.find(({ memory, deleted }) => memory !== null && !deleted);
   return (

@@ -74,6 +74,10 @@ const nothingAway = ({ name, esx }: HostRow, away: number): string | undefined =
   return away === 0 ? `No virtual machines have to be brought back to ${name}.` : undefined;
 };
 
+/** `level` is the version of the host's cluster, if it has one. */
+const ifUpgradable = ({ os }: HostRow, level: Cluster['os'] | undefined, entry: Action): Action[] =>
+  nextVersion(level ?? os ?? DEFAULT_OS) ? [entry] : [];
+
 export const hostActions = (host: HostRow, context: Context): Action[] => {
   const { clusters, faults, state, order, callbacks, readOnly } = context;
   const { goTo, onPause, onBringBack, onEvacuate, onMaintain, onKill, onHeal, onInject, onCommand } =
@@ -178,7 +182,7 @@ export const hostActions = (host: HostRow, context: Context): Action[] => {
         ...[evacuate, bringBack].filter((move) => !moves.includes(move)),
         state.tables.hosts.get(id)?.formerCluster === undefined ? form('evict', 'evictNode') : clear,
         form('force', 'forceQuorum'),
-        ...(nextVersion(os ?? host.os ?? DEFAULT_OS) ? [form('upgrade', 'upgradeHost')] : []),
+        ...ifUpgradable(host, os, form('upgrade', 'upgradeHost')),
         form('adapter', 'addHostAdapter'),
         settings('reserves', 'configureHostReserves'),
         settings('placement', 'configurePlacement'),

@@ -94,9 +94,9 @@ export function UpgradeDialog({ cluster, onClose }: { cluster: ClusterId; onClos
             onChange={choose}
           />
           <ChoiceRow
-            label="Setup on one node"
+            label="Time for Setup"
             value={`${installMinutes}`}
-            options={MINUTES.map((minutes) => [`${minutes}`, `${minutes} minutes`])}
+            options={MINUTES.map((minutes) => [`${minutes}`, `${minutes} minutes a node`])}
             onChange={(minutes) => setMinutes(Number(minutes))}
           />
         </div>

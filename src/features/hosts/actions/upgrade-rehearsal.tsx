@@ -41,14 +41,17 @@ export function Rehearsal({ forecast }: { forecast: UpgradeForecast }) {
         rowId={({ os }) => os}
         columns={[
           { title: 'To', cell: ({ os }) => OS_YEARS[os] },
-          { title: 'Nodes, in order', cell: ({ nodes }) => listed(nodes.map(nameOf), MAX_NAMES) || 'None' },
+          {
+            title: 'Nodes, in order',
+            cell: ({ nodes }) => listed(nodes.map(nameOf), MAX_NAMES) || 'No turn',
+          },
           { title: 'Duration', numeric: true, cell: (round) => durationOrNone(round.ms) },
           {
             title: 'Time without a spare node',
             numeric: true,
             cell: (round) => durationOrNone(round.noSpareMs),
           },
-          { title: 'Then, for good', cell: endOf },
+          { title: 'Ends with', cell: endOf },
         ]}
       />
       {rounds.map(

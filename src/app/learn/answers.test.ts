@@ -5,7 +5,7 @@ import { TOPICS, type TopicId } from '../../domain/learn/topics.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { SECOND } from '../../domain/units.ts';
 import { ANSWERS } from '../../features/learn/topics/answers.ts';
-import { questionFile, QUESTIONS, type Question } from '../../features/questions/questions.ts';
+import { FAILURE_QUESTIONS, questionFile } from '../../features/questions/questions.ts';
 import { Learner } from '../../learn/lesson/testing/learner.ts';
 import { played } from '../../learn/story/testing/files.ts';
 import { plansOf } from '../../analysis/what-if/history.ts';
@@ -14,7 +14,7 @@ import { finished } from '../../analysis/what-if/testing/histories.ts';
 import { scenarioIn } from '../../testing/case-file.ts';
 import { layoutOf } from '../../domain/pools/layouts.ts';
 
-const question = (id: string): Question => QUESTIONS.find((one) => one.id === id)!;
+const question = (id: string) => FAILURE_QUESTIONS.find((one) => one.id === id)!;
 
 const outagesIn = (asked: Question, isChanged = false) => {
   const scenario = scenarioIn(questionFile(asked));

@@ -2,7 +2,7 @@
 import { INSTALL_MINUTES } from '../versions/rolling-upgrade.ts';
 import { FORECAST, whole, type Actions } from './field.ts';
 
-export const installMinutes = whole(INSTALL_MINUTES.range, {
+const installMinutes = whole(INSTALL_MINUTES.range, {
   defaultValue: INSTALL_MINUTES.usual,
   title: 'Minutes for Setup',
   description: 'How long the installation takes on one host',

@@ -1,4 +1,5 @@
 /** Builds the datacenter file of a question: a small cluster that is sound except for what the question is about. */
+import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
 
 const MACHINES = {
   SQL01: { app: 'sql-server', ramMB: 4_096 },
@@ -29,7 +30,7 @@ export type SmallClusterDesign = {
   /** If true, uses Windows Server 2022, with all virtual machines on one Cluster Shared Volume. */
   isOfToday?: boolean;
   /** With `isOfToday`, an earlier version for the cluster and its guests. */
-  os?: '2016';
+  os?: ClusterOs;
   ramMB?: number;
   hasWitness?: boolean;
   hasHeartbeatNetwork?: boolean;
@@ -40,7 +41,8 @@ export type SmallClusterDesign = {
 
 /** Assigns the virtual machines to the nodes round-robin: with two nodes, NODE2 has FILE01 and WEB01. */
 export const smallCluster = (design: SmallClusterDesign) => {
-  const { ramMB = 16_384, hasWitness = true, hasHeartbeatNetwork = true, servers, os = '2022' } = design;
+  const { ramMB = 16_384, hasWitness = true, hasHeartbeatNetwork = true, servers } = design;
+  const os: ClusterOs = design.os ?? '2022';
   const nodes = Array.from({ length: design.nodes ?? 2 }, (_, place) => `NODE${place + 1}`);
   const networks = NETWORKS.filter(({ purpose }) => hasHeartbeatNetwork || purpose !== 'heartbeat');
   const nics = networks.map(({ name, purpose }) => ({ name, purpose, network: name }));

@@ -16,7 +16,7 @@ import { layoutOf } from '../../domain/pools/layouts.ts';
 
 const question = (id: string) => FAILURE_QUESTIONS.find((one) => one.id === id)!;
 
-const outagesIn = (asked: Question, isChanged = false) => {
+const outagesIn = (asked: ReturnType<typeof question>, isChanged = false) => {
   const scenario = scenarioIn(questionFile(asked));
   const plans = plansOf({ scenario, actions: [], at: 0, shown: '' });
   // The changed run repeats the actions that the original has taken.

@@ -232,7 +232,7 @@ export const BAD_ACTIONS: BadFile[] = [
     given: 'an expectation of what its thing does not have',
     changes: [['expect[0].votes', 2]],
     field: 'expect[0].votes',
-    says: 'An expectation about a virtual machine has no field "votes". Remove this field. The fields for a virtual machine are: state, on, guest, outage, coldBoot, assignedMB, memoryStatus, replication, replicaHealth, recoveryPoints, workAtRisk, workLost, runningCopies, screen, note, unsaved, uptime, pingsLost, available, downtime, longest, lostMemory, offlineAction, apartFrom, togetherWith, exists.',
+    says: 'An expectation about a virtual machine has no field "votes". Remove this field. The fields for a virtual machine are: state, on, guest, outage, coldBoot, assignedMB, memoryStatus, replication, replicaHealth, recoveryPoints, workAtRisk, workLost, runningCopies, screen, note, unsaved, uptime, pingsLost, available, downtime, longest, lostMemory, offlineAction, configurationVersion, apartFrom, togetherWith, exists.',
   },
   {
     given: 'a state that there is not',

@@ -5,7 +5,7 @@ import { TOPICS, type TopicId } from '../../domain/learn/topics.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { SECOND } from '../../domain/units.ts';
 import { ANSWERS } from '../../features/learn/topics/answers.ts';
-import { FAILURE_QUESTIONS, questionFile } from '../../features/questions/questions.ts';
+import { questionFile, QUESTIONS, type Question } from '../../features/questions/questions.ts';
 import { Learner } from '../../learn/lesson/testing/learner.ts';
 import { played } from '../../learn/story/testing/files.ts';
 import { plansOf } from '../../analysis/what-if/history.ts';
@@ -14,14 +14,14 @@ import { finished } from '../../analysis/what-if/testing/histories.ts';
 import { scenarioIn } from '../../testing/case-file.ts';
 import { layoutOf } from '../../domain/pools/layouts.ts';
 
-const question = (id: string) => FAILURE_QUESTIONS.find((one) => one.id === id)!;
+const question = (id: string): Question => QUESTIONS.find((one) => one.id === id)!;
 
-const outagesIn = (asked: ReturnType<typeof question>, isChanged = false) => {
+const outagesIn = (asked: Question, isChanged = false) => {
   const scenario = scenarioIn(questionFile(asked));
   const plans = plansOf({ scenario, actions: [], at: 0, shown: '' });
   // The changed run repeats the actions that the original has taken.
   const original = finished(new Replay(plans.original).run(scenario.untilMs));
-  const plan = isChanged && plans.changed(asked.change);
+  const plan = isChanged && plans.changed(asked.change!);
   if (plan && 'reason' in plan) throw new Error(plan.reason);
   const { world, outages } = plan ? finished(new Replay(plan).run(scenario.untilMs)) : original;
   return outages.map((outage) => ({ ...outage, name: world.vms[outage.vm].name }));

@@ -18,6 +18,7 @@ import { SITE_ACTIONS } from './actions/sites.ts';
 import { DATA_PROTECTION_ACTIONS, LUN_ACTIONS, POOL_ACTIONS, VOLUME_ACTIONS } from './actions/storage.ts';
 import type { ArgumentForm, FieldValues } from './actions/values.ts';
 import { VMWARE_ACTIONS } from './actions/vmware.ts';
+import { UPGRADE_ACTIONS } from './actions/upgrades.ts';
 
 /** The OpenAPI document, the forms and the search list the actions in this order. */
 export const ACTIONS = {
@@ -38,6 +39,7 @@ export const ACTIONS = {
   ...INFRASTRUCTURE_ACTIONS,
   ...SETUP_ACTIONS,
   ...SITE_ACTIONS,
+  ...UPGRADE_ACTIONS,
   injectFault: { on: null, path: null, summary: 'Inject fault', fields: { fault: { is: 'fault' } } },
   healFault: { on: 'fault', path: null, summary: 'Heal fault: the fault ends, and its cause is repaired' },
   healEverything: {

@@ -21,7 +21,7 @@ const outagesIn = (asked: Question, isChanged = false) => {
   const plans = plansOf({ scenario, actions: [], at: 0, shown: '' });
   // The changed run repeats the actions that the original has taken.
   const original = finished(new Replay(plans.original).run(scenario.untilMs));
-  const plan = isChanged && plans.changed(asked.change);
+  const plan = isChanged && plans.changed(asked.change!);
   if (plan && 'reason' in plan) throw new Error(plan.reason);
   const { world, outages } = plan ? finished(new Replay(plan).run(scenario.untilMs)) : original;
   return outages.map((outage) => ({ ...outage, name: world.vms[outage.vm].name }));

@@ -44,6 +44,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['jobForecast', { job: 'job:1' }],
     ['tolerance', { cluster }],
     ['updateForecast', { cluster, updates: 'next', afterward: 'stay' }],
+    ['upgradeForecast', { cluster, installMinutes: 60 }],
     ['loadHistory', { of: host, period: 'hour' }],
     ['services', {}],
     ['serviceTroubles', {}],

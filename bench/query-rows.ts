@@ -81,6 +81,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   services: {},
   serviceTroubles: {},
   work: {},
+  businessImpact: {},
   serviceOutages: {},
   cost: { from: 0 },
   costForecast: { vm, ms: MINUTE },

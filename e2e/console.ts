@@ -197,9 +197,11 @@ export class Lab {
     return this.page.getByRole('contentinfo', { name: 'Status' });
   }
 
-  /** Has the count of available virtual machines: the second figure of the Overview, or in other views the bottom bar. */
+  /** Has the count of available virtual machines: a figure of the Overview, or in other views the bottom bar. */
   get available(): Locator {
-    return this.page.locator('.overview-figures > :nth-child(2), .app-summary > :last-child');
+    return this.page.locator(
+      '.overview-figures > :has(> dt:text-is("Machines available")), .app-summary > :last-child',
+    );
   }
 
   // ------------------------------------------------------------------------------------------------- grids

@@ -8,7 +8,7 @@ export const answersOf = (scenario: Scenario): KnownAnswer[] => {
   const engine = createEngine(scenario);
   const params = { cluster: Object.values(engine.world.clusters)[0].id };
   return [
-    { name: 'cost', options: {}, answer: answer(engine, 'cost', {}) },
+    { name: 'businessImpact', options: {}, answer: answer(engine, 'businessImpact', {}) },
     { name: 'work', options: {}, answer: answer(engine, 'work', {}) },
     { name: 'tolerance', options: { params }, answer: answer(engine, 'tolerance', params)! },
   ];

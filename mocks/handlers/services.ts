@@ -15,6 +15,10 @@ export const services = {
     const found = await link.ask('work', {}, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);
   },
+  businessImpact: async ({ link, view }) => {
+    const found = await link.ask('businessImpact', {}, view);
+    return found.ok ? { body: found.value } : linkProblem(found, view);
+  },
   serviceOutages: async ({ link, query, view }) => {
     const found = await link.ask('serviceOutages', query, view);
     return found.ok ? { body: found.value } : linkProblem(found, view);

@@ -212,6 +212,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   removeService: { path: '/services/remove', body: { service: 'DNS' } },
   services: { path: '/services' },
   work: { path: '/services/work' },
+  businessImpact: { path: '/services/impact' },
   serviceTroubles: { path: '/services/troubles' },
   serviceOutages: { path: '/services/outages?from=0' },
   configureMoney: { path: '/cost/figures', body: { employees: 50 } },

@@ -24,7 +24,7 @@ it('given a failover at 100x, then each frame has the services and the cost of i
     expect(impact).toEqual({
       services: answer(twin, 'serviceTroubles', {}),
       work: answer(twin, 'work', {}),
-      cost: answer(twin, 'cost', {}),
+      business: answer(twin, 'businessImpact', {}),
     });
     counts.add(impact!.services.troubled.length);
   }

@@ -1,15 +1,18 @@
 /** The band on top of the Overview: what happened, what the cluster does about it, and how long it takes. */
+import { useRef } from 'react';
 import { shownIncident, type Incident } from '../domain/outages/incidents.ts';
 import { requestForm } from '../store/window/requested-form.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/selectors/rows.ts';
 import { Icon, type IconName } from '../ui/controls/icons.tsx';
 import { LinkButton } from '../ui/controls/link-button.tsx';
+import { useOverflow } from '../ui/layout/use-overflow.ts';
 import { downIn } from '../view-models/outages/down.ts';
 import { headlineOf, type Headline } from '../view-models/headline/headline.ts';
 import { currentOutage } from '../view-models/outages/outage.ts';
 import { waitText } from '../view-models/outages/recovery.ts';
 import { currentProblems } from '../view-models/problems/problems.ts';
+import type { BusinessImpact } from '../domain/services/business-impact.ts';
 import type { AffectedService } from '../domain/services/status.ts';
 import './headline-band.css';
 
@@ -25,12 +28,16 @@ const SHAPES: Record<Headline['tone'], IconName> = {
 /** A sentence with more characters than this shrinks a little before it wraps. */
 const LONG = 44;
 
-export const useHeadline = (affectedServices?: readonly AffectedService[]): Headline =>
+export const useHeadline = (
+  affectedServices?: readonly AffectedService[],
+  impact?: BusinessImpact | null,
+): Headline =>
   headlineOf(
     useDatacenter((state) => state),
     useDerived(currentOutage),
     useDerived(currentProblems),
     affectedServices,
+    impact,
   );
 
 type BandProps = {
@@ -40,10 +47,12 @@ type BandProps = {
 };
 
 export function Band({ headline: { tone, sentence, detail, setting }, children }: BandProps) {
+  const text = useRef<HTMLDivElement>(null);
+  const scrolls = useOverflow(text);
   return (
     <section className={`headline headline-${tone}`} aria-label="What is happening">
       <Icon name={SHAPES[tone]} size={20} className="headline-shape" />
-      <div className="headline-text">
+      <div ref={text} className="headline-text" tabIndex={scrolls ? 0 : undefined}>
         <h3 tabIndex={-1} className={sentence.length > LONG ? 'headline-long' : undefined}>
           {sentence}
         </h3>
@@ -64,15 +73,14 @@ export function Band({ headline: { tone, sentence, detail, setting }, children }
 
 /** `clock` adds the length of the outage at the right. */
 export function HeadlineBand({ clock }: { clock?: boolean }) {
-  // Omit the link to the setting: this band also shows copies, whose settings are not those of the open datacenter.
-  const headline = { ...useHeadline(), setting: undefined };
+  // The services come from the frames, because this band also shows copies, about which the API cannot answer.
+  const impact = useDatacenter((state) => state.impact);
+  // Omit the link to the setting, since a copy does not have the settings of the open datacenter.
+  const headline = { ...useHeadline(impact?.services.troubled, impact?.business), setting: undefined };
   return <Band headline={headline}>{clock && <OutageClock />}</Band>;
 }
 
-/**
- * Returns the incident that all displayed figures refer to, with the users' waiting time as `text`; null if there is
- * none.
- */
+/** Returns the current group of machine outages, with the downtime of a machine as `text`; null if there is none. */
 export const useIncident = (): (Incident & { text: string }) | null => {
   const incident = useDatacenter(({ incidents }) => shownIncident(incidents));
   const text = useDatacenter(({ at }) => (incident ? waitText(incident, at) : ''));

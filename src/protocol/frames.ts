@@ -4,7 +4,7 @@ import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { SimEvent } from '../domain/events.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { Countdowns } from '../domain/machines/countdown.ts';
-import type { PeriodCost } from '../domain/money/period-cost.ts';
+import type { BusinessImpact } from '../domain/services/business-impact.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { Incidents } from '../domain/outages/incidents.ts';
 import type { PlanStep } from '../domain/outages/recovery-plan.ts';
@@ -80,10 +80,10 @@ export type Patched = { [K in Kind]?: (Partial<EntityOf<K>> & { id: IdOf<K> })[]
 export type Removed = { [K in Kind]?: IdOf<K>[] };
 
 /**
- * The answers to the queries `serviceTroubles`, `work` and `cost`. They are shown beside the records, so they must be
+ * The answers to the queries `serviceTroubles`, `work` and `businessImpact`. They are shown beside the records, so they must be
  * of the same instant.
  */
-export type Impact = { services: ServiceProblems; work: WorkStatus; cost: PeriodCost };
+export type Impact = { services: ServiceProblems; work: WorkStatus; business: BusinessImpact };
 
 /** How many events a window mirrors. A new window gets the same number, so that all windows derive the same results. */
 export const MAX_MIRRORED_EVENTS = 2_000;

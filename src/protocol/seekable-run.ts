@@ -1,7 +1,7 @@
 /** What the stage needs to show stories. Stories run on separate engines, so the open datacenter is unaffected. */
 import type { ActionForecast } from '../domain/forecasts/action-forecast.ts';
 import type { HostId } from '../domain/ids.ts';
-import type { PeriodCost } from '../domain/money/period-cost.ts';
+import type { BusinessImpact } from '../domain/services/business-impact.ts';
 import type { Scenario } from '../domain/scenario.ts';
 import type { StoryAmounts } from '../domain/replay/story.ts';
 import type { WorkStatus } from '../domain/services/work.ts';
@@ -19,8 +19,7 @@ export type SeekableRun = {
   measure: (figure: string, since?: SimMs) => { value: string; amount: number };
   /** At the instant of the last frame. */
   work: () => WorkStatus;
-  /** The cost of the incident whose downtime the frames show. */
-  incidentCost: () => PeriodCost;
+  businessImpact: () => BusinessImpact;
   /** The forecast for a power loss of the host, as of the last frame before the first slice runs. */
   powerLoss: (host: HostId) => Sliced<ActionForecast>;
   /** The instants with events, up to the end of the scenario. */

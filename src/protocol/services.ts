@@ -1,5 +1,6 @@
 /** The queries of services. */
 import type { VmId } from '../domain/ids.ts';
+import type { BusinessImpact } from '../domain/services/business-impact.ts';
 import type { ServiceOutage, ServiceStatus, ServiceProblems } from '../domain/services/status.ts';
 import type { WorkStatus } from '../domain/services/work.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -17,5 +18,8 @@ export type ServiceQueries = {
   };
 };
 
-/** Separate because its forecast needs the countdowns, so a higher level of the engine answers it. */
-export type WorkQueries = { work: { args: Record<string, never>; answer: WorkStatus } };
+/** Separate because their forecasts need the countdowns, so a higher level of the engine answers them. */
+export type WorkQueries = {
+  work: { args: Record<string, never>; answer: WorkStatus };
+  businessImpact: { args: Record<string, never>; answer: BusinessImpact };
+};

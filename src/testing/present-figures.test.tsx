@@ -2,6 +2,7 @@
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { MINUTE } from '../domain/units.ts';
+import { answer } from '../engine/answers/queries.ts';
 import { servicesIn } from '../engine/business/services/defined.ts';
 import { createEngine } from '../engine/engine.ts';
 import { consoleOf } from '../view-models/testing/datacenter.ts';
@@ -22,7 +23,7 @@ it('given an outage of a service without a price, then its cost is not $0', asyn
   runUntil(20 * MINUTE);
   engine.order('injectFault', { fault: { kind: 'siteLoss', site: 'site:2' } });
   runUntil(27 * MINUTE);
-  render(<CostValue onOpen={() => {}} />);
+  render(<CostValue impact={answer(engine, 'businessImpact', {})} onOpen={() => {}} />);
   expect(await screen.findByText('No price')).toBeTruthy();
 });
 
@@ -54,6 +55,6 @@ it('given an outage of machines that belong to no service, then its cost is not 
   Object.assign(engine.world, { services: [] });
   engine.order('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
   runUntil(10 * MINUTE);
-  render(<CostValue onOpen={() => {}} />);
+  render(<CostValue impact={answer(engine, 'businessImpact', {})} onOpen={() => {}} />);
   expect(await screen.findByText('No price')).toBeTruthy();
 });

@@ -1,5 +1,5 @@
 /**
- * Hooks for service problems, stopped work and the cost of the incident. They read the frames, or call the API if the
+ * Hooks for service problems, stopped work and the business impact. They read the frames, or call the API if the
  * frames omit these values.
  */
 import { useState } from 'react';
@@ -29,10 +29,9 @@ export const useWork = (enabled = true) => {
   return enabled ? work : undefined;
 };
 
-/** The cost of the incident that is in progress, or else of the last one. Undefined until it is known. */
-export const useIncidentCost = (enabled = true) => {
-  const carried = useDatacenter(({ impact }) => impact?.cost);
-  const asked = useAnswer('cost', { enabled: enabled && !carried });
-  const cost = useBridged(carried, asked);
-  return { cost: enabled ? cost : undefined, isOutdated: asked.isOutdated };
+/** Returns the business impact with the current incident, or undefined while loading. */
+export const useBusinessImpact = (enabled = true) => {
+  const carried = useDatacenter(({ impact }) => impact?.business);
+  const impact = useBridged(carried, useAnswer('businessImpact', { enabled: enabled && !carried }));
+  return enabled ? impact : undefined;
 };

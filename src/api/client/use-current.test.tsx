@@ -44,9 +44,9 @@ it('given an answer that was provided ahead, when nothing shows it any more, the
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const queries = createQueryClient();
-  provideAnswers(queries, 'scope', [{ name: 'cost', options: {}, answer: {} } as KnownAnswer]);
+  provideAnswers(queries, 'scope', [{ name: 'work', options: {}, answer: {} } as KnownAnswer]);
   vi.advanceTimersByTime(1_000);
-  const observer = new QueryObserver(queries, { queryKey: ['scope', 'cost', {}], enabled: false, gcTime: 0 });
+  const observer = new QueryObserver(queries, { queryKey: ['scope', 'work', {}], enabled: false, gcTime: 0 });
   expect(observer.getCurrentResult().data).toEqual({ answer: {} });
   observer.subscribe(() => {})();
   vi.advanceTimersByTime(1);

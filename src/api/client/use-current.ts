@@ -99,7 +99,7 @@ export const useForecast = <N extends OperationName>(name: N, options: CallOptio
 };
 
 export type KnownAnswer = { [N in OperationName]: { name: N; options: CallOptions<N>; answer: AnswerOf<N> } }[
-  | 'cost'
+  | 'businessImpact'
   | 'tolerance'
   | 'work'];
 

@@ -112,7 +112,7 @@ const reads = {
     hasDowntime: true,
     path: '/incidents/current',
     tag: 'Events',
-    summary: 'The incident that the console shows, with its services and cost; null before the first',
+    summary: 'The current group of machine outages, with its services and cost; null before the first',
     answer: { status: 200, schema: z.object({ incident: describedIncidentSchema.nullable() }) },
   }),
   why: operation({

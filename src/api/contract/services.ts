@@ -1,5 +1,6 @@
 /** Services in the API: their states and outages. */
 import { service, SERVICE_SETTINGS } from '../../domain/actions/business.ts';
+import { HINDRANCE_KINDS, PART_KINDS, type BusinessImpact } from '../../domain/services/business-impact.ts';
 import { SERVICE_STATES, type MemberId } from '../../domain/services/service.ts';
 import type { ServiceOutage, ServiceStatus, ProblemDescription } from '../../domain/services/status.ts';
 import type { WorkStatus } from '../../domain/services/work.ts';
@@ -48,6 +49,10 @@ const status = z
     isComplete: about(
       z.boolean(),
       'false if earlier outages or slowness are no longer known, so that `cost` and `unavailableMs` may be too low',
+    ),
+    inIncident: about(
+      z.object({ cost: z.number(), unavailableMs: z.int(), isComplete: z.boolean() }),
+      'The same for the incident of `/services/impact` alone',
     ),
     stakePerHour: about(
       z.number(),
@@ -116,6 +121,56 @@ const work = z
   })
   .meta({ id: 'Work' }) satisfies z.ZodType<WorkStatus>;
 
+const ending = z.object({
+  cause: z.string(),
+  parts: about(
+    z.array(
+      z.object({
+        label: z.string(),
+        ms: z.int(),
+        kind: z.enum(PART_KINDS),
+        isOfMachine: about(z.boolean(), 'The part belongs to the outage in `machine`'),
+      }),
+    ),
+    'Where the time went, for the service that returned last. The parts add up to the `ms` of the incident',
+  ),
+  machine: about(
+    z.object({ vm: vmId, from: simMs, ms: z.int() }).nullable(),
+    'The outage of the virtual machine that this service waited for',
+  ),
+});
+const incident = z.object({
+  from: about(simMs, 'When the first person waited or worked slowly'),
+  to: about(
+    simMs.nullable(),
+    'When the last one worked at full speed again; null until then, and during its job',
+  ),
+  ms: about(z.int(), 'The time in which anybody was affected, without the pauses of a job'),
+  planned: z.boolean(),
+  hasUsers: about(z.boolean(), 'false if it affected only machines that belong to no service'),
+  cost: about(z.number().nullable(), 'null if nothing that it stopped has a price'),
+  isComplete: about(z.boolean(), 'false if part of it is no longer known, so that `cost` may be too low'),
+  ending: about(ending.nullable(), 'null while it lasts, and during a drill'),
+});
+const businessImpact = z
+  .object({
+    perHour: about(z.number(), 'What an hour costs now, from all causes'),
+    totalPerHour: about(z.number(), 'What this hour would cost without any virtual machine'),
+    share: about(share.nullable(), '`perHour` divided by `totalPerHour`; null if that is 0'),
+    currency: z.string(),
+    services: about(z.int(), 'The number of services that people use themselves'),
+    hindered: about(
+      z.array(z.object({ name: z.string(), how: z.enum(HINDRANCE_KINDS), planned: z.boolean() })),
+      'The services whose users wait or work slowly, the costliest first',
+    ),
+    worksAgainAt: about(
+      simMs.nullable(),
+      'While people wait: when the last one will work again, if that can be told; null during a drill',
+    ),
+    incident: about(incident.nullable(), 'The incident in progress, or else the last one'),
+  })
+  .meta({ id: 'BusinessImpact' }) satisfies z.ZodType<BusinessImpact>;
+
 const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 
 export const serviceOperations = {
@@ -163,6 +218,14 @@ export const serviceOperations = {
     tag,
     summary: 'The share of work that has stopped, who waits for what, and until when',
     answer: { status: 200, schema: work },
+  }),
+  businessImpact: operation({
+    method: 'GET',
+    path: '/services/impact',
+    hasDowntime: true,
+    tag,
+    summary: 'The business impact now, and the duration and cost of the incident that the console shows',
+    answer: { status: 200, schema: businessImpact },
   }),
   serviceOutages: operation({
     method: 'GET',

@@ -33,6 +33,8 @@ export type OutageRow = {
   /** null: still down. */
   to: SimMs | null;
   longestMs: SimMs;
+  /** The row is about slowness: `names` are services, and `longestMs` is the most that one of them was slow in all. */
+  isSlow?: true;
 };
 
 /**

@@ -57,6 +57,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   unpriced: number;
   /** The rows of the page, which are also the lanes of the machines. */
   rows: OutageRow[];
+  /** A row for each cause of slow services, the longest first. */
+  slowness: OutageRow[];
   chronicle: OutageChartData;
   /** For Markdown, which has room for everything. */
   uncut: {

@@ -58,6 +58,9 @@ const SERVICES = {
   'DNS': { users: 200, workLostPercent: 0, client: 'none', role: 'dns' },
 } satisfies Record<string, Partial<Service>>;
 
+/** A database that no other service needs is used directly, so its users lose this share of their work without it. */
+const LOST_WITHOUT_OWN_DATABASE = 40;
+
 type Name = keyof typeof SERVICES;
 
 export const ROLE_SERVICES = Object.keys(SERVICES);
@@ -141,7 +144,12 @@ export const servicesByRole = (candidates: readonly MemberCandidate[]): Service[
         (last, dependent) => Math.max(last, endOf(dependent)),
         members.get(name)!.reduce((last, { life }) => Math.max(last, life.to), 0),
       );
-  return services.map((service) =>
-    endOf(service) < Infinity ? { ...service, until: endOf(service) } : service,
-  );
+  const isNeeded = ({ name }: Service) =>
+    services.some(({ needs }) => needs.some((it) => it.service === name));
+  return services.map((service) => ({
+    ...service,
+    ...(service.name === ORDERS.service &&
+      !isNeeded(service) && { workLostPercent: LOST_WITHOUT_OWN_DATABASE }),
+    ...(endOf(service) < Infinity && { until: endOf(service) }),
+  }));
 };

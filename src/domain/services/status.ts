@@ -58,6 +58,8 @@ export type ServiceStatus = Omit<Service, 'from' | 'until'> & {
   stakePerHour: number;
   /** false: earlier outages or slowness are no longer known, so `cost` and `unavailableMs` may be too low. */
   isComplete: boolean;
+  /** The same for the incident in progress, or else the last one. */
+  inIncident: { cost: number; unavailableMs: SimMs; isComplete: boolean };
   /** If the service has no cost of its own: the services whose cost includes its outages. */
   countedUnder: string[];
 };

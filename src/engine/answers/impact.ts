@@ -1,9 +1,9 @@
 /** Calculates the current impact on services and money, which frames carry. */
 import { runToCompletion } from '../../lib/slices.ts';
 import type { Impact } from '../../protocol/frames.ts';
-import { periodCost } from '../business/money/cost.ts';
 import { serviceProblems } from '../business/services/outages.ts';
 import type { World } from '../kernel/world.ts';
+import { businessImpactIn } from './business-impact.ts';
 import { workIn } from './work.ts';
 
 /**
@@ -20,6 +20,6 @@ export const impactIn = (world: World): Impact | null => {
   return {
     services,
     work: runToCompletion(workIn(world, services)),
-    cost: runToCompletion(periodCost(world, {})),
+    business: runToCompletion(businessImpactIn(world)),
   };
 };

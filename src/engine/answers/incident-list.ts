@@ -1,4 +1,4 @@
-/** Lists incidents with their causes as text, and describes the incident that views show, with its services and cost. */
+/** Lists the groups of machine outages that the API and the command line call incidents, with their causes as text. */
 import { formatQuantity } from '../../lib/format/format.ts';
 import { waitIn, type ListedIncident, type DescribedIncident } from '../../domain/outages/incidents.ts';
 import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
@@ -33,9 +33,10 @@ const firstOfEach = ({ history }: World, outages: readonly AnyOutage[]): AnyOuta
   return [...byRoot.values()];
 };
 
-const listing = (world: World) => {
+/** Returns a function that describes the causes of some outages, which are all planned or all unplanned. */
+export const causesIn = (world: World) => {
   const [nameOf, explain, originOf] = [nameIn(world), explanationIn(world), originsIn(world)];
-  function* causesOf(outages: readonly AnyOutage[]): Sliced<string> {
+  return function* (outages: readonly AnyOutage[]): Sliced<string> {
     const firsts = yield* mapInSlices(firstOfEach(world, outages), explain);
     const named = new Set(firsts.flatMap(({ chain, circumstances }) => [...chain, ...circumstances]));
     const later = yield* mapInSlices(outages, (one) =>
@@ -71,7 +72,11 @@ const listing = (world: World) => {
       ...(more > 0 ? [`Not listed: ${formatQuantity(more, 'later cause')}`] : []),
       ...(quorum ? [causes.length > 1 ? 'The cluster also lost quorum' : quorum] : []),
     ].join('. ');
-  }
+  };
+};
+
+const listing = (world: World) => {
+  const causesOf = causesIn(world);
   return function* (outages: readonly AnyOutage[]): Sliced<ListedIncident> {
     yield;
     const incident = incidentOf(world, outages);

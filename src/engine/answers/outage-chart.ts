@@ -11,13 +11,13 @@ import {
 import type { Sliced } from '../../lib/slices.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { withFrozenTime, openOutages, type AnyOutage } from '../business/frozen-time.ts';
+import { isCounted, withFrozenTime, openOutages, type AnyOutage } from '../business/frozen-time.ts';
 import { allEvents, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { lanesOf, awayLanesOf } from './outage-lanes.ts';
 import { rootOf } from './incident-list.ts';
 import { isOnTimeline, momentOf, topicOf } from './moments.ts';
-import { fewGroups, groupsOf, isCounted, type OutageGroup } from './outage-groups.ts';
+import { fewGroups, groupsOf, type OutageGroup } from './outage-groups.ts';
 import { serviceDowntime } from './recent.ts';
 import { onSnapshot } from '../kernel/snapshot.ts';
 
@@ -105,7 +105,7 @@ export function* outageChart(world: World, past: Past): Sliced<OutageChartData> 
   const intervals = intervalsAround(
     [...facts.map(({ at }) => at), ...bars.flatMap(({ from, to }) => [from, to])],
     world.now,
-    (at) => down.some(({ kind, from, to }) => kind !== 'degraded' && from <= at && at < to),
+    (at) => down.some(({ from, to }) => from <= at && at < to),
   );
   const { placeOf } = scaleOf(intervals);
   const marks = marksOf(

@@ -1,9 +1,9 @@
 /** Groups the outages of a history by their cause. A count stands beside a cause only if both come from the same records. */
-import { LONGEST_PAUSE_MS, type OutageRow } from '../../domain/outages/outage-chart.ts';
+import type { OutageRow } from '../../domain/outages/outage-chart.ts';
 import { mapInSlices, type Sliced } from '../../lib/slices.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import type { AnyOutage } from '../business/frozen-time.ts';
+import { lengthOf, type AnyOutage } from '../business/frozen-time.ts';
 import { nameIn } from '../checks/names.ts';
 import type { World } from '../kernel/world.ts';
 import { rootOf } from './incident-list.ts';
@@ -12,17 +12,6 @@ import { listedCauseIn } from './outage-list.ts';
 export type OutageGroup = { cause: string; outages: AnyOutage[] };
 
 const MAX_GROUPS = 4;
-
-export const lengthOf = ({ now }: World, { from, to }: AnyOutage): number => (to ?? now) - from;
-
-/**
- * Planned pauses of up to 2 s are never counted. Downtime that has just begun can be such a pause only during a live
- * migration.
- */
-export const isCounted = (world: World, outage: AnyOutage): boolean =>
-  !outage.planned ||
-  lengthOf(world, outage) > LONGEST_PAUSE_MS ||
-  (outage.to === null && !world.migrations[world.vms[outage.vm].migration!]?.live);
 
 /** Returns the groups in the order in which they began. */
 export function* groupsOf(world: World, outages: readonly AnyOutage[]): Sliced<OutageGroup[]> {

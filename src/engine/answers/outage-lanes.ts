@@ -181,8 +181,9 @@ const resultOf = (
   if (group === 'Broken' && open(spans) > 0) return 'Not repaired';
   if (pending) return pending;
   if (open(outages) > 0) return still(open(outages), 'down');
+  if (open(spans) > 0) return still(open(spans), 'degraded');
   if (outages.length > 0) return formatDuration(longestOf(outages, now));
-  return open(spans) > 0 ? still(open(spans), 'degraded') : `${members > 1 ? 'Were' : 'Was'} degraded`;
+  return `Degraded ${formatDuration(longestOf(spans, now))}`;
 };
 
 const laneOf = (group: OutageLane['group'], row: Row, now: SimMs): OutageLane => ({

@@ -57,6 +57,7 @@ import { replicaAnswers } from '../manage/replica/report.ts';
 import { tryReplicaSetup } from './forecast/replica-setup.ts';
 import { forecastReplicas } from './forecast/replica.ts';
 import { playDiagnosed } from './forecast/warnings.ts';
+import { businessImpactIn } from './business-impact.ts';
 import { workIn } from './work.ts';
 import { copyThreats, listCopies } from './copy-list.ts';
 
@@ -138,6 +139,7 @@ const slow = {
   updateForecast: forecastUpdate,
   ...serviceAnswers,
   work: (world) => workIn(world),
+  businessImpact: businessImpactIn,
   cost: periodCost,
   growth: growthForecast,
   proTips: (world) => tipsInSlices(world),
@@ -194,6 +196,7 @@ const OF_DOWNTIME: ReadonlySet<string> = new Set<WorldQueryName>([
   'recentFailures',
   'cost',
   'work',
+  'businessImpact',
   ...(Object.keys(serviceAnswers) as WorldQueryName[]),
 ]);
 

@@ -47,6 +47,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
     ['services', {}],
     ['serviceTroubles', {}],
     ['work', {}],
+    ['businessImpact', {}],
     ['serviceOutages', {}],
     ['cost', { from: 0 }],
     ['growth', {}],

@@ -1,67 +1,25 @@
 /** Calculates the share of work that has stopped, which services' users wait for what, and until when. */
-import { timeLeftMs } from '../../domain/machines/countdown.ts';
 import type { VmId } from '../../domain/ids.ts';
-import { combineExposures, workingCost } from '../../domain/money/cost.ts';
-import { exposureOf } from '../../domain/money/exposure.ts';
-import { countedUnder } from '../../domain/services/counted-under.ts';
+import { combineExposures } from '../../domain/money/cost.ts';
 import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
 import { sessionsAt } from '../../domain/services/sessions.ts';
 import type { ServiceProblems } from '../../domain/services/status.ts';
-import {
-  memoryMs,
-  intervalsFrom,
-  type MemberHistory,
-  type SimSpan,
-} from '../../domain/services/intervals.ts';
+import type { SimSpan } from '../../domain/services/intervals.ts';
 import type { AwaitedMember, UserWait, WorkStatus } from '../../domain/services/work.ts';
 import { mapInSlices, type Sliced } from '../../lib/slices.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { shownIncident, type Incident } from '../../domain/outages/incidents.ts';
 import { incidentsIn } from '../business/incidents.ts';
-import { moneyIn } from '../business/money/figures.ts';
 import { ofServices } from '../business/money/losses.ts';
 import { presentServices, servicesIn } from '../business/services/defined.ts';
-import { evidenceIn } from '../business/services/evidence.ts';
 import { serviceProblems } from '../business/services/outages.ts';
+import { costliestFirst, usedByPeople } from '../business/services/users.ts';
 import type { World } from '../kernel/world.ts';
-import { migrationCountdowns } from './countdowns/migration.ts';
-import { startCountdowns } from './countdowns/start.ts';
+import { countdownEnds, expectedWaits } from './expected-waits.ts';
 
 /** A service can have thousands of virtual machines, and a picture can show the paths to only a few. */
 const MAX_VMS = 12;
 const RANKED_FROM_PERCENT = 10;
-
-/** Ends each open outage at the countdown of its virtual machine. Without a countdown, it never ends. */
-const withCountdowns = (world: World, evidence: MemberHistory): MemberHistory => {
-  const { now, vms } = world;
-  const [ofMigration, ofStart] = [migrationCountdowns(world), startCountdowns(world)];
-  const endOf = (member: MemberId): SimMs => {
-    if (!Object.hasOwn(vms, member)) return Infinity;
-    const vm = vms[member];
-    const leftMs = timeLeftMs((vm.migration ? ofMigration(vm) : ofStart(vm)) ?? undefined, now);
-    return now + Math.max(1, Math.round(leftMs ?? Infinity));
-  };
-  return {
-    ...evidence,
-    downsOf: (member, service) =>
-      evidence
-        .downsOf(member, service)
-        .map((down) => (down.to < Infinity ? down : { ...down, to: endOf(down.cause.member) })),
-  };
-};
-
-/** Returns the intervals in which users wait, starting at `from` and extending into the future. */
-function* waitsIn(
-  world: World,
-  services: readonly Service[],
-  from: SimMs,
-): Sliced<{ waits: ServiceInterval[]; evidence: MemberHistory }> {
-  yield;
-  const evidence = evidenceIn(world, from - memoryMs(services));
-  yield;
-  const found = yield* intervalsFrom(services, withCountdowns(world, evidence));
-  return { waits: [...found.values()].flat().filter(({ lost, to }) => lost > 0 && to > from), evidence };
-}
 
 /** Joins the spans that touch, and returns those that have begun. */
 const joined = (spans: readonly SimSpan[], now: SimMs): SimSpan[] => {
@@ -108,24 +66,8 @@ const awaitedIn = (world: World, { cause, through, recovering, to }: ServiceInte
   };
 };
 
-/** Returns the services that people use directly. The others only support these, or have no users. */
-const usedByPeople = (services: readonly Service[]): Service[] => {
-  const used = new Set(services.flatMap(({ uses }) => uses));
-  return services.filter(
-    (it) => it.users > 0 && !it.role && !used.has(it.name) && countedUnder(it, services).length === 0,
-  );
-};
-
-/** Ranks by the cost of a working hour, not of the current hour, so that a picture shows the same services all day. */
-const ranked = (world: World, used: readonly Service[], all: readonly Service[]): Service[] => {
-  const money = moneyIn(world);
-  const exposureFor = exposureOf(all, money);
-  return used
-    .filter((it) => Math.max(it.workLostPercent, it.salesLostPercent) >= RANKED_FROM_PERCENT)
-    .map((it) => ({ it, cost: workingCost([exposureFor({ service: it.name, lost: 1 })], money).total }))
-    .sort((a, b) => b.cost - a.cost)
-    .map(({ it }) => it);
-};
+const isRanked = ({ workLostPercent, salesLostPercent }: Service): boolean =>
+  Math.max(workLostPercent, salesLostPercent) >= RANKED_FROM_PERCENT;
 
 /**
  * A caller that already has the current `problems` passes them, because they include the load, which is slow to
@@ -136,7 +78,7 @@ export function* workIn(world: World, problems?: ServiceProblems): Sliced<WorkSt
   const { troubled } = problems ?? (yield* serviceProblems(world));
   const all = servicesIn(world);
   const incident = shownIncident(incidentsIn(world));
-  const { waits, evidence } = yield* waitsIn(world, all, incident?.from ?? 0);
+  const { waits, evidence } = yield* expectedWaits(world, all, incident?.from ?? 0, countdownEnds(world));
   const lasts = ({ from, to }: SimSpan) => from <= now && now < to;
   const losses = ofServices(world, waits, all).filter(({ work, sales }) => work + sales > 0);
   const { work, sales } = combineExposures(
@@ -149,7 +91,7 @@ export function* workIn(world: World, problems?: ServiceProblems): Sliced<WorkSt
   const wait = shownSpanAmong(joined(losses, now), incident, now);
   const present = presentServices(world, all);
   const used = usedByPeople(present);
-  const ranks = ranked(world, used, present);
+  const ranks = costliestFirst(world, used.filter(isRanked), present);
   const machinesOf = ({ machines }: Service) => machines.filter((id) => (evidence.lifeOf(id)?.to ?? 0) > now);
   const vmsOf = (service: Service) =>
     machinesOf(service)

@@ -3,6 +3,7 @@
  * `domain/outages/freezes.ts`.
  */
 import { withFreezes } from '../../domain/outages/freezes.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/outage-chart.ts';
 import type { Freeze, PastOutage, OutageTransitions } from '../../domain/records/outages.ts';
 import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
 import type { ReadWorld } from '../kernel/context.ts';
@@ -18,6 +19,9 @@ export type AnyOutage = ShownOutage &
 
 /** The open outages of each view. They are stored separately because a view shares its machine records with the world. */
 const shownOpen = new WeakMap<object, AnyOutage[]>();
+
+/** The world behind each view. */
+const viewed = new WeakMap<World, World>();
 
 /** Returns the outages in progress. Queries about downtime must read them here, never from the machines. */
 export const openOutages = (world: ReadWorld): readonly AnyOutage[] =>
@@ -39,6 +43,21 @@ export const withFrozenTime = (world: World): World => {
     view,
     all.filter(({ to }) => to === null),
   );
+  viewed.set(view, world);
   noteOrigin(view, originOf(world));
   return view;
 };
+
+/** Returns the world behind a view, from which a copy can be played. */
+export const withoutFrozenTime = (view: World): World => viewed.get(view) ?? view;
+
+export const lengthOf = ({ now }: World, { from, to }: AnyOutage): number => (to ?? now) - from;
+
+/**
+ * Planned pauses of up to 2 s are never counted. Downtime that has just begun can be such a pause only during a live
+ * migration.
+ */
+export const isCounted = (world: World, outage: AnyOutage): boolean =>
+  !outage.planned ||
+  lengthOf(world, outage) > LONGEST_PAUSE_MS ||
+  (outage.to === null && !world.migrations[world.vms[outage.vm].migration!]?.live);

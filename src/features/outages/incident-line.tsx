@@ -1,11 +1,18 @@
 /** The Overview's current incident, as a line above a list of outages. */
-import { useAnswer } from '../../api/client/use-current.ts';
-import { incidentText } from '../../domain/outages/incident-text.ts';
+import { useBusinessImpact } from '../../api/client/impact.ts';
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { incidentSummary } from '../../domain/services/impact-text.ts';
 import { useClockText } from '../../store/clock.ts';
 import './outages.css';
 
 export function IncidentLine() {
-  const incident = useAnswer('currentIncident').data?.incident;
+  const impact = useBusinessImpact();
   const clock = useClockText();
-  return incident ? <p className="outages-note outages-incident">{incidentText(incident, clock)}</p> : null;
+  if (!impact?.incident) return null;
+  const { label, value } = incidentSummary(impact.incident, impact.currency, clock);
+  return (
+    <p className="outages-note outages-incident">
+      {sentences(`${label}: ${value}.`, impact.incident.ending?.cause)}
+    </p>
+  );
 }

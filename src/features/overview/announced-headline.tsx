@@ -20,7 +20,15 @@ const MANY_MACHINES = 2_000;
 const DURATIONS = /(?:[\d.,]+ (?:ms|s|min|h|d|%)(?![a-z]) ?)+/g;
 
 const textIn = (store: DatacenterStore): string => {
-  const { sentence, detail } = headlineOf(store.getState(), currentOutage(store), currentProblems(store));
+  const state = store.getState();
+  const { services, business } = state.impact ?? {};
+  const { sentence, detail } = headlineOf(
+    state,
+    currentOutage(store),
+    currentProblems(store),
+    services?.troubled,
+    business,
+  );
   return sentences(sentence, detail);
 };
 
@@ -42,7 +50,8 @@ export function AnnouncedHeadline() {
       const hasNews =
         load > 1
           ? now.incidents.failure !== before.incidents.failure || now.tables.faults !== before.tables.faults
-          : now.revision !== before.revision;
+          : now.revision !== before.revision ||
+            now.impact?.business.hindered.length !== before.impact?.business.hindered.length;
       if (hasNews) timer ??= setTimeout(check, load * PAUSE_MS);
     });
     return () => {

@@ -1,25 +1,26 @@
 /** The four figures of the Overview. Each keeps its position, so that a presenter can point at it. */
 import type { ReactNode } from 'react';
-import { useWork } from '../../api/client/impact.ts';
-import type { WorkStatus } from '../../domain/services/work.ts';
-import { lengthOfWait, stoppedIn } from '../../view-models/flow/work-figures.ts';
+import { useBusinessImpact } from '../../api/client/impact.ts';
+import { isWaiting, type BusinessImpact } from '../../domain/services/business-impact.ts';
+import { shareText } from '../../domain/services/impact-text.ts';
 import { downIn, stoppedAfterFailureIn } from '../../view-models/outages/down.ts';
 import { useIncident } from '../../components/headline-band.tsx';
 import { weakestOf } from '../../view-models/headline/headline.ts';
 import { briefPausesIn } from '../../store/selectors/storage/disk-waits.ts';
-import { useClockText } from '../../store/clock.ts';
 import { clusterHealthIn } from '../../store/selectors/clusters/cluster-health.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
 import { availableIn, missingIn, neverStartedIn } from '../../store/selectors/vms/never-started.ts';
 import { useClusterHealth, useDerived } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
-import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { CostValue } from './cost-value.tsx';
+import { MachineDowntime } from './machine-downtime.tsx';
 import { weakestEsxOf } from './spare-nodes.ts';
 import { ToleranceValue } from './tolerance-value.tsx';
+
+const Ending = lazyComponent(async () => (await import('./ending.tsx')).Ending);
 
 /** The characters that fit on the one line below a figure, in a window of 1280 px. */
 const CAPTION_LETTERS = 28;
@@ -38,18 +39,23 @@ export const toleranceLabel = stableValue((state) => {
 const weakestEsx = stableValue((state) => weakestEsxOf(state, weakestOf(clusterHealthIn(state))));
 
 export function Figures({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const work = useWork();
+  const impact = useBusinessImpact();
+  const machine = impact?.incident?.ending?.machine;
   return (
-    <dl className="overview-figures">
-      {work?.services.length === 0 && !work.wait ? (
-        <WithoutServices goTo={goTo} />
-      ) : (
-        <Stopped work={work} goTo={goTo} />
+    <div className="overview-top">
+      <dl className="overview-figures">
+        {impact?.share !== null && <Impact impact={impact} />}
+        {impact?.share !== null && <Cost impact={impact} goTo={goTo} />}
+        <Available>{machine && <MachineDowntime machine={machine} goTo={goTo} />}</Available>
+        {impact?.share === null && <Cost impact={impact} goTo={goTo} />}
+        <Tolerance />
+      </dl>
+      {impact?.incident && (
+        <Part name="Where the time went" look="line" loading={null}>
+          <Ending goTo={goTo} />
+        </Part>
       )}
-      <Available>{work?.wait?.to === null && <Downtime goTo={goTo} />}</Available>
-      <Cost goTo={goTo} />
-      <Tolerance />
-    </dl>
+    </div>
   );
 }
 
@@ -57,7 +63,7 @@ type FigureProps = {
   name: string;
   value: string;
   unit?: string;
-  tone?: 'error' | 'warning' | 'busy' | 'zero' | false;
+  tone?: 'error' | 'warning' | 'zero' | false;
   /** A tooltip with the text that does not fit in the caption. */
   tip?: string;
   children?: ReactNode;
@@ -136,71 +142,24 @@ function Available({ children }: { children: ReactNode }) {
   );
 }
 
-/** The machines' downtime in a finished incident. `isBare` omits the time, because the figure already shows it. */
-function Downtime({ goTo, isBare }: Pick<ViewProps, 'goTo'> & { isBare?: boolean }) {
-  const incident = useIncident();
-  const vm = useDatacenter(({ tables }) => incident && tables.vms.get(incident.longest.vm));
-  const clock = useClockText();
-  if (incident === null || incident.to === null) return null;
-  const { text, to, planned, isSum, longest } = incident;
-  return (
-    <span title={`The longest of one machine${isSum ? ', its outages added up' : ''}. Until ${clock(to)}`}>
-      {!isBare && `${planned ? 'Down as planned' : 'Machines down'} ${text}. `}
-      {vm && (
-        <LinkButton
-          label={`Why was ${vm.name} down?`}
-          onClick={() => goTo('virtual-machines', vm.id, `why-${longest.from}`)}
-        >
-          Why?
-        </LinkButton>
-      )}
-    </span>
-  );
-}
+type ImpactProps = { impact: BusinessImpact | undefined };
 
-/** Shows machine downtime instead of stopped work, which cannot reflect an outage where there are no services. */
-function WithoutServices({ goTo }: Pick<ViewProps, 'goTo'>) {
-  const incident = useIncident();
-  const tone = !incident ? 'zero' : incident.to === null && (incident.planned ? 'busy' : 'error');
+function Impact({ impact }: ImpactProps) {
+  const share = impact?.share ?? 0;
+  const tone = share === 0 ? 'zero' : impact?.hindered.every((it) => !isWaiting(it)) ? 'warning' : 'error';
   return (
-    <Figure name="Machine downtime" value={incident?.text ?? '0 s'} tone={tone}>
-      <Downtime goTo={goTo} isBare />
+    <Figure name="Business impact" value={impact ? shareText(share) : '–'} tone={tone}>
+      {share > 0 && 'of a total outage'}
     </Figure>
   );
 }
 
-/** Shows the share of work that is stopped and for how long. After the outage, it shows the duration. */
-function Stopped({ work, goTo }: Pick<ViewProps, 'goTo'> & { work: WorkStatus | undefined }) {
-  const wait = work?.wait;
-  const is = useDatacenter(({ at }) => wait && lengthOfWait(wait, at).is);
-  const time = useDatacenter(({ at }) => wait && lengthOfWait(wait, at).text);
-  const share = work && stoppedIn(work);
-  if (!share || !time || is === 'whole')
-    return (
-      <Figure
-        name={time ? 'Work stopped for' : 'Work stopped'}
-        value={time ?? share?.text ?? '–'}
-        tone={!time && 'zero'}
-      >
-        <Downtime goTo={goTo} />
-      </Figure>
-    );
+function Cost({ impact, goTo }: ImpactProps & Pick<ViewProps, 'goTo'>) {
   return (
-    <Figure name={share.of === 'work' ? 'Work stopped' : 'Sales stopped'} value={share.text} tone="error">
-      <span className="overview-if-wide">for {is === 'left' && 'about '}</span>
-      {time} {is === 'left' ? 'more' : 'so far'}
-    </Figure>
-  );
-}
-
-function Cost({ goTo }: Pick<ViewProps, 'goTo'>) {
-  return (
-    <div>
+    <div className="overview-cost">
       <dt>Downtime cost</dt>
       <dd>
-        <Part name="The cost" look="line">
-          <CostValue onOpen={() => goTo('cost')} />
-        </Part>
+        <CostValue impact={impact} onOpen={() => goTo('cost')} />
       </dd>
     </div>
   );

@@ -11,7 +11,7 @@ import { useDerived, useReadOnly } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn, useIsTouch } from '../../ui/layout/column.ts';
-import { useServiceProblems } from '../../api/client/impact.ts';
+import { useBusinessImpact, useServiceProblems } from '../../api/client/impact.ts';
 import { useTolerated } from './use-tolerated.ts';
 
 /**
@@ -37,7 +37,7 @@ const welcome = (isTouch: boolean): Headline => ({
 });
 
 export function OverviewBand() {
-  const headline = useHeadline(useServiceProblems()?.troubled);
+  const headline = useHeadline(useServiceProblems()?.troubled, useBusinessImpact());
   const isFirst = useDerived(firstHostToFail) !== undefined;
   const isTouch = useIsTouch();
   const isColumn = useIsColumn();

@@ -1,7 +1,6 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
-import { useIncidentCost, useWork } from '../../api/client/impact.ts';
-import { countedText } from '../../domain/money/amount-text.ts';
+import { useBusinessImpact, useWork } from '../../api/client/impact.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
 import { leadingFigures, leadingInStory } from './leading-figures.ts';
@@ -54,30 +53,19 @@ const storyCaption = ({
 
 const isBoard = ({ board, insurance }: TalkPosition['scene']): boolean => (board ?? insurance) !== undefined;
 
-/** Returns the live caption, with the cost of an incident added beside its downtime. */
-const useCaptionWithCost = (position: TalkPosition | null) => {
-  const caption = useCaption(position === null);
-  const { cost: open } = useIncidentCost(position === null);
-  if (caption.figures.length < 2) return caption;
-  const cost = position ? position.seekableRun.incidentCost() : open;
-  if (!cost?.total) return caption;
-  const value = countedText(cost.total, cost.currency, cost.isComplete);
-  return {
-    ...caption,
-    figures: [...caption.figures, { label: 'cost', value, isBad: cost.isGrowing }],
-  };
-};
-
 type StageProps = { show: PresentationState; commands: PresenterCommands; children?: ReactNode };
 
 /** `children` go at the end of the footer. */
 export function Stage({ show, commands, children }: StageProps) {
   const { talk, position, selected } = show;
   const { pick, card } = useCard(show, commands.power);
-  const live = useCaptionWithCost(position);
+  const ofOpen = useBusinessImpact(position === null);
+  const hasStoryCaption = position !== null && position.aside?.whatIf !== null;
+  const impact =
+    position && !hasStoryCaption ? (position.impact ?? position.seekableRun.businessImpact()) : ofOpen;
+  const live = useCaption(position === null, impact);
   const isPlaying = useDatacenter(({ transport }) => transport.mode === 'playing');
   const epoch = useDatacenter((state) => state.epoch);
-  const hasStoryCaption = position !== null && position.aside?.whatIf !== null;
   const held = useHeldSentence(
     live.sentence,
     position ? !hasStoryCaption && position.isPlaying : isPlaying,
@@ -87,10 +75,9 @@ export function Stage({ show, commands, children }: StageProps) {
   const hasBoard = position !== null && isBoard(position.scene);
   const work = useWork(position === null);
   const now = useNow();
-  // A second figure means that there is an incident, whose downtime is shown beside the count of machines.
   const leading = hasStoryCaption
     ? leadingInStory(position)
-    : leadingFigures(position?.work ?? work, now, figures.length > 1);
+    : leadingFigures(position ? position.impact : ofOpen, now, live.showsIncident);
   const room = leading.length > 0 ? 'led' : !hasBoard && figures.length > 0 ? 'narrow' : 'wide';
   return (
     <div

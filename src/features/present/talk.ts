@@ -3,6 +3,7 @@
  * time to `tick`.
  */
 import { createStore } from 'zustand/vanilla';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import type { WorkStatus } from '../../domain/services/work.ts';
 import { filmSpeed } from '../../view-models/film/film-speed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -31,8 +32,12 @@ type Shown = {
   isWaiting?: boolean;
 };
 
-/** `work` is null in a scene that does not show people and their services. */
-export type TalkPosition = Shown & { figures: Counter[]; work: WorkStatus | null };
+/** `work` and `impact` are null in a scene that does not show people and their services. */
+export type TalkPosition = Shown & {
+  figures: Counter[];
+  work: WorkStatus | null;
+  impact: BusinessImpact | null;
+};
 
 /** The Film speed of a story while nothing is in progress. */
 const WAITING_SPEED = 20;
@@ -74,6 +79,7 @@ const projected = (shown: Shown, { money, beats }: PlayedStory): TalkPosition =>
     scene,
     figures,
     work: hasPeople ? seekableRun.work() : null,
+    impact: hasPeople ? seekableRun.businessImpact() : null,
     isPlaying: shown.isPlaying && at < scene.to,
   };
 };

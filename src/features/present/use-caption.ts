@@ -1,6 +1,6 @@
 /** The sentence and figures of the stage when no story provides them. */
 import { useAnswer } from '../../api/client/use-current.ts';
-import { weakestOf, isResult } from '../../view-models/headline/headline.ts';
+import { weakestOf, isResult, type Headline } from '../../view-models/headline/headline.ts';
 import { withTolerance } from '../../view-models/headline/tolerated.ts';
 import { useHeadline, useIncident } from '../../components/headline-band.tsx';
 import { currentOutage } from '../../view-models/outages/outage.ts';
@@ -9,6 +9,8 @@ import { useClusterHealth, useDerived } from '../../store/selectors/rows.ts';
 import { availableIn } from '../../store/selectors/vms/never-started.ts';
 import type { VmCount } from '../../store/selectors/vms/vm-rows.ts';
 import { formatCount } from '../../lib/format/format.ts';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
+import { incidentCostText } from '../../domain/services/impact-text.ts';
 import { useServiceProblems } from '../../api/client/impact.ts';
 
 export type ShownFigure = { label: string; value: string; isBad: boolean; isForecast?: boolean };
@@ -21,42 +23,42 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
   return { label, value: formatCount(serving), isBad: serving < vms };
 };
 
+/** Beside an unrelated sentence, the length and cost of what is over would look like its result. */
+const isAbout = ({ to, planned }: { to: number | null; planned: boolean }, headline: Headline): boolean =>
+  to === null || isResult(headline) || headline.tone === 'calm' || (planned && headline.tone === 'good');
+
+const costFigures = ({ incident, currency, perHour }: BusinessImpact): ShownFigure[] =>
+  incident?.cost ? [{ label: 'cost', value: incidentCostText(incident, currency), isBad: perHour > 0 }] : [];
+
+/** `showsIncident`: the sentence is about the incident, so its duration and cost may stand beside it. */
+type Caption = { sentence: string; detail: string; figures: ShownFigure[]; showsIncident: boolean };
+
 /** `isOpen` means that the stage shows the open datacenter, whose services can be queried. */
-export const useCaption = (isOpen: boolean): { sentence: string; detail: string; figures: ShownFigure[] } => {
+export const useCaption = (isOpen: boolean, impact?: BusinessImpact): Caption => {
   const state = useDatacenter((all) => all);
-  const lead = useHeadline(useServiceProblems(isOpen)?.troubled);
+  const lead = useHeadline(useServiceProblems(isOpen)?.troubled, impact);
   const cluster = weakestOf(useClusterHealth())?.id;
   const enabled = isOpen && cluster !== undefined && lead.tone === 'calm';
   const { data } = useAnswer('tolerance', { params: { cluster: cluster! }, enabled });
   const headline = withTolerance(lead, enabled ? data : undefined, useNameOf());
   const outage = useDerived(currentOutage);
-  const incident = useIncident();
+  const machines = useIncident();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
   const count = availableIn(state);
-  // Beside an unrelated sentence, the length and cost of a finished incident would look like its result.
-  const isShown =
-    incident &&
-    (incident.to === null ||
-      isResult(headline) ||
-      headline.tone === 'calm' ||
-      (incident.planned && headline.tone === 'good'));
+  const showsIncident = Boolean(impact?.incident && isAbout(impact.incident, headline));
+  const label = machines?.planned ? 'planned downtime' : 'downtime';
   const figures = [
-    ...(isShown
-      ? [
-          {
-            label: incident.planned ? 'planned downtime' : 'downtime',
-            value: incident.text,
-            isBad: incident.to === null,
-          },
-        ]
+    ...(machines && isAbout(machines, headline)
+      ? [{ label, value: machines.text, isBad: machines.to === null }]
       : []),
     countFigure(count),
+    ...(impact && showsIncident ? costFigures(impact) : []),
   ];
+  const caption = { ...headline, figures, showsIncident };
   // Only for a single cause: of several, the cluster may know some, and never learn of others.
   if (outage?.state === 'deciding' && outage.causes.length <= 1)
     return {
-      ...headline,
-      figures,
+      ...caption,
       sentence: `${outage.cause} The cluster ${isVoting ? 'is voting' : 'does not know yet'}.`,
     };
   // Repeats the sentence before the detail, which is shown far below and often refers to the subject as "it".
@@ -65,6 +67,6 @@ export const useCaption = (isOpen: boolean): { sentence: string; detail: string;
     headline.detail !== '' &&
     !isResult(headline)
   )
-    return { ...headline, figures, detail: `${headline.sentence} ${headline.detail}` };
-  return { ...headline, figures };
+    return { ...caption, detail: `${headline.sentence} ${headline.detail}` };
+  return caption;
 };

@@ -24,7 +24,8 @@ const timeText = (ms: number, lasts: boolean): string => {
 };
 
 const costText = (service: ShownService, currency: string): string => {
-  const { cost, countedUnder, isComplete } = service;
+  const { countedUnder, inIncident } = service;
+  const { cost, isComplete } = inIncident;
   if (!hasOwnCost(service)) return countedUnder.length > 0 ? 'In others' : 'No price';
   if (!isComplete && cost === 0) return 'None known';
   return `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`;
@@ -96,11 +97,11 @@ export const serviceColumns = ({
   },
   {
     id: 'cost',
-    title: 'Total Cost',
+    title: 'Cost',
     width: 84,
     narrow: 84,
-    hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
-    value: ({ cost }) => cost,
+    hint: 'Its part of the cost of the current or last incident. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
+    value: ({ inIncident }) => inIncident.cost,
     text: (service) => costText(service, currency),
     render: (service) =>
       !hasOwnCost(service) && service.countedUnder.length > 0 ? (
@@ -113,17 +114,17 @@ export const serviceColumns = ({
   {
     id: 'downtime',
     title: 'Time Unavailable',
-    short: 'Total Downtime',
+    short: 'Downtime',
     width: 108,
     optional: 1,
-    hint: 'How long it has been Unavailable in total',
-    value: ({ unavailableMs }) => unavailableMs,
-    text: ({ unavailableMs, state }) => timeText(unavailableMs, state === 'Unavailable'),
+    hint: 'How long it was Unavailable in the current or last incident',
+    value: ({ inIncident }) => inIncident.unavailableMs,
+    text: ({ inIncident, state }) => timeText(inIncident.unavailableMs, state === 'Unavailable'),
     ...figure,
   },
   {
     id: 'partial',
-    title: 'Time Degraded',
+    title: 'Total Degraded',
     width: 124,
     optional: 3,
     hint: 'How long it has been Degraded in total, even if users noticed nothing',

@@ -5,7 +5,6 @@ import { useServiceProblems } from '../../api/client/impact.ts';
 import { useSetSpeed } from '../../api/client/speed.ts';
 import { downIn, isStuck } from '../../view-models/outages/down.ts';
 import { currentOutage } from '../../view-models/outages/outage.ts';
-import { NEWS_MS } from '../../view-models/picture/tile-appearance.ts';
 import { useFilm } from '../../view-models/film/use-film.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { film } from '../../store/window/film.ts';
@@ -20,10 +19,7 @@ const end = () => film.setState({ mode: 'off' });
  */
 const waiting = (state: DatacenterState) => {
   if (isStuck(state.diagnosis)) return 1;
-  if (downIn(state).length > 0) return 20;
-  const backAt = state.incidents.failure?.to;
-  if (film.getState().mode !== 'first' || typeof backAt !== 'number') return 1;
-  return state.at - backAt < NEWS_MS ? 5 : 20;
+  return downIn(state).length > 0 || state.impact?.business.worksAgainAt ? 20 : 1;
 };
 
 export function ConsoleFilm() {

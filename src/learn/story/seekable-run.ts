@@ -4,7 +4,7 @@
  * before, so no action is refused.
  */
 import { withFrozenTime } from '../../engine/business/frozen-time.ts';
-import { periodCost } from '../../engine/business/money/cost.ts';
+import { businessImpactIn } from '../../engine/answers/business-impact.ts';
 import { workIn } from '../../engine/answers/work.ts';
 import { updateTally } from '../../replay/conditions/tally.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -68,7 +68,7 @@ export const createSeekableRun = (
   return {
     frameAt,
     measure: (figure, since) => measuredNow(figure, run.take, since),
-    incidentCost: () => runToCompletion(periodCost(withFrozenTime(run.take.engine.world), {})),
+    businessImpact: () => runToCompletion(businessImpactIn(withFrozenTime(run.take.engine.world))),
     work: () => runToCompletion(workIn(withFrozenTime(run.take.engine.world))),
     powerLoss: (host) =>
       onSnapshot(run.take.engine.world, (world) => forecastAction(world, { action: 'nodePowerLoss', host })),

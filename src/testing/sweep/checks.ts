@@ -30,6 +30,7 @@ import {
   untrueSiteFailoverForecast,
   untrueUpdateForecast,
 } from './checks/job-forecasts.ts';
+import { INCIDENT_KINDS, untrueIncident, untrueIncidentAfterEvent } from './checks/incident.ts';
 import { menus, menusAfterEvent, ofForms } from './checks/menus.ts';
 import { unreportedHealthFaults } from './checks/pools.ts';
 import { priceOfSome, tilesOfSome } from './checks/risks.ts';
@@ -75,6 +76,8 @@ export const CHECKS: Record<string, Check> = {
   countdowns: { when: 'event', untrue: untrueCountdown },
   services: { when: 'end', untrue: untrueServices, kinds: Object.keys(PHRASES.services) },
   work: { when: 'action', untrue: untrueWork, kinds: WORK_KINDS },
+  incident: { when: 'action', untrue: untrueIncident, kinds: INCIDENT_KINDS },
+  'incident after an event': { when: 'event', untrue: untrueIncidentAfterEvent },
   availability: { when: 'event', untrue: untrueAvailability },
   'all is well': { when: 'end', untrue: untrueAllIsWell },
   tolerance: { when: 'end', untrue: untrueTolerance },

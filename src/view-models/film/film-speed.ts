@@ -15,6 +15,23 @@ type FilmSpeed = 1 | 5 | 20 | 100;
  */
 const ARRIVAL_MS = 25_000;
 
+/** The last moments in which people wait are the point of the film: the speed for each time that is left. */
+const ENDING: readonly { leftMs: number; speed: FilmSpeed }[] = [
+  { leftMs: 3_000, speed: 1 },
+  { leftMs: 10_000, speed: 5 },
+  { leftMs: 90_000, speed: 20 },
+];
+
+/** Returns the highest speed that shows the end of the wait. Without the people's forecast, it is that of the machines. */
+const endingSpeed = (
+  { impact, at }: DatacenterState,
+  machinesLeft: readonly number[],
+): FilmSpeed | undefined => {
+  const end = impact?.business.worksAgainAt;
+  if (end) return ENDING.find(({ leftMs }) => end - at <= leftMs)?.speed;
+  return machinesLeft.length > 0 && machinesLeft.every((ms) => ms < ARRIVAL_MS) ? 5 : undefined;
+};
+
 const isDeciding = ({ components, guestClusters }: Tables): boolean =>
   [...components.values()].some(({ silences, phase }) => silences.length > 0 || phase.kind !== 'stable') ||
   [...guestClusters.values()].some(({ members }) => members.some(({ silent }) => silent !== null));
@@ -31,7 +48,7 @@ const unsettled = recordsWhere('vms', (vm) => vm.migration !== null || !isServin
 export const filmSpeed = (state: DatacenterState): FilmSpeed | null => {
   const { tables, at } = state;
   if (isDeciding(tables)) return 1;
-  const wanted = new Set<FilmSpeed>();
+  const wanted = new Set<FilmSpeed | undefined>();
   const left: number[] = [];
   for (const vm of unsettled(state)) {
     const recovery = recoveryOf(vm, state, at);
@@ -39,7 +56,7 @@ export const filmSpeed = (state: DatacenterState): FilmSpeed | null => {
     wanted.add(speedOf(recovery, vm.outage?.planned !== false));
     left.push(recovery.leftMs ?? Infinity);
   }
-  if (left.length > 0 && left.every((ms) => ms < ARRIVAL_MS)) wanted.add(5);
+  wanted.add(endingSpeed(state, left));
   for (const { phase } of tables.nodes.values())
     if (phase.kind === 'forming' || (phase.kind === 'joining' && phase.until !== null)) wanted.add(5);
   for (const { formWait } of tables.clusters.values()) if (formWait) wanted.add(20);

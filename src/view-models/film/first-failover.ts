@@ -18,10 +18,11 @@ const faultEvents = ({ tables, facts, veiled }: DatacenterState): number =>
 
 export const isUntouched = (state: DatacenterState): boolean => faultEvents(state) === 0;
 
-/** Whether the only action was to cut the power of a host, and all of its virtual machines are back. */
+/** Whether the only action was to cut the power of a host, and its virtual machines and their users are back. */
 export const isFirstResult = (state: DatacenterState): boolean =>
   state.exercise === null &&
   typeof state.incidents.failure?.to === 'number' &&
+  state.impact?.business.incident?.to !== null &&
   faultEvents(state) === 1 &&
   [...state.tables.faults.values()].some(({ fault }) => fault.kind === 'nodePowerLoss');
 

@@ -3,6 +3,7 @@
  * something lead, add a rule at its rank, never a condition inside another rule.
  */
 import type { Ranked } from '../../domain/outages/importance.ts';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import type { AffectedService } from '../../domain/services/status.ts';
 import { clusterHealthIn, type ClusterHealth } from '../../store/selectors/clusters/cluster-health.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
@@ -10,6 +11,7 @@ import { downIn } from '../outages/down.ts';
 import type { CurrentOutage } from '../outages/outage.ts';
 import type { DatacenterProblem } from '../problems/problem.ts';
 import { frozen, idleClusterDown, machinesDown } from './outage-rows.ts';
+import { forPeople } from './people.ts';
 import {
   calm,
   noSpare,
@@ -21,7 +23,7 @@ import {
   stopped,
   unfinished,
 } from './problem-rows.ts';
-import { outageOver, workLost } from './result-rows.ts';
+import { everyoneWorks, outageOver, workLost } from './result-rows.ts';
 import { failingOver, ranAsTwo, siteWorkLost, splitBrain, tookOver, twoClusters } from './site-rows.ts';
 import type { Headline, HeadlineRule } from './situation.ts';
 import { migrationEnded, moving, updating } from './work-rows.ts';
@@ -43,7 +45,7 @@ const TABLE: Record<Ranked['importance'], readonly HeadlineRule[]> = {
     stopped,
   ],
   workLost: [siteWorkLost, workLost],
-  outage: [ranAsTwo, tookOver, outageOver, migrationEnded],
+  outage: [ranAsTwo, tookOver, everyoneWorks, outageOver, migrationEnded],
   lostProtection: [idleClusterDown, servicesRecovering, problem, noSpare, unfinished, servicesWithProblems],
 };
 
@@ -79,18 +81,20 @@ export const headlineOf = (
   outage: CurrentOutage | null,
   problems: readonly DatacenterProblem[],
   troubled: readonly AffectedService[] = [],
+  impact: BusinessImpact | null = null,
 ): Headline => {
   const situation = {
     state,
     outage,
     problems,
     services: state.veiled ? [] : troubled,
+    impact,
     down: downIn(state),
     weakest: weakestOf(clusterHealthIn(state)),
   };
   for (const { importance, row } of RULES) {
     const headline = row(situation);
-    if (headline) return fromSeat({ ...headline, importance }, state);
+    if (headline) return fromSeat(forPeople({ ...headline, importance }, situation), state);
   }
-  return calm(situation);
+  return forPeople(calm(situation), situation);
 };

@@ -13,6 +13,7 @@ import type { CurrentOutage } from '../outages/outage.ts';
 import { textContextOf } from '../text-context.ts';
 import { causesStatement } from './causes-text.ts';
 import { alsoAbsent, countText, frozenText, plannedText, stallOf } from './headline-parts.ts';
+import { hasPeoplesForecast, isNobodyWaiting } from './people.ts';
 import { progressOf } from './progress.ts';
 import { restoredText } from './restoring.ts';
 import { failoverNote, ranAsTwoNote } from './site-rows.ts';
@@ -20,15 +21,19 @@ import type { Headline, HeadlineRule, HeadlineContext } from './situation.ts';
 import { MAX_LINE_LENGTH, sentenceOf, joinCauseAndEffect, type Statement } from './statement.ts';
 import { repairedText, triggersOf, causesAt, lastCauses } from './trigger.ts';
 
-type Lines = Pick<Headline, 'sentence' | 'detail' | 'reasons'>;
+type Lines = Pick<Headline, 'sentence' | 'detail' | 'reasons' | 'besideServices'>;
 
 /** The cause and its effect share the first line if they fit. Otherwise the effect leads, and the cause begins the second. */
 const linesOf = (cause: Statement | null, effect: Statement | null, rest: string): Lines => {
-  const both =
-    sentenceOf(cause) === sentenceOf(effect) ? sentenceOf(effect) : joinCauseAndEffect(cause, effect);
+  const isRepeated = sentenceOf(cause) === sentenceOf(effect);
+  const both = isRepeated ? sentenceOf(effect) : joinCauseAndEffect(cause, effect);
+  const besideServices = {
+    cause: sentenceOf(cause),
+    below: sentences(!isRepeated && sentenceOf(effect), rest),
+  };
   return both.length <= MAX_LINE_LENGTH || effect === null
-    ? { sentence: both, detail: rest }
-    : { sentence: sentenceOf(effect), detail: sentences(sentenceOf(cause), rest) };
+    ? { sentence: both, detail: rest, besideServices }
+    : { sentence: sentenceOf(effect), detail: sentences(sentenceOf(cause), rest), besideServices };
 };
 
 const stoppedClusters = ({ state }: HeadlineContext): Statement | null => {
@@ -142,13 +147,13 @@ const restartCause = (
 const restartLines = (situation: HeadlineContext, outage: CurrentOutage): Lines => {
   const { state, down } = situation;
   const cause = restartCause(situation, outage);
-  const { outlook, ...effect } = progressOf(down, state, outage);
+  const { outlook, isForecast, ...effect } = progressOf(down, state, outage);
   const isTogether = joinCauseAndEffect(cause, effect).length <= MAX_LINE_LENGTH;
   const concernsCluster = outage.wasStopped || outage.causes.some(({ ids }) => ids.vm === undefined);
   const rest = sentences(
     stopWarning(state) ||
       sentences(
-        outlook(isTogether),
+        !(isForecast && hasPeoplesForecast(situation)) && outlook(isTogether),
         concernsCluster && outage.quorum,
         alsoAbsent(outage.wasStopped ? [] : outage.causes, state),
       ),
@@ -167,11 +172,17 @@ const lossLines = ({ state }: HeadlineContext, { causes, hit, quorum }: CurrentO
   return lines.sentence === '' ? { ...lines, sentence: countText(state) } : lines;
 };
 
-const failure = ({ state }: HeadlineContext, lines: Lines): Headline => ({
-  ...lines,
-  tone: 'error',
-  detail: sentences(ranAsTwoNote(state), lines.detail, failoverNote(state)),
-});
+/** A failure for which nobody waits is only a risk. */
+const failure = (situation: HeadlineContext, { besideServices, ...lines }: Lines): Headline => {
+  const withNotes = (text: string) =>
+    sentences(ranAsTwoNote(situation.state), text, failoverNote(situation.state));
+  return {
+    ...lines,
+    tone: isNobodyWaiting(situation) ? 'warning' : 'error',
+    detail: withNotes(lines.detail),
+    ...(besideServices && { besideServices: { ...besideServices, below: withNotes(besideServices.below) } }),
+  };
+};
 
 const openIn = ({ outage }: HeadlineContext): CurrentOutage | null =>
   outage?.overAt === null ? outage : null;

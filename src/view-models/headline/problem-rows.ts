@@ -16,7 +16,7 @@ import { recordsWhere } from '../../store/memo/records-where.ts';
 import { compareTexts } from '../../ui/text/natural-order.ts';
 import type { DatacenterProblem } from '../problems/problem.ts';
 import { availability, briefly } from './headline-parts.ts';
-import { resultText } from './result.ts';
+import { lostWorkText, resultText } from './result.ts';
 import { takenOverText } from './site-rows.ts';
 import { hasNoSpare, type Headline, type HeadlineRule, type HeadlineContext } from './situation.ts';
 
@@ -38,6 +38,14 @@ const newsAmong = ({ problems, state }: HeadlineContext): DatacenterProblem[] =>
 export const leadOf = (situation: HeadlineContext): DatacenterProblem | undefined =>
   newsAmong(situation).find(({ severity }) => severity === situation.problems[0].severity) ??
   situation.problems.at(0);
+
+/** Keeps only the problems that planned work cannot have caused. It causes warnings, but no faults and nothing serious. */
+export const unplanned = (situation: HeadlineContext): HeadlineContext => ({
+  ...situation,
+  problems: situation.problems.filter(
+    ({ severity, remedy, isGrave }) => severity === 'serious' || remedy?.name === 'healFault' || isGrave,
+  ),
+});
 
 const isAtRisk = ({ weakest }: HeadlineContext): boolean => weakest !== undefined && hasNoSpare(weakest);
 
@@ -127,11 +135,13 @@ export const plannedDowntime: HeadlineRule = (situation) => {
   const missing = missingIn(state);
   if (missing <= sumOf(problems, ({ claim }) => claim?.vms.length ?? 0)) return null;
   const problemHeadline = problem(situation);
-  const who =
-    missing === 1 ? `${missingVms(state)[0].name} is` : `${formatQuantity(missing, 'virtual machine')} are`;
+  const vms = missingVms(state);
+  const who = missing === 1 ? `${vms[0].name} is` : `${formatQuantity(missing, 'virtual machine')} are`;
+  // A machine that has never been available has no outage, and so no downtime.
+  const isFirstBoot = vms.every(({ outage }) => outage === null);
   return {
     tone: restingTone(situation) === 'warning' ? 'warning' : 'busy',
-    sentence: `${who} in planned downtime.`,
+    sentence: `${who} ${isFirstBoot ? 'starting' : 'in planned downtime'}.`,
     detail: problemHeadline
       ? sentences(problemHeadline.sentence, problemHeadline.detail)
       : statusText(situation),
@@ -143,15 +153,13 @@ const countText = ({ state }: AffectedService, { services }: HeadlineContext): s
 
 const serviceLines = (worst: AffectedService, situation: HeadlineContext): Headline => {
   const lead = leadOf(situation);
-  return {
-    tone: 'warning',
-    sentence: countText(worst, situation),
-    detail: sentences(
-      serviceSentence(worst),
-      resultText(situation),
-      lead ? briefly(lead) : statusText(situation),
-    ),
-  };
+  const detail = sentences(
+    serviceSentence(worst),
+    resultText(situation),
+    lead ? briefly(lead) : statusText(situation),
+  );
+  const sentence = countText(worst, situation);
+  return { tone: 'warning', sentence, detail, besideServices: { cause: '', below: detail } };
 };
 
 const ofServices =
@@ -166,7 +174,10 @@ export const servicesDown = ofServices((it) => isUnavailable(it) && !it.planned 
 export const servicesRecovering = ofServices((it) => isUnavailable(it) && !it.planned);
 export const servicesWithProblems = ofServices(() => true);
 
-/** Virtual machines that were stopped on purpose lead if a service is down because of them, or if they are the majority. */
+/**
+ * Virtual machines that were stopped on purpose lead if a service is down because of them, or if they are the majority.
+ * Beside the services, a fault outranks them.
+ */
 export const stopped: HeadlineRule = (situation) => {
   const { state, problems, services } = situation;
   const [lead] = problems
@@ -176,7 +187,17 @@ export const stopped: HeadlineRule = (situation) => {
   const areMajority = 2 * missingIn(state) > Math.max(2, availableIn(state).vms);
   if (!lead || !(service || areMajority)) return null;
   const first = sentences(service && countText(service, situation), resultText(situation));
-  return problemLines(lead, situation, { first, last: statusText(situation, lead) });
+  const last = statusText(situation, lead);
+  const fault = leadOf(unplanned(situation));
+  const others = { ...situation, problems: problems.filter((it) => it !== fault || it === lead) };
+  const { sentence, detail } = problemLines(lead, others, { first: lostWorkText(situation), last });
+  return {
+    ...problemLines(lead, situation, { first, last }),
+    besideServices: {
+      cause: fault && fault !== lead ? briefly(fault) : '',
+      below: sentences(sentence, detail),
+    },
+  };
 };
 
 export const noSpare: HeadlineRule = (situation) =>

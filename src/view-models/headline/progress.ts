@@ -136,13 +136,14 @@ const subjectOf = (
 
 /**
  * Describes the recovery of `vms`. Without `outage`, they are only some of the machines that are down. `outlook`
- * returns the forecast, which begins with a pronoun if it directly `follows` the statement.
+ * returns the forecast, which begins with a pronoun if it directly `follows` the statement. With
+ * `isForecast`, it says nothing but when the machines will be back.
  */
 export const progressOf = (
   vms: readonly Vm[],
   state: DatacenterState,
   outage?: CurrentOutage,
-): Statement & { outlook: (follows: boolean) => string } => {
+): Statement & { outlook: (follows: boolean) => string; isForecast: boolean } => {
   const { doing, outlook } = WAYS.find(({ of }) => vms.every((vm) => of(vm, state))) ?? {
     doing: restarting(vms, state, outage),
     outlook: forecast,
@@ -152,6 +153,7 @@ export const progressOf = (
   return {
     who: subjectOf(vms, doing, state, outage),
     what: `${is} ${doing}`,
+    isForecast: outlook === forecast,
     outlook: (follows) => outlook?.({ vms, state, is, they: follows ? pronoun : noun }) ?? '',
   };
 };

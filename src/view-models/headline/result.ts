@@ -11,7 +11,7 @@ import { isGoodNews, type HeadlineContext } from './situation.ts';
 
 const ACTIONS: ReadonlySet<string> = new Set(['ordered', 'faultInjected', 'faultHealed']);
 
-const lastActionIn = ({ facts }: DatacenterState) =>
+export const lastActionIn = ({ facts }: DatacenterState) =>
   facts.findLast(({ kind }) => ACTIONS.has(kind)) ?? facts.at(0);
 
 /**

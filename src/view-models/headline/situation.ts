@@ -1,6 +1,7 @@
 /** The input and output types of the headline rules. */
 import type { Ranked } from '../../domain/outages/importance.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
+import type { BusinessImpact, IncidentEnding } from '../../domain/services/business-impact.ts';
 import type { AffectedService } from '../../domain/services/status.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import type { RequestedForm } from '../../store/window/requested-form.ts';
@@ -17,6 +18,8 @@ export type HeadlineContext = {
   problems: readonly DatacenterProblem[];
   /** Worst first. Empty if services are unknown or hidden. */
   services: readonly AffectedService[];
+  /** Null where it is not known, as in a comparison. The headline then follows the machines. */
+  impact: BusinessImpact | null;
   /** The virtual machines that are down unintentionally. */
   down: readonly Vm[];
   /** The cluster that is closest to going down. */
@@ -28,6 +31,13 @@ export type Headline = {
   tone: 'error' | 'busy' | 'warning' | 'good' | 'info' | 'calm';
   sentence: string;
   detail: string;
+  /**
+   * The two lines for when services take over the end of the first: the `cause` before them, which can be empty, and
+   * the text `below`. Without this, `sentence` is the cause.
+   */
+  besideServices?: { cause: string; below: string };
+  /** Set if `sentence` reports the end of an incident, to whose duration the parts add up. */
+  ending?: IncidentEnding;
   /** The reasons that `detail` gives, with what they claim. */
   reasons?: readonly DownReason[];
   /** The form for the setting that `detail` mentions last. */

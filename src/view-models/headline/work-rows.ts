@@ -12,7 +12,8 @@ import { timeLeftText, recoveryOf } from '../outages/recovery.ts';
 import { textContextOf } from '../text-context.ts';
 import { availability, briefly } from './headline-parts.ts';
 import { movedHeadline, movingHeadline } from './moving.ts';
-import { leadOf, problemLines } from './problem-rows.ts';
+import { hasPeoplesForecast } from './people.ts';
+import { leadOf, problemLines, unplanned } from './problem-rows.ts';
 import { isGoodNews, type Headline, type HeadlineRule, type HeadlineContext } from './situation.ts';
 import { updateLines } from './update-headline.ts';
 
@@ -28,7 +29,8 @@ const STEPS: Partial<Record<Migration['phase']['kind'], string>> = {
 const wayOf = (it: Migration): string =>
   isVmotion(it) ? 'VMotion' : it.live ? 'Live migration' : 'Quick migration';
 
-const ofMigrations = (running: readonly Migration[], state: DatacenterState): Headline => {
+const ofMigrations = (running: readonly Migration[], situation: HeadlineContext): Headline => {
+  const { state } = situation;
   const nameOf = nameOfIn(state.tables);
   const [{ vm, from, to, live, phase }] = running;
   const along = state.diagnosis.machines.find(({ blocker }) => blocker.kind === 'sharedLun');
@@ -61,7 +63,9 @@ const ofMigrations = (running: readonly Migration[], state: DatacenterState): He
     };
   const leftMs = recoveryOf(machine, state, state.at)?.leftMs ?? null;
   const end =
-    leftMs === null ? '' : ` ${live ? 'Finished' : 'Running again'} in about ${timeLeftText(leftMs)}.`;
+    leftMs === null || (!live && hasPeoplesForecast(situation))
+      ? ''
+      : ` ${live ? 'Finished' : 'Running again'} in about ${timeLeftText(leftMs)}.`;
   return {
     tone: 'busy',
     sentence: `${nameOf(vm)} is moving from ${nameOf(from)} to ${nameOf(to)}.`,
@@ -99,14 +103,6 @@ const ofEnded = (last: Migration, { tables }: DatacenterState): Headline => {
 const runningIn = ({ tables }: DatacenterState): Migration[] =>
   [...tables.migrations.values()].filter(({ endedAt }) => endedAt === null);
 
-/** Keeps only the problems that planned work cannot have caused. It causes warnings, but no faults and nothing serious. */
-const unplanned = (situation: HeadlineContext): HeadlineContext => ({
-  ...situation,
-  problems: situation.problems.filter(
-    ({ severity, remedy, isGrave }) => severity === 'serious' || remedy?.name === 'healFault' || isGrave,
-  ),
-});
-
 /** An update takes a long time, so a fault leads in the meantime. If no machine is available, a later rule reports that. */
 export const updating: HeadlineRule = (situation) => {
   const [{ state }, apart] = [situation, unplanned(situation)];
@@ -114,7 +110,7 @@ export const updating: HeadlineRule = (situation) => {
   const update = updateLines(state, !lead);
   if (!update || (lead && availableIn(state).serving === 0)) return null;
   const running = runningIn(state);
-  const now = running.length > 0 ? ofMigrations(running, state).sentence : availability(state);
+  const now = running.length > 0 ? ofMigrations(running, situation).sentence : availability(state);
   if (!lead) return { tone: 'busy', sentence: update.sentence, detail: sentences(update.doing, now) };
   const last = sentences(update.sentence, now);
   return { ...problemLines(lead, apart, { last }), tone: 'warning' };
@@ -122,7 +118,7 @@ export const updating: HeadlineRule = (situation) => {
 
 export const moving: HeadlineRule = (situation) => {
   const running = runningIn(situation.state);
-  const lines = running.length > 0 ? ofMigrations(running, situation.state) : movingHeadline(situation.state);
+  const lines = running.length > 0 ? ofMigrations(running, situation) : movingHeadline(situation.state);
   if (!lines) return null;
   const lead = leadOf(unplanned(situation));
   // A move without downtime must not hide machines that are stopped.

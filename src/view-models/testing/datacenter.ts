@@ -88,6 +88,15 @@ export const consoleOf = (engine: Engine) => {
     },
     outage: () => (refresh(), currentOutage(store)),
     headline: () => headlineOf(refresh(), currentOutage(store), currentProblems(store)),
+    /** The headline with the services and their users, as the Overview and the stage show it. */
+    overviewHeadline: () =>
+      headlineOf(
+        refresh(),
+        currentOutage(store),
+        currentProblems(store),
+        answer(engine, 'serviceTroubles', {}).troubled,
+        answer(engine, 'businessImpact', {}),
+      ),
     troubles: () => (refresh(), currentProblems(store)),
     hosts: () => (refresh(), hostRows(store)),
     vms: () => (refresh(), vmRows(store)),

@@ -103,10 +103,10 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   planned: () => [],
   overCommitted: 'shown',
   countdowns: withoutFaults,
-  impact: ({ services, work, cost }) => ({
+  impact: ({ services, work, business }) => ({
     services: SERVICE_ANSWERS.serviceTroubles(services),
     work: SERVICE_ANSWERS.work(work),
-    cost,
+    business: SERVICE_ANSWERS.businessImpact(business),
   }),
   veiled: 'shown',
   exercise: 'shown',

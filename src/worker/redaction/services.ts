@@ -30,5 +30,10 @@ export const SERVICE_ANSWERS = {
       neededVms: [],
     })),
   }),
+  businessImpact: (all: Answer<'businessImpact'>): Answer<'businessImpact'> => ({
+    ...all,
+    worksAgainAt: null,
+    incident: all.incident && { ...all.incident, ending: null },
+  }),
   serviceOutages: (all: Answer<'serviceOutages'>) => ({ ...all, items: all.items.map(redact) }),
 };

@@ -10,16 +10,10 @@ import type { SimMs } from '../../../domain/units.ts';
 import { lanesOf } from '../../../engine/answers/outage-lanes.ts';
 import { outageChart, timelineEventsIn } from '../../../engine/answers/outage-chart.ts';
 import { isNotable, momentOf } from '../../../engine/answers/moments.ts';
-import {
-  fewGroups,
-  groupsOf,
-  isCounted,
-  lengthOf,
-  rowOf,
-  type OutageGroup,
-} from '../../../engine/answers/outage-groups.ts';
+import { fewGroups, groupsOf, rowOf, type OutageGroup } from '../../../engine/answers/outage-groups.ts';
+import { slownessRows } from '../../../engine/answers/slowness-rows.ts';
 import { serviceDowntime } from '../../../engine/answers/recent.ts';
-import type { AnyOutage } from '../../../engine/business/frozen-time.ts';
+import { isCounted, lengthOf, type AnyOutage } from '../../../engine/business/frozen-time.ts';
 import { listedAmounts } from '../../../engine/business/money/figures.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
@@ -152,6 +146,7 @@ export function* report(history: History, names: VmNames = {}): InterruptibleWor
     worstLoss: worstLossOf(run),
     unpriced: machines.filter(({ vm }) => !hasPrice(vm)).length,
     rows: few.map((group) => rowOf(world, group)),
+    slowness: runToCompletion(slownessRows(world)),
     chronicle: { ...runToCompletion(outageChart(world, { facts, groups: few })), away: [] },
     uncut: {
       rows: groups.map((group) => rowOf(world, group)),

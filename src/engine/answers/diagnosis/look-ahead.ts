@@ -52,9 +52,9 @@ const play = (
         questions[0].repair?.make(engine);
         seenNextEventId = copy.nextFact;
         open = open.filter(({ name, until, happens }) => {
-          const answer = copy.now <= until && happens(copy);
-          if (answer) times.set(name, copy.now);
-          return answer === null;
+          const outcome = copy.now <= until && happens(copy);
+          if (outcome) times.set(name, copy.now);
+          return outcome === null;
         });
       }
       const at = engine.nextAt() ?? Infinity;
@@ -68,7 +68,6 @@ const play = (
 };
 
 type Played = { names: ReadonlySet<string>; times: LookAheadTimes; nextFact: number; keptUntil: SimMs };
-const lastPlayed = new WeakMap<World, Played>();
 
 /** Whether cached answers still hold. Only an action changes the future, and only its events have no cause. */
 const isCurrent = ({ nextFact, keptUntil }: Played, world: World): boolean =>
@@ -76,7 +75,11 @@ const isCurrent = ({ nextFact, keptUntil }: Played, world: World): boolean =>
   (world.now < keptUntil && eventsSince(world.history, nextFact).every(({ cause }) => cause !== 0));
 
 /** Answers the questions. Frames ask after every event, so expensive answers are cached for up to a simulated minute. */
-export const lookAhead = (world: World, questions: readonly LookAheadQuestion[]): LookAheadTimes => {
+const answer = (
+  lastPlayed: WeakMap<World, Played>,
+  world: World,
+  questions: readonly LookAheadQuestion[],
+): LookAheadTimes => {
   const last = lastPlayed.get(world);
   if (last && isCurrent(last, world) && questions.every(({ name }) => last.names.has(name)))
     return last.times;
@@ -92,3 +95,11 @@ export const lookAhead = (world: World, questions: readonly LookAheadQuestion[])
   });
   return times;
 };
+
+/** Returns a look-ahead with its own cache, so that callers with different questions do not evict each other. */
+export const createLookAhead = () => {
+  const lastPlayed = new WeakMap<World, Played>();
+  return (world: World, questions: readonly LookAheadQuestion[]) => answer(lastPlayed, world, questions);
+};
+
+export const lookAhead = createLookAhead();

@@ -15,6 +15,7 @@ import { HOUR } from '../../../domain/units.ts';
 import { mapInSlices, type Sliced } from '../../../lib/slices.ts';
 import type { ServiceQueries } from '../../../protocol/services.ts';
 import type { World } from '../../kernel/world.ts';
+import { lastIncidentIn, sharesOfIncident } from '../incident-period.ts';
 import { moneyIn } from '../money/figures.ts';
 import { lossesIn } from '../money/losses.ts';
 import { presentServices, servicesIn } from './defined.ts';
@@ -65,6 +66,7 @@ function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
   yield;
   const costs = costByName(losses, moneyIn(world), datacenter.startsAt);
   yield;
+  const partOfIncident = sharesOfIncident(world, all, yield* lastIncidentIn(world, all));
   const items = yield* mapInSlices(services, (service): ServiceStatus => {
     const { from: _, until: __, ...settings } = service;
     const own = stretches.filter((it) => it.service === service.name);
@@ -85,6 +87,7 @@ function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
       ),
       cost: costs.get(service.name) ?? 0,
       isComplete: knownFrom === 0,
+      inIncident: partOfIncident(service.name),
       stakePerHour: exposurePerHour(world, services, service),
       countedUnder: countedUnder(service, services),
     };

@@ -71,7 +71,7 @@ export const isPresent = ({ until }: Service): boolean => until === undefined;
 export const editableServices = (world: ReadWorld): Service[] => servicesIn(world).filter(isPresent);
 
 /** Returns the current services without the virtual machines that a guest cluster has replaced. */
-export const presentServices = (world: ReadWorld, all = servicesIn(world)): Service[] =>
+export const presentServices = (world: ReadWorld, all: readonly Service[] = servicesIn(world)): Service[] =>
   all.filter(isPresent).map((it) => ({
     ...it,
     machines: it.machines.filter((id) => clusteredAt(world, id) === undefined),

@@ -19,7 +19,8 @@ import { forgottenUntil } from './evidence.ts';
 import { samplesIn, type SlownessSample, type TooSlow } from './samples.ts';
 
 export const GRID_MS = 5 * MINUTE;
-const NOTICED_MS = 5 * SECOND;
+/** A change of load is noticed at the next multiple of this time. */
+export const NOTICED_MS = 5 * SECOND;
 /**
  * The limit on samples times virtual machines, without which a long period would take minutes. Older samples are
  * omitted, and the answer says so.

@@ -37,7 +37,11 @@ export const markdownOf = (
   const sections = {
     'Outages by cause': table(
       ['Cause', ...ROW_COLUMNS, 'Machines'],
-      rows.map((row) => [causeText(row), ...cellsOf(row, report), row.names.join(', ')]),
+      [...rows, ...report.slowness].map((row) => [
+        causeText(row),
+        ...cellsOf(row, report),
+        row.names.join(', '),
+      ]),
     ),
     'What happened': paragraphs([
       table(

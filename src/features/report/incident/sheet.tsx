@@ -18,6 +18,8 @@ import './sheet.css';
 
 /** The maximum number of lines in each box. */
 const MAX_LINES = 4;
+/** The page has room for the longest causes of slowness only. */
+const MAX_SLOW_ROWS = 2;
 
 export function Sheet({ report, present, text, link }: IncidentPage) {
   const drawn = { chronicle: report.chronicle, clock: clockOf(report) };
@@ -49,7 +51,7 @@ export function Sheet({ report, present, text, link }: IncidentPage) {
           </div>
         ))}
       </dl>
-      {report.rows.length > 0 && <Outages report={report} />}
+      {report.rows.length + report.slowness.length > 0 && <Outages report={report} />}
       {report.chronicle.marks.length + report.chronicle.lanes.length > 0 && (
         <section>
           <div className="report-over">
@@ -88,7 +90,7 @@ function Outages({ report }: { report: Report }) {
         </tr>
       </thead>
       <tbody>
-        {report.rows.map((row, place) => (
+        {[...report.rows, ...report.slowness.slice(0, MAX_SLOW_ROWS)].map((row, place) => (
           <tr key={place} data-open={row.to === null}>
             <th scope="row">
               <Unbroken>{causeText(row)}</Unbroken>

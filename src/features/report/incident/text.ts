@@ -6,6 +6,8 @@ import { amountText, countedText } from '../../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import { machinesOfRow, type OutageRow } from '../../../domain/outages/outage-chart.ts';
 import type { NoLink, PresentStatus, Report, WorkLoss } from '../../../domain/outages/report.ts';
+import type { BusinessImpact } from '../../../domain/services/business-impact.ts';
+import { incidentSummary } from '../../../domain/services/impact-text.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../../lib/format/format.ts';
@@ -38,15 +40,26 @@ const outcomeOf = ({ machines, hasDeleted }: Report): string => {
   return hasDeleted ? '' : ' All are available now.';
 };
 
-const headlineOf = (report: Report): string =>
+const downtimeText = (report: Report): string =>
   report.machines.length === 0
     ? 'No machine had downtime.'
     : `${formatCount(report.machines.length)} of ${formatQuantity(report.vms, 'machine')} had downtime.${outcomeOf(report)}`;
 
-const statusOf = ({ servicesDown, problems, spare }: PresentStatus): Value[] => {
-  const services = servicesDown.length > 2 ? formatCount(servicesDown.length) : listed(servicesDown);
+const slownessText = ({ slowness }: Report): string => {
+  const { size } = new Set(slowness.flatMap(({ names }) => names));
+  return size === 0 ? '' : ` ${formatQuantity(size, 'service was', 'services were')} slow.`;
+};
+
+const namesText = (names: readonly string[]): string =>
+  names.length > 2 ? formatCount(names.length) : listed(names);
+
+const statusOf = (report: Report, present: PresentStatus, impact: BusinessImpact): Value[] => {
+  const { servicesDown, problems, spare } = present;
+  const slow = [...new Set(report.slowness.flatMap(({ to, names }) => (to === null ? names : [])))];
   const values: (Value | false | null)[] = [
-    servicesDown.length > 0 && { label: 'Services down now', value: services, tone: 'error' },
+    impact.incident && incidentSummary(impact.incident, impact.currency, clockOf(report)),
+    servicesDown.length > 0 && { label: 'Services down now', value: namesText(servicesDown), tone: 'error' },
+    slow.length > 0 && { label: 'Services slow now', value: namesText(slow), tone: 'warning' },
     problems.length > 0 && { label: 'Open problems', value: formatCount(problems.length), tone: 'warning' },
     spare,
   ];
@@ -94,12 +107,17 @@ const costFigure = ({ unpriced }: Report, { total, currency, isComplete, perHour
     .join('. '),
 });
 
-export const reportText = (report: Report, present: PresentStatus, cost: PeriodCost): ReportText => {
+/** `cost` covers the whole history, and `impact` has the incident that the Overview shows. */
+export const reportText = (
+  report: Report,
+  present: PresentStatus,
+  { cost, impact }: { cost: PeriodCost; impact: BusinessImpact },
+): ReportText => {
   const [from, to] = [0, report.to].map((at) => clockOf(report)(at).slice(0, -':00'.length));
   return {
     period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${from} to ${to}`,
-    headline: headlineOf(report),
-    status: statusOf(present),
+    headline: downtimeText(report) + slownessText(report),
+    status: statusOf(report, present, impact),
     figures: [outageFigure(report), lossFigure(report), costFigure(report, cost)],
   };
 };
@@ -111,8 +129,8 @@ export const causeText = ({ cause, planned }: OutageRow): string =>
 
 /** The values of a row for `ROW_COLUMNS`. */
 export const cellsOf = (row: OutageRow, report: Report): string[] => [
-  machinesOfRow(row),
+  row.isSlow ? `${formatQuantity(row.names.length, 'service')} slow` : machinesOfRow(row),
   clockOf(report)(row.from),
-  row.to === null ? 'Still down' : clockOf(report)(row.to),
+  row.to === null ? `Still ${row.isSlow ? 'slow' : 'down'}` : clockOf(report)(row.to),
   lengthText(row.longestMs, row.to === null),
 ];

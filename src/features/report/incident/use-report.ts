@@ -38,14 +38,21 @@ export const useReport = (isWanted: boolean, { start, presentOf, linkTo }: Repor
     if (!isWanted) return null;
     const { branch, tables, at: to } = store.getState();
     const names = Object.fromEntries(Array.from(tables.vms.values(), ({ id, name }) => [id, name]));
-    const [present, cost, history] = await Promise.all([
+    const [present, cost, impact, history] = await Promise.all([
       presentOf(store, apiFetch),
       call(apiFetch, 'cost', { query: { from: 0, to }, view: { branch, asOf: to } }),
+      call(apiFetch, 'businessImpact', { view: { branch, asOf: to } }),
       fetchHistory(apiFetch, branch, to),
     ]);
     const report = await whatIf.ask('report', { history, names }, onProgress);
     whatIf.close();
     const replay = { from: Math.max(0, (report.chronicle.marks.at(0)?.at ?? 0) - SECOND), to };
-    return { report, present, text: reportText(report, present, cost), replay, link: await linkTo(replay) };
+    return {
+      report,
+      present,
+      text: reportText(report, present, { cost, impact }),
+      replay,
+      link: await linkTo(replay),
+    };
   });
 };

@@ -154,7 +154,7 @@ const ofHeadline = ({ told, text, rows, world }: Case): string[] => {
   const areAllBack = rows.every(({ id }) => Object.hasOwn(world.vms, id) && isServing(world.vms[id]));
   return [
     ...differs('headline', [Number(had), Number(unavailable)], [rows.length, down]),
-    ...(text.headline.endsWith('All are available now.') && !areAllBack
+    ...(text.headline.includes('All are available now.') && !areAllBack
       ? ['headline: not all are available']
       : []),
     ...(told.vms < rows.length ? ['headline: more machines had downtime than there are'] : []),
@@ -257,11 +257,10 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
   const file = { ...scenario, orders: [], randomFaults: [] };
   const saved = { scenario: file, actions: journal, shown: shownChecksum(world), at: world.now };
   const reported = finished(report(saved, Object.fromEntries(machines.map(({ id }) => [id, nameOf(id)]))));
-  const text = reportText(
-    reported,
-    NOTHING_PRESENT,
-    answer(history.engine, 'cost', { from: 0, to: world.now }),
-  );
+  const text = reportText(reported, NOTHING_PRESENT, {
+    cost: answer(history.engine, 'cost', { from: 0, to: world.now }),
+    impact: answer(history.engine, 'businessImpact', {}),
+  });
   const one = {
     ...watched({ ...history, scenario: file }, world.now),
     told: reported,

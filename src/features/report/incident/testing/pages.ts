@@ -26,7 +26,10 @@ const playedTo = (sample: string, actions: JournalEntry[], to: number, changes =
 export const pageOf = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
   const { scenario, engine } = playedTo(sample, actions, to, changes);
   const result = finished(report({ scenario, actions, shown: shownChecksum(engine.world), at: to }));
-  const text = reportText(result, NOTHING_PRESENT, answer(engine, 'cost', { from: 0, to }));
+  const text = reportText(result, NOTHING_PRESENT, {
+    cost: answer(engine, 'cost', { from: 0, to }),
+    impact: answer(engine, 'businessImpact', {}),
+  });
   return { report: result, present: NOTHING_PRESENT, text, link: null };
 };
 

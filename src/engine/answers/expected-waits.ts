@@ -1,0 +1,76 @@
+/** Extends the waits of users into the future, by giving each open outage its expected end. */
+import { timeLeftMs } from '../../domain/machines/countdown.ts';
+import { isServing } from '../../domain/machines/vm-status.ts';
+import { intervalsFrom, memoryMs, type MemberHistory } from '../../domain/services/intervals.ts';
+import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
+import { HOUR, type SimMs } from '../../domain/units.ts';
+import type { Sliced } from '../../lib/slices.ts';
+import { withoutFrozenTime } from '../business/frozen-time.ts';
+import { evidenceIn } from '../business/services/evidence.ts';
+import type { World } from '../kernel/world.ts';
+import { migrationCountdowns } from './countdowns/migration.ts';
+import { startCountdowns } from './countdowns/start.ts';
+import { createLookAhead } from './diagnosis/look-ahead.ts';
+
+/** Returns when a member is expected to be available again; Infinity if that cannot be told. */
+type EndOf = (member: MemberId) => SimMs;
+
+/** Only a virtual machine that is starting or migrating has a countdown. */
+export const countdownEnds = (world: World): EndOf => {
+  const { now, vms } = world;
+  const [ofMigration, ofStart] = [migrationCountdowns(world), startCountdowns(world)];
+  return (member) => {
+    if (!Object.hasOwn(vms, member)) return Infinity;
+    const vm = vms[member];
+    const leftMs = timeLeftMs((vm.migration ? ofMigration(vm) : ofStart(vm)) ?? undefined, now);
+    return now + Math.max(1, Math.round(leftMs ?? Infinity));
+  };
+};
+
+const lookAhead = createLookAhead();
+
+const isBack = ({ vms, guestClusters, outages }: World, member: MemberId): boolean => {
+  if (Object.hasOwn(guestClusters, member)) return !guestClusters[member].outage;
+  const isFrozen = outages.freezes?.some(({ vm, to }) => to === null && vm === member);
+  return Object.hasOwn(vms, member) && isServing(vms[member]) && !isFrozen;
+};
+
+/**
+ * Plays the next hour for those of these members that have no countdown: the cluster has yet to notice their loss or
+ * waits for their host, or their I/O is frozen.
+ */
+export const playedEnds = (world: World, members: readonly MemberId[]): EndOf => {
+  const ofCountdown = countdownEnds(world);
+  const questions = members
+    .filter((member) => ofCountdown(member) === Infinity)
+    .map((name) => ({
+      name,
+      until: world.now + HOUR,
+      happens: (later: World) => isBack(later, name) || null,
+    }));
+  const played = questions.length > 0 ? lookAhead(withoutFrozenTime(world), questions) : undefined;
+  return (member) => {
+    const end = ofCountdown(member);
+    return end < Infinity ? end : Math.max(world.now + 1, played?.get(member) ?? Infinity);
+  };
+};
+
+/** Returns the intervals in which users wait, starting at `from` and extending into the future. */
+export function* expectedWaits(
+  world: World,
+  services: readonly Service[],
+  from: SimMs,
+  endOf: EndOf,
+): Sliced<{ waits: ServiceInterval[]; evidence: MemberHistory }> {
+  yield;
+  const evidence = evidenceIn(world, from - memoryMs(services));
+  yield;
+  const found = yield* intervalsFrom(services, {
+    ...evidence,
+    downsOf: (member, service) =>
+      evidence
+        .downsOf(member, service)
+        .map((down) => (down.to < Infinity ? down : { ...down, to: endOf(down.cause.member) })),
+  });
+  return { waits: [...found.values()].flat().filter(({ lost, to }) => lost > 0 && to > from), evidence };
+}

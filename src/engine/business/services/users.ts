@@ -1,0 +1,38 @@
+/** Tells the services that people use from those that only support others. */
+import { workingCost } from '../../../domain/money/cost.ts';
+import { exposureOf } from '../../../domain/money/exposure.ts';
+import { countedUnder } from '../../../domain/services/counted-under.ts';
+import type { Service } from '../../../domain/services/service.ts';
+import type { World } from '../../kernel/world.ts';
+import { moneyIn } from '../money/figures.ts';
+
+/** Returns the services that people use directly. The others only support these, or have no users. */
+export const usedByPeople = (services: readonly Service[]): Service[] => {
+  const used = new Set(services.flatMap(({ uses }) => uses));
+  return services.filter(
+    (it) => it.users > 0 && !it.role && !used.has(it.name) && countedUnder(it, services).length === 0,
+  );
+};
+
+export const losesMoney = ({ users, workLostPercent, salesLostPercent }: Service): boolean =>
+  users * workLostPercent + salesLostPercent > 0;
+
+/** Returns the services whose outages people notice: those that they use, and those that lose work or sales. */
+export const noticedByPeople = (services: readonly Service[]): Service[] => {
+  const used = new Set(usedByPeople(services));
+  return services.filter((it) => used.has(it) || losesMoney(it));
+};
+
+/** Sorts by the cost of a working hour, not of the current hour, so that the order is the same all day. */
+export const costliestFirst = (
+  world: World,
+  some: readonly Service[],
+  all: readonly Service[],
+): Service[] => {
+  const money = moneyIn(world);
+  const exposureFor = exposureOf(all, money);
+  return some
+    .map((it) => ({ it, cost: workingCost([exposureFor({ service: it.name, lost: 1 })], money).total }))
+    .sort((a, b) => b.cost - a.cost)
+    .map(({ it }) => it);
+};

@@ -19,9 +19,10 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
     await expect(figure).toContainText(/now .* an hour/);
     await lab.advance(300_000);
-    await expect(figure).toContainText('last outage');
+    await expect(figure).toContainText('last incident');
     await expect(figure.locator('small')).toHaveAttribute('title', /^From [\d:]+ to [\d:]+$/);
-    const amount = await figure.locator('b').innerText();
+    const amount = await figure.locator('b').textContent();
+    await expect(page.getByRole('region', { name: 'What is happening' })).toContainText(`cost ${amount}.`);
     await expect(await openReport(lab)).toContainText(`Cost so far${amount} `);
     await page.keyboard.press('Escape');
     const stage = await Stage.open(page);

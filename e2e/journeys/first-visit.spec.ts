@@ -33,7 +33,10 @@ test('given a first visit, when its one button is pressed and all is looked at, 
     await expect(speed).toHaveValue('film');
     await expect(panel).toContainText('HVCLUSTER01 kept quorum and now has 4 of 5 votes');
     await lab.advance(300_000);
-    await expect(panel.getByText(/^4 virtual machines are available again after/)).toBeVisible();
+    await expect(panel.getByText(/^Everyone works again after/)).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Where the time went' })).toContainText(
+      /Detect.*Boot.*Reconnect/,
+    );
     await expect(page.getByRole('region', { name: 'Try next' }).getByRole('button')).toHaveCount(3);
     await expect(speed).toHaveValue('1');
     await expect.poll(() => lab.read('/transport')).toMatchObject({ speed: 1 });

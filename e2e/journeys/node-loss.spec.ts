@@ -13,7 +13,7 @@ test('given four nodes and a witness, when they are killed one by one, then VMs 
   const plan = page.getByRole('region', { name: 'Recovery plan' });
   const dialog = page.getByRole('dialog', { name: /Kill node/ });
   const expectSurvived = async (votes: string, sentence: string) => {
-    await expect(page.getByRole('main').getByText(/available again after/)).toBeVisible();
+    await expect(page.getByRole('main').getByText(/^Everyone works again after/)).toBeVisible();
     await expect(page.getByRole('toolbar', { name: 'Map of the datacenter' }).getByText(votes)).toBeVisible();
     await expect(page.getByRole('treeitem', { name: sentence })).toBeVisible();
     await expect(lab.available).toContainText(/16\s*of\s16/);

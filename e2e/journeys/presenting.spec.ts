@@ -77,7 +77,7 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
     await expect(stage.screen.getByRole('button', { name: /^Storage .*not responding/ })).toBeHidden();
     await lab.advance(900_000);
     await expect(figures).toContainText(/16\s*of\s16 available/);
-    await expect(stage.sentence).toContainText('available again');
+    await expect(stage.sentence).toContainText('works again');
   });
 
   await test.step('a switch is the one that Risks names', async () => {

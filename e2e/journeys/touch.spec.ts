@@ -56,7 +56,7 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
         await finger.moveTo(await middleOf(onMap('HVNODE04')));
         await expect(page.getByText(/^About .* of downtime/)).toBeInViewport({ ratio: 1 });
         await finger.lift();
-        await expect(headline).toHaveText('VM-EX01 is moving from HVNODE01 to HVNODE04.');
+        await expect(headline).toHaveText('VM-EX01 is moving from HVNODE01 to HVNODE04. Mail is down.');
         await lab.advance(120_000);
       });
 

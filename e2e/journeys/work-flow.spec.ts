@@ -37,7 +37,9 @@ test('given a failover, then work piles up at the database, moves only with the 
     await expect(services.getByRole('img', { name: /^Order processing/ })).toHaveAccessibleName(
       /Unavailable, 33 of 33\susers waiting\. Waits for Order database/,
     );
-    await expect(page.getByRole('main')).toContainText(/Work stopped\s*21\s%\s*for about 2\smin\s12\ss more/);
+    await expect(page.getByRole('main')).toContainText(
+      /works again in about 2\smin\s12\ss.*Business impact\s*39\s%/,
+    );
     await expect(page.locator(`[data-pile="${DATABASE}"] circle`)).toHaveCount(13);
     await expect.poll(() => gapToPile(page, '.map', DATABASE)).toBeLessThan(6);
   });
@@ -54,7 +56,7 @@ test('given a failover, then work piles up at the database, moves only with the 
   await test.step('the stage leads with the same figures, and has the same pile', async () => {
     const stage = await Stage.open(page);
     await expect(stage.screen).toContainText(
-      /21\s% of all work has stopped.*about 2\smin\s12\ss until everyone works again.*25\ss downtime/,
+      /39\s% business impact.*about 2\smin\s12\ss until everyone works again.*25\ss downtime/,
     );
     await expect.poll(() => gapToPile(page, '.stage', DATABASE)).toBeLessThan(12);
     await stage.press('q');

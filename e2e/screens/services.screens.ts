@@ -15,7 +15,7 @@ tour('services: at rest, in a failover, and their dialog', async ({ page, lab, l
   await page.getByRole('list', { name: 'Services' }).waitFor();
   await look('services-overview');
   await page.getByRole('button', { name: 'Present' }).click();
-  await page.getByText('of all work has stopped').waitFor();
+  await page.getByText('business impact').waitFor();
   await look('services-stage');
   await page.keyboard.press('q');
   await lab.show('Services');

@@ -158,7 +158,7 @@ tour('stage: Film speed and replay', async ({ page, lab }) => {
   await expect(stage.badge).toHaveText('Film 1×');
   await stage.screen.getByRole('button', { name: /^HVNODE02/ }).press('Enter');
   await stage.press('k');
-  for (const text of ['does not know yet', 'is voting', 'Film 20×', 'available again after'])
+  for (const text of ['does not know yet', 'is voting', 'Film 20×', 'works again after'])
     await page.waitForFunction(
       (wanted) => document.querySelector('.stage')!.textContent.includes(wanted),
       text,
@@ -166,7 +166,7 @@ tour('stage: Film speed and replay', async ({ page, lab }) => {
   await stage.press('PageUp');
   await expect(stage.sentence).toContainText('does not know yet');
   await stage.press('PageDown');
-  await expect(stage.sentence).toContainText('available again after');
+  await expect(stage.sentence).toContainText('works again after');
   await expect(stage.badge).toHaveText('Film 1×');
   await stage.press('q');
   await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('100');

@@ -23,7 +23,8 @@ const REPORT_TOOLS: ReportTools = {
 
 function DefaultReport() {
   const state = useReport(true, REPORT_TOOLS);
-  return 'value' in state && state.value?.text.figures.map(({ label, value }) => `${label}: ${value}; `);
+  const text = 'value' in state && state.value?.text;
+  return text && [...text.status, ...text.figures].map(({ label, value }) => `${label}: ${value}; `);
 }
 
 const Stage = () => useCaption(false).figures.map(({ label, value }) => `${label}: ${value}; `);
@@ -58,8 +59,7 @@ export const drawn = async (observation: Observation) => {
   );
   const read = (name: keyof typeof parts) => screen.getByTestId(name).textContent.replace(/\s+/g, ' ');
   await waitFor(() => {
-    if (read('line') === '' || read('report') === '' || /–(?! ?not known)/.test(read('figures')))
-      throw new Error('still loading');
+    if (read('report') === '' || /…|–(?! ?not known)/.test(read('figures'))) throw new Error('still loading');
   });
   const texts = {
     headline: read('headline'),

@@ -5,6 +5,7 @@ import { call } from '../api/client/call.ts';
 import type { VmId } from '../domain/ids.ts';
 import { countedText } from '../domain/money/amount-text.ts';
 import type { Scenario } from '../domain/scenario.ts';
+import { incidentCostText, incidentLengthText } from '../domain/services/impact-text.ts';
 import { timeText } from '../domain/text/clock-text.ts';
 import { MINUTE } from '../domain/units.ts';
 import { numberOf } from '../engine/kernel/world.ts';
@@ -62,34 +63,34 @@ const checkViews = async (file: Scenario, observation: Observation, where: strin
     : `been unavailable for ${incident.unavailable.length > 1 ? 'up to ' : ''}${wait}.`;
   const { total, currency, isComplete } = incident.cost;
   const amount = countedText(total, currency, isComplete).replace(/\s/g, ' ');
-  const began = timeText(file.startsAt, from);
   const [diagnosed] = diagnosisOf(observation.world, 'text')[0]
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  const isFigure = figures.startsWith('Machine downtime');
-  expect(figures, `in ${where}`).toContain(
-    isFigure
-      ? `Machine downtime${wait} `
-      : isOver
-        ? `${planned ? 'Down as planned' : 'Machines down'} ${wait}.`
-        : ` for ${wait}`,
-  );
-  expect(figures.replace('No price', '$0'), `in ${where}`).toContain(`Downtime cost${amount} `);
+  const impact = await call(apiFetch, 'businessImpact', {});
+  if (impact.incident) {
+    const [cost, length] = [
+      incidentCostText(impact.incident, currency),
+      incidentLengthText(impact.incident),
+    ].map((text) => text.replace(/\s/g, ' '));
+    expect(figures, `in ${where}`).toContain(`Downtime cost${cost} in ${length} `);
+    for (const text of [line, report])
+      expect(text.toLowerCase(), `in ${where}`).toContain(
+        `${timeText(file.startsAt, impact.incident.from)}: ${length}, ${cost}`.toLowerCase(),
+      );
+  }
+  if (!isOver) expect(figures, `in ${where}`).toContain(` for ${wait}`);
   // The stage leaves out an incident that has ended once its sentence is about something else.
   const isLeftOut = isOver && !headline.includes('All is well') && !/outage|downtime/.test(stage);
   if (!isLeftOut)
     expect(stage, `in ${where}`).toContain(`${planned ? 'planned downtime' : 'downtime'}: ${wait};`);
-  expect(line, `in ${where}`).toContain(began);
-  for (const text of [line, diagnosed]) {
-    expect(/^(Last planned|Planned)/.test(text), `in ${where}`).toBe(planned);
-    for (const part of [
-      `. ${formatQuantity(machines, 'virtual machine')} `,
-      waited,
-      `: ${amount}${incident.cost.total > 0 ? '.' : ''}`,
-    ])
-      expect(text, `in ${where}`).toContain(part);
-  }
+  expect(/^(Last planned|Planned)/.test(diagnosed), `in ${where}`).toBe(planned);
+  for (const part of [
+    `. ${formatQuantity(machines, 'virtual machine')} `,
+    waited,
+    `: ${amount}${incident.cost.total > 0 ? '.' : ''}`,
+  ])
+    expect(diagnosed, `in ${where}`).toContain(part);
   // The report covers all incidents.
   const whole = await call(apiFetchOf(observation), 'cost', { query: { from: 0, to: now } });
   expect(report, `in ${where}`).toContain(

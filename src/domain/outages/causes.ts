@@ -29,6 +29,13 @@ const CAUSE_CLAUSES: Partial<Record<SimEventName, string>> = {
   vmStaysDisconnected: '{vm} stayed unreachable: {why}',
 };
 
+/** The clauses for events that are only a step of the action at the start of their chain. */
+const STEPS_OF_ACTIONS = [
+  { action: 'restartHost', event: 'hostShuttingDown', clause: '{host} [was|were] restarted' },
+  { action: 'updateCluster', event: 'hostShuttingDown', clause: '{host} [was|were] restarted by an update' },
+  { action: 'evictNode', event: 'nodeLeaving', clause: '{host} [was|were] evicted' },
+] as const;
+
 /** Follows the name of a host. The reconnection alone would take nothing down. */
 export const REJOINED_FORCED = 'was reconnected while a cluster was running with forced quorum';
 
@@ -145,13 +152,10 @@ export const causeOf = (chain: readonly SimEvent[], nameOf: NameOf): Cause | und
     chain.find(({ kind }) => kind === 'vmStaysUnreachable' || kind === 'vmStaysDisconnected') ??
     chain.find(({ kind }) => SIM_EVENTS[kind].area !== 'order') ??
     root;
-  const isRestart = first.kind === 'hostShuttingDown' && data?.command === jobLabel('restartHost');
-  const isEviction = first.kind === 'nodeLeaving' && data?.command === jobLabel('evictNode');
-  const clause = isRestart
-    ? '{host} [was|were] restarted'
-    : isEviction
-      ? '{host} [was|were] evicted'
-      : CAUSE_CLAUSES[first.kind];
+  const step = STEPS_OF_ACTIONS.find(
+    (it) => it.event === first.kind && jobLabel(it.action) === data?.command,
+  );
+  const clause = step?.clause ?? CAUSE_CLAUSES[first.kind];
   if (clause) return { id, at, fault: null, ...describeClause(clause, first, nameOf) };
   const text = eventText(first, nameOf);
   return {

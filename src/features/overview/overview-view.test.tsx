@@ -77,12 +77,12 @@ describe('before anything happened', () => {
     fireEvent.click(region('What is happening').getByRole('button', { name: 'Cut the power to NODE2' }));
     await waitFor(() => expect(engine.world.hosts[hostNamed(engine, 'NODE2')].power.kind).toBe('off'));
     runUntil(3_900);
-    expect(document.activeElement?.textContent).toBe('NODE2 lost power. 2 virtual machines are unavailable.');
+    expect(document.activeElement?.textContent).toMatch(/^NODE2 lost power\./);
     await waitFor(() =>
       expect(figures()).toEqual([
-        expect.stringMatching(/^\d+ % for 3 s so far$/),
+        expect.stringMatching(/^\d+ % of a total outage$/),
+        expect.stringMatching(/^\$\d+ in 3 s now \$[\d,]+ of \$[\d,]+ an hour$/),
         '6 of 8 2 down for 3 s',
-        expect.any(String),
         '1 more node',
       ]),
     );
@@ -94,7 +94,7 @@ describe('before anything happened', () => {
       vmsPerNode: 2,
       vm: (i) => (i === 0 ? { state: 'off' } : {}),
     });
-    expect(figures()[1]).toBe('7 of 7 1 more not started');
+    expect(figures()[2]).toBe('7 of 7 1 more not started');
     expect(isShown('What is wrong')).toBe(false);
     killNode('NODE2');
     runUntil(3_900);
@@ -105,7 +105,7 @@ describe('before anything happened', () => {
 
   it('given that all is well, then nothing that is empty is shown', async () => {
     opened();
-    await waitFor(() => expect(figures()).toEqual(['0 %', '8 of 8', '$0', '2 nodes']));
+    await waitFor(() => expect(figures()).toEqual(['0 %', '$0', '8 of 8', '2 nodes']));
     expect(
       screen
         .getAllByRole('button')
@@ -175,7 +175,7 @@ describe('a failover', () => {
     runUntil(20_000);
     expect(isShown('Try next')).toBe(false);
     runUntil(600_000);
-    expect(sentence()).toMatch(/^2 virtual machines are available again after up to 1 min 43 s/);
+    await waitFor(() => expect(sentence()).toBe('Everyone works again after 1 min 43 s.'));
     expect(region('Try next').getAllByRole('button')).toHaveLength(3);
     fireEvent.click(region('Try next').getByRole('button', { name: /^Repeat this failure on 2025/ }));
     const fault = { kind: 'nodePowerLoss', host: hostNamed(engine, 'NODE2') };
@@ -196,7 +196,7 @@ describe('a failover', () => {
     runUntil(120_000);
     accepted(engine, 'startVm', { vm });
     runUntil(600_000);
-    await region('What is happening').findByRole('heading', { name: '1 service is unavailable.' });
+    await region('What is happening').findByRole('heading', { name: 'Payroll is reconnecting.' });
     expect(region('What is happening').getByText(/^Payroll is unavailable because /)).toBeTruthy();
   });
 
@@ -216,7 +216,7 @@ describe('a failover', () => {
     accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
     show();
     runUntil(612_000);
-    expect(figures()[1]).toBe('0 of 8 8 frozen for 12 s');
+    expect(figures()[2]).toBe('0 of 8 8 frozen for 12 s');
   });
 
   it('given the failover under way, then it tells in a sentence how far it is, and ends', async () => {
@@ -233,17 +233,17 @@ describe('a failover', () => {
     await lookCloser('Where the time goes');
     expect(region('Where the time goes').getAllByText('1 min 23 s left')).toHaveLength(2);
     runUntil(600_000);
-    expect(
-      region('What is happening').getByText(/^2 virtual machines are available again after up to 1 min 43 s/),
-    ).toBeTruthy();
+    expect(await region('What is happening').findByText('Everyone works again after 1 min 43 s.')).toBeTruthy();
   });
 
-  it('given a VM that went down, then the question why leads to its causes', () => {
+  it('given a VM that went down, then the question why leads to its causes', async () => {
     const { engine, killNode, goTo, runUntil } = opened();
     killNode('NODE2');
     runUntil(200_000);
-    fireEvent.click(screen.getByRole('button', { name: 'Why was VM02 down?' }));
-    expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM02'), 'why-0']]);
+    const bar = within(await screen.findByRole('region', { name: 'Where the time went' }));
+    expect(bar.getAllByRole('paragraph').map(({ textContent }) => textContent)).toEqual(['Detect 7 s', 'Boot 1 min 36 s']);
+    fireEvent.click(bar.getByRole('button', { name: 'Why was VM06 down?' }));
+    expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM06'), 'why-0']]);
   });
 
   it('given a dead host, then its power can be restored from the list', async () => {
@@ -310,7 +310,7 @@ describe('jobs', () => {
       to: hostNamed(engine, 'NODE2'),
     });
     runUntil(5_000);
-    expect(figures()[1]).toBe('7 of 8 1 down as planned for 5 s');
+    expect(figures()[2]).toBe('7 of 8 1 down as planned for 5 s');
     await lookCloser('Events');
     fireEvent.click(screen.getByRole('tab', { name: 'Jobs' }));
     const jobs = region('Jobs');
@@ -337,7 +337,7 @@ it('given an array that stops responding, then its machines are frozen and not a
   expect(region('What is happening').getByRole('heading').textContent).toMatch(
     /I\/O of 8 virtual machines is frozen/,
   );
-  expect(figures()[1]).toMatch(/^0 of 8 8 frozen for /);
+  expect(figures()[2]).toMatch(/^0 of 8 8 frozen for /);
 });
 
 it('given replicas, when their link is cut, then they are listed beside the link, and lead to their tab', async () => {

@@ -122,6 +122,9 @@ const pricesIn = (world: World): ((vm: VmId) => boolean) => {
   return (vm) => priced.has(vm) || priced.has(world.vms[vm]?.guestCluster ?? vm);
 };
 
+/** The lanes that fit the page. Hosts that were out of service get those that are left. */
+const MAX_LANES = 13;
+
 export function* report(history: History, names: VmNames = {}): InterruptibleWork<Report> {
   const { scenario, at: to } = history;
   const plans = plansOf(history);
@@ -134,6 +137,7 @@ export function* report(history: History, names: VmNames = {}): InterruptibleWor
   const deleted = machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm));
   const hasPrice = pricesIn(world);
   const services = runToCompletion(serviceDowntime(world));
+  const chart = runToCompletion(outageChart(world, { facts, groups: few }));
   return {
     name: scenario.name,
     startsAt: scenario.startsAt,
@@ -147,7 +151,7 @@ export function* report(history: History, names: VmNames = {}): InterruptibleWor
     unpriced: machines.filter(({ vm }) => !hasPrice(vm)).length,
     rows: few.map((group) => rowOf(world, group)),
     slowness: runToCompletion(slownessRows(world)),
-    chronicle: { ...runToCompletion(outageChart(world, { facts, groups: few })), away: [] },
+    chronicle: { ...chart, away: chart.away.slice(0, Math.max(0, MAX_LANES - chart.lanes.length)) },
     uncut: {
       rows: groups.map((group) => rowOf(world, group)),
       moments: timelineEventsIn(world, { facts, groups }).map((event) => momentOf([event], world)),

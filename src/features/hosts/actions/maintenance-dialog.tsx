@@ -51,7 +51,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
       open
       wide
       onClose={onClose}
-      description={`Virtual machines running on ${host.name} are migrated or saved. No virtual machines are placed on the host until you stop maintenance mode.`}
+      description={`Virtual machines running on ${host.name} are migrated or saved. Until you stop maintenance mode, only a failover can bring virtual machines to the host.`}
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>

@@ -1,26 +1,20 @@
 /** The expected figures of the Overview, and of the views of services, outages and storage. */
 import { approximateTimeText, timeLeftText } from '../../../domain/diagnosis/wording.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
-import { formatCount, formatDuration, formatMB, formatPercent } from '../../../lib/format/format.ts';
-import { sumOf } from '../../../lib/format/numbers.ts';
-import { answersIn } from '../../../replay/play/frames.ts';
+import { incidentCostText, incidentLengthText, shareText } from '../../../domain/services/impact-text.ts';
+import { formatCount, formatDuration, formatMB } from '../../../lib/format/format.ts';
 import { readText } from '../reading.ts';
 import type { ScreenContext, Screen } from './statement.ts';
 
-/** Returns the time until the last failed machine is back, if there are several and all are starting. */
-const lastStartMs = ({ world }: ScreenContext): number | null => {
-  const { start } = answersIn(world).countdowns!;
-  const down = Object.values(world.vms).filter(({ outage }) => outage?.planned === false);
-  const ends = down
-    .flatMap(({ id }) => start[id] ?? [])
-    .map(({ until, laterMs }) => until + sumOf(laterMs, (ms) => ms));
-  return ends.length > 1 && ends.length === down.length ? Math.max(...ends) - world.now : null;
-};
-
-const ofWork = ({ ask }: ScreenContext) => {
-  const { workStopped } = ask('work', {});
+const ofImpact = ({ ask, world }: ScreenContext) => {
+  const { share, perHour, totalPerHour, currency, incident, worksAgainAt } = ask('businessImpact', {});
+  const money = (amount: number) => amountText(amount, currency);
   return {
-    'work stopped': workStopped > 0 && `Work stopped|${formatPercent(workStopped)}`,
+    impact: share !== null && `Business impact|${shareText(share)}`,
+    cost: incident && `Downtime cost|${incidentCostText(incident, currency)}`,
+    duration: incident && `in ${incidentLengthText(incident)}|`,
+    rate: perHour > 0 && `now ${money(perHour)} of ${money(totalPerHour)} an hour`,
+    forecast: worksAgainAt !== null && `works again in about ${timeLeftText(worksAgainAt - world.now)}.`,
   };
 };
 
@@ -38,21 +32,14 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
     says: (given) => {
       const { ask, world, cluster } = given;
       const text = readText();
-      const { total, perHour, currency, isGrowing } = ask('cost', {});
-      const leftMs = lastStartMs(given);
       const plan = text.includes('Carry out the plan') ? ask('recoveryPlan', {}) : null;
       const isAlone = Object.keys(world.clusters).length === 1;
       return {
-        ...ofWork(given),
-        cost: `Downtime cost|${total === 0 && text.includes('No price') ? 'No price' : amountText(total, currency)}`,
-        rate:
-          perHour > 0 && `${isGrowing ? 'now' : 'other problems:'} ${amountText(perHour, currency)} an hour`,
+        ...ofImpact(given),
         tolerance:
           isAlone &&
           /can lose\|\d+ (more )?node/.test(text) &&
           `can lose|${ask('tolerance', { cluster })!.nodes} `,
-        'last start':
-          leftMs !== null && text.includes('again within') && `again within about ${timeLeftText(leftMs)}.`,
         outlook: plan?.outlook,
         steps: plan?.stages.map(({ text: step, isReady, steps: [{ at }] }) =>
           isReady || at === plan.at ? step : `${step}*after about ${approximateTimeText(at - plan.at)}`,
@@ -70,11 +57,13 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
       const priced = items.slice(0, IN_SIGHT).filter(({ cost, sessions }) => cost > 0 && sessions > 0);
       return {
         costs: priced.map(
-          (it) => `${it.name}|*|${formatCount(it.sessions)}|${money(it.cost)}|*|${money(it.stakePerHour)}|`,
+          (it) =>
+            `${it.name}|*|${formatCount(it.sessions)}|${money(it.inIncident.cost)}|*|${money(it.stakePerHour)}|`,
         ),
         times: priced.map(
           (it) =>
-            it.state === 'Available' && `${it.name}|*|${time(it.unavailableMs)}|${time(it.degradedMs)}|`,
+            it.state === 'Available' &&
+            `${it.name}|*|${time(it.inIncident.unavailableMs)}|${time(it.degradedMs)}|`,
         ),
         details: own &&
           own.cost > 0 &&

@@ -1,4 +1,4 @@
-/** An incident in one line, for Outages and the command line. */
+/** A group of machine outages in one line, for the command line. */
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../lib/format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { countedText, NOT_PRICED } from '../money/amount-text.ts';

@@ -49,7 +49,7 @@ export type WorkStatus = {
   /** The shares of all work and of all sales that have stopped. */
   workStopped: number;
   salesStopped: number;
-  /** The current wait, or else the longest one of the incident that the console shows. */
+  /** The current wait, or else the longest one of the current group of machine outages. */
   wait: UserWait | null;
   services: UsedService[];
 };

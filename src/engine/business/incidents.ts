@@ -1,4 +1,7 @@
-/** Finds the incidents of a datacenter, and the one that the headline, figures, cost, stage and report all show. */
+/**
+ * Groups the outages of virtual machines, for the released API and for sentences about machines. The period that the
+ * console shows is in `incident-period.ts`.
+ */
 import type { GroupId, VmId, ClusterId, HostId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import {

@@ -233,7 +233,9 @@ describe('a failover', () => {
     await lookCloser('Where the time goes');
     expect(region('Where the time goes').getAllByText('1 min 23 s left')).toHaveLength(2);
     runUntil(600_000);
-    expect(await region('What is happening').findByText('Everyone works again after 1 min 43 s.')).toBeTruthy();
+    expect(
+      await region('What is happening').findByText('Everyone works again after 1 min 43 s.'),
+    ).toBeTruthy();
   });
 
   it('given a VM that went down, then the question why leads to its causes', async () => {
@@ -241,7 +243,10 @@ describe('a failover', () => {
     killNode('NODE2');
     runUntil(200_000);
     const bar = within(await screen.findByRole('region', { name: 'Where the time went' }));
-    expect(bar.getAllByRole('paragraph').map(({ textContent }) => textContent)).toEqual(['Detect 7 s', 'Boot 1 min 36 s']);
+    expect(bar.getAllByRole('paragraph').map(({ textContent }) => textContent)).toEqual([
+      'Detect 7 s',
+      'Boot 1 min 36 s',
+    ]);
     fireEvent.click(bar.getByRole('button', { name: 'Why was VM06 down?' }));
     expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM06'), 'why-0']]);
   });

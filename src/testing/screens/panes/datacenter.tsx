@@ -3,7 +3,7 @@ import type { LazyFiles } from '../../../app/datacenters/lazy-files.ts';
 import { parseRoute } from '../../../app/routing/routing.ts';
 import { View } from '../../../app/routing/view.tsx';
 import { Window } from '../../../app/window/window.tsx';
-import { useWork } from '../../../api/client/impact.ts';
+import { useBusinessImpact, useWork } from '../../../api/client/impact.ts';
 import { cardActions } from '../../../view-models/picture/card-actions.ts';
 import { cardOf } from '../../../view-models/picture/card.ts';
 import { ActionsDialog } from '../../../features/commands/actions-dialog.tsx';
@@ -40,7 +40,7 @@ function StagePicture() {
 }
 
 function Caption() {
-  const { sentence, detail, figures } = useCaption(true);
+  const { sentence, detail, figures } = useCaption(true, useBusinessImpact());
   return (
     <>
       <p>{sentence}</p>

@@ -1,6 +1,8 @@
 /** The business impact, the one period of an incident, and its ending: on random histories in every sample, and by hand. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { capitalized } from '../domain/diagnosis/wording.ts';
+import { FAULT_CATALOGUE } from '../domain/faults.ts';
 import { hasOwnCost } from '../domain/services/counted-under.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../domain/units.ts';
 import { impactIn } from '../engine/answers/impact.ts';
@@ -11,7 +13,7 @@ import { historyIn } from '../engine/testing/random-history.ts';
 import { accepted, hostNamed, vmNamed } from '../engine/testing/run.ts';
 import { sumOf } from '../lib/format/numbers.ts';
 import { filmSpeed } from '../view-models/film/film-speed.ts';
-import { openDatacenter, type Opened } from '../view-models/testing/datacenter.ts';
+import { consoleOf, openDatacenter, type Opened } from '../view-models/testing/datacenter.ts';
 import { productDatacenter } from './product-datacenters.ts';
 import { sampleSize } from './sample-size.ts';
 import { untrueIncident } from './sweep/checks/incident.ts';
@@ -146,4 +148,22 @@ it('given an incident a week ago, then it is still the last one, with the same d
   const { incident } = impactOf(lab);
   lab.after(7 * DAY);
   expect(impactOf(lab).incident).toEqual(incident);
+});
+
+it('given a machine that starts for the first time, then it is not in downtime', () => {
+  const { vms } = productDatacenter('two-node');
+  const lab = consoleOf(
+    createEngine({
+      ...productDatacenter('two-node'),
+      vms: vms.map((vm, i) => (i === 0 ? { ...vm, state: 'off' } : vm)),
+    }),
+  );
+  accepted(lab.engine, 'startVm', { vm: 'vm:1' });
+  lab.after(20 * SECOND);
+  expect(lab.overviewHeadline().sentence).toBe('FILE01 is starting.');
+});
+
+it('given any fault, then its cause begins a sentence with a capital letter or a name', () => {
+  const causes = Object.values(FAULT_CATALOGUE).map(({ cause }) => capitalized(cause));
+  expect(causes.filter((cause) => /^[a-z]/.test(cause))).toEqual([]);
 });

@@ -53,14 +53,15 @@ const MAX_PARTS = 5;
 
 const isSlow = ({ interval }: Hindrance): boolean => interval?.cause.kind === 'slow';
 
-/** Returns the outage of the virtual machine behind a hindrance, if there is one. */
-const outageBehind = (
-  outages: readonly AnyOutage[],
-  { interval, outage }: Hindrance,
-): AnyOutage | undefined => {
-  const cause = interval?.cause;
-  if (cause?.kind !== 'down') return outage;
-  return outages.find(({ vm, from }) => vm === cause.member && from === cause.since);
+type OutageBehind = (hindrance: Hindrance) => AnyOutage | undefined;
+
+/** Returns a function that finds the outage of the virtual machine behind a hindrance, if there is one. */
+const outagesBehindIn = (world: World): OutageBehind => {
+  const outages = new Map(machineOutages(world).map((it) => [`${it.vm} ${it.from}`, it]));
+  return ({ interval, outage }) =>
+    interval?.cause.kind === 'down'
+      ? outages.get(`${interval.cause.member} ${interval.cause.since}`)
+      : outage;
 };
 
 const marksOfOutage = ({ vms, groups, history }: World, outage: AnyOutage): Mark[] => {
@@ -106,8 +107,8 @@ const partsOf = (incident: FoundIncident, stages: readonly Mark[]): IncidentPart
 };
 
 /** Names the causes of the failures, or else of the planned downtime, or else of the first hindrance. */
-function* causeText(world: World, incident: FoundIncident, all: readonly AnyOutage[]): Sliced<string> {
-  const behind = [...new Set(incident.hindrances.flatMap((it) => outageBehind(all, it) ?? []))];
+function* causeText(world: World, incident: FoundIncident, outageBehind: OutageBehind): Sliced<string> {
+  const behind = [...new Set(incident.hindrances.flatMap((it) => outageBehind(it) ?? []))];
   const failures = behind.filter(({ planned }) => !planned);
   if (behind.length > 0) return yield* causesIn(world)(failures.length > 0 ? failures : behind);
   const { cause } = incident.hindrances[0].interval!;
@@ -118,12 +119,12 @@ function* causeText(world: World, incident: FoundIncident, all: readonly AnyOuta
 }
 
 function* describe(world: World, incident: FoundIncident): Sliced<IncidentEnding> {
-  const outages = machineOutages(world).filter(({ to }) => (to ?? Infinity) >= incident.from);
+  const outageBehind = outagesBehindIn(world);
   const waits = incident.hindrances.filter((it) => !isSlow(it));
   const last = waits.toSorted((a, b) => a.to - b.to).at(-1);
-  const outage = last && outageBehind(outages, last);
+  const outage = last && outageBehind(last);
   const slow = { ...SLOW, at: last?.to ?? incident.from, isOfMachine: false };
-  const cause = yield* causeText(world, incident, outages);
+  const cause = yield* causeText(world, incident, outageBehind);
   return {
     cause: cause && `${cause.replace(/\.$/, '')}.`,
     parts: partsOf(incident, [...(last ? marksOfWait(world, last, outage) : []), slow]),

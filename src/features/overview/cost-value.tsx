@@ -1,10 +1,14 @@
 /** The value of the cost figure: what the incident has cost in its time, and what an hour costs now. */
 import { amountText } from '../../domain/money/amount-text.ts';
-import type { BusinessImpact } from '../../domain/services/business-impact.ts';
+import { isWaiting, type BusinessImpact } from '../../domain/services/business-impact.ts';
 import { incidentLengthText } from '../../domain/services/impact-text.ts';
 import { useClockText } from '../../store/clock.ts';
 import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { PendingFigure } from './calculating.tsx';
+
+/** The color of a loss in progress: amber while work is only slow. */
+export const lossTone = ({ hindered }: BusinessImpact): 'warning' | 'error' =>
+  hindered.length > 0 && !hindered.some(isWaiting) ? 'warning' : 'error';
 
 const noteOf = ({ perHour, totalPerHour, currency, incident }: BusinessImpact): string => {
   if (perHour > 0)
@@ -22,7 +26,7 @@ export function CostValue({ impact, onOpen }: { impact: BusinessImpact | undefin
   return (
     <>
       {!isComplete && cost !== null && 'at least '}
-      <b className={perHour > 0 ? 'overview-error' : cost ? undefined : 'overview-zero'}>
+      <b className={perHour > 0 ? `overview-${lossTone(impact)}` : cost ? undefined : 'overview-zero'}>
         {cost === null ? 'No price' : amountText(cost, currency)}
       </b>{' '}
       {incident && <span className="overview-if-wide">in {incidentLengthText(incident)}</span>}{' '}

@@ -16,7 +16,7 @@ export function Ending({ goTo }: Pick<ViewProps, 'goTo'>) {
     parts.findLastIndex((it) => it.isOfMachine),
   ];
   const total = parts.reduce((sum, { ms }) => sum + ms, 0);
-  // Each part is as wide as its share of the time, but never narrower than its duration.
+  // Each part is as wide as its share of the time, but never narrower than its texts.
   const columns = parts.map(({ ms }) => `minmax(min-content, ${(100 * ms) / total}fr)`).join(' ');
   return (
     <section className="ending" aria-label="Where the time went" style={{ gridTemplateColumns: columns }}>

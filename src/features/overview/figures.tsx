@@ -1,7 +1,7 @@
 /** The four figures of the Overview. Each keeps its position, so that a presenter can point at it. */
 import type { ReactNode } from 'react';
 import { useBusinessImpact } from '../../api/client/impact.ts';
-import { isWaiting, type BusinessImpact } from '../../domain/services/business-impact.ts';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import { shareText } from '../../domain/services/impact-text.ts';
 import { downIn, stoppedAfterFailureIn } from '../../view-models/outages/down.ts';
 import { useIncident } from '../../components/headline-band.tsx';
@@ -15,7 +15,7 @@ import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { CostValue } from './cost-value.tsx';
+import { CostValue, lossTone } from './cost-value.tsx';
 import { MachineDowntime } from './machine-downtime.tsx';
 import { weakestEsxOf } from './spare-nodes.ts';
 import { ToleranceValue } from './tolerance-value.tsx';
@@ -146,7 +146,7 @@ type ImpactProps = { impact: BusinessImpact | undefined };
 
 function Impact({ impact }: ImpactProps) {
   const share = impact?.share ?? 0;
-  const tone = share === 0 ? 'zero' : impact?.hindered.every((it) => !isWaiting(it)) ? 'warning' : 'error';
+  const tone = impact && share > 0 ? lossTone(impact) : 'zero';
   return (
     <Figure name="Business impact" value={impact ? shareText(share) : '–'} tone={tone}>
       {share > 0 && 'of a total outage'}
@@ -156,7 +156,7 @@ function Impact({ impact }: ImpactProps) {
 
 function Cost({ impact, goTo }: ImpactProps & Pick<ViewProps, 'goTo'>) {
   return (
-    <div className="overview-cost">
+    <div>
       <dt>Downtime cost</dt>
       <dd>
         <CostValue impact={impact} onOpen={() => goTo('cost')} />

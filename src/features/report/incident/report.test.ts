@@ -154,3 +154,12 @@ it('given an outage of machines that belong to no service, then its cost is not 
   const { figures } = pageOf('cloud-witness', [POWER_LOSS], 10 * MINUTE, { services: [] }).text;
   expect(figures.at(-1)).toMatchObject({ value: 'No price', caption: 'No price for 4 machines' });
 });
+
+it('given a slow array, then the report has its slowness in the headline, in a row and in the incident', () => {
+  const slow = fault(MINUTE, { kind: 'arraySlow', array: 'array:1', percent: 10 });
+  const { report, text } = pageOf('cloud-witness', [slow], 21 * MINUTE);
+  expect(text.headline).toMatch(/^No machine had downtime\. \d+ services were slow\.$/);
+  expect(report.slowness).toMatchObject([{ from: MINUTE, to: null, longestMs: 20 * MINUTE }]);
+  expect(text.status.map(({ label }) => label)).toContain('Services slow now');
+  expect(text.status[0].value).toBe(`20 min, ${text.figures[2].value}`);
+});

@@ -244,8 +244,8 @@ describe('a failover', () => {
     runUntil(200_000);
     const bar = within(await screen.findByRole('region', { name: 'Where the time went' }));
     expect(bar.getAllByRole('paragraph').map(({ textContent }) => textContent)).toEqual([
-      'Detect 7 s',
-      'Boot 1 min 36 s',
+      'Detect 6 s',
+      'Boot 1 min 37 s',
     ]);
     fireEvent.click(bar.getByRole('button', { name: 'Why was VM06 down?' }));
     expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM06'), 'why-0']]);

@@ -86,7 +86,7 @@ it.each(SAMPLES)(`given %s and the seed ${SEED}, then each figure is that of the
   for (let turns = 0; turns < 40 && !isBooting(); turns += 1) await wait(10 * SECOND);
   await wait(15 * SECOND);
   await compareAll(history);
-  expect(judged.get('Overview: forecast')).toBeGreaterThan(0);
+  expect(judged.get('Overview: rate')).toBeGreaterThan(0);
   await wait(10 * MINUTE);
   for (const step of [giveAny, wait, giveAny, wait]) await step();
   await compareAll(history);

@@ -12,7 +12,7 @@ const ofImpact = ({ ask, world }: ScreenContext) => {
   return {
     impact: share !== null && `Business impact|${shareText(share)}`,
     cost: incident && `Downtime cost|${incidentCostText(incident, currency)}`,
-    duration: incident && `in ${incidentLengthText(incident)}|`,
+    duration: incident && `in ${incidentLengthText(incident)} `,
     rate: perHour > 0 && `now ${money(perHour)} of ${money(totalPerHour)} an hour`,
     forecast: worksAgainAt !== null && `works again in about ${timeLeftText(worksAgainAt - world.now)}.`,
   };

@@ -1,12 +1,11 @@
 /** The band on top of the Overview: what happened, what the cluster does about it, and how long it takes. */
-import { useRef } from 'react';
 import { shownIncident, type Incident } from '../domain/outages/incidents.ts';
 import { requestForm } from '../store/window/requested-form.ts';
 import { useDatacenter } from '../store/hooks.tsx';
 import { useDerived } from '../store/selectors/rows.ts';
 import { Icon, type IconName } from '../ui/controls/icons.tsx';
 import { LinkButton } from '../ui/controls/link-button.tsx';
-import { useOverflow } from '../ui/layout/use-overflow.ts';
+import { useScrollStop } from '../ui/layout/use-scroll-stop.ts';
 import { downIn } from '../view-models/outages/down.ts';
 import { headlineOf, type Headline } from '../view-models/headline/headline.ts';
 import { currentOutage } from '../view-models/outages/outage.ts';
@@ -47,12 +46,11 @@ type BandProps = {
 };
 
 export function Band({ headline: { tone, sentence, detail, setting }, children }: BandProps) {
-  const text = useRef<HTMLDivElement>(null);
-  const scrolls = useOverflow(text);
+  const text = useScrollStop<HTMLDivElement>();
   return (
     <section className={`headline headline-${tone}`} aria-label="What is happening">
       <Icon name={SHAPES[tone]} size={20} className="headline-shape" />
-      <div ref={text} className="headline-text" tabIndex={scrolls ? 0 : undefined}>
+      <div ref={text} className="headline-text">
         <h3 tabIndex={-1} className={sentence.length > LONG ? 'headline-long' : undefined}>
           {sentence}
         </h3>

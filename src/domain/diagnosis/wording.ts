@@ -73,9 +73,9 @@ export const machinesText = (
 export const sentences = (...parts: (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 
-/** Capitalizes a clause only if it begins with one of our own words, so that a name keeps its spelling. */
+/** Capitalizes a clause only if it begins with "the", "no" or "a", so that a name keeps its spelling. */
 export const capitalized = (clause: string): string =>
-  clause.replace(/^(the|no|a|its|ransomware|writes) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
+  clause.replace(/^(the|no|a) /, (word) => `${word[0].toUpperCase()}${word.slice(1)}`);
 
 /** Lowercases the first letter of a step, which begins with a verb, for use inside a sentence. */
 export const lowered = (step: string): string => step.charAt(0).toLowerCase() + step.slice(1);

@@ -60,7 +60,7 @@ export const QUIET_FAULTS: CatalogueOf<QuietFaults> = {
     label: 'Data encrypted by ransomware',
     inject: 'Encrypt the data (ransomware)',
     heal: null,
-    cause: 'ransomware encrypted the data of {vm}',
+    cause: 'a ransomware attack encrypted the data of {vm}',
     repair: null,
     rule: 'F-74',
     fields: { vm: { is: 'vm', label: 'Virtual machine' } },

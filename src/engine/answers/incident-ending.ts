@@ -1,5 +1,4 @@
 /** Describes an incident that is over: what caused it, and where its time went. */
-import { capitalized } from '../../domain/diagnosis/wording.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { stepsOf } from '../../domain/outages/outage-steps.ts';
 import type { IncidentEnding, IncidentPart } from '../../domain/services/business-impact.ts';
@@ -112,7 +111,7 @@ function* causeText(world: World, incident: FoundIncident, outageBehind: OutageB
   const failures = behind.filter(({ planned }) => !planned);
   if (behind.length > 0) return yield* causesIn(world)(failures.length > 0 ? failures : behind);
   const { cause } = incident.hindrances[0].interval!;
-  if (cause.kind === 'slow') return capitalized(cause.pastReason);
+  if (cause.kind === 'slow') return `Work was slow because ${cause.pastReason}`;
   return (
     (cause.kind === 'down' && causeOf(chainOf(world.history, cause.because), nameIn(world))?.sentence) || ''
   );

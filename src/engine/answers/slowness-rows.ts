@@ -1,5 +1,4 @@
 /** Groups the times in which services were slow by the array or host that slowed them down, for the report. */
-import { capitalized } from '../../domain/diagnosis/wording.ts';
 import type { OutageRow } from '../../domain/outages/outage-chart.ts';
 import type { Sliced } from '../../lib/slices.ts';
 import { lengthOf } from '../business/services/outages.ts';
@@ -18,7 +17,7 @@ export function* slownessRows(world: World): Sliced<OutageRow[]> {
       const byService = Map.groupBy(own, ({ service }) => service);
       const to = own.reduce((last, it) => Math.max(last, it.to), 0);
       return {
-        cause: capitalized(reason),
+        cause: `Work was slow because ${reason}`,
         planned: false,
         names: [...byService.keys()],
         outages: byService.size,

@@ -247,8 +247,8 @@ describe('a failover', () => {
       'Detect 6 s',
       'Boot 1 min 37 s',
     ]);
-    fireEvent.click(bar.getByRole('button', { name: 'Why was VM06 down?' }));
-    expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM06'), 'why-0']]);
+    fireEvent.click(bar.getByRole('button', { name: 'Why was VM02 down?' }));
+    expect(goTo.mock.calls).toEqual([['virtual-machines', vmNamed(engine, 'VM02'), 'why-0']]);
   });
 
   it('given a dead host, then its power can be restored from the list', async () => {

@@ -1,6 +1,7 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
 import { useBusinessImpact, useWork } from '../../api/client/impact.ts';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
 import { leadingFigures, leadingInStory } from './leading-figures.ts';
@@ -53,6 +54,10 @@ const storyCaption = ({
 
 const isBoard = ({ board, insurance }: TalkPosition['scene']): boolean => (board ?? insurance) !== undefined;
 
+/** Returns the business impact of a question from the audience during a story, or else that of the open datacenter. */
+const impactAt = (position: TalkPosition | null, ofOpen: BusinessImpact | undefined) =>
+  position ? (position.impact ?? position.seekableRun.businessImpact()) : ofOpen;
+
 type StageProps = { show: PresentationState; commands: PresenterCommands; children?: ReactNode };
 
 /** `children` go at the end of the footer. */
@@ -61,9 +66,7 @@ export function Stage({ show, commands, children }: StageProps) {
   const { pick, card } = useCard(show, commands.power);
   const ofOpen = useBusinessImpact(position === null);
   const hasStoryCaption = position !== null && position.aside?.whatIf !== null;
-  const impact =
-    position && !hasStoryCaption ? (position.impact ?? position.seekableRun.businessImpact()) : ofOpen;
-  const live = useCaption(position === null, impact);
+  const live = useCaption(position === null, hasStoryCaption ? undefined : impactAt(position, ofOpen));
   const isPlaying = useDatacenter(({ transport }) => transport.mode === 'playing');
   const epoch = useDatacenter((state) => state.epoch);
   const held = useHeldSentence(

@@ -166,7 +166,7 @@ it('given a datacenter that is no import, when its hosts get memory to keep the 
   const fixes = [{ kind: 'memory', cluster: 'HVCLUSTER01', gigabytes: 768 } as const];
   const fixed = revised(productDatacenter('three-nodes'), { repairs: false, changes: [], fixes });
   expect(fixed).toMatchObject({ hosts: [{ ramMB: 786_432 }, {}, {}] });
-  expect(importedIn(buildWorld(fixed as Scenario), fixed as Scenario)).toBeUndefined();
+  expect(importedIn(buildWorld(fixed as Scenario, 1), fixed as Scenario)).toBeUndefined();
 });
 
 describe('what was invented is not owned', () => {

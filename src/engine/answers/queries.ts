@@ -58,6 +58,7 @@ import { replicaAnswers } from '../manage/replica/report.ts';
 import { tryReplicaSetup } from './forecast/replica-setup.ts';
 import { forecastReplicas } from './forecast/replica.ts';
 import { playDiagnosed } from './forecast/warnings.ts';
+import { businessImpactIn } from './business-impact.ts';
 import { workIn } from './work.ts';
 import { copyThreats, listCopies } from './copy-list.ts';
 import { forecastUpgrade } from './forecast/upgrade.ts';
@@ -142,6 +143,7 @@ const slow = {
   upgradeForecast: forecastUpgrade,
   ...serviceAnswers,
   work: (world) => workIn(world),
+  businessImpact: businessImpactIn,
   cost: periodCost,
   growth: growthForecast,
   proTips: (world) => tipsInSlices(world),
@@ -198,6 +200,7 @@ const OF_DOWNTIME: ReadonlySet<string> = new Set<WorldQueryName>([
   'recentFailures',
   'cost',
   'work',
+  'businessImpact',
   ...(Object.keys(serviceAnswers) as WorldQueryName[]),
 ]);
 

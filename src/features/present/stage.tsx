@@ -1,7 +1,7 @@
 /** What the audience sees: one sentence, a few figures, the picture. */
 import { Fragment, type ReactNode } from 'react';
-import { useIncidentCost, useWork } from '../../api/client/impact.ts';
-import { countedText } from '../../domain/money/amount-text.ts';
+import { useBusinessImpact, useWork } from '../../api/client/impact.ts';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { Figures } from './figures.tsx';
 import { leadingFigures, leadingInStory } from './leading-figures.ts';
@@ -52,19 +52,9 @@ const storyCaption = ({
   figures,
 });
 
-/** Returns the live caption, with the cost of an incident added beside its downtime. */
-const useCaptionWithCost = (position: TalkPosition | null) => {
-  const caption = useCaption(position === null);
-  const { cost: open } = useIncidentCost(position === null);
-  if (caption.figures.length < 2) return caption;
-  const cost = position ? position.seekableRun.incidentCost() : open;
-  if (!cost?.total) return caption;
-  const value = countedText(cost.total, cost.currency, cost.isComplete);
-  return {
-    ...caption,
-    figures: [...caption.figures, { label: 'cost', value, isBad: cost.isGrowing }],
-  };
-};
+/** Returns the business impact of a question from the audience during a story, or else that of the open datacenter. */
+const impactAt = (position: TalkPosition | null, ofOpen: BusinessImpact | undefined) =>
+  position ? (position.impact ?? position.seekableRun.businessImpact()) : ofOpen;
 
 /** `figures` is null above a board, which has its own. */
 type HeadProps = {
@@ -96,10 +86,11 @@ type StageProps = { show: PresentationState; commands: PresenterCommands; childr
 export function Stage({ show, commands, children }: StageProps) {
   const { talk, position, selected } = show;
   const { pick, card } = useCard(show, commands.power);
-  const live = useCaptionWithCost(position);
+  const ofOpen = useBusinessImpact(position === null);
+  const hasStoryCaption = position !== null && position.aside?.whatIf !== null;
+  const live = useCaption(position === null, hasStoryCaption ? undefined : impactAt(position, ofOpen));
   const isPlaying = useDatacenter(({ transport }) => transport.mode === 'playing');
   const epoch = useDatacenter((state) => state.epoch);
-  const hasStoryCaption = position !== null && position.aside?.whatIf !== null;
   const held = useHeldSentence(
     live.sentence,
     position ? !hasStoryCaption && position.isPlaying : isPlaying,
@@ -109,10 +100,9 @@ export function Stage({ show, commands, children }: StageProps) {
   const hasBoard = position !== null && isBoard(position.scene);
   const work = useWork(position === null);
   const now = useNow();
-  // A second figure means that there is an incident, whose downtime is shown beside the count of machines.
   const leading = hasStoryCaption
     ? leadingInStory(position)
-    : leadingFigures(position?.work ?? work, now, figures.length > 1);
+    : leadingFigures(position ? position.impact : ofOpen, now, live.showsIncident);
   return (
     <div
       className="stage"

@@ -3,6 +3,7 @@
  * time to `tick`.
  */
 import { createStore } from 'zustand/vanilla';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import type { WorkStatus } from '../../domain/services/work.ts';
 import { filmSpeed } from '../../view-models/film/film-speed.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -35,8 +36,9 @@ type Shown = {
 
 export type TalkPosition = Shown & {
   figures: Counter[];
-  /** The work of the whole datacenter; null in a scene for which that means nothing, such as a board or a comparison. */
+  /** Both are about the whole datacenter, and null where that means nothing, as on a board or in a comparison. */
   work: WorkStatus | null;
+  impact: BusinessImpact | null;
   /** Set in a story that compares designs. */
   designs: DesignServices[] | undefined;
 };
@@ -78,6 +80,7 @@ const projected = (shown: Shown, story: PlayedStory): TalkPosition => {
     scene,
     figures,
     work: hasPeople ? seekableRun.work() : null,
+    impact: hasPeople ? seekableRun.businessImpact() : null,
     designs: designsIn(scene, story, seekableRun),
     isPlaying: shown.isPlaying && at < scene.to,
   };
@@ -162,7 +165,7 @@ export class Talk {
     const shown = { ...this.#beat(beat), at: this.story.beats[beat].to, isPlaying: false, hour };
     // A board reads nothing of its run, and playing a large datacenter takes seconds.
     if (isBoard(shown.scene))
-      return { ...shown, scene: withHour(shown.scene, hour), figures: [], work: null, designs: undefined };
+      return { ...shown, scene: withHour(shown.scene, hour), figures: [], work: null, impact: null, designs: undefined };
     return projected({ ...shown, ...this.#run(shown.scenario) }, this.story);
   }
 

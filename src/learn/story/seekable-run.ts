@@ -4,7 +4,7 @@
  * before, so no action is refused.
  */
 import { withFrozenTime } from '../../engine/business/frozen-time.ts';
-import { periodCost } from '../../engine/business/money/cost.ts';
+import { businessImpactIn } from '../../engine/answers/business-impact.ts';
 import { servicesOfDesign } from '../../engine/answers/design-services.ts';
 import { workIn } from '../../engine/answers/work.ts';
 import { updateTally } from '../../replay/conditions/tally.ts';
@@ -73,7 +73,7 @@ export const createSeekableRun = (
   return {
     frameAt,
     measure: (figure, since) => measuredNow(figure, run.take, since),
-    incidentCost: () => runToCompletion(periodCost(withFrozenTime(run.take.engine.world), {})),
+    businessImpact: () => runToCompletion(businessImpactIn(withFrozenTime(run.take.engine.world))),
     work: () => runToCompletion(workIn(withFrozenTime(run.take.engine.world))),
     servicesOn: (hosts) => runToCompletion(servicesOfDesign(run.take.engine.world, vmsOf(hosts))),
     powerLoss: (host) =>

@@ -10,16 +10,10 @@ import type { SimMs } from '../../../domain/units.ts';
 import { lanesOf } from '../../../engine/answers/outage-lanes.ts';
 import { outageChart, timelineEventsIn } from '../../../engine/answers/outage-chart.ts';
 import { isNotable, momentOf } from '../../../engine/answers/moments.ts';
-import {
-  fewGroups,
-  groupsOf,
-  isCounted,
-  lengthOf,
-  rowOf,
-  type OutageGroup,
-} from '../../../engine/answers/outage-groups.ts';
+import { fewGroups, groupsOf, rowOf, type OutageGroup } from '../../../engine/answers/outage-groups.ts';
+import { slownessRows } from '../../../engine/answers/slowness-rows.ts';
 import { serviceDowntime } from '../../../engine/answers/recent.ts';
-import type { AnyOutage } from '../../../engine/business/frozen-time.ts';
+import { isCounted, lengthOf, type AnyOutage } from '../../../engine/business/frozen-time.ts';
 import { listedAmounts } from '../../../engine/business/money/figures.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
@@ -128,6 +122,9 @@ const pricesIn = (world: World): ((vm: VmId) => boolean) => {
   return (vm) => priced.has(vm) || priced.has(world.vms[vm]?.guestCluster ?? vm);
 };
 
+/** The lanes that fit the page. Hosts that were out of service get those that are left. */
+const MAX_LANES = 13;
+
 export function* report(history: History, names: VmNames = {}): InterruptibleWork<Report> {
   const { scenario, at: to } = history;
   const plans = plansOf(history);
@@ -140,6 +137,7 @@ export function* report(history: History, names: VmNames = {}): InterruptibleWor
   const deleted = machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm));
   const hasPrice = pricesIn(world);
   const services = runToCompletion(serviceDowntime(world));
+  const chart = runToCompletion(outageChart(world, { facts, groups: few }));
   return {
     name: scenario.name,
     startsAt: scenario.startsAt,
@@ -152,7 +150,8 @@ export function* report(history: History, names: VmNames = {}): InterruptibleWor
     worstLoss: worstLossOf(run),
     unpriced: machines.filter(({ vm }) => !hasPrice(vm)).length,
     rows: few.map((group) => rowOf(world, group)),
-    chronicle: { ...runToCompletion(outageChart(world, { facts, groups: few })), away: [] },
+    slowness: runToCompletion(slownessRows(world)),
+    chronicle: { ...chart, away: chart.away.slice(0, Math.max(0, MAX_LANES - chart.lanes.length)) },
     uncut: {
       rows: groups.map((group) => rowOf(world, group)),
       moments: timelineEventsIn(world, { facts, groups }).map((event) => momentOf([event], world)),

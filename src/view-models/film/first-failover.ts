@@ -27,7 +27,9 @@ export const isFirstResult = (state: DatacenterState): boolean =>
   [...state.tables.faults.values()].some(({ fault }) => fault.kind === 'nodePowerLoss');
 
 /** Whether the first failover is over, and nothing has been done since but to repair the host and move machines. */
-export const isAfterFirstFailover = ({ exercise, incidents, tables, facts }: DatacenterState): boolean => {
+export const isAfterFirstFailover = (state: DatacenterState): boolean => {
+  const { exercise, incidents, impact, tables, facts } = state;
+  if (impact?.business.incident?.to === null) return false;
   if (exercise !== null || typeof incidents.failure?.to !== 'number' || (facts[0]?.id ?? 1) > 1) return false;
   const injected = facts.filter(({ kind }) => kind === 'faultInjected');
   return (

@@ -80,10 +80,8 @@ describe('what the files say is read', () => {
         return [yours.design.clusters![0].margin!.processors.share!.toFixed(2), isAsked];
       };
       expect(await loadWith({})).toEqual(['0.15', true]);
-      if (heading.startsWith('Peak')) {
-        expect(await loadWith({ 'peak-load': 'peak' })).toEqual(['0.90', false]);
-        expect(await loadWith({ 'peak-load': 'average' })).toEqual(['0.15', false]);
-      }
+      expect(await loadWith({ 'peak-load': 'peak' })).toEqual(['0.90', false]);
+      expect(await loadWith({ 'peak-load': 'average' })).toEqual(['0.15', false]);
     },
   );
 
@@ -166,7 +164,7 @@ it('given a datacenter that is no import, when its hosts get memory to keep the 
   const fixes = [{ kind: 'memory', cluster: 'HVCLUSTER01', gigabytes: 768 } as const];
   const fixed = revised(productDatacenter('three-nodes'), { repairs: false, changes: [], fixes });
   expect(fixed).toMatchObject({ hosts: [{ ramMB: 786_432 }, {}, {}] });
-  expect(importedIn(buildWorld(fixed as Scenario, 1), fixed as Scenario)).toBeUndefined();
+  expect(importedIn(buildWorld(fixed as Scenario, 'any'), fixed as Scenario)).toBeUndefined();
 });
 
 describe('what was invented is not owned', () => {

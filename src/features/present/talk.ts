@@ -165,7 +165,14 @@ export class Talk {
     const shown = { ...this.#beat(beat), at: this.story.beats[beat].to, isPlaying: false, hour };
     // A board reads nothing of its run, and playing a large datacenter takes seconds.
     if (isBoard(shown.scene))
-      return { ...shown, scene: withHour(shown.scene, hour), figures: [], work: null, impact: null, designs: undefined };
+      return {
+        ...shown,
+        scene: withHour(shown.scene, hour),
+        figures: [],
+        work: null,
+        impact: null,
+        designs: undefined,
+      };
     return projected({ ...shown, ...this.#run(shown.scenario) }, this.story);
   }
 

@@ -42,7 +42,7 @@ export type SmallClusterDesign = {
 /** Assigns the virtual machines to the nodes round-robin: with two nodes, NODE2 has FILE01 and WEB01. */
 export const smallCluster = (design: SmallClusterDesign) => {
   const { ramMB = 16_384, hasWitness = true, hasHeartbeatNetwork = true, servers } = design;
-  const os: ClusterOs = design.os ?? '2022';
+  const { os = '2022' } = design;
   const nodes = Array.from({ length: design.nodes ?? 2 }, (_, place) => `NODE${place + 1}`);
   const networks = NETWORKS.filter(({ purpose }) => hasHeartbeatNetwork || purpose !== 'heartbeat');
   const nics = networks.map(({ name, purpose }) => ({ name, purpose, network: name }));

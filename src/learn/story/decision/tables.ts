@@ -114,23 +114,30 @@ const reasonStep = ({ today, chosen, decision, isRunning }: Outline): OrderStep 
   };
 };
 
+/** Lists the lines of the bill that make up one of its sums, the largest first. */
+const paidItems = ({ chosen, decision }: Outline, when: 'now' | 'perYear'): string[] =>
+  chosen.column.bill.lines
+    .filter((line) => line[when] > 0)
+    .toSorted((a, b) => b[when] - a[when])
+    .map(
+      (line) =>
+        `${line.key === 'hosts' ? 'Host hardware' : line.label} ${amountText(line[when], decision.currency)}`,
+    );
+
+/** The limit of the format. */
+const MAX_ROWS = 9;
+
 const orderRows = (outline: Outline, { steps, findOut }: Decision): Table['rows'] => {
-  const { chosen, decision } = outline;
-  const { lines } = chosen.column.bill;
-  const paid = lines.filter(({ now }) => now > 0).toSorted((a, b) => b.now - a.now);
-  const all = [
+  const yearly = { verb: 'Paid each year', items: paidItems(outline, 'perYear') };
+  const wanted = [
     ...steps.filter(({ verb }) => verb !== 'Pay for'),
-    {
-      verb: 'Paid at the start',
-      items: paid.map(
-        ({ key, label, now }) =>
-          `${key === 'hosts' ? 'Host hardware' : label} ${amountText(now, decision.currency)}`,
-      ),
-    },
+    { verb: 'Paid at the start', items: paidItems(outline, 'now') },
+    yearly,
     reasonStep(outline),
-    { verb: 'Worse than now', items: setbacksOf(chosen.column, decision) },
+    { verb: 'Worse than now', items: setbacksOf(outline.chosen.column, outline.decision) },
     { verb: 'Find out first', items: findOut },
   ].filter(({ items }) => items.length > 0);
+  const all = wanted.length > MAX_ROWS ? wanted.filter((step) => step !== yearly) : wanted;
   const lengths = all.map(({ items }) => items.join('; ').length);
   // The short rows are whole, and the long ones share what is left.
   let max = ROW_CHARACTERS;

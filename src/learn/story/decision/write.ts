@@ -60,17 +60,31 @@ const todayBeat = ({ today, decision, isRunning }: Outline, { opening }: StagedD
   };
 };
 
-const proposalBeat = ({ chosen, decision }: Outline, { opening }: StagedDesign): Beat => ({
-  title: 'Proposal',
-  datacenter: 'proposal.json',
-  screen: `${decision.recommended ? 'We propose' : 'The closest is'} ${hostsText(chosen)}${platformText(chosen)}.`,
-  figures: fixed({
-    'at the start': amountText(chosen.column.bill.now, decision.currency),
-    'a year': amountText(chosen.column.bill.perYear, decision.currency),
-  }),
-  say: notes(`The design has ${chosen.column.design.equipment}.`, chosen.column.design.details),
-  ...opening,
-});
+/** Hosts that are all kept are not named as if they were bought. */
+const proposalText = ({ today, chosen, decision, isRunning }: Outline): string => {
+  const { key, design } = chosen.column;
+  if (!decision.recommended) return `The closest is ${hostsText(chosen)}${platformText(chosen)}.`;
+  const keepsAll = isRunning && design.source.kind === 'fixed' && design.hosts === today.column.design.hosts;
+  return keepsAll && key !== 'sameHosts'
+    ? `We propose changes to our ${hostsText(chosen)}.`
+    : `We propose ${hostsText(chosen)}${platformText(chosen)}.`;
+};
+
+const proposalBeat = (outline: Outline, { opening }: StagedDesign): Beat => {
+  const { bill, design } = outline.chosen.column;
+  const { currency } = outline.decision;
+  return {
+    title: 'Proposal',
+    datacenter: 'proposal.json',
+    screen: proposalText(outline),
+    figures: fixed({
+      'at the start': amountText(bill.now, currency),
+      'a year': amountText(bill.perYear, currency),
+    }),
+    say: notes(`The design has ${design.equipment}.`, design.details),
+    ...opening,
+  };
+};
 
 const FAILS: Record<FailureKind, string> = {
   host: 'A host fails.',

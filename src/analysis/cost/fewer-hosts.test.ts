@@ -139,8 +139,8 @@ it('given 50 machines on owned hosts, then no design gets a refund for licenses,
   const { designs } = large;
   // Fewer nodes with more memory on the array have their own column beside the pool.
   const { columns } = recommend(large, { targets: PRESETS.standard.targets, alreadyOwned: true });
-  expect(columns.map(({ design }) => design.id)).toEqual(
-    expect.arrayContaining(['reused-array', 'reused-pool']),
+  expect(columns.map(({ key, design }) => `${key} on ${design.shape.storage}`)).toEqual(
+    expect.arrayContaining(['fewer on array', 'cluster on pool']),
   );
   // Three nodes are cheaper than two for one site, but six cost more than four.
   expect(designs.map(({ phrase }) => phrase)).toContain('four nodes in two sites');

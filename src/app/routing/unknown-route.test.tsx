@@ -48,7 +48,7 @@ it.each([
 
 it('given a filter that is longer than the API allows, then events are still searched', async () => {
   shown(<EventsView {...PROPS} selected={null} query={'x'.repeat(200)} />);
-  expect(await screen.findByText('No events match these filters')).toBeTruthy();
+  expect(await screen.findByText('No events match the filter')).toBeTruthy();
   expect(screen.queryByText(/could not be read/)).toBeNull();
   expect(screen.getByRole('searchbox', { name: 'Filter' }).getAttribute('maxlength')).toBe('200');
 });

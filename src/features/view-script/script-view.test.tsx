@@ -119,10 +119,12 @@ describe('View Script', () => {
     expect(part('Command prompt on NODE1')).toBeTruthy();
   });
 
-  it('given a fault, then nothing is offered: nobody types one', () => {
+  it('given a fault, then no script is offered: nobody types one', () => {
     const { render } = opened();
     render(<ActionsDialog {...WINDOW} what="everything" on={null} command="healFault" onClose={nothing} />);
-    expect(screen.queryByText('View Script')).toBeNull();
+    open();
+    expect(screen.getByRole('group', { name: 'Script' }).textContent).not.toContain('To see the script');
+    expect(text()).toBeUndefined();
   });
 
   it('given a node to be emptied, then its machines go where the table beside it says', async () => {

@@ -54,9 +54,10 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
       const own = costliest(given);
       const priced = items.slice(0, IN_SIGHT).filter(({ cost, sessions }) => cost > 0 && sessions > 0);
       return {
-        costs: priced.map(
-          (it) =>
-            `${it.name}|*|${formatCount(it.sessions)}|${money(it.inIncident.cost)}|*|${money(it.stakePerHour)}|`,
+        costs: priced.map((it) => `${it.name}|*|${money(it.inIncident.cost)}|*|${money(it.stakePerHour)}|`),
+        users: priced.map(
+          ({ name, state, sessions }) =>
+            state === 'Available' && `${name}|Available|${formatCount(sessions)}|`,
         ),
         times: priced.map(
           (it) =>

@@ -10,7 +10,7 @@ import { frozenIn } from '../../engine/checks/stalls.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { ofCluster } from '../../replay/conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../../replay/conditions/tally.ts';
-import { amountText } from '../../domain/money/amount-text.ts';
+import { amountText, roughText } from '../../domain/money/amount-text.ts';
 import { basisOf } from '../../domain/money/figures.ts';
 import { grouped } from '../../domain/text/ranges.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -51,6 +51,12 @@ export const money = ({ world }: Scope, exact: number): Measured => {
   const amount = Math.round(exact);
   return { amount, value: amountText(amount, moneyIn(world).currency) };
 };
+
+/** The cost of downtime is an estimate, so its text is rounded. Claims and bars use the exact amount. */
+const estimate = ({ world }: Scope, exact: number): Measured => ({
+  amount: Math.round(exact),
+  value: roughText(exact, moneyIn(world).currency),
+});
 
 const outagesOf = ({ services, since = -1 }: Scope) =>
   services.flatMap(({ outage, pastOutages }) => [
@@ -192,13 +198,13 @@ const FIGURES: Record<string, ((scope: Scope) => Measured) | null> = {
   faultLasted: (scope) => time(faultLasted(scope)),
   price: null,
   cost: (scope) =>
-    money(
+    estimate(
       scope,
       costSince(scope, scope.since === undefined ? 0 : firstOf(outagesOf(scope), scope.world.now)),
     ),
-  costPerHour: (scope) => money(scope, rateIn(withFrozenTime(scope.world), only(scope))),
-  costUntilRepair: (scope) => money(scope, costUntilRepair(scope)),
-  costWithoutCluster: (scope) => money(scope, costWithoutCluster(scope)),
+  costPerHour: (scope) => estimate(scope, rateIn(withFrozenTime(scope.world), only(scope))),
+  costUntilRepair: (scope) => estimate(scope, costUntilRepair(scope)),
+  costWithoutCluster: (scope) => estimate(scope, costWithoutCluster(scope)),
   costOfSiteLoss: null,
   verdict: null,
 };

@@ -151,8 +151,27 @@ test('given targets, when Cost presents its decision, then the talk prints as sl
   await page.setViewportSize({ width: 1280, height: 720 });
   await lab.runFile({ ...sample('two-node'), targets: PRESETS.standard.targets, alreadyOwned: true }, 0);
   await page.evaluate(() => (location.hash = '#/cost'));
-  await page.getByRole('button', { name: 'Present this decision' }).click();
+  const present = page.getByRole('button', { name: 'Present this decision' });
   const stage = new Stage(page);
+
+  await test.step('while it is prepared, the keyboard can cancel it', async () => {
+    // The first request for a rehearsal is lost, so that the preparation never ends.
+    await page.evaluate(() => {
+      const post = Reflect.get<Worker, 'postMessage'>(Worker.prototype, 'postMessage');
+      Worker.prototype.postMessage = function (this: Worker, message: object) {
+        if (Object.values(message).includes('stageDesign')) Worker.prototype.postMessage = post;
+        else post.call(this, message);
+      };
+    });
+    await present.click();
+    await stage.screen.getByRole('progressbar').waitFor();
+    await stage.press('PageDown', 'Tab');
+    await expect(stage.screen.getByRole('button', { name: 'Cancel' })).toBeFocused();
+    await stage.press('Enter');
+    await expect(stage.screen).toBeHidden();
+  });
+
+  await present.click();
   await expect(stage.sentence).toHaveText(/^Today, we have 4\smachines on 2\shosts/);
   for (let beat = 1; beat < 8; beat += 1) {
     await stage.skip();

@@ -6,13 +6,15 @@ import type { StoryProgress } from './use-story.ts';
 
 export const PREPARING = 'Preparing the story…';
 
-/** Replaces the stage until a story can be shown, so that no figure of the previous one stays. Keys wait meanwhile. */
+/**
+ * Replaces the stage until a story can be shown, so that no figure of the previous one stays. Keys wait meanwhile,
+ * except while progress is shown: that can take long, and Cancel must work at once.
+ */
 export function Preparing({ leave, progress }: { leave: PresenterCommand; progress: StoryProgress | null }) {
   return (
     <div className="stage stage-preparing" aria-busy>
-      <HoldInput kind="dialog" />
       <h1>{PREPARING}</h1>
-      {progress && <ProgressBar {...progress} label="Progress of the story" />}
+      {progress ? <ProgressBar {...progress} label="Progress of the story" /> : <HoldInput kind="dialog" />}
       <CommandButtons commands={[progress ? { ...leave, label: 'Cancel' } : { ...leave, short: 'Leave' }]} />
     </div>
   );

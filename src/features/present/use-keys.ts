@@ -60,7 +60,7 @@ const actOf = (
   menu: readonly StageMenuSection[],
 ): (() => void) | undefined => {
   const { cover, cursor, setCursor } = show;
-  // `Preparing` holds the keys of the first window. Those of a second one would act on what is no longer shown.
+  // Keys that `Preparing` does not hold would act on what is no longer shown.
   if (show.story.isLoading && key !== 'Q') return undefined;
   const step = { PageDown: 1, PageUp: -1 }[key];
   if (cover === 'black' && (step || key === 'Escape')) return commands.black.run;
@@ -94,7 +94,7 @@ export const useKeys = (
     if (!hasModifier && isOnStage && !talk && cover === null && event.key.startsWith('Arrow'))
       return enterPicture(event, screen);
     // The shortcuts of the console, such as Undo, would change a datacenter that is not shown.
-    if (talk) event.stopPropagation();
+    if (talk || show.story.isLoading) event.stopPropagation();
     const isOurs =
       isOnStage ||
       talk ||

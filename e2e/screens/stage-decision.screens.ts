@@ -1,0 +1,42 @@
+/** The talk about one's own decision, for a small, a medium and a large datacenter, on the stage and as slides. */
+import { expect, test } from '@playwright/test';
+import { PRESETS } from '../../src/domain/cost/targets.ts';
+import { fileOf } from '../../src/domain/new-datacenter/file.ts';
+import { typicalMix } from '../../src/domain/new-datacenter/mix.ts';
+import { INITIAL_ANSWERS, withAnswer } from '../../src/domain/new-datacenter/sizing.ts';
+import { Lab } from '../console.ts';
+import { settled } from '../layout.ts';
+import { Stage } from '../stage.ts';
+import { contactSheet, inRows, type Picture } from './contact-sheet.ts';
+
+const ALL_DESIGNS_MS = 800_000;
+
+for (const [machines, hosts] of [
+  [10, 1],
+  [150, 6],
+  [1_000, 32],
+])
+  test(`the decision for ${machines} machines`, async ({ page, browser }) => {
+    const lab = await Lab.visit(page);
+    const file = fileOf(withAnswer(INITIAL_ANSWERS, { hosts, machines: typicalMix(machines) }).values);
+    await lab.runFile({ ...file, targets: PRESETS.critical.targets, alreadyOwned: true }, 0);
+    await lab.show('Cost');
+    await page.getByRole('button', { name: 'Present this decision' }).click({ timeout: ALL_DESIGNS_MS });
+    const stage = new Stage(page);
+    await stage.sentence.filter({ hasText: /^Today/ }).waitFor({ timeout: ALL_DESIGNS_MS });
+    const beats = await stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button').count();
+    const sheet: Picture[] = [];
+    for (let beat = 1; beat <= beats; beat += 1) {
+      if (beat > 1) await stage.skip();
+      await settled(page);
+      expect.soft(await stage.faults(), `beat ${beat}`).toEqual([]);
+      sheet.push({ title: `beat ${beat}`, png: await page.screenshot() });
+    }
+    await contactSheet(browser, `decision ${machines}`, inRows(sheet, 3));
+
+    await page.evaluate(() => (window.print = () => document.body.setAttribute('data-printed', '')));
+    await stage.choose('Print with notes');
+    await expect(page.locator('body')).toHaveAttribute('data-printed');
+    const pdf = await page.pdf({ preferCSSPageSize: true, path: test.info().outputPath('slides.pdf') });
+    expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)).toHaveLength(beats);
+  });

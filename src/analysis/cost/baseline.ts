@@ -13,7 +13,7 @@ import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { machinesIn, stoppedIn, disksMB, plannedMB } from './machines.ts';
+import { machinesIn, stoppedIn, disksMB, plannedIn } from './machines.ts';
 import { ownedPart } from './owned.ts';
 import { spaceMB } from './sizing.ts';
 import { assumes, isProposed, obsoleteIn, writtenOffIn } from './invented.ts';
@@ -175,7 +175,7 @@ export const baselineOf = (world: World, file: Scenario, imported: ImportFinding
       open.pools.map(({ name, workloads }) => [
         name,
         spaceMB(
-          workloads.map(({ id }) => ({ diskMB: disksMB(world.vms[id]) + plannedMB(world, world.vms[id]) })),
+          workloads.map(({ id }) => ({ diskMB: disksMB(world.vms[id]) + plannedIn(world, world.vms[id]) })),
         ),
       ]),
     ),

@@ -1,5 +1,6 @@
 /** Calculates the processor load on the hosts that take machines over. */
 
+import { vmsLackingCapacity } from '../../domain/import/evidence.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -9,7 +10,6 @@ import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import type { Testbed } from '../risks/testbed.ts';
 import { assumes } from './invented.ts';
-import { vmsLackingCapacity } from './machines.ts';
 
 /** Returns the remaining hosts that take over a host's machines: those of its cluster, in the same site if possible. */
 const takersOf = (left: readonly Host[], host: Host): Host[] => {
@@ -29,7 +29,7 @@ const isLostIn = ({ sites }: World, { kind, hosts, faults }: FailureCase, { name
  * in a failure case. Without a case, all hosts count.
  */
 export const busyIn = ({ world, imported }: Pick<Testbed, 'world' | 'imported'>) => {
-  const waiting = vmsLackingCapacity(imported);
+  const waiting = vmsLackingCapacity(imported?.evidence);
   // Only known loads count, because an assumed one must not cause a host purchase. The caveats name the load at which a
   // host would be needed.
   const isKnown = ({ load }: Vm) => load?.processors !== undefined || !assumes(imported, 'load');

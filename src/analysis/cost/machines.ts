@@ -2,8 +2,10 @@
 
 import type { Host } from '../../domain/records/hardware.ts';
 import { guaranteedMB } from '../../domain/hosts/memory.ts';
+import { plannedMB } from '../../domain/hosts/proposed-memory.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { DesignWorkload } from '../../domain/money/designs.ts';
+import { vmsLackingCapacity } from '../../domain/import/evidence.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
 import type { Vm, VmDisk } from '../../domain/records/virtual-machines.ts';
 import type { Scenario, ScenarioServer, ScenarioVm } from '../../domain/scenario.ts';
@@ -23,24 +25,14 @@ import { isUnsized } from './invented.ts';
  */
 export type WorkloadVm = DesignWorkload & { settings: Omit<ScenarioVm, 'on' | 'luns'> };
 
-/**
- * Returns the memory that hosts are sized for. With Dynamic Memory, that is the usual demand and its buffer, which is what
- * an export shows as assigned. The limit on a host's memory leaves room for the changes of a day.
- */
-export const plannedMB = (world: World, vm: Vm): number =>
+const dynamicMemoryOf = (world: World, { id, dynamicMemory }: Vm): ScenarioVm['dynamicMemory'] =>
+  dynamicMemory && { ...dynamicMemory, demandMB: usualDemandMB(world, id, dynamicMemory) };
+
+/** Like `plannedMB`, for a machine of a running datacenter. */
+export const plannedIn = (world: World, vm: Vm): number =>
   vm.dynamicMemory === null
     ? guaranteedMB(vm)
-    : assignedForMB(vm.ramMB, {
-        ...vm.dynamicMemory,
-        demandMB: usualDemandMB(world, vm.id, vm.dynamicMemory),
-      });
-
-/** Returns the memory that a machine with Dynamic Memory gets for a demand, if its host has enough. */
-export const assignedForMB = (
-  startupMB: number,
-  { demandMB, bufferPercent, maximumMB }: NonNullable<ScenarioVm['dynamicMemory']>,
-): number =>
-  Math.max(startupMB, Math.min(maximumMB, Math.round((demandMB ?? 0) * (1 + bufferPercent / 100))));
+    : plannedMB({ ...vm, dynamicMemory: dynamicMemoryOf(world, vm) });
 
 /**
  * Returns the space that a copy of the disk takes. With checkpoints or a parent, only the newest file's use is
@@ -57,18 +49,7 @@ export const disksMB = (vm: Vm): number =>
 
 /** Returns a machine's settings without its ties to the old hosts or storage, such as owners and pass-through disks. */
 const settingsOf = (world: World, vm: Vm, runs: boolean): WorkloadVm['settings'] => {
-  const {
-    name,
-    guest,
-    app,
-    ramMB,
-    vcpus,
-    offlineAction,
-    integrationServices,
-    generation,
-    load,
-    dynamicMemory,
-  } = vm;
+  const { name, guest, app, ramMB, vcpus, offlineAction, integrationServices, generation, load } = vm;
   return {
     name,
     guest,
@@ -79,10 +60,7 @@ const settingsOf = (world: World, vm: Vm, runs: boolean): WorkloadVm['settings']
     integrationServices,
     ...(generation && { generation }),
     ...(load && { load }),
-    dynamicMemory: dynamicMemory && {
-      ...dynamicMemory,
-      demandMB: usualDemandMB(world, vm.id, dynamicMemory),
-    },
+    dynamicMemory: dynamicMemoryOf(world, vm),
     checkHeartbeat: vm.checkHeartbeat,
     usedMB: Math.min(ramMB, vm.usedMB),
     changesMBPerHour: vm.changesMBh,
@@ -102,13 +80,9 @@ const settingsOf = (world: World, vm: Vm, runs: boolean): WorkloadVm['settings']
   };
 };
 
-/** Returns the machines that run in reality but did not fit on the imported hosts. */
-export const vmsLackingCapacity = (imported: ImportFindings | undefined): Set<string> =>
-  new Set(imported?.evidence.flatMap(({ topic, vms = [] }) => (topic === 'no-room' ? vms : [])));
-
 /** Returns the machines that are off on purpose, and stay off in a new design. Empty if all machines are off. */
 export const stoppedIn = (world: World, imported: ImportFindings | undefined): Set<Vm> => {
-  const [all, waiting] = [Object.values(world.vms), vmsLackingCapacity(imported)];
+  const [all, waiting] = [Object.values(world.vms), vmsLackingCapacity(imported?.evidence)];
   const stopped = all.filter(
     (vm) => !isActive(vm.phase) && vm.outage?.planned !== false && !waiting.has(vm.name),
   );
@@ -128,8 +102,8 @@ export const machinesIn = (world: World, imported: ImportFindings | undefined): 
     const runs = !stopped.has(vm);
     return {
       ...workload,
-      ...(runs ? { ramMB: plannedMB(world, vm) } : { ramMB: 0, processors: 0 }),
-      diskMB: disksMB(vm) + plannedMB(world, vm),
+      ...(runs ? { ramMB: plannedIn(world, vm) } : { ramMB: 0, processors: 0 }),
+      diskMB: disksMB(vm) + plannedIn(world, vm),
       settings: settingsOf(world, vm, runs),
     };
   });

@@ -10,9 +10,8 @@ import { MEMORY_SHARES } from '../risks/candidates.ts';
 import { revised } from '../risks/fixes.ts';
 import type { Testbed } from '../risks/testbed.ts';
 import { isInService } from '../what-if/changes/one-node-less.ts';
-import { MAX_MEMORY_SHARE, TYPICAL_MEMORY_GB } from '../../domain/hosts/proposed-memory.ts';
+import { MAX_MEMORY_SHARE, plannedMB, TYPICAL_MEMORY_GB } from '../../domain/hosts/proposed-memory.ts';
 import { fewerHosts } from './fewer-hosts.ts';
-import { assignedForMB } from './machines.ts';
 
 /**
  * Returns the smallest standard memory size in GB, at least `minMB`, with which the cluster's machines fit after a node
@@ -22,10 +21,8 @@ const sizeFor = (name: string, { clusters, hosts, vms }: Scenario, minMB: (sizes
   const cluster = clusters.find((it) => it.name === name);
   if (!cluster || !can(cluster.os, 'laterHardware')) return undefined;
   const nodes = hosts.filter((it) => cluster.nodes.includes(it.name) && isInService(it));
-  const sizes = vms.flatMap(({ on, state, ramMB, dynamicMemory }) =>
-    state === 'running' && cluster.nodes.includes(on)
-      ? vmMemoryMB(dynamicMemory ? assignedForMB(ramMB, dynamicMemory) : ramMB)
-      : [],
+  const sizes = vms.flatMap((vm) =>
+    vm.state === 'running' && cluster.nodes.includes(vm.on) ? vmMemoryMB(plannedMB(vm)) : [],
   );
   const neededMB = Math.max(sum(sizes) / MAX_MEMORY_SHARE / (nodes.length - 1), ...sizes) + HOST_RESERVE_MB;
   return TYPICAL_MEMORY_GB.find(

@@ -1,5 +1,6 @@
 /** The outcomes of the Cost table's failures. The engine plays each; machines that stay down wait for an assumed repair. */
 
+import { vmsLackingCapacity } from '../../domain/import/evidence.ts';
 import type { ImportEvidence } from '../../domain/import/evidence.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { FigureName, Money } from '../../domain/money/money.ts';
@@ -28,7 +29,6 @@ import { assumes } from './invented.ts';
 import { casesOf, isOfLocalDisks } from './cases.ts';
 import { hoursLostIn } from './hours-lost.ts';
 import { busyIn } from './load.ts';
-import { vmsLackingCapacity } from './machines.ts';
 import { patch } from './patching.ts';
 import { excessIn } from './limits.ts';
 import { analysisOf, verdictsOnVmware } from './on-vmware.ts';
@@ -264,10 +264,7 @@ const beyondPlay = (
     Object.values(world.vms),
     onLocalDisks(imported),
     // On VMware, the verdict covers the machines that do not fit on Hyper-V.
-    vmsLackingCapacity({
-      ...imported,
-      evidence: imported.evidence.filter((it) => !isOnVmware || !runsVmware(imported, it.cluster)),
-    }),
+    vmsLackingCapacity(imported.evidence.filter((it) => !isOnVmware || !runsVmware(imported, it.cluster))),
   ];
   const exposed = vms.filter((vm) => local.has(vm.name) && isServing(vm) && !vm.replica);
   if (kind === 'storage' && exposed.length > 0)

@@ -2,7 +2,7 @@
  * Calculates what each imported cluster needs and has without its largest host, from the engine's records and the
  * measured use.
  */
-import type { ImportEvidence } from '../../domain/import/evidence.ts';
+import { vmsLackingCapacity, type ImportEvidence } from '../../domain/import/evidence.ts';
 import { guaranteedMB, parentMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Cluster, Node } from '../../domain/records/failover-cluster.ts';
@@ -130,7 +130,7 @@ const capacityOf = (
     .filter(({ receives }) => receives)
     .toSorted((a, b) => usableMBOf(b) - usableMBOf(a) || staying(a) - staying(b));
   if (left.length === 0 || running.length === 0) return [];
-  const withoutRoom = new Set(evidence.flatMap(({ topic, vms = [] }) => (topic === 'no-room' ? vms : [])));
+  const withoutRoom = vmsLackingCapacity(evidence);
   const waiting = Object.values(world.vms).filter(
     ({ name, phase }) => withoutRoom.has(name) && !isActive(phase),
   );

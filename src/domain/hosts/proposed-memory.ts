@@ -1,4 +1,6 @@
 /** The memory of a proposed host, for new designs and for fixes alike. */
+import { DEMAND_BY_APP } from '../machines/memory-settings.ts';
+import type { ScenarioVm } from '../scenario.ts';
 
 /** The usual sizes of a server with equal modules. */
 export const TYPICAL_MEMORY_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536, 2_048, 3_072, 4_096];
@@ -8,6 +10,21 @@ export const TYPICAL_MEMORY_GB = [64, 128, 192, 256, 384, 512, 768, 1_024, 1_536
  * failure.
  */
 export const MAX_MEMORY_SHARE = 0.8;
+
+/**
+ * Returns the memory that hosts are sized for. With Dynamic Memory, that is the usual demand and its buffer, which is what
+ * an export shows as assigned. The limit on a host's memory leaves room for the changes of a day.
+ */
+export const plannedMB = ({
+  app,
+  ramMB,
+  dynamicMemory,
+}: Pick<ScenarioVm, 'app' | 'ramMB' | 'dynamicMemory'>): number => {
+  if (!dynamicMemory) return ramMB;
+  const { demandMB, bufferPercent, maximumMB } = dynamicMemory;
+  const wantedMB = Math.round((demandMB ?? DEMAND_BY_APP[app]) * (1 + bufferPercent / 100));
+  return Math.max(ramMB, Math.min(maximumMB, wantedMB));
+};
 
 /**
  * Rounds reported memory up to the size of the modules. A real host reports a little less than they have, but prices

@@ -132,3 +132,7 @@ export type ImportEvidence = ImportSubject & {
   notInFiles?: Check[] | undefined;
   notChecked?: Check[] | undefined;
 };
+
+/** Returns the machines that run in reality but did not fit on the imported hosts. */
+export const vmsLackingCapacity = (evidence: readonly ImportEvidence[] = []): Set<string> =>
+  new Set(evidence.flatMap(({ topic, vms = [] }) => (topic === 'no-room' ? vms : [])));

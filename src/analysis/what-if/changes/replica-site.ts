@@ -2,6 +2,7 @@
 import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../domain/hosts/memory.ts';
 import { threadsFor, TYPICAL_THREADS } from '../../../domain/hosts/proposed-processors.ts';
+import { vmsLackingCapacity } from '../../../domain/import/evidence.ts';
 import { MAX_BUSY_SHARE, PROFILES } from '../../../domain/load/profiles.ts';
 import { spread } from '../../../domain/money/designs.ts';
 import { STORAGE } from '../../../domain/new-datacenter/values.ts';
@@ -9,7 +10,7 @@ import type { Scenario, ScenarioHost, ScenarioVm } from '../../../domain/scenari
 import { can } from '../../../domain/versions/versions.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { freeName, type ScenarioEdit } from './edit.ts';
-import { MAX_MEMORY_SHARE, TYPICAL_MEMORY_GB } from '../../../domain/hosts/proposed-memory.ts';
+import { MAX_MEMORY_SHARE, plannedMB, TYPICAL_MEMORY_GB } from '../../../domain/hosts/proposed-memory.ts';
 import { offersFor } from '../../../domain/new-datacenter/offers.ts';
 import { addReplicas, addSite } from './replicas.ts';
 
@@ -20,7 +21,8 @@ const STEP_MB = 8 * 1_024;
 
 type Primary = { vm: ScenarioVm; host: ScenarioHost; os: ClusterOs | undefined; ramMB: number };
 
-const primariesIn = ({ vms, hosts, clusters, guestClusters = [] }: Scenario): Primary[] => {
+const primariesIn = ({ vms, hosts, clusters, guestClusters = [], evidence }: Scenario): Primary[] => {
+  const waiting = vmsLackingCapacity(evidence);
   const members = new Set(guestClusters.flatMap((it) => it.members));
   const byName = new Map(hosts.map((host) => [host.name, host]));
   return vms.flatMap((vm) => {
@@ -28,7 +30,7 @@ const primariesIn = ({ vms, hosts, clusters, guestClusters = [] }: Scenario): Pr
     const { os } = clusters.find(({ nodes }) => nodes.includes(vm.on)) ?? host;
     const isUnfit = members.has(vm.name) || vm.disks?.some(({ type }) => type === 'pass-through');
     // A machine that is off needs no memory there.
-    const ramMB = vm.state === 'running' ? vm.ramMB : 0;
+    const ramMB = vm.state === 'running' || waiting.has(vm.name) ? plannedMB(vm) : 0;
     return vm.replica || isUnfit || host.esx || !can(os, 'replica') ? [] : { vm, host, os, ramMB };
   });
 };
@@ -103,7 +105,7 @@ const importedMB = (own: readonly ScenarioVm[]): number => {
     disks?.length && disks.every((it) => it.type === 'dynamic')
       ? sumOf(disks, (it) => it.usedMB ?? diskMB)
       : diskMB;
-  return 1_024 * Math.ceil((1.25 * sumOf(own, (vm) => Math.max(1_024, usedMB(vm)) + vm.ramMB)) / 1_024);
+  return 1_024 * Math.ceil((1.25 * sumOf(own, (vm) => Math.max(1_024, usedMB(vm)) + plannedMB(vm))) / 1_024);
 };
 
 const designedMB = (own: readonly ScenarioVm[]): number =>

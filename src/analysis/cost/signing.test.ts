@@ -15,9 +15,15 @@ import { singlesOf } from '../risks/testing/analyze.ts';
 import { designOf } from '../risks/testing/inventories.ts';
 import { Testbed } from '../risks/testbed.ts';
 import { runToCompletion } from '../../lib/slices.ts';
+import { named } from '../../engine/checks/names.ts';
+import { savedAtStart } from '../risks/job.ts';
+import { openSaved } from '../risks/open.ts';
+import { exceededIn, usageOf } from './limits.ts';
+import { machinesIn } from './machines.ts';
+import { jobOf } from './open.ts';
 import { playing } from './outcomes.ts';
 import { hostRows, machineRows, orderIn, proposalFor, sheetOf, WIRING, type Row } from './testing/exports.ts';
-import { pricedIn } from './testing/tables.ts';
+import { listedIn, pricedIn } from './testing/tables.ts';
 
 const CRITICAL = { targets: PRESETS.critical.targets };
 const HA_ON = sheetOf([{ Name: 'Main', 'HA enabled': 'True' }]);
@@ -84,6 +90,31 @@ describe('what the files say is read', () => {
       expect(await loadWith({ 'peak-load': 'average' })).toEqual(['0.15', false]);
     },
   );
+
+  // Two machines on each host of 24 cores at 2.5 GHz, which have 48 threads.
+  it.each<[string, Row]>([
+    ['a share of their processors', { 'CPU usage %': 80 }],
+    ['the column of vCenter', { 'Host CPU': '12 GHz' }],
+    ['MHz', { 'CPU usage (MHz)': 12_000 }],
+  ])('given machines that make their hosts 40 % busy, as %s, then no lower load counts', async (_, use) => {
+    const machines = Array.from({ length: 6 }, (_, i) => ({
+      Name: `srv${i}`,
+      State: 'Powered On',
+      Host: `h${i % 3}`,
+      CPUs: 12,
+      'RAM (GB)': 8,
+      ...use,
+    }));
+    const loadWith = async (own: Row) => {
+      const hosts = ownHosts({ Cores: 24, 'CPU model': 'Xeon Gold 6248 @ 2.50GHz', ...own });
+      const { scenario, review } = await designOf([sheetOf(machines), sheetOf(hosts)], WIRING);
+      const { share } = pricedIn(scenario).designs[0].clusters![0].margin!.processors;
+      return [share!.toFixed(2), review.findings.some(({ code }) => code === 'load-differs')];
+    };
+    expect(await loadWith({})).toEqual(['0.60', false]);
+    expect(await loadWith({ 'CPU usage %': 18 })).toEqual(['0.60', true]);
+    expect(await loadWith({ 'CPU usage %': 50 })).toEqual(['0.75', false]);
+  });
 
   it.each(['Cores each', 'Cœurs par processeur', 'Kerne je Sockel', 'cores_per_cpu'])(
     'given two sockets and 12 under %s, then a host has 24 cores',
@@ -340,6 +371,50 @@ it.each(seeds(2, 25))(
       ).toEqual(first.paper);
     }
     expect(first.isSigned || first.open.every(({ decidesPrice }) => !decidesPrice)).toBe(true);
+  },
+);
+
+it.each(seeds(4, 60))(
+  'given the export of %s, then the replica hosts of every design keep the limits with all machines',
+  async (seed) => {
+    const pick = pickerOf(seed);
+    const count = pick(2, 3, 4);
+    const machines = Array.from({ length: pick(2, 3, 5) * count }, (_, i) => {
+      const [gigabytes, isDynamic] = [pick(8, 32, 48, 96), pick(true, true, false)];
+      return {
+        ComputerName: `h${i % count}`,
+        VMName: `srv${i}`,
+        State: pick('Running', 'Running', 'Running', 'Running', 'Paused', 'Off'),
+        ProcessorCount: pick(2, 8, 16),
+        DynamicMemoryEnabled: String(isDynamic),
+        MemoryStartup: (isDynamic ? 2 : gigabytes) * 2 ** 30,
+        MemoryAssigned: gigabytes * 2 ** 30,
+        IsClustered: 'True',
+      };
+    });
+    const hosts = Array.from({ length: count }, (_, i) => ({
+      'Host name': `h${i}`,
+      Cluster: 'Main',
+      Cores: 24,
+      'RAM (GB)': 256,
+      'CPU usage %': pick(10, 40, 70),
+    }));
+    const { scenario } = await designOf([sheetOf(machines), sheetOf(hosts)], { ...WIRING, witness: 'disk' });
+    const job = { saved: savedAtStart(scenario) };
+    const original = openSaved(job.saved).world;
+    const workloads = machinesIn(original, importedIn(original, scenario))
+      .flat()
+      .filter(({ ramMB }) => ramMB > 0);
+    const excesses = listedIn(scenario).designs.flatMap(({ id, source }) => {
+      const { world } = openSaved(jobOf(job, source).saved);
+      const byHost = Map.groupBy(workloads, (it) => named(world, 'vms', it.settings.name)!.replica?.host);
+      return [...byHost].flatMap(([host, own]) => {
+        if (!host) return [];
+        const usage = usageOf({ hosts: [world.hosts[host]], machines: own, os: '2025', spares: 0 });
+        return [exceededIn(usage).map((part) => `${id}: ${part} ${usage[part]}`)];
+      });
+    });
+    expect([excesses.length > 0, excesses.flat()]).toEqual([true, []]);
   },
 );
 

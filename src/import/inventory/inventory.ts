@@ -185,6 +185,8 @@ export type InventoryMachine = {
   cpuPeakPercent?: number | null;
   /** As a share of all processors of its host, as Hyper-V shows it. Omitted below 1 %. */
   hostCpuPercent?: number;
+  /** Its processor use as vCenter shows it. */
+  usedMHz?: number;
   /** The name of one of the hosts. Also null if the files name a host that their list of hosts lacks. */
   host: string | null;
   /** The name of one of the clusters; that of its host, if it has one. A cluster can be without hosts. */

@@ -11,6 +11,7 @@ import { blockersAmong } from './blockers.ts';
 import { fileOf } from './file.ts';
 import { groupsOf, knownOs, platformOf, withPlatform, type InventoryGroup } from './groups.ts';
 import { hostsOf, shortNames, withCores } from './hosts.ts';
+import { withMachineLoads } from './machine-loads.ts';
 import { findStandIns, machineOf, type ConversionContext } from './machines.ts';
 import { labelOf, ConversionNotes } from './notes.ts';
 import { withPeaks, withStateWords } from './open-readings.ts';
@@ -122,7 +123,9 @@ export const convert = (
   const chosen = all.filter(({ key }) => !choices.leftOut.includes(key));
   const volumes = new Map(inventory.volumes.map((volume) => [volume.name, volume]));
   const listed = withPeaks(withStateWords(withoutPhysical(withPlatform(chosen, notes), notes), notes), notes);
-  const groups = withUnlisted(listed, volumes, notes).map((it) => withCores(it, listed.length > 1, notes));
+  const groups = withUnlisted(listed, volumes, notes).map((it) =>
+    withMachineLoads(withCores(it, listed.length > 1, notes), notes),
+  );
   const context = { notes, volumes, settings: settingsOf(groups, volumes, notes) };
   const parts = withinLimits(allParts(groups, context), notes);
   const file = parts.length > 0 ? fileOf(parts, inventory, context) : null;

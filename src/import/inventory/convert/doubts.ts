@@ -44,6 +44,7 @@ const TOPIC_OF_FINDING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'
   'no-memory': 'recorded',
   'only-role': 'recorded',
   'unread-column': 'recorded',
+  'rival-column': 'recorded',
   'duplicate-name': 'harmless',
   'duplicate-host': 'harmless',
   'other-cluster': 'harmless',
@@ -85,6 +86,7 @@ const GUESSES: readonly string[] = [
   'row-unreadable',
   'host-as-machine',
   'odd-memory',
+  'rival-column',
 ] satisfies ReadCode[];
 
 export const assumeReading = ({ findings }: Inventory, { notes }: ConversionContext): void => {
@@ -92,7 +94,7 @@ export const assumeReading = ({ findings }: Inventory, { notes }: ConversionCont
   notes.option({
     key: 'reading',
     label: 'Tables and units',
-    because: 'Some rows, tables or units were guessed or left out. Check them under Read.',
+    because: 'Some rows, columns or units were guessed or left out. Check them under Read.',
     options: [
       ['unknown', 'Not checked'],
       ['yes', 'They are read correctly'],

@@ -19,6 +19,10 @@ export const FINDING_TEXTS = {
     'contradiction',
     '# running [machine is|machines are] missing from the files, and [was|were] estimated from the sums of the hosts.',
   ),
+  'load-differs': text(
+    'contradiction',
+    '# [host is|hosts are] listed as less busy than [its|their] virtual machines together. The higher load is used.',
+  ),
   'single-node': text(
     'doubt',
     '# [cluster has|clusters have] only one node, so nothing can fail over. If there are more, add their files, or enter the number of hosts.',

@@ -204,6 +204,11 @@ const FINDINGS = {
     (n) =>
       `${some(n, 'fact is', 'facts are')} assumed, but may be in a column that was not read. If so, choose that column.`,
   ],
+  'rival-column': [
+    'doubt',
+    (n) =>
+      `${some(n, 'unread column')} could hold an amount that was read from another. Choose the right one. If two counts of processors multiply, choose one as Cores per processor.`,
+  ],
   'listed-twice': [
     'doubt',
     (n) => `${was(n, 'machine')} found in more than one table. Each is counted once.`,

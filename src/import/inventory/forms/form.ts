@@ -10,6 +10,8 @@ import type { Vocabulary } from './values.ts';
 export type HeadingClues = {
   /** Whether every pattern matches a heading. A heading that begins with a number sign also matches with `#` in front. */
   has: (...patterns: string[]) => boolean;
+  /** Whether a heading begins with this name of a property, which has no spaces. */
+  hasProperty: (name: string) => boolean;
   /** Returns the first value below a heading. */
   first: (pattern: string) => string;
   /** The last cmdlet with the verb Get in the prompt above, in lowercase. */

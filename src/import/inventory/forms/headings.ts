@@ -4,7 +4,7 @@
  */
 import { compact, headingPatterns, type TableField, type TableFields } from '../../tables/fields.ts';
 import type { Cell } from '../../tables/sheet.ts';
-import { COUNT, DISK, HOST_MEMORY, MEMORY, WHOLE_PERCENT } from './values.ts';
+import { CLOCK_RATE, COUNT, DISK, HOST_MEMORY, MEMORY, WHOLE_PERCENT } from './values.ts';
 
 /** Returns the pattern of a heading that has one word of each `needed` group, and otherwise only `optional` words. */
 const words = (needed: string | readonly [string, string], optional: string): string => {
@@ -128,6 +128,31 @@ export const MACHINE_FIELDS = {
     amount: DISK,
   },
   ...SHARED,
+} as const satisfies TableFields;
+
+const DRIVE = `${STORAGE}|drive|volume|laufwerk`;
+
+/** The columns that only a plain list of machines is searched for. */
+export const LIST_FIELDS = {
+  coresEach: CORES_EACH,
+  usedMHz: {
+    label: 'Processor use in MHz',
+    // Without a word for use, a clock rate can be what the machine may use. "Host CPU" is the heading of vCenter.
+    headings: [`(${words([CPU, `${USE}|consumed`], `${AVERAGE}|overall|host|vm`)})(in)?[mg]hz`, 'hostcpu'],
+    amount: CLOCK_RATE,
+  },
+  systemDisk: {
+    label: 'System disk',
+    headings: words(['c|os|system|boot|1', DRIVE], 'size'),
+    opposite: FREE,
+    amount: DISK,
+  },
+  dataDisk: {
+    label: 'Data disk',
+    headings: words(['[d-h2-9]|data|daten|other', `(${DRIVE})s?`], 'size|data'),
+    opposite: FREE,
+    amount: DISK,
+  },
 } as const satisfies TableFields;
 
 /** The columns by which a row is no machine. */

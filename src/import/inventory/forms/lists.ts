@@ -3,9 +3,9 @@ import { compact, type TableField } from '../../tables/fields.ts';
 import { form } from './form.ts';
 import { hostIn, machineIn } from './common-facts.ts';
 import {
-  CORES_EACH,
   headingTest,
   HOST_FIELDS,
+  LIST_FIELDS,
   MACHINE_COUNT,
   MACHINE_FIELDS,
   preferring,
@@ -72,13 +72,15 @@ export const PLAIN_LIST = form({
   lists: 'machines',
   isList: true,
   fits: () => false,
-  fields: { ...SERVER_FIELDS, coresEach: CORES_EACH, ...TEMPLATE_FIELDS },
+  fields: { ...SERVER_FIELDS, ...LIST_FIELDS, ...TEMPLATE_FIELDS },
   read: (row, at) => {
     if (isLeftOut(row, at)) return;
     if (isHostType(row.type ?? '')) at.findings.add('host-as-machine', `${row.name} (${at.place})`);
     at.facts.machines.push({
       ...machineIn(row, at),
       processors: (row.processors ?? 0) * (row.coresEach || 1) || null,
+      ...(row.usedMHz && { usedMHz: row.usedMHz }),
+      diskMB: wholeMB(row.disk ?? (row.systemDisk ?? 0) + (row.dataDisk ?? 0)),
       physical: lookUp(row.type ?? '', PHYSICAL) ?? null,
       system: systemOf(row.system, row.version),
     });

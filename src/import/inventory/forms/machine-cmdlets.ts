@@ -231,9 +231,11 @@ export const MACHINE_CMDLETS = [
     {
       title: 'Get-VM',
       platform: 'hyper-v',
-      fits: ({ has, command }) =>
+      fits: ({ has, hasProperty, command }) =>
         has('(vm)?name', 'memory(assigned|startup)\\w*|isclustered') ||
-        has('(vm)?name', 'state', 'processorcount|cpuusage(percent)?') ||
+        has('(vm)?name', 'state', 'processorcount') ||
+        // The property is a share of the host. "CPU usage %" in another list is a share of the machine.
+        (has('(vm)?name', 'state', 'cpuusage(percent)?') && hasProperty('cpuusage')) ||
         (has('(vm)?name', 'state') && command === 'get-vm'),
       states: powerStates([
         ['2|4|10', 'on'],

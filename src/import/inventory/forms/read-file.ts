@@ -12,6 +12,7 @@ import { locationOf, readTable, recordsOf, type FileContext } from './read-table
 import { REPEATED } from './repeated.ts';
 import type { Table } from './table.ts';
 import type { FileTables } from './tables-in.ts';
+import { rivalriesIn } from './rivals.ts';
 import { understood } from './understood.ts';
 
 const isRead = ({ reading }: PlannedTable): boolean => reading !== null && missingIn(reading).length === 0;
@@ -63,6 +64,18 @@ const counted = (read: readonly InventoryFile['forms'][number][]): InventoryFile
     rows: all.reduce((sum, { rows }) => sum + rows, 0),
   }));
 
+/** Once the user has chosen a fact's column, its rivals do not matter. */
+const reportRivals = (plan: PlannedTable, context: FileContext): void => {
+  const { form, read: records } = plan.reading!;
+  const [place, { titles }] = [locationOf(context, plan.table), records.reading];
+  for (const { key, read, other } of rivalriesIn(plan))
+    if (plan.choices.columns?.[key] === undefined)
+      context.findings.add(
+        'rival-column',
+        `${place && `${place}: `}${form.fields[key].label} is read from ${titles[read].title}, not from ${titles[other].title}`,
+      );
+};
+
 const repeatedIn = (plan: PlannedTable, context: FileContext): RepeatedSheet | null => {
   const { table, found, choices } = plan;
   const { form, headingRow } = found;
@@ -88,8 +101,10 @@ export const readFile = (
   const forms = plans
     .filter(isRead)
     .toSorted((a, b) => Number(!a.found.form) - Number(!b.found.form))
-    .map(({ table, reading, guess }) => {
+    .map((plan) => {
+      const { table, reading, guess } = plan;
       if (guess) findings.add(guess, describe(context, table));
+      reportRivals(plan, context);
       return { title: reading!.form.title, rows: readTable(table, reading!.form, reading!.read, context) };
     });
   if (forms.length > 0) {

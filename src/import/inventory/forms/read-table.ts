@@ -161,10 +161,16 @@ const misleadingIn = (
     // "CPU" can also be the model of the processor.
     processors: (counts: string[]) => counts.length > 0 && counts.every((it) => /^[a-z]{3,}.*\s/i.test(it)),
   };
-  const keys = (['host', 'power', 'cluster', 'processors'] as const).filter(
+  const keys: string[] = (['host', 'power', 'cluster', 'processors'] as const).filter(
     (key) => fields[key]?.headings === MACHINE_FIELDS[key].headings && tests[key](valuesOf(key)),
   );
   if (!fields.power) return keys;
+  // Without a clock rate, "Host CPU" is a percentage or the model of the processor.
+  if (
+    fields.usedMHz &&
+    ![headingOf('usedMHz'), ...valuesOf('usedMHz')].some((it) => /[gm]hz$/i.test(it) && !it.includes('@'))
+  )
+    keys.push('usedMHz');
   const has = (word: RegExp) => headings.some((it) => word.test(compact(it)));
   // Sockets are not the processors of a machine if a column of cores is left that does not multiply them.
   if (SOCKETS.test(headingOf('processors')))

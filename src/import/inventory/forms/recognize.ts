@@ -38,6 +38,7 @@ const cluesOf = (headings: readonly Cell[], below: readonly Cell[], command: str
   const whole = (pattern: string) => new RegExp(`^(${pattern})$`, 'm');
   return {
     has: (...patterns) => patterns.every((pattern) => whole(pattern).test(all)),
+    hasProperty: (name) => headings.some((it) => String(it).toLowerCase().startsWith(name)),
     first: (pattern) => String(below[names.findIndex((name) => whole(pattern).test(name))] ?? ''),
     command,
   };

@@ -199,6 +199,50 @@ it('given a list of machines with a row of the type Host, then the user is asked
   expect(convert(inventory, SUGGESTED).review.questions.map(({ key }) => key)).toContain('reading');
 });
 
+const SPELLINGS: [fact: string, headings: string[]][] = [
+  ['Processors', ['cpu_count', 'cpu_core_count', 'Sockets', 'CPUs', 'Cores']],
+  ['Processors', ['vCPU', 'Logical processors']],
+  ['Memory', ['RAM GB', 'Assigned memory GB', 'Memory size (GB)']],
+  ['Disk', ['Disk GB', 'Provisioned GB']],
+  ['Data disk', ['D: drive (GB)', 'E: drive (GB)']],
+  ['Processor use', ['CPU usage %', 'Avg CPU load %']],
+];
+
+it.each(
+  SPELLINGS.flatMap(([fact, all]) =>
+    all.flatMap((one) => all.flatMap((other) => (one === other ? [] : [[fact, one, other]]))),
+  ),
+)(
+  'given %s under both %s and %s, then the user is asked only if the values differ',
+  async (fact, one, other) => {
+    const isAsked = async (value: number) => {
+      const memory = fact === 'Memory' ? 'Notes' : 'RAM GB';
+      const inventory = await read(`VM,${memory},${one},${other}\nmail,8,4,${value}`);
+      return convert(inventory, SUGGESTED).review.questions.some(({ key }) => key === 'reading');
+    };
+    expect([await isAsked(2), await isAsked(4)]).toEqual([true, false]);
+  },
+);
+
+it('given two counts of processors, when the user chooses one as the cores of each, then they multiply', async () => {
+  const content = new Blob(['VM,RAM GB,cpu_count,cpu_core_count\nmail,8,2,6']);
+  const guessed = await readInventory([{ name: 'list', content }]);
+  expect(guessed.files[0].tables[0].fields).toHaveProperty('coresEach');
+  const chosen = await readInventory([
+    { name: 'list', content, choices: { 0: { columns: { coresEach: 2 } } } },
+  ]);
+  expect([chosen.machines[0].processors, countsOf(chosen)]).toEqual([12, {}]);
+});
+
+it.each([
+  ['C: drive (GB),Data drive (GB)', '80,720', 800],
+  ['Disk 1 GB,Disk 2 GB', '80,', 80],
+  ['OS disk GB,Data disks GB,Total disk GB', '80,720,900', 900],
+])('given the disks %s, then each counts once', async (headings, values, gigabytes) => {
+  const { machines } = await read(`VM,RAM GB,${headings}\nmail,8,${values}`);
+  expect(machines[0].diskMB).toBe(1_024 * gigabytes);
+});
+
 /** Returns whether the third column of a list is offered for a fact, read when it is chosen, and refused. */
 const fateOf = async (rows: 'machines' | 'hosts', key: string, heading: string, value: string) => {
   const tableWith = async (columns: Record<string, number>) => {

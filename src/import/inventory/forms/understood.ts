@@ -5,6 +5,7 @@ import type { Inventory, InventoryTable } from '../inventory.ts';
 import { unreadIn } from './columns.ts';
 import { contradictionIn } from './contradictions.ts';
 import { missingIn, type PlannedTable } from './plan-tables.ts';
+import { rivalriesIn } from './rivals.ts';
 import { lookUp, POWER } from './values.ts';
 
 type Merged = Pick<Inventory, 'hosts' | 'machines'>;
@@ -27,7 +28,7 @@ const ofHosts = (key: keyof Merged['hosts'][number]) => (it: Merged) =>
 const lacksCluster = (it: Merged) =>
   ofMachines('cluster')(it) && it.hosts.every(({ standalone }) => !standalone);
 const lacksLoad = (it: Merged) =>
-  it.machines.some((one) => (one.cpuUsedPercent ?? one.hostCpuPercent ?? null) === null) &&
+  it.machines.some((one) => (one.cpuUsedPercent ?? one.hostCpuPercent ?? one.usedMHz ?? null) === null) &&
   (it.hosts.length === 0 || ofHosts('cpuUsedPercent')(it));
 
 const SHARED_NEEDS: Record<string, Need> = {
@@ -84,10 +85,11 @@ export const understood = (plan: PlannedTable, name: string, inventory: Merged):
   };
   const isRead = missingIn(plan.reading).length === 0;
   const needs: Partial<Record<string, Need>> = form.lists ? NEEDS[form.lists] : {};
+  const mayMultiply = rivalriesIn(plan).some(({ key }) => key === 'processors');
   const fields = Object.entries(form.fields).flatMap(([key, field]) => {
     const { label, amount } = field;
     const [need, isChosen] = [needs[key], plan.choices.columns?.[key] !== undefined];
-    if (columns[key] === null && !need && !isChosen) return [];
+    if (columns[key] === null && !need && !isChosen && !(key === 'coresEach' && mayMultiply)) return [];
     const refusal = contradictionIn(cellAbove(plan.choices.columns?.[key] ?? -1), field);
     const isOpen = need && columns[key] === null && (!isChosen || refusal) && (!isRead || need[0](inventory));
     const offered = isOpen ? offeredFor(need, field) : [];

@@ -33,6 +33,16 @@ export const COUNT = {
   writtenAs: 'whole',
 } as const satisfies AmountFormat;
 
+export const CLOCK_RATE = {
+  min: 0,
+  max: 10_000_000,
+  units: [
+    { name: 'MHz', spelled: 'mhz', factor: 1 },
+    { name: 'GHz', spelled: 'ghz', factor: 1_000 },
+  ],
+  writtenAs: 'whole',
+} as const satisfies AmountFormat;
+
 export const USE_PERCENT = { ...PERCENT, max: 1_000, guess: () => '%' } satisfies AmountFormat;
 /** For columns of whole percentages. One that stays below 1 holds the fractions that a spreadsheet displays as percent. */
 export const WHOLE_PERCENT = {

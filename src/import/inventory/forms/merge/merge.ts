@@ -55,6 +55,7 @@ const machineOf = (fact: MachineFact, stored: MachineStorage, merging: MergeCont
     ...(fact.cpuPeakPercent && { cpuPeakPercent: fact.cpuPeakPercent }),
     ...(fact.powerWord && !fact.power && { powerWord: fact.powerWord }),
     ...(fact.hostCpuPercent && { hostCpuPercent: fact.hostCpuPercent }),
+    ...(fact.usedMHz && { usedMHz: fact.usedMHz }),
     ...(fact.hasRawDisk && { hasRawDisk: true }),
     ...(fact.origin.platform === 'vmware' && { isOfVmware: true }),
     ...stored,

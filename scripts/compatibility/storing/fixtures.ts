@@ -138,6 +138,19 @@ const SHIPPED: readonly Fixture[] = [
     until: 2 * MINUTE + 30 * SECOND,
   },
   {
+    name: 'backups-have-a-history',
+    file: () => fileAt('scenarios/an-earlier-backup-is-kept/case.json'),
+    checkpointAt: 90 * MINUTE,
+    until: 91 * MINUTE + 20 * SECOND,
+  },
+  {
+    name: 'an-upgrade-is-halfway',
+    file: () => fileAt('scenarios/a-cluster-is-upgraded/case.json'),
+    checkpointAt: 60 * MINUTE,
+    until: 70 * MINUTE,
+    reload: true,
+  },
+  {
     name: 'services-and-money-are-changed',
     file: shipped('reference', [
       { at: '10s', do: 'configureMoney', employees: 80, currency: '€' },

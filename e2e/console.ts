@@ -104,7 +104,7 @@ export class Lab {
   /** One of those that come with the app, by its title. */
   async openDatacenter(title: string): Promise<void> {
     await this.choose('File', /^Open/);
-    await this.page.getByRole('button', { name: `Open the sample ${title}`, exact: true }).click();
+    await this.page.getByRole('region', { name: 'Samples' }).getByText(title, { exact: true }).click();
     await this.page.getByRole('dialog').waitFor({ state: 'hidden' });
     await this.page.getByRole('heading', { level: 1, name: title, exact: true }).waitFor();
   }

@@ -24,7 +24,12 @@ test.describe('where site data is blocked', () => {
   });
 
   /** Nothing is replaced by the first press, and the second one says what it costs. */
-  const expectQuestion = async (lab: Lab, dialog: Locator, button: string, anyway = `${button} anyway`) => {
+  const expectQuestion = async (
+    lab: Lab,
+    dialog: Locator,
+    button: string | RegExp,
+    anyway = `${button} anyway`,
+  ) => {
     const heading = lab.page.getByRole('heading', { level: 1, includeHidden: true });
     const before = await heading.innerText();
     await dialog.getByRole('button', { name: button, exact: true }).click();
@@ -66,8 +71,8 @@ test.describe('where site data is blocked', () => {
       await expectQuestion(
         lab,
         other,
-        'Open the sample Two nodes on a shared SAS array',
-        'Open anyway the sample Two nodes on a shared SAS array',
+        /^Two nodes on a shared SAS array/,
+        'Two nodes on a shared SAS array Open anyway',
       );
       await expect(
         page.getByRole('heading', { level: 1, name: 'Two nodes on a shared SAS array' }),

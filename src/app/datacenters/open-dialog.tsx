@@ -36,7 +36,6 @@ export function OpenDialog({ files: load, onOpen }: OpenDialogProps) {
   const read = (bytes: File, ...others: File[]) =>
     onOpen({ kind: 'read', from: { type: 'read', bytes }, others });
   const problem = failure ?? refusal;
-  const anyway = isLost ? ' anyway' : '';
   return (
     <Dialog
       title="Open"
@@ -70,15 +69,9 @@ export function OpenDialog({ files: load, onOpen }: OpenDialogProps) {
         <ul className="app-samples">
           {SAMPLES.map(({ file, name, description }) => (
             <li key={file}>
-              <button
-                type="button"
-                aria-label={`Open${anyway} the sample ${name}`}
-                title={description}
-                disabled={isPending}
-                onClick={() => open(file)}
-              >
+              <button type="button" title={description} disabled={isPending} onClick={() => open(file)}>
                 <Sketch {...sketches[file]} />
-                <strong>{name}</strong>
+                <strong>{name}</strong>{' '}
                 <span className="ui-muted">{isLost ? 'Open anyway' : SAMPLE_LINES[file]}</span>
               </button>
             </li>

@@ -42,7 +42,7 @@ const openOn2025 = async (lab: Lab): Promise<void> => {
 // Break a cluster
 
 picture('failover', { file: failover, at: 40 * SECOND }, async ({ page }) => {
-  await page.getByRole('list', { name: 'Services' }).waitFor();
+  await page.getByRole('button', { name: /^Intranet: Unavailable/ }).waitFor();
   return page;
 });
 

@@ -4,7 +4,7 @@ import { Lab } from '../console.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
-const LIMITS = { controls: 30, words: 130, menuEntries: 26 };
+const LIMITS = { controls: 30, words: 129, menuEntries: 26 };
 
 /** Buttons, links, fields, menu titles and rows of the tree that are in sight. The picture is one control, and a splitter none. */
 const controlsOf = (page: Page): Promise<string[]> =>

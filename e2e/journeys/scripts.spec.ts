@@ -37,6 +37,8 @@ test('given a migration and a new checkpoint, when their scripts are opened, the
     await lab.form.getByRole('combobox', { name: 'Virtual machine' }).selectOption('VM-WEB01');
     await lab.form.getByRole('textbox', { name: /^Name/ }).fill('Before the update');
     await page.getByRole('dialog').getByText('View Script').click();
-    await expect(lab.form.locator('pre')).toContainText(`New-VMCheckpoint -VM $VM -Name 'Before the update'`);
+    await expect(lab.form.getByRole('region', { name: /^Windows PowerShell/ })).toContainText(
+      `New-VMCheckpoint -VM $VM -Name 'Before the update'`,
+    );
   });
 });

@@ -6,18 +6,19 @@ test('given the reference datacenter, when its database fails over, then the ser
   page,
 }) => {
   const lab = await Lab.open(page);
-  const onOverview = page.getByRole('list', { name: 'Services' });
+  const onOverview = page.getByRole('list', { name: 'Who works and who waits' });
   const graph = page.getByRole('figure', { name: 'Dependencies' });
   const dialog = page.getByRole('dialog');
 
   await test.step('Overview names them, and leads to their cause', async () => {
     await lab.pause();
-    await expect(onOverview).toBeHidden();
+    await expect(onOverview).not.toContainText('waiting');
     await lab.killNode('HVNODE02');
     await lab.advance(20_000);
-    await expect(onOverview).toContainText(/4 services are unavailable.*Intranet/);
-    await onOverview.getByRole('button', { name: '4 services' }).click();
-    await lab.select('Services', 'Intranet');
+    await onOverview
+      .getByRole('button', { name: /^Intranet: Unavailable.*Waits for Order database/ })
+      .click();
+    await page.getByRole('button', { name: 'Show details' }).click();
     await expect(lab.details).toContainText('Intranet is unavailable because VM-SQL01 is unavailable.');
     await expect(lab.row('Services', 'Intranet')).toContainText(/\d+ waiting.*VM-SQL01 is unavailable/);
     await lab.openTab('Dependencies');

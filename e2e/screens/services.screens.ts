@@ -12,7 +12,7 @@ tour('services: at rest, in a failover, and their dialog', async ({ page, lab, l
   await lab.show('Overview');
   await lab.killNode('HVNODE02');
   await lab.advance(40_000);
-  await page.getByRole('list', { name: 'Services' }).waitFor();
+  await page.getByRole('button', { name: /^Intranet: Unavailable/ }).waitFor();
   await look('services-overview');
   await page.getByRole('button', { name: 'Present' }).click();
   await page.getByText('business impact').waitFor();

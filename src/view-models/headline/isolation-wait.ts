@@ -23,18 +23,31 @@ export const settingOf = (
     : { setting: { command: 'configureGroup', on: isolation.vm } };
 };
 
-/** Returns an empty text if the cluster did not wait. The setting is explained only the first time. */
-export const waitedText = (outage: CurrentOutage, state: DatacenterState): string => {
+/** Returns the cluster's wait and the setting that shortens it, or null if the cluster did not wait. */
+const waitOf = (outage: CurrentOutage, state: DatacenterState) => {
   const [{ isolation }, { setting }] = [outage, settingOf(outage, state)];
-  if (!isolation || !setting) return '';
+  if (!isolation || !setting) return null;
   const nameOf = nameOfIn(state.tables);
   const which =
     setting.command === 'configureGroup'
       ? `for ${nameOf(setting.on)} (${MACHINE_SETTINGS.resiliencyPeriodSeconds.property})`
       : `(${CLUSTER_SETTINGS.resiliencyPeriodSeconds.property})`;
+  return { ms: isolation.ms, host: nameOf(isolation.host), remedy: `A lower resiliency period ${which}` };
+};
+
+/** Returns an empty text if the cluster did not wait. The setting is explained only the first time. */
+export const waitedText = (outage: CurrentOutage, state: DatacenterState): string => {
+  const wait = waitOf(outage, state);
+  if (!wait) return '';
   const isKnown = state.facts.some(({ kind, at }) => kind === 'isolationEnded' && at < outage.since);
   return sentences(
-    `During the outage, the cluster waited ${formatDuration(isolation.ms)} for ${nameOf(isolation.host)} to return.`,
-    !isKnown && `A lower resiliency period ${which} shortens that wait.`,
+    `During the outage, the cluster waited ${formatDuration(wait.ms)} for ${wait.host} to return.`,
+    !isKnown && `${wait.remedy} shortens that wait.`,
   );
+};
+
+/** The text for the ending of an incident, whose bar already shows how long the cluster waited. */
+export const shorterWaitText = (outage: CurrentOutage, state: DatacenterState): string => {
+  const wait = waitOf(outage, state);
+  return wait ? `${wait.remedy} shortens the wait for ${wait.host}.` : '';
 };

@@ -9,7 +9,7 @@ import { isFirstResult } from '../film/first-failover.ts';
 import type { CurrentOutage } from '../outages/outage.ts';
 import type { DatacenterProblem } from '../problems/problem.ts';
 import { briefly, briefPauseText } from './headline-parts.ts';
-import { settingOf, waitedText } from './isolation-wait.ts';
+import { settingOf, shorterWaitText, waitedText } from './isolation-wait.ts';
 import { restingTone, esxText, leadOf } from './problem-rows.ts';
 import { restoredText } from './restoring.ts';
 import { endedIn, lastActionIn, lostWorkText, recap } from './result.ts';
@@ -116,7 +116,7 @@ export const everyoneWorks: HeadlineRule = (situation) => {
       machinesText(ended, situation),
       incident.cost !== null && `The incident cost ${incidentCostText(incident, impact.currency)}.`,
       warningText(situation, ended),
-      ended && waitedText(ended, state),
+      ended && shorterWaitText(ended, state),
     ),
     ending,
     ...(ended && settingOf(ended, state)),

@@ -192,7 +192,10 @@ picture('array-copy', { file: replicated(20), at: 31 * HOUR }, async ({ lab, pag
   return lab.details;
 });
 
-picture('vmware', { file: SITUATIONS.esx.file(), at: 100 * SECOND }, async ({ view }) => view);
+picture('vmware', { file: SITUATIONS.esx.file(), at: 100 * SECOND }, async ({ view }) => {
+  await view.getByRole('region', { name: 'What to do' }).waitFor();
+  return view;
+});
 
 picture('versions', {}, async ({ lab, page }) => {
   await openOn2025(lab);

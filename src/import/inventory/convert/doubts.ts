@@ -45,6 +45,10 @@ const TOPIC_OF_FINDING: Record<ReadCode, EvidenceTopic | 'recorded' | 'harmless'
   'only-role': 'recorded',
   'unread-column': 'recorded',
   'rival-column': 'recorded',
+  'spare-column': 'recorded',
+  quantity: 'recorded',
+  'unknown-stage': 'recorded',
+  'not-in-service': 'harmless',
   'duplicate-name': 'harmless',
   'duplicate-host': 'harmless',
   'other-cluster': 'harmless',
@@ -87,6 +91,9 @@ const GUESSES: readonly string[] = [
   'host-as-machine',
   'odd-memory',
   'rival-column',
+  'spare-column',
+  'quantity',
+  'unknown-stage',
 ] satisfies ReadCode[];
 
 export const assumeReading = ({ findings }: Inventory, { notes }: ConversionContext): void => {

@@ -94,6 +94,10 @@ const FINDINGS = {
     (n) =>
       `${was(n, 'replica')} left out. A replica is turned off until a failover, and is imported only with its primary: add the files of that host. Test and extended replicas are not imported.`,
   ],
+  'not-in-service': [
+    'left-out',
+    (n) => `${was(n, 'row')} left out, because the server is out of service or not yet delivered.`,
+  ],
   template: ['left-out', (n) => `${was(n, 'template')} left out.`],
   agent: ['left-out', (n) => `${was(n, 'vCLS agent')} left out. vCenter replaces those by itself.`],
   'which-cluster': [
@@ -208,6 +212,21 @@ const FINDINGS = {
     'doubt',
     (n) =>
       `${some(n, 'unread column')} could hold an amount that was read from another. Choose the right one. If two counts of processors multiply, choose one as Cores per processor.`,
+  ],
+  'spare-column': [
+    'doubt',
+    (n) =>
+      `${was(n, 'column')} not read. If one holds a quantity, a further disk, or whether a server is in service, choose it in its table.`,
+  ],
+  quantity: [
+    'doubt',
+    (n) =>
+      `${has(n, 'row')} a quantity other than 1. The sizes in such a row are read as those of each server.`,
+  ],
+  'unknown-stage': [
+    'doubt',
+    (n) =>
+      `${has(n, 'row')} an unknown word for the life cycle. Such a server counts as in service. If it is not, remove its row.`,
   ],
   'listed-twice': [
     'doubt',

@@ -130,7 +130,7 @@ export const MACHINE_FIELDS = {
   ...SHARED,
 } as const satisfies TableFields;
 
-const DRIVE = `${STORAGE}|drive|volume|laufwerk`;
+const DRIVE = `${STORAGE}|drive|volume|laufwerk|platte`;
 
 /** The columns that only a plain list of machines is searched for. */
 export const LIST_FIELDS = {
@@ -154,6 +154,20 @@ export const LIST_FIELDS = {
     amount: DISK,
   },
 } as const satisfies TableFields;
+
+/** Returns the columns that say how many servers a row of a list stands for. `things`: the words for its rows. */
+export const rowCountFields = (things: string) =>
+  ({
+    quantity: {
+      label: 'Quantity',
+      headings: `qty|quantity|anzahl|menge|(qty|quantity|anzahl|no|num|number)(of)?(${things})`,
+      amount: COUNT,
+    },
+    lifecycle: {
+      label: 'Life cycle',
+      headings: 'lifecycle(stage|state|status)?|(asset|install)(state|status)',
+    },
+  }) as const satisfies TableFields;
 
 /** The columns by which a row is no machine. */
 export const TEMPLATE_FIELDS = {

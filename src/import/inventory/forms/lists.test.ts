@@ -34,7 +34,7 @@ it.each([
 ])('given the plain list %j, then columns and units are found', async (text, findings) => {
   const inventory = await read(text);
   expect(summaryOf(inventory)).toEqual(['a null 512 null', 'b null 16384 null', 'c null 512 null']);
-  expect({ ...countsOf(inventory), 'unread-column': undefined }).toEqual(findings);
+  expect({ ...countsOf(inventory), 'unread-column': undefined, 'spare-column': undefined }).toEqual(findings);
 });
 
 it('given a workbook, then sheets with the headings of the list are read, and the others are named', async () => {
@@ -61,6 +61,7 @@ it('given a workbook, then sheets with the headings of the list are read, and th
   expect(countsOf(inventory)).toEqual({
     'table-not-read': 1,
     'unread-column': 6,
+    'spare-column': 2,
     'more-sheets': 1,
     'other-row': 1,
   });
@@ -87,7 +88,7 @@ it('given JSON whose objects each lack other properties, then all are read', asy
   const inventory = await read('[{"name":"a","ramGB":4,"tag":"x"},{"name":"b","ramGB":8,"os":"Linux"}]');
   expect([summaryOf(inventory), countsOf(inventory)]).toEqual([
     ['a null 4096 null', 'b null 8192 null'],
-    { 'unread-column': 3 },
+    { 'unread-column': 3, 'spare-column': 1 },
   ]);
 });
 

@@ -9,10 +9,12 @@ import {
   MACHINE_COUNT,
   MACHINE_FIELDS,
   preferring,
+  rowCountFields,
   TEMPLATE_FIELDS,
 } from './headings.ts';
+import { namesIn } from './row-count.ts';
 import { isLeftOut } from './rvtools.ts';
-import { DISK, lookUp, NO, vocabulary, wholeMB, YES } from './values.ts';
+import { DISK, HOST_STATES, lookUp, NO, vocabulary, wholeMB, YES } from './values.ts';
 
 /** In a plain list, other words are not reported: a column called Type can mean anything. */
 const PHYSICAL = vocabulary('physical or virtual', [
@@ -72,18 +74,24 @@ export const PLAIN_LIST = form({
   lists: 'machines',
   isList: true,
   fits: () => false,
-  fields: { ...SERVER_FIELDS, ...LIST_FIELDS, ...TEMPLATE_FIELDS },
+  fields: {
+    ...SERVER_FIELDS,
+    ...LIST_FIELDS,
+    ...TEMPLATE_FIELDS,
+    ...rowCountFields('servers?|vms|machines'),
+  },
   read: (row, at) => {
     if (isLeftOut(row, at)) return;
     if (isHostType(row.type ?? '')) at.findings.add('host-as-machine', `${row.name} (${at.place})`);
-    at.facts.machines.push({
+    const machine = {
       ...machineIn(row, at),
       processors: (row.processors ?? 0) * (row.coresEach || 1) || null,
       ...(row.usedMHz && { usedMHz: row.usedMHz }),
-      diskMB: wholeMB(row.disk ?? (row.systemDisk ?? 0) + (row.dataDisk ?? 0)),
+      diskMB: wholeMB((row.disk ?? 0) + (row.systemDisk ?? 0) + (row.dataDisk ?? 0)),
       physical: lookUp(row.type ?? '', PHYSICAL) ?? null,
       system: systemOf(row.system, row.version),
-    });
+    };
+    for (const name of namesIn(row, at)) at.facts.machines.push({ ...machine, name });
   },
 });
 
@@ -93,6 +101,12 @@ export const HOST_LIST = form({
   lists: 'hosts',
   isList: true,
   fits: () => false,
-  fields: { ...HOST_FIELDS, machines: MACHINE_COUNT },
-  read: (row, at) => void at.facts.hosts.push({ ...hostIn(row, at), allMachines: row.machines }),
+  fields: { ...HOST_FIELDS, machines: MACHINE_COUNT, ...rowCountFields('servers?|hosts|nodes') },
+  read: (row, at) => {
+    const host = { ...hostIn(row, at), allMachines: row.machines };
+    // A column Status can hold the life cycle instead of the state.
+    const stage = row.state !== null && lookUp(row.state, HOST_STATES) === undefined ? row.state : null;
+    for (const name of namesIn({ ...row, lifecycle: row.lifecycle ?? stage }, at))
+      at.facts.hosts.push({ ...host, name });
+  },
 });

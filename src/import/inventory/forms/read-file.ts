@@ -13,6 +13,7 @@ import { REPEATED } from './repeated.ts';
 import type { Table } from './table.ts';
 import type { FileTables } from './tables-in.ts';
 import { rivalriesIn } from './rivals.ts';
+import { spareColumnsIn } from './spare-columns.ts';
 import { understood } from './understood.ts';
 
 const isRead = ({ reading }: PlannedTable): boolean => reading !== null && missingIn(reading).length === 0;
@@ -76,6 +77,15 @@ const reportRivals = (plan: PlannedTable, context: FileContext): void => {
       );
 };
 
+const reportSpareColumns = (plan: PlannedTable, context: FileContext): void => {
+  const [place, { titles }] = [locationOf(context, plan.table), plan.reading!.read.reading];
+  for (const { column, values } of spareColumnsIn(plan))
+    context.findings.add(
+      'spare-column',
+      `${place && `${place}: `}${titles[column].title}: ${values.join('; ')}`,
+    );
+};
+
 const repeatedIn = (plan: PlannedTable, context: FileContext): RepeatedSheet | null => {
   const { table, found, choices } = plan;
   const { form, headingRow } = found;
@@ -105,6 +115,7 @@ export const readFile = (
       const { table, reading, guess } = plan;
       if (guess) findings.add(guess, describe(context, table));
       reportRivals(plan, context);
+      reportSpareColumns(plan, context);
       return { title: reading!.form.title, rows: readTable(table, reading!.form, reading!.read, context) };
     });
   if (forms.length > 0) {

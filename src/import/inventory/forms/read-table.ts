@@ -165,6 +165,8 @@ const misleadingIn = (
     (key) => fields[key]?.headings === MACHINE_FIELDS[key].headings && tests[key](valuesOf(key)),
   );
   if (!fields.power) return keys;
+  // A plain column of disks may already include the system disk and the data disk.
+  if (fields.dataDisk && headingOf('disk') !== '') keys.push('systemDisk', 'dataDisk');
   // Without a clock rate, "Host CPU" is a percentage or the model of the processor.
   if (
     fields.usedMHz &&

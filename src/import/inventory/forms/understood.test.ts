@@ -216,7 +216,7 @@ it.each(
   'given %s under both %s and %s, then the user is asked only if the values differ',
   async (fact, one, other) => {
     const isAsked = async (value: number) => {
-      const memory = fact === 'Memory' ? 'Notes' : 'RAM GB';
+      const memory = fact === 'Memory' ? 'vCPU' : 'RAM GB';
       const inventory = await read(`VM,${memory},${one},${other}\nmail,8,4,${value}`);
       return convert(inventory, SUGGESTED).review.questions.some(({ key }) => key === 'reading');
     };

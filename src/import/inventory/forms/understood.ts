@@ -6,6 +6,7 @@ import { unreadIn } from './columns.ts';
 import { contradictionIn } from './contradictions.ts';
 import { missingIn, type PlannedTable } from './plan-tables.ts';
 import { rivalriesIn } from './rivals.ts';
+import { spareColumnsIn } from './spare-columns.ts';
 import { lookUp, POWER } from './values.ts';
 
 type Merged = Pick<Inventory, 'hosts' | 'machines'>;
@@ -63,6 +64,14 @@ const NEEDS: Record<'machines' | 'hosts', Record<string, Need>> = {
   },
 };
 
+const FIELDS_OF_SPARE = { numbers: ['quantity', 'systemDisk', 'dataDisk'], words: ['lifecycle'] };
+
+/** Returns the facts that no import needs, but that an unread column of this table could hold. */
+const possibleIn = (plan: PlannedTable): string[] => [
+  ...(rivalriesIn(plan).some(({ key }) => key === 'processors') ? ['coresEach'] : []),
+  ...spareColumnsIn(plan).flatMap(({ holds }) => FIELDS_OF_SPARE[holds]),
+];
+
 /** `name`: the table's place in its file. */
 export const understood = (plan: PlannedTable, name: string, inventory: Merged): InventoryTable => {
   if (!plan.reading)
@@ -85,11 +94,11 @@ export const understood = (plan: PlannedTable, name: string, inventory: Merged):
   };
   const isRead = missingIn(plan.reading).length === 0;
   const needs: Partial<Record<string, Need>> = form.lists ? NEEDS[form.lists] : {};
-  const mayMultiply = rivalriesIn(plan).some(({ key }) => key === 'processors');
+  const possible = possibleIn(plan);
   const fields = Object.entries(form.fields).flatMap(([key, field]) => {
     const { label, amount } = field;
     const [need, isChosen] = [needs[key], plan.choices.columns?.[key] !== undefined];
-    if (columns[key] === null && !need && !isChosen && !(key === 'coresEach' && mayMultiply)) return [];
+    if (columns[key] === null && !need && !isChosen && !possible.includes(key)) return [];
     const refusal = contradictionIn(cellAbove(plan.choices.columns?.[key] ?? -1), field);
     const isOpen = need && columns[key] === null && (!isChosen || refusal) && (!isRead || need[0](inventory));
     const offered = isOpen ? offeredFor(need, field) : [];

@@ -80,6 +80,9 @@ const upgradeForecast = z
         blocker: z.string().nullable().meta({ description: 'Why this round does not reach its end' }),
       }),
     ),
+    runningSetupMs: count(
+      'The time for Setup of a job in progress, whose rest is the first round',
+    ).optional(),
     ms: count('The time of all rounds; null unless the chosen version is reached').nullable(),
     machines: z.array(z.object({ vm: vmId, downtimeMs: z.int() })),
     warnings,

@@ -28,6 +28,8 @@ export type UpgradeForecast = WithWarnings & {
   next: 'upgradeCluster' | 'updateFunctionalLevel' | 'updateStoragePool';
   refusal: Refusal | null;
   rounds: UpgradeRound[];
+  /** The first round is the rest of a job in progress, whose Setup takes this long on each node. */
+  runningSetupMs?: SimMs;
   /** The time of all rounds, without waits between them; null unless the rehearsal reached the chosen version. */
   ms: SimMs | null;
   /** The virtual machines that stop or are saved. The short pause of a live migration does not count. */

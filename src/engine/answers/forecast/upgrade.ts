@@ -192,9 +192,11 @@ export function* forecastUpgrade(world: World, choice: UpgradeChoice): Sliced<Up
     ),
     ([vm, outages]) => ({ vm, downtimeMs: sumOf(outages, ({ ms }) => ms) }),
   );
+  const running = rounds.length > 0 && world.clusters[cluster].updateRun?.upgrade;
   return {
     ...next,
     rounds,
+    ...(running && { runningSetupMs: running.ms }),
     ms: rounds.at(-1)?.blocker === null ? it.world.now - world.now : null,
     machines: machines.toSorted((a, b) => b.downtimeMs - a.downtimeMs || numberOf(a.vm) - numberOf(b.vm)),
     ...(it.warnings && { warnings: it.warnings }),

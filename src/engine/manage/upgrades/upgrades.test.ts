@@ -125,6 +125,13 @@ describe('the rehearsal', () => {
     expect([rounds, ms]).toMatchObject([real, engine.world.now]);
   });
 
+  it('given a job in progress, then the first round is marked as its rest, with the time for Setup of that job', () => {
+    const engine = fourNodes('2016');
+    expect(rehearse(engine).runningSetupMs).toBeUndefined();
+    engine.order('upgradeCluster', { cluster, installMinutes: 10 });
+    expect(rehearse(engine, '2025').runningSetupMs).toBe(600_000);
+  });
+
   it('given memory for one failure, then there is no spare node during the whole job', () => {
     const engine = fourNodes('2019', ({ vms }) => vms.forEach((vm) => (vm.ramMB = 80 * 1_024)));
     const [{ ms, noSpareMs, blocker }] = rehearse(engine).rounds;

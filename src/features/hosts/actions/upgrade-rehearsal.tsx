@@ -19,17 +19,25 @@ const endOf = ({ os, blocker }: UpgradeRound): string =>
 
 export function Rehearsal({ forecast }: { forecast: UpgradeForecast }) {
   const nameOf = useNameOf();
-  const { rounds, ms, machines } = forecast;
+  const { rounds, ms, machines, runningSetupMs } = forecast;
   const { os: goal, blocker } = rounds.at(-1)!;
+  const isRunning = runningSetupMs !== undefined;
   return (
     <div className="hosts-stack" role="status">
       {ms === null && (
         <StatusBadge status="warning" text={`The round to ${OS_YEARS[goal]} is blocked. ${blocker}`} />
       )}
+      {isRunning && (
+        <p>
+          The round to {OS_YEARS[rounds[0].os]} is in progress, with {formatDuration(runningSetupMs)} a node
+          for Setup. Only its rest is counted. The time chosen above applies to later rounds.
+        </p>
+      )}
       {Boolean(ms) && (
         <ForecastSentence>
           {OS_NAMES[goal]} takes {formatQuantity(rounds.length, 'round')} and about{' '}
-          <strong>{formatDuration(ms!)}</strong>.{' '}
+          <strong>{formatDuration(ms!)}</strong>
+          {isRunning && ' from now'}.{' '}
           {machines.length === 0
             ? 'No virtual machine stops.'
             : `It stops ${formatQuantity(machines.length, 'virtual machine')}.`}
@@ -40,7 +48,10 @@ export function Rehearsal({ forecast }: { forecast: UpgradeForecast }) {
         rows={rounds}
         rowId={({ os }) => os}
         columns={[
-          { title: 'To', cell: ({ os }) => OS_YEARS[os] },
+          {
+            title: 'To',
+            cell: ({ os }) => `${OS_YEARS[os]}${isRunning && os === rounds[0].os ? ' (rest)' : ''}`,
+          },
           {
             title: 'Nodes, in order',
             cell: ({ nodes }) => listed(nodes.map(nameOf), MAX_NAMES) || 'No turn',

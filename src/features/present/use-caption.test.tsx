@@ -2,9 +2,12 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { renderHook } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { ClientProvider, createQueryClient } from '../../api/client/client.tsx';
+import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
-import { accepted, hostNamed, inject, kill } from '../../engine/testing/run.ts';
+import { accepted, hostNamed, inject, kill, vmNamed } from '../../engine/testing/run.ts';
+import { formatDuration } from '../../lib/format/format.ts';
 import { consoleOf } from '../../view-models/testing/datacenter.ts';
 import { LIVE } from '../../protocol/frames.ts';
 import { DatacenterProvider } from '../../store/hooks.tsx';
@@ -13,10 +16,10 @@ import { useCaption } from './use-caption.ts';
 
 const client = { apiFetch: () => Promise.reject(new Error('not part of this test')), view: LIVE, run: 1 };
 
-const captionOf = (engine: Engine) => {
+const captionOf = (engine: Engine, impact?: BusinessImpact) => {
   const { store, state } = consoleOf(engine);
   state();
-  return renderHook(() => useCaption(false), {
+  return renderHook(() => useCaption(false, impact), {
     wrapper: ({ children }) => (
       <DatacenterProvider store={store}>
         <QueryClientProvider client={createQueryClient()}>
@@ -36,6 +39,27 @@ it('given an outage that has ended, then its length is shown beside its cause, b
   accepted(engine, 'pauseNode', { host: hostNamed(engine, 'HVNODE01') });
   engine.runUntil(11 * MINUTE);
   expect(labels()).toEqual(['of 16 available']);
+});
+
+const FAILURE_AND_MIGRATION = [
+  (engine: Engine) => kill(engine, 'HVNODE02'),
+  (engine: Engine) =>
+    accepted(engine, 'quickMigrate', { vm: vmNamed(engine, 'VM-SQL01'), to: hostNamed(engine, 'HVNODE03') }),
+];
+
+it('given a migration after a failure, then the downtime is that of the incident whose wait is shown', () => {
+  const engine = createEngine(productDatacenter('reference'));
+  const labels = FAILURE_AND_MIGRATION.map((act) => {
+    act(engine);
+    const impactNow = () => answer(engine, 'businessImpact', {});
+    do engine.runUntil(engine.world.now + 10 * SECOND);
+    while (!impactNow().incident?.ending);
+    const [{ label, value }] = captionOf(engine, impactNow()).figures;
+    expect(value).toBe(formatDuration(impactNow().incident!.ending!.machine!.ms));
+    engine.runUntil(engine.world.now + 10 * MINUTE);
+    return label;
+  });
+  expect(labels).toEqual(['downtime', 'planned downtime']);
 });
 
 it('given an application that crashed before a node fails, then the cluster is not said to learn of both', () => {

@@ -8,8 +8,8 @@ import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
 import { useClusterHealth, useDerived } from '../../store/selectors/rows.ts';
 import { availableIn } from '../../store/selectors/vms/never-started.ts';
 import type { VmCount } from '../../store/selectors/vms/vm-rows.ts';
-import { formatCount } from '../../lib/format/format.ts';
-import type { BusinessImpact } from '../../domain/services/business-impact.ts';
+import { formatCount, formatDuration } from '../../lib/format/format.ts';
+import type { BusinessImpact, IncidentPeriod } from '../../domain/services/business-impact.ts';
 import { incidentCostText } from '../../domain/services/impact-text.ts';
 import { useServiceProblems } from '../../api/client/impact.ts';
 
@@ -30,6 +30,23 @@ const isAbout = ({ to, planned }: { to: number | null; planned: boolean }, headl
 const costFigures = ({ incident, currency, perHour }: BusinessImpact): ShownFigure[] =>
   incident?.cost ? [{ label: 'cost', value: incidentCostText(incident, currency), isBad: perHour > 0 }] : [];
 
+/**
+ * Returns the downtime of a machine in the incident that the other figures are about. The outages of machines that
+ * views show can be older, because short planned downtime does not replace the last failure there.
+ */
+const downtimeFigures = (
+  machines: NonNullable<ReturnType<typeof useIncident>>,
+  incident: IncidentPeriod | null | undefined,
+): ShownFigure[] => {
+  const figure = (value: string, { planned }: { planned: boolean }) => [
+    { label: planned ? 'planned downtime' : 'downtime', value, isBad: machines.to === null },
+  ];
+  if (!incident || machines.to === null || machines.from >= incident.from)
+    return figure(machines.text, machines);
+  const waitedFor = incident.ending?.machine;
+  return waitedFor ? figure(formatDuration(waitedFor.ms), incident) : [];
+};
+
 /** `showsIncident`: the sentence is about the incident, so its duration and cost may stand beside it. */
 type Caption = { sentence: string; detail: string; figures: ShownFigure[]; showsIncident: boolean };
 
@@ -45,12 +62,12 @@ export const useCaption = (isOpen: boolean, impact?: BusinessImpact): Caption =>
   const machines = useIncident();
   const isVoting = useClusterHealth().some(({ deciding }) => deciding !== null);
   const count = availableIn(state);
-  const showsIncident = Boolean(impact?.incident && isAbout(impact.incident, headline));
-  const label = machines?.planned ? 'planned downtime' : 'downtime';
+  const incident = impact?.incident;
+  // Machines that nobody waits for can fail after the last incident of the people.
+  const isOutdated = (machines?.from ?? -1) > (incident?.to ?? Infinity);
+  const showsIncident = Boolean(incident && !isOutdated && isAbout(incident, headline));
   const figures = [
-    ...(machines && isAbout(machines, headline)
-      ? [{ label, value: machines.text, isBad: machines.to === null }]
-      : []),
+    ...(machines && isAbout(machines, headline) ? downtimeFigures(machines, incident) : []),
     countFigure(count),
     ...(impact && showsIncident ? costFigures(impact) : []),
   ];

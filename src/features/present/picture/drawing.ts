@@ -9,8 +9,8 @@ import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import type { ClusterVoters } from '../../../store/selectors/clusters/voters.ts';
 import { conversionIn } from './conversions.ts';
 import { withCopies } from './copies.ts';
-import { floorPlan } from './floor-plan.ts';
-import { framing } from './framing.ts';
+import { floorPlan, isUpright } from './floor-plan.ts';
+import { framing, HOSTS_IN_A_ROW } from './framing.ts';
 import { groupsOf } from './groups.ts';
 import type { Size } from '../../../view-models/layout/geometry.ts';
 import type { FlowMarks } from '../../../view-models/flow/marks.ts';
@@ -126,24 +126,37 @@ const troubledIn = (state: DatacenterState) => {
 };
 
 /** Frames the last failure, unless all current problems are elsewhere. */
-const framesOf = (state: DatacenterState, outage: CurrentOutage | null, { camera, selected }: StageView) => {
-  const framesAround = (...ids: string[]) => framing(state.tables, camera, [selected ?? '', ...ids]);
+const framesOf = ({ state, outage }: Instant, { camera, selected }: StageView, maxHosts?: number) => {
+  const framesAround = (...ids: string[]) =>
+    framing(state.tables, camera, [selected ?? '', ...ids], maxHosts);
   const frames = framesAround(outage?.host ?? '', outage?.hit[0] ?? '');
   const shown = new Set(frames.flatMap(({ hosts }) => hosts));
   const troubled = shown.size === state.tables.hosts.size ? [] : troubledIn(state);
   return troubled.length === 0 || troubled.some((id) => shown.has(id)) ? frames : framesAround(troubled[0]);
 };
 
-export const drawingOf = ({ state, outage, voters }: Instant, whole: StageView, room: Size): Drawing => {
-  const groups = groupsOf(framesOf(state, outage, whole), state, whole);
-  const { layouts, plans } = floorPlan(groups, room);
+/** A slide cannot scroll, so a story whose cluster is too tall for a wide screen shows one row of its hosts. */
+const fittedPlan = (instant: Instant, whole: StageView, room: Size) => {
+  const planFor = (maxHosts?: number) => {
+    const groups = groupsOf(framesOf(instant, whole, maxHosts), instant.state, whole);
+    return { groups, ...floorPlan(groups, room) };
+  };
+  const plan = planFor();
+  const [panel, ...others] = plan.groups.flat();
+  const isTooTall = !isUpright(room) && plan.layouts[0].h * PIXEL > room.h + PIXEL;
+  const hasRows = others.length === 0 && panel.hosts.length > HOSTS_IN_A_ROW;
+  return isTooTall && hasRows && !whole.isLive ? planFor(HOSTS_IN_A_ROW) : plan;
+};
+
+export const drawingOf = (instant: Instant, whole: StageView, room: Size): Drawing => {
+  const { groups, layouts, plans } = fittedPlan(instant, whole, room);
   const rows = groups.map(([first], i) => workOf(first, layouts[i]));
   const awaited = rows.flatMap(({ flow, layout }) => awaitedIn(flow, layout));
   const placed = groups.flat().map((panel, i) => ({ ...panel, plan: plans[i], awaited }));
   const shared = {
     switches: layouts.flatMap(({ switches }) => switches),
     panels: placed,
-    voters,
+    voters: instant.voters,
     conversion: conversionIn(placed),
     replicas: replicaMarksIn(placed),
   };

@@ -83,7 +83,7 @@ const zonesOf = ({ rooms, arrays, view }: StagePanel): Zone[] => {
   }));
 };
 
-const isUpright = ({ w, h }: Size): boolean => w < 1.2 * h;
+export const isUpright = ({ w, h }: Size): boolean => w < 1.2 * h;
 
 /**
  * Returns the heights of the headings. That of a single panel stands above its services. Panels that share a row of

@@ -145,17 +145,19 @@ export const serversOf = (panel: PlacedPanel, voters: readonly Voter[]): StageSe
     const cause = causeIn(host, row, state);
     const isDead = status.state === 'failed' && host.power.kind !== 'on';
     const machines = panel.machines.filter((one) => one.host === host.id);
+    const hasBay = (isDead || hasMemory) && machines.some(({ vm }) => panel.awaited.includes(vm.id));
+    const isCrowded = hasBay && textWidth(host.name) > cell.tank.w - BAY_WIDTH - 1;
     const filled = { ...cell, ...status, ...tilesOf(panel, cell, isDead), hasMemory };
     const isUp = filled.state === 'fine' || filled.state === 'atRisk';
     return {
       ...filled,
       replicaTiles: isUp ? replicaTilesOf(copies.get(host.id) ?? [], freeSpaceOf(filled), panel) : [],
-      name: isNarrow ? shortName(host.name, names) : host.name,
+      name: isNarrow || isCrowded ? shortName(host.name, names) : host.name,
       row,
       cause,
       ...(cause === 'site' && { words: ['Lost'] }),
       machines,
-      hasBay: (isDead || hasMemory) && machines.some(({ vm }) => panel.awaited.includes(vm.id)),
+      hasBay,
       isOff: host.power.kind !== 'on',
       replicas: replicaTexts(copies.get(host.id)),
       free: host.power.kind === 'on' && tellsMemory ? row.free : '',

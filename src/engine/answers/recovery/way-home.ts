@@ -173,7 +173,7 @@ export const wayHomeText = (
   sentences(
     `${machinesText(vms, textContext)} will be home, with a copy in the other site, within ${approximateTimeText(normalAt - textContext.now)}.`,
     leftBehindText(disks),
-    downtimeMs > 0 && `The planned failover interrupts users for about ${approximateTimeText(downtimeMs)}.`,
+    downtimeMs > 0 && `The planned failover means about ${approximateTimeText(downtimeMs)} of downtime.`,
   );
 
 /**
@@ -195,6 +195,6 @@ export function* laterWayText(
   yield play.runUntil(Math.max(until, play.world.now));
   const way = yield* wayHomeIn(play.world);
   return way
-    ? `The next plan then takes ${machinesText(way.vms, textContext)} home, which interrupts users for about ${approximateTimeText(way.downtimeMs)}.`
+    ? `The next plan then takes ${machinesText(way.vms, textContext)} home, with about ${approximateTimeText(way.downtimeMs)} of downtime.`
     : '';
 }

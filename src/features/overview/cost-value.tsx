@@ -25,11 +25,13 @@ export function CostValue({ impact, onOpen }: { impact: BusinessImpact | undefin
     incident && `From ${clock(incident.from)} to ${incident.to === null ? 'now' : clock(incident.to)}`;
   return (
     <>
-      {!isComplete && cost !== null && 'at least '}
-      <b className={perHour > 0 ? `overview-${lossTone(impact)}` : cost ? undefined : 'overview-zero'}>
-        {cost === null ? 'No price' : amountText(cost, currency)}
-      </b>{' '}
-      {incident && <span className="overview-if-wide">in {incidentLengthText(incident)}</span>}{' '}
+      <span className="overview-amount" data-may-cut>
+        {!isComplete && cost !== null && 'at least '}
+        <b className={perHour > 0 ? `overview-${lossTone(impact)}` : cost ? undefined : 'overview-zero'}>
+          {cost === null ? 'No price' : amountText(cost, currency)}
+        </b>{' '}
+        {incident && <span className="overview-if-wide">in {incidentLengthText(incident)}</span>}
+      </span>{' '}
       <small title={period ?? undefined}>
         {(incident !== null || perHour > 0) && <LinkButton onClick={onOpen}>{noteOf(impact)}</LinkButton>}
       </small>

@@ -106,12 +106,16 @@ export function DepartureTable({ host, emptying, afterwards, otherwise }: Depart
       {items.length === 0 ? (
         <p className="ui-muted">No virtual machines have to be moved or saved.</p>
       ) : (
-        <PlainTable
-          title={`Virtual machines running on ${host.name}`}
-          rows={items}
-          columns={columns}
-          rowId={({ vm }) => vm}
-        />
+        // On a phone the table scrolls, and the dialog may have nothing else that the keyboard can reach.
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+        <div role="group" aria-label="Virtual machines" tabIndex={0}>
+          <PlainTable
+            title={`Virtual machines running on ${host.name}`}
+            rows={items}
+            columns={columns}
+            rowId={({ vm }) => vm}
+          />
+        </div>
       )}
     </div>
   );

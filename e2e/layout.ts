@@ -93,7 +93,8 @@ const faultsOnPage = (): string[] => {
   const visible = shown
     .filter(({ left, right, top, bottom }) => right - left > 1 && bottom - top > 1)
     .toSorted((a, b) => a.top - b.top);
-  const FLOATING = '[role=menu], [role=dialog], [role=tooltip], dialog, .ui-backdrop, [data-floating]';
+  const FLOATING =
+    '[role=menu], [role=dialog], [role=tooltip], dialog, .ui-backdrop, .ui-notices, [data-floating]';
   const isSticky = (box: Element | null): boolean =>
     box !== null && (getComputedStyle(box).position === 'sticky' || isSticky(box.parentElement));
   for (const { text, element, left, top, right, bottom } of visible) {

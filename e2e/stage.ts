@@ -78,14 +78,16 @@ export class Stage {
 
   /** Every element but the controls, with its text and place. */
   picture(): Promise<string[]> {
-    return this.screen
-      .locator(':not(.stage-controls, .stage-controls *)')
-      .evaluateAll((all) =>
-        all.map(
-          (one) =>
-            `${one.getAttribute('data-tone')} ${one.childElementCount || one.textContent.replaceAll(/\s/g, ' ')} ${JSON.stringify(one.getBoundingClientRect())}`,
-        ),
+    return this.screen.locator(':not(.stage-controls, .stage-controls *)').evaluateAll((all) => {
+      // The bars of a board grow when it opens.
+      for (const animation of document.getAnimations())
+        if (animation.effect?.getComputedTiming().endTime !== Infinity && animation instanceof CSSAnimation)
+          animation.finish();
+      return all.map(
+        (one) =>
+          `${one.getAttribute('data-tone')} ${one.childElementCount || one.textContent.replaceAll(/\s/g, ' ')} ${JSON.stringify(one.getBoundingClientRect())}`,
       );
+    });
   }
 
   /** Text that is cut, or too small for the back row at 1280x720. */

@@ -57,7 +57,7 @@ tour('phone: hosts and clusters', async ({ page, lab, look }) => {
     await lab.row('Hosts', 'BRANCH01').tap({ position: { x: 4, y: 10 } });
     await page.getByRole('button', { name: 'All Hosts' }).tap();
     await page.getByRole('button', { name: action }).tap();
-    await page.getByRole('combobox', { name: /^(Like|Witness)$/ }).waitFor();
+    await page.getByRole('combobox', { name: /^(Like|Disk)$/ }).waitFor();
     await look(name);
     await page.getByRole('button', { name: 'Cancel' }).tap();
   }

@@ -18,18 +18,25 @@ for (const [machines, hosts] of [
 ])
   test(`the decision for ${machines} machines`, async ({ page, browser }) => {
     const lab = await Lab.visit(page);
-    const file = fileOf(withAnswer(INITIAL_ANSWERS, { hosts, machines: typicalMix(machines) }).values);
+    // New datacenter takes fewer machines, so the answers are set again without its limits.
+    const mix = { hosts, machines: typicalMix(machines) };
+    const file = fileOf({ ...withAnswer(INITIAL_ANSWERS, mix).values, ...mix });
     await lab.runFile({ ...file, targets: PRESETS.critical.targets, alreadyOwned: true }, 0);
     await lab.show('Cost');
     await page.getByRole('button', { name: 'Present this decision' }).click({ timeout: ALL_DESIGNS_MS });
     const stage = new Stage(page);
     await stage.sentence.filter({ hasText: /^Today/ }).waitFor({ timeout: ALL_DESIGNS_MS });
+    await expect(stage.sentence).toContainText(machines.toLocaleString('en-US'));
     const beats = await stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button').count();
     const sheet: Picture[] = [];
     for (let beat = 1; beat <= beats; beat += 1) {
       if (beat > 1) await stage.skip();
       await settled(page);
       expect.soft(await stage.faults(), `beat ${beat}`).toEqual([]);
+      const overflows = await page
+        .locator('.stage-picture')
+        .evaluateAll((all) => all.map((it) => it.scrollHeight - it.clientHeight));
+      expect.soft(Math.max(0, ...overflows), `overflow of beat ${beat}`).toBeLessThan(4);
       sheet.push({ title: `beat ${beat}`, png: await page.screenshot() });
     }
     await contactSheet(browser, `decision ${machines}`, inRows(sheet, 3));

@@ -22,17 +22,17 @@ for (const { title } of STORIES)
     };
     await stage.choose(title);
     const ends: string[][] = [];
-    while (!(await stage.menu.isVisible())) {
+    const beats = await stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button').count();
+    while (ends.length < beats) {
+      await expect(page.locator('.stage')).toHaveAttribute('data-beat', String(ends.length + 1));
       await look(`beat ${ends.length + 1}`);
       ends.push(await stage.picture());
       // On the closing board, Next moves the slider.
       await ((await page.getByRole('slider').isVisible()) ? stage.press('Escape') : stage.skip());
     }
+    await stage.menu.waitFor();
     const keys = await stage.menu.getByRole('region', { name: 'This story' }).locator('kbd').allInnerTexts();
     await stage.press('Escape');
-    await expect(stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button')).toHaveCount(
-      ends.length,
-    );
     for (const key of keys) {
       await stage.skip(key);
       await look(`question ${key}`);

@@ -10,7 +10,7 @@ import type { ClusterVoters } from '../../../store/selectors/clusters/voters.ts'
 import { conversionIn } from './conversions.ts';
 import { withCopies } from './copies.ts';
 import { floorPlan, isUpright } from './floor-plan.ts';
-import { framing, HOSTS_IN_A_ROW } from './framing.ts';
+import { framing } from './framing.ts';
 import { groupsOf } from './groups.ts';
 import type { Size } from '../../../view-models/layout/geometry.ts';
 import type { FlowMarks } from '../../../view-models/flow/marks.ts';
@@ -20,7 +20,7 @@ import { fitting, fromPixels, BAY_WIDTH, PIXEL, SHAPE } from './geometry.ts';
 import { backupMarks, journeysOf } from './journeys.ts';
 import { chipsAlong, labelOf, type Chip, type StageMarks, type Wire } from './marks.ts';
 import { networkOf, shareMarks } from './network.ts';
-import { isBare, type PlacedPanel, type StageView } from './panel.ts';
+import { isBare, type PlacedPanel, type StagePanel, type StageView } from './panel.ts';
 import { replicaMarksIn, type ReplicaMarks } from './replicas.ts';
 import { serversOf, type StageServer } from './servers.ts';
 import { pathsOf, arrayBoxesOf, type ArrayBox } from './storage.ts';
@@ -135,17 +135,17 @@ const framesOf = ({ state, outage }: Instant, { camera, selected }: StageView, m
   return troubled.length === 0 || troubled.some((id) => shown.has(id)) ? frames : framesAround(troubled[0]);
 };
 
+type FittedPlan = ReturnType<typeof floorPlan> & { groups: StagePanel[][] };
+
 /** A slide cannot scroll, so a story whose cluster is too tall for a wide screen shows one row of its hosts. */
-const fittedPlan = (instant: Instant, whole: StageView, room: Size) => {
-  const planFor = (maxHosts?: number) => {
-    const groups = groupsOf(framesOf(instant, whole, maxHosts), instant.state, whole);
-    return { groups, ...floorPlan(groups, room) };
-  };
-  const plan = planFor();
-  const [panel, ...others] = plan.groups.flat();
-  const isTooTall = !isUpright(room) && plan.layouts[0].h * PIXEL > room.h + PIXEL;
-  const hasRows = others.length === 0 && panel.hosts.length > HOSTS_IN_A_ROW;
-  return isTooTall && hasRows && !whole.isLive ? planFor(HOSTS_IN_A_ROW) : plan;
+const fittedPlan = (instant: Instant, whole: StageView, room: Size, maxHosts?: number): FittedPlan => {
+  const groups = groupsOf(framesOf(instant, whole, maxHosts), instant.state, whole);
+  const { layouts, plans } = floorPlan(groups, room);
+  const isTooTall = !isUpright(room) && layouts[0].h * PIXEL > room.h + PIXEL;
+  const [{ rows, cells }] = plans;
+  return isTooTall && !whole.isLive && plans.length === 1 && rows > 1
+    ? fittedPlan(instant, whole, room, Math.ceil(cells.length / rows))
+    : { groups, layouts, plans };
 };
 
 export const drawingOf = (instant: Instant, whole: StageView, room: Size): Drawing => {

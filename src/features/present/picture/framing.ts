@@ -13,7 +13,6 @@ export const EVERYTHING: Camera = { sides: [], detail: null };
 
 /** More hosts cannot be read from the back row. */
 const MAX_HOSTS = 16;
-export const HOSTS_IN_A_ROW = 8;
 const MAX_SIDE_BY_SIDE = { panels: 2, hosts: 12 };
 
 const nameOf = ({ cluster, title }: ClusterFrame, tables: Tables): string =>

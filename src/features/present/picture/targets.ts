@@ -7,7 +7,8 @@ import type { Box } from '../../../view-models/layout/geometry.ts';
 /** Arrow keys navigate by `rect`. `area` is the full extent of an object that contains others. */
 export type ClickTarget = { id: string; kind: PartKind; label: string; rect: Box; area?: Box };
 
-const NAME = { h: 3.5, ofHost: 7.2 };
+/** The name of a host ends above its machines, so that the arrow keys lead from host to host. */
+const NAME = { h: 3.5, ofHost: 6 };
 
 const ofPart = ({ id, kind, name, word }: PicturePart, rect: Box, noun = ''): ClickTarget => ({
   id,

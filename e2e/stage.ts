@@ -76,18 +76,20 @@ export class Stage {
     return new Stage(popup, this.page);
   }
 
-  /** Every element but the controls, with its text and place. */
+  /** Every element but the controls and the moving dots, with its text and place. */
   picture(): Promise<string[]> {
-    return this.screen.locator(':not(.stage-controls, .stage-controls *)').evaluateAll((all) => {
-      // The bars of a board grow when it opens.
-      for (const animation of document.getAnimations())
-        if (animation.effect?.getComputedTiming().endTime !== Infinity && animation instanceof CSSAnimation)
-          animation.finish();
-      return all.map(
-        (one) =>
-          `${one.getAttribute('data-tone')} ${one.childElementCount || one.textContent.replaceAll(/\s/g, ' ')} ${JSON.stringify(one.getBoundingClientRect())}`,
-      );
-    });
+    return this.screen
+      .locator(':not(.stage-controls, .stage-controls *, .flow-signs *)')
+      .evaluateAll((all) => {
+        // The bars of a board grow when it opens.
+        for (const animation of document.getAnimations())
+          if (animation.effect?.getComputedTiming().endTime !== Infinity && animation instanceof CSSAnimation)
+            animation.finish();
+        return all.map(
+          (one) =>
+            `${one.getAttribute('data-tone')} ${one.childElementCount || one.textContent.replaceAll(/\s/g, ' ')} ${JSON.stringify(one.getBoundingClientRect())}`,
+        );
+      });
   }
 
   /** Text that is cut, or too small for the back row at 1280x720. */

@@ -18,8 +18,12 @@ for (const [machines, hosts] of [
 ])
   test(`the decision for ${machines} machines`, async ({ page, browser }) => {
     const lab = await Lab.visit(page);
-    // New datacenter takes fewer machines, so the answers are set again without its limits.
-    const mix = { hosts, machines: typicalMix(machines) };
+    // New datacenter takes at most 500 machines, so two halves are added up, and set again without its limits.
+    const half = typicalMix(machines / 2);
+    const whole = Object.fromEntries(
+      Object.entries(half).map(([role, count]) => [role, 2 * count]),
+    ) as typeof half;
+    const mix = { hosts, machines: whole };
     const file = fileOf({ ...withAnswer(INITIAL_ANSWERS, mix).values, ...mix });
     await lab.runFile({ ...file, targets: PRESETS.critical.targets, alreadyOwned: true }, 0);
     await lab.show('Cost');

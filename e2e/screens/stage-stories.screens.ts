@@ -21,10 +21,12 @@ for (const { title } of STORIES)
       sheet.push({ title: name, png: await page.screenshot() });
     };
     await stage.choose(title);
+    // A first beat can have something to play.
+    await stage.badge.waitFor({ state: 'hidden' });
     const ends: string[][] = [];
     const beats = await stage.screen.getByRole('navigation', { name: 'Beats' }).getByRole('button').count();
     while (ends.length < beats) {
-      await expect(page.locator('.stage')).toHaveAttribute('data-beat', String(ends.length + 1));
+      await expect(page.locator('.stage[data-beat]')).toHaveAttribute('data-beat', String(ends.length + 1));
       await look(`beat ${ends.length + 1}`);
       ends.push(await stage.picture());
       // On the closing board, Next moves the slider.

@@ -28,6 +28,7 @@ for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }
         await tap('All stories…');
         await tap(title);
         await beats.first().waitFor();
+        await stage.prepared();
         for (let beat = 0; beat < (await beats.count()); beat += 1) {
           if (beat > 0) await tap('Next');
           // A beat that plays lasts for 3 s at least, so this tap skips to its end.

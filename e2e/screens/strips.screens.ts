@@ -3,7 +3,7 @@
  * tells what happens. The names of the files give nothing away; `screenshots/strips-key.json` has the solutions.
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test, type Browser, type Locator } from '@playwright/test';
 import { questionFile, QUESTIONS } from '../../src/features/questions/questions.ts';
 import { STORIES } from '../../src/learn/story/catalog.ts';
@@ -53,10 +53,14 @@ const writeStrip = async (
 };
 
 const storyOf = (id: string) => {
-  const [story, datacenter] = ['story', 'datacenter'].map((name): unknown =>
-    JSON.parse(readFileSync(new URL(`../../public/stories/${id}/${name}.json`, import.meta.url), 'utf8')),
+  const folder = new URL(`../../public/stories/${id}/`, import.meta.url);
+  const files = new Map(
+    readdirSync(folder).map((name): [string, unknown] => [
+      name,
+      JSON.parse(readFileSync(new URL(name, folder), 'utf8')),
+    ]),
   );
-  const opened = openStory(story, datacenter);
+  const opened = openStory(files.get('story.json'), files.get('datacenter.json'), {}, files);
   if (!opened.ok) throw new Error(`${id}: ${opened.problems[0].reason}`);
   return opened.story;
 };

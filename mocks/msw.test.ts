@@ -60,4 +60,6 @@ it('given a body in the header, when MSW runs the handler, then the API reads th
   const request = new Request(`${ROOT}/faults`, { method: 'POST', headers });
   const result = await handlers[0].run({ request, requestId: '1' });
   expect(result?.response?.body).toEqual(new TextEncoder().encode('"Zürich"').buffer);
+  // As MSW reads it in WebKit.
+  expect(await result?.response?.clone().text()).toBe('"Zürich"');
 });

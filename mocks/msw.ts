@@ -30,10 +30,11 @@ const withInlineBody = (request: Request): Request => {
 
 /**
  * Returns a response that MSW sends in one message. MSW transfers whatever `body` holds, and a stream would need several more
- * messages, each of which waits while the page renders.
+ * messages, each of which waits while the page renders. WebKit cannot transfer streams, so there MSW reads a clone of the
+ * response, which must have the text too.
  */
 const bufferedResponse = ({ text, ...init }: PlainResponse): Response =>
-  Object.defineProperty(new Response(null, init), 'body', {
+  Object.defineProperty(new Response(text, init), 'body', {
     value: text === null ? null : new TextEncoder().encode(text).buffer,
   });
 

@@ -41,7 +41,7 @@ const resting: Measure =
       };
       await put(page, 'transport', { kind: 'advance', ms: 120 * SECOND });
       const paused = await rowWhile('while paused', 'pause');
-      await page.getByRole('button', { name: /^Quorum of/ }).click({ button: 'right' });
+      await page.getByRole('menuitem', { name: 'View' }).click();
       await page.getByRole('menuitem', { name: 'Layers' }).press('ArrowRight');
       await page.getByRole('menuitemcheckbox', { name: 'Disks' }).waitFor();
       // Older versions have no such layer.

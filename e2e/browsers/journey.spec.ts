@@ -110,7 +110,7 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await tab.expectText('main').toContain('VM-SQL01');
     await tab.photograph('map');
     await advance(tab, 300_000);
-    await tab.expectText('main').toMatch(/Machines available\s*16\s*of\s16/);
+    await tab.expectText('main').toMatch(/Everyone works again after 2 min \d+ s.*Detect.*Boot/);
   });
 
   await test.step('a quick migration arrives', async () => {
@@ -177,7 +177,10 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
     await tab.type(KEYS.escape);
     await tab.click('.stage-menu nav button', 'The four-minute wait');
     await tab.expectText('.stage-menu').toBe('');
+    await tab.expectText('.stage-beats').not.toBe('');
+    await tab.expectText('main[aria-label=Stage] [aria-busy=true]').toBe('');
     await tab.expectText(sentence).toMatch(/^(?!HVNODE02 has no power)./);
+    await tab.photograph('story');
   });
 };
 

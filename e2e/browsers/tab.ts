@@ -101,10 +101,11 @@ export class Tab {
     };
     const request = async (address: string, init: RequestInit) => {
       const response = await fetch(address, init);
-      if (!response.ok) throw new Error(await response.text());
-      return response.json() as Promise<T>;
+      return { status: response.status, text: await response.text() };
     };
-    return this.run(request, `./api/v1${path}`, body ? put : {});
+    const { status, text } = await this.run(request, `./api/v1${path}`, body ? put : {});
+    expect(`${status} ${text}`, path).toMatch(/^200 \{.*\}$/s);
+    return JSON.parse(text) as T;
   }
 
   /** What the probe has noted in all pages of this tab, one error in each line. */

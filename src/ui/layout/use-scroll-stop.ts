@@ -6,11 +6,12 @@ export const useScrollStop = <E extends HTMLElement>() => {
   useEffect(() => {
     const box = ref.current;
     if (!box || typeof ResizeObserver === 'undefined') return;
-    const observer = new ResizeObserver(() =>
+    const update = () =>
       box.scrollHeight > box.clientHeight
         ? box.setAttribute('tabindex', '0')
-        : box.removeAttribute('tabindex'),
-    );
+        : box.removeAttribute('tabindex');
+    // A change within the callback can make WebKit lay the box out again, which it reports as a loop.
+    const observer = new ResizeObserver(() => requestAnimationFrame(update));
     for (const element of [box, ...box.children]) observer.observe(element);
     return () => observer.disconnect();
   }, []);

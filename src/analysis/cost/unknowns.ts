@@ -135,7 +135,7 @@ const OF_HARDWARE: Dependence[] = [
     (it) =>
       it.assumed('cores') ||
       (assumedAs('hosts', it.baseline).length && it.kept.some(({ threadsPerCore }) => !threadsPerCore)),
-    'the cores of the hosts',
+    'the cores and threads of the hosts',
   ],
   [needsSockets, 'the sockets of the hosts'],
   [needsMemoryUse, 'how much memory the hosts use'],

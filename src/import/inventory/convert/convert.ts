@@ -14,7 +14,7 @@ import { hostsOf, shortNames, withCores } from './hosts.ts';
 import { withMachineLoads } from './machine-loads.ts';
 import { findStandIns, machineOf, type ConversionContext } from './machines.ts';
 import { labelOf, ConversionNotes } from './notes.ts';
-import { withPeaks, withStateWords } from './open-readings.ts';
+import { withPeaks, withStateWords, withThreads } from './open-readings.ts';
 import { aboutOf, partsOf, type DatacenterPart } from './parts.ts';
 import { isRunning } from './placement.ts';
 import { mayMove, settingsOf, withoutPhysical } from './settings.ts';
@@ -124,7 +124,7 @@ export const convert = (
   const volumes = new Map(inventory.volumes.map((volume) => [volume.name, volume]));
   const listed = withPeaks(withStateWords(withoutPhysical(withPlatform(chosen, notes), notes), notes), notes);
   const groups = withUnlisted(listed, volumes, notes).map((it) =>
-    withMachineLoads(withCores(it, listed.length > 1, notes), notes),
+    withMachineLoads(withThreads(withCores(it, listed.length > 1, notes), notes), notes),
   );
   const context = { notes, volumes, settings: settingsOf(groups, volumes, notes) };
   const parts = withinLimits(allParts(groups, context), notes);

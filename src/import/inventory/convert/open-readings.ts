@@ -1,6 +1,6 @@
-/** Asks about values that were read, but whose meaning the files leave open: unknown states, and peaks beside averages. */
+/** Asks about values that were read, but whose meaning the files leave open: unknown states, threads, and peaks. */
 import { formatQuantity } from '../../../lib/format/format.ts';
-import type { InventoryMachine } from '../inventory.ts';
+import type { InventoryHost, InventoryMachine } from '../inventory.ts';
 import type { InventoryGroup } from './groups.ts';
 import type { ConversionNotes } from './notes.ts';
 
@@ -35,6 +35,28 @@ export const withStateWords = (
     ...group,
     machines: group.machines.map((it) => ({ ...it, power: it.power ?? states.get(wordOf(it)) ?? null })),
   }));
+};
+
+/**
+ * Asks for the threads of a core where the load is known only for the machines: with one thread, the same machines make
+ * a host twice as busy.
+ */
+export const withThreads = (group: InventoryGroup, notes: ConversionNotes): InventoryGroup => {
+  const isOpen = ({ cores, mayHaveThreads, cpuUsedPercent }: InventoryHost) =>
+    Boolean(cores && mayHaveThreads) && (cpuUsedPercent ?? null) === null;
+  if (!group.hosts.some(isOpen) || !group.machines.some(({ cpuUsedPercent }) => cpuUsedPercent)) return group;
+  const threads = notes.option<'two' | 'one'>({
+    key: `threads ${group.key}`,
+    label: `Hyper-threading, ${group.title}`,
+    because: 'Not read. Without it, the same machines make a host twice as busy.',
+    options: [
+      ['two', 'On: two threads for each core'],
+      ['one', 'Off: one thread for each core'],
+    ],
+    suggestion: 'two',
+  });
+  if (threads === 'two') return group;
+  return { ...group, hosts: group.hosts.map((it) => (isOpen(it) ? { ...it, mayHaveThreads: false } : it)) };
 };
 
 type Measured = Pick<InventoryMachine, 'cpuUsedPercent' | 'cpuPeakPercent'>;

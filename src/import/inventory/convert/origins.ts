@@ -84,8 +84,8 @@ const assumeLoad = (part: DatacenterPart, { notes }: ConversionContext): void =>
   const unmeasured = runningIn(part).find(({ machine }) => machine.load?.processors === undefined);
   const count = unmeasured?.machine.load?.cpuPercent;
   if (unmeasured) notes.assume('load', { ...aboutOf(part), ...(count && { count }) }, ['load']);
-  const key = `host-cores ${part.group.key}`;
-  if (notes.asks(key)) notes.assume('cores', aboutOf(part), [key]);
+  const keys = [`host-cores ${part.group.key}`, `threads ${part.group.key}`];
+  if (keys.some((key) => notes.asks(key))) notes.assume('cores', aboutOf(part), keys);
 };
 
 /** Returns the memory that the hosts use, and their capacity without the largest host. */

@@ -216,7 +216,7 @@ const FINDINGS = {
   'spare-column': [
     'doubt',
     (n) =>
-      `${was(n, 'column')} not read. If one holds a quantity, a further disk, or whether a server is in service, choose it in its table.`,
+      `${was(n, 'column')} not read. If one holds a quantity, a further disk, or whether a server is in service, choose it in its table, or correct the file.`,
   ],
   quantity: [
     'doubt',

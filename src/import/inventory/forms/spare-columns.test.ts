@@ -77,3 +77,32 @@ it('given a data disk beside a plain disk, then it is added only when the user c
   expect([guessed, chosen].map(({ machines }) => machines[0].diskMB! / 1_024)).toEqual([100, 600]);
   expect([guessed, chosen].map(asksForCheck)).toEqual([true, false]);
 });
+
+it.each([
+  ['VMName,State,ProcessorCount,MemoryStartup,DataVhdSizeBytes', 'mail,Running,2,4294967296,2199023255552'],
+  ['ComputerName,LogicalProcessorCount,MemoryCapacity,Lifecycle', 'hv5,64,549755813888,Decommissioned'],
+])(
+  'given the output of a command with an added column, as in %s, then the review shows it',
+  async (headings, cells) => {
+    const inventory = await readInventory([
+      { name: 'out.csv', content: new Blob([`${headings}\n${cells}`]) },
+    ]);
+    expect(inventory.files[0].tables[0].isKnownForm).toBe(true);
+    expect(detailsOf(inventory, 'spare-column')).toEqual([expect.stringContaining(cells.split(',').at(-1)!)]);
+  },
+);
+
+it('given cores without threads and the load of machines, then the review asks, and the answer counts', async () => {
+  const texts = ['VM,Host,vCPU,RAM (GB),CPU usage %\nmail,oak,8,16,50', 'Host,Cores,RAM (GB)\noak,16,128'];
+  const inventory = await readInventory(
+    texts.map((text, i) => ({ name: `${i}.csv`, content: new Blob([text]) })),
+  );
+  const { key } = convert(inventory, SUGGESTED).review.questions.find((it) => it.key.startsWith('threads'))!;
+  const fileWith = (answers: Record<string, string>) => convert(inventory, { ...SUGGESTED, answers }).file;
+  expect(fileWith({})).toMatchObject({ hosts: [{ cpu: { threadsPerCore: 2 } }] });
+  expect(fileWith({})).toHaveProperty(
+    'assumptions',
+    expect.arrayContaining([expect.objectContaining({ topic: 'cores' })]),
+  );
+  expect(fileWith({ [key]: 'one' })).toMatchObject({ hosts: [{ cpu: { threadsPerCore: 1 } }] });
+});

@@ -98,7 +98,10 @@ export function* businessImpactIn(world: World): Sliced<BusinessImpact> {
   yield;
   // The loss of a physical server can add to that of all virtual machines.
   const totalPerHour = Math.max(perHour, totalOutagePerHour(world, all));
-  const hindered = hinderedAmong(world, services, present);
+  // Slowness can cost a service more than its machines that are down, but those people still wait.
+  const isSlow = present.some(({ cause }) => cause.kind === 'slow');
+  const waits = isSlow ? yield* presentIntervals(world, { services: all, contention: false }) : present;
+  const hindered = hinderedAmong(world, services, [...present, ...waits]);
   return {
     perHour,
     totalPerHour,
@@ -107,7 +110,7 @@ export function* businessImpactIn(world: World): Sliced<BusinessImpact> {
     currency: money.currency,
     services: usedByPeople(services).length,
     hindered,
-    worksAgainAt: hindered.some(isWaiting) ? yield* endOfWait(world, all, present) : null,
+    worksAgainAt: hindered.some(isWaiting) ? yield* endOfWait(world, all, waits) : null,
     incident: yield* describedIncident(world, all),
   };
 }

@@ -65,8 +65,11 @@ it.each([
       const live = { ...(id === 'a-dead-node' ? withMoney(money) : story.scenario), orders };
       const { figures, report } = await drawn((await opened(live, story.scenario.untilMs + HOUR / 6)).look);
       expect([value[0], talk.position.getState().figures[figure].value]).toEqual([sign, value]);
-      expect(figures).toContain(`Downtime cost${value} `);
-      expect(report).toContain(`Cost so far: ${value};`);
+      // A story rounds its amounts to three digits.
+      const exact = /Downtime cost(\S+) /.exec(figures)![1];
+      const numberIn = (amount: string) => Number(amount.replaceAll(/[^\d.]/g, ''));
+      expect([exact[0], Number(numberIn(exact).toPrecision(3))]).toEqual([sign, numberIn(value)]);
+      expect(report).toContain(`Cost so far: ${exact};`);
     }
   },
   60_000,

@@ -124,7 +124,7 @@ describe('View Script', () => {
     render(<ActionsDialog {...WINDOW} what="everything" on={null} command="healFault" onClose={nothing} />);
     open();
     expect(screen.getByRole('group', { name: 'Script' }).textContent).not.toContain('To see the script');
-    expect(text()).toBeUndefined();
+    expect(screen.queryByRole('region', { name: /PowerShell/ })).toBeNull();
   });
 
   it('given a node to be emptied, then its machines go where the table beside it says', async () => {

@@ -184,11 +184,31 @@ const journey = async ({ tab, address }: { tab: Tab; address: string }) => {
   });
 };
 
+/** A reload ends the worker while it writes. With overlapping transactions, one reload in 25 blocked WebKit's database. */
+const RELOADS = 40;
+
+const reloads = async ({ tab, address }: { tab: Tab; address: string }) => {
+  await tab.go(address);
+  await tab.click(`${STATUS} button`, 'Pause');
+  await tab.click('button.map-node-head', 'HVNODE02');
+  await tab.click('.picture-card button', 'Kill node');
+  await tab.expectText('main').toContain('HVNODE02 lost power');
+  let state = await stateOf(tab);
+  for (let done = 0; done < RELOADS; done += 1) {
+    await tab.leave('reload');
+    state = await expectToContinue(tab, state);
+  }
+};
+
 for (const [name, it] of Object.entries(BROWSERS))
   test.describe(name, () => {
     test.use({ launch: { it } });
     test(
       'given a first visit, when a node is killed, the page is left and the tools are used, then all of it works',
       journey,
+    );
+    test(
+      'given a datacenter in use, when the page is reloaded many times, then each page continues',
+      reloads,
     );
   });

@@ -3,8 +3,8 @@ import { useDeferredValue, type ReactNode } from 'react';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { Part } from '../../ui/loading/part.tsx';
-import { HoldInput } from '../../ui/input/waiting-input.ts';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import { Starting } from './starting.tsx';
 import '../errors/broken.css';
 
 const Crashed = lazyComponent(async () => (await import('../errors/broken-pages.tsx')).Crashed);
@@ -27,13 +27,5 @@ export function Gate({ files, children }: { files: LazyFiles; children: ReactNod
         <p>{status.reason}</p>
       </main>
     );
-  if (!hasDatacenter || !isDrawn)
-    return (
-      <main className="app-broken" aria-busy="true">
-        <h1>Failover Lab</h1>
-        <p role="status">Starting the datacenter…</p>
-        <HoldInput kind="dialog" />
-      </main>
-    );
-  return children;
+  return hasDatacenter && isDrawn ? children : <Starting />;
 }

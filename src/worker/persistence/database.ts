@@ -14,6 +14,30 @@ const settled = <T>(request: IDBRequest<T>): Promise<T> =>
     request.onerror = () => reject(request.error ?? new Error('The database failed.'));
   });
 
+export const completed = (transaction: IDBTransaction): Promise<void> =>
+  new Promise((resolve, reject) => {
+    transaction.oncomplete = () => resolve();
+    transaction.onabort = () => reject(transaction.error ?? new Error('The database failed.'));
+  });
+
+type Call = (...args: never[]) => Promise<unknown>;
+
+/**
+ * Makes each of these functions wait until all earlier calls have ended. If WebKit ends a worker that has two
+ * transactions open, as a reload can, the second blocks the database until the browser quits (WebKit bug 324094).
+ */
+export const oneAtATime = <Calls extends Record<keyof Calls, Call>>(calls: Calls): Calls => {
+  let last: Promise<unknown> = Promise.resolve();
+  const inTurn =
+    (call: Call): Call =>
+    (...args) => {
+      const result = last.then(() => call(...args));
+      last = result.catch(() => {});
+      return result;
+    };
+  return Object.fromEntries(Object.entries<Call>(calls).map(([name, call]) => [name, inTurn(call)])) as Calls;
+};
+
 const within = <T>(ms: number, promise: Promise<T>): Promise<T> =>
   new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error('The database failed.')), ms);
@@ -62,10 +86,25 @@ const valuesOf = (store: IDBObjectStore): Promise<Map<IDBValidKey, unknown>> =>
     ([keys, values]) => new Map(keys.map((key, i) => [key, values[i]])),
   );
 
+/** Runs a transaction that only reads, and waits for its end even if a request fails. */
+const reading = async <T>(
+  db: IDBDatabase,
+  names: readonly string[],
+  read: (transaction: IDBTransaction) => Promise<T>,
+): Promise<T> => {
+  const transaction = db.transaction(names, 'readonly');
+  const ended = completed(transaction).catch(() => {});
+  try {
+    return await read(transaction);
+  } finally {
+    await ended;
+  }
+};
+
 /** Reads a store entry by entry, and leaves out the entries that are damaged. */
 const readUndamaged = async (db: IDBDatabase, name: string): Promise<Map<IDBValidKey, unknown>> => {
   const ask = <T>(request: (store: IDBObjectStore) => IDBRequest<T>): Promise<T> =>
-    settled(request(db.transaction(name, 'readonly').objectStore(name)));
+    reading(db, [name], (transaction) => settled(request(transaction.objectStore(name))));
   const left = new Map<IDBValidKey, unknown>();
   for (const key of await ask((store) => store.getAllKeys())) {
     const value: unknown = await ask((store) => store.get(key)).catch(() => undefined);
@@ -82,10 +121,13 @@ export const readEach = async (
   db: IDBDatabase,
   names: readonly string[],
 ): Promise<Map<IDBValidKey, unknown>[]> => {
-  const transaction = db.transaction(names, 'readonly');
   try {
-    return await Promise.all(names.map((name) => valuesOf(transaction.objectStore(name))));
+    return await reading(db, names, (transaction) =>
+      Promise.all(names.map((name) => valuesOf(transaction.objectStore(name)))),
+    );
   } catch {
-    return Promise.all(names.map((name) => readUndamaged(db, name)));
+    const stores: Map<IDBValidKey, unknown>[] = [];
+    for (const name of names) stores.push(await readUndamaged(db, name));
+    return stores;
   }
 };

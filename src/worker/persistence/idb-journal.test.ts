@@ -1,4 +1,4 @@
-import { IDBFactory } from 'fake-indexeddb';
+import { IDBDatabase as FakeDatabase, IDBFactory } from 'fake-indexeddb';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { storedForm } from '../../engine/stored/form.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
@@ -67,6 +67,31 @@ const written = async () => {
 };
 
 describe('the journal in IndexedDB', () => {
+  it('given calls that nobody waits for, then they run in order, and never two transactions at once', async () => {
+    const { first: journal } = await written();
+    const [open, counts] = [new Set<IDBTransaction>(), [] as number[]];
+    // oxlint-disable-next-line typescript/unbound-method -- It is applied to its database below.
+    const begin = FakeDatabase.prototype.transaction;
+    const spy = vi.spyOn(FakeDatabase.prototype, 'transaction');
+    onTestFinished(() => spy.mockRestore());
+    spy.mockImplementation(function (this: IDBDatabase, ...args) {
+      const transaction = begin.apply(this, args);
+      counts.push(open.add(transaction).size);
+      transaction.addEventListener('complete', () => open.delete(transaction));
+      return transaction;
+    });
+    const [, , loaded] = await Promise.all([
+      journal.mark({ ...MARK, at: 10 }),
+      journal.append(entry(2)),
+      journal.load(),
+      journal.checkpoint(checkpoint(10, 3)),
+      journal.claim(false),
+      journal.release(),
+    ]);
+    expect(loaded).toMatchObject({ mark: { at: 10 }, entries: [0, 1, 2].map(entry) });
+    expect(counts).toEqual([1, 1, 1, 1, 1, 1]);
+  });
+
   it('given nothing, when it is read, then there is nothing', async () => {
     expect(await browser().journal().load()).toBeNull();
   });
@@ -138,6 +163,8 @@ it('given a database that opens only after the time limit, when a later version 
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   const loading = journal().load();
+  // A call begins when it is its turn.
+  await Promise.resolve();
   vi.runAllTimers();
   await expect(loading).rejects.toThrow('The database failed.');
   const outcome = await new Promise((resolve) => {

@@ -2,7 +2,7 @@
 import type { Checkpoint, RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
 import type { ClockMark, Journal, FullRecord } from './journal.ts';
 import { MAX_CHECKPOINTS, LEASE_MS, LONG_LEASE_MS, NotTheOwner } from './journal.ts';
-import { openDatabase, readEach } from './database.ts';
+import { completed, oneAtATime, openDatabase, readEach } from './database.ts';
 import { putTree, treeIn } from './idb-tree.ts';
 
 const STORES = ['run', 'entries', 'checkpoints'];
@@ -73,9 +73,8 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
   };
 
   /**
-   * Runs a write transaction. Each covers all stores, so they commit in order, and no checkpoint reaches the disk
-   * before its entries. `decide` gets the stored owner, and returns the time to record for this worker's claim, or null
-   * if it may not own the database.
+   * Runs a write transaction. `decide` gets the stored owner, and returns the time to record for this worker's claim, or
+   * null if it may not own the database.
    */
   const transact = async (
     durability: IDBTransactionDurability,
@@ -89,10 +88,7 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
       at = decide(owner.result, stores);
       if (at !== null) stores('run').put({ id, at } satisfies Owner, 'owner');
     };
-    await new Promise<void>((resolve, reject) => {
-      transaction.oncomplete = () => resolve();
-      transaction.onabort = () => reject(transaction.error ?? new Error('The database failed.'));
-    });
+    await completed(transaction);
     return at !== null;
   };
 
@@ -134,7 +130,8 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
     throw new NotTheOwner();
   };
 
-  return {
+  // Calls run in the order in which they were made, so no checkpoint reaches the disk before its entries.
+  return oneAtATime<Journal>({
     claim,
     release: () => write('relaxed', () => {}, 0),
     load: async () => {
@@ -172,5 +169,5 @@ export const createJournal = ({ factory, name, id, now }: Options): Journal => {
     record: (record) => write('strict', (stores) => putRecord(stores('run'), record)),
     // Relaxed durability: losing the last second of the clock is acceptable, unlike losing entries.
     mark: (mark) => write('relaxed', (stores) => void stores('run').put(mark, 'mark')),
-  };
+  });
 };

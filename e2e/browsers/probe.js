@@ -4,7 +4,12 @@
 const note = (error) => (sessionStorage.errors = `${sessionStorage.errors ?? ''}${error}\n`);
 addEventListener(
   'error',
-  ({ message, target }) => note(message ?? `Not loaded: ${target.src ?? target.href}`),
+  ({ message, target }) => {
+    if (message) note(message);
+    // A page that is left cancels the files that it is loading.
+    else if (!('leaving' in document.documentElement.dataset))
+      note(`Not loaded: ${target.src ?? target.href}`);
+  },
   true,
 );
 addEventListener('unhandledrejection', ({ reason }) => note(`Unhandled: ${reason}`));

@@ -51,6 +51,7 @@ export class Tab {
   /** Leaves the page, and waits until another one has been loaded. A page from the back-forward cache does not count. */
   async leave(how: 'reload' | 'back'): Promise<void> {
     const left = await this.run((way) => {
+      document.documentElement.dataset.leaving = way;
       setTimeout(() => (way === 'back' ? history.back() : location.reload()));
       return Date.now();
     }, how);

@@ -3,7 +3,7 @@
  * action marks the case as not played.
  */
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
-import { NO_FREEZES, withFreezes } from '../../domain/outages/freezes.ts';
+import { NO_FREEZES, othersWithFreezes, withFreezes } from '../../domain/outages/freezes.ts';
 import type { Outage, ShownOutage } from '../../domain/records/virtual-machines.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { TimedAction } from '../../domain/scenario.ts';
@@ -101,13 +101,14 @@ export class Branch {
     const open = this.changedMachines().flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
     // A freeze always ends, at the latest in an outage.
     const freezes = (outages.freezes ?? NO_FREEZES).filter(({ to }) => to !== null);
+    const applicationFreezes = outages.applicationFreezes?.filter(({ to }) => to !== null);
     const isPause = ({ planned, to, because }: Outage) =>
       planned &&
       to !== null &&
       ['livePaused', 'vmotionPaused'].includes(eventOf(history, because)?.kind ?? '');
     const all: (ShownOutage & { of: string })[] = [
       ...withFreezes([...outages.past, ...open], freezes).map((it) => ({ ...it, of: it.vm })),
-      ...(outages.others ?? []).filter(({ role }) => role === undefined),
+      ...othersWithFreezes({ ...outages, applicationFreezes }).filter(({ role }) => role === undefined),
       ...Object.values(guestClusters).flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
     ];
     return all.flatMap((it) =>

@@ -181,8 +181,12 @@ export class Testbed {
       .sort((a, b) => numberOf(a.id) - numberOf(b.id));
     const { vms, guestClusters } = this.world;
     const hit = waiting.filter(({ stops }) => stops);
+    // A frozen guest cluster counts as one machine, so it is left out if its active node is listed.
+    const isListed = (id: string) => waiting.some((it) => it.id === guestClusters[id]?.lastActive);
     const frozen = waiting.flatMap(({ id, downtimeMs, stops }) =>
-      stops ? [] : { name: vms[id].name, downtimeMs },
+      stops || (!(id in vms) && isListed(id))
+        ? []
+        : { name: (vms[id] ?? guestClusters[id]).name, downtimeMs },
     );
     const hitMachines = hit.flatMap(({ id, downtimeMs }) =>
       id in vms ? { id: id as VmId, downtimeMs } : [],

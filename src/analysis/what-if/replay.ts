@@ -1,5 +1,5 @@
 /** Runs a history from its start, and can then seek to any instant. Refused actions are listed in the result. */
-import { NO_FREEZES, withFreezes } from '../../domain/outages/freezes.ts';
+import { NO_FREEZES, othersWithFreezes, withFreezes } from '../../domain/outages/freezes.ts';
 import type { RefusedAction } from '../../domain/replay/comparison.ts';
 import type { OtherOutage, PastOutage } from '../../domain/records/outages.ts';
 import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
@@ -58,7 +58,7 @@ export type ReplayRun = {
 };
 
 const applicationOutages = ({ outages, guestClusters }: World): OtherOutage[] => [
-  ...(outages.others ?? []).filter(({ of }) => Object.hasOwn(guestClusters, of)),
+  ...othersWithFreezes(outages).filter(({ of }) => Object.hasOwn(guestClusters, of)),
   ...Object.values(guestClusters).flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
 ];
 

@@ -3,7 +3,7 @@
  * outage, and traces and drill scores count none. Its users still wait, so every view reads outages through this file.
  */
 import type { VmId } from '../ids.ts';
-import type { Freeze } from '../records/outages.ts';
+import type { Freeze, OtherOutage, OutageLog } from '../records/outages.ts';
 import { MAX_PAST_OUTAGES, type Outage, type ShownOutage, type Vm } from '../records/virtual-machines.ts';
 
 export const NO_FREEZES: readonly Freeze[] = [];
@@ -43,6 +43,15 @@ export const withFreezes = <O extends Outage & { vm: VmId }>(
     ...separateFreezes(freezes),
   ].sort(byEnd);
 };
+
+/** Returns the outages of guest clusters and servers, and the freezes of applications as further ones. */
+export const othersWithFreezes = ({
+  others = [],
+  applicationFreezes = [],
+}: Pick<OutageLog, 'others' | 'applicationFreezes'>): (OtherOutage & ShownOutage)[] => [
+  ...others,
+  ...applicationFreezes.map((freeze) => ({ ...freeze, frozenUntil: freeze.to })),
+];
 
 export type ShownOutages = { outage: ShownOutage | null; pastOutages: ShownOutage[] };
 

@@ -78,6 +78,8 @@ export type OutageLog = {
   others?: OtherOutage[];
   /** In the order in which they ended, and then those in progress. A change replaces the list, so that copies can share it. */
   freezes?: readonly Freeze[];
+  /** When the application of a guest cluster was online, but waited for a disk. A change replaces the list. */
+  applicationFreezes?: readonly OtherOutage[];
   /** The transitions of the outages in progress. */
   turns?: Partial<Record<VmId, OutageTransitions>>;
   /** When each virtual machine that was unavailable at the start first became available. */

@@ -29,12 +29,12 @@ export const countdownEnds = (world: World): EndOf => {
 
 const lookAhead = createLookAhead();
 
-const isBack = (world: World, member: MemberId): boolean => {
-  const { vms, guestClusters, outages } = world;
-  if (Object.hasOwn(guestClusters, member)) {
-    const { outage, members } = guestClusters[member];
-    return !outage && members.some(({ vm }) => isBack(world, vm));
-  }
+const isBack = ({ vms, guestClusters, outages }: World, member: MemberId): boolean => {
+  if (Object.hasOwn(guestClusters, member))
+    return (
+      !guestClusters[member].outage &&
+      !outages.applicationFreezes?.some(({ of, to }) => to === null && of === member)
+    );
   const isFrozen = outages.freezes?.some(({ vm, to }) => to === null && vm === member);
   return Object.hasOwn(vms, member) && isServing(vms[member]) && !isFrozen;
 };

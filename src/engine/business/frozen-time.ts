@@ -2,7 +2,7 @@
  * A view of the datacenter as its users experienced it, in which frozen time counts as part of outages. See
  * `domain/outages/freezes.ts`.
  */
-import { withFreezes } from '../../domain/outages/freezes.ts';
+import { NO_FREEZES, othersWithFreezes, withFreezes } from '../../domain/outages/freezes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/outage-chart.ts';
 import type { Freeze, PastOutage, OutageTransitions } from '../../domain/records/outages.ts';
 import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
@@ -32,12 +32,16 @@ export const openOutages = (world: ReadWorld): readonly AnyOutage[] =>
 
 /** Returns a view of this instant for queries about downtime, services and cost. No rule may run on it. */
 export const withFrozenTime = (world: World): World => {
-  const { past, freezes } = world.outages;
-  if (!freezes || shownOpen.has(world)) return world;
+  const { past, freezes = NO_FREEZES, applicationFreezes } = world.outages;
+  if ((freezes === NO_FREEZES && !applicationFreezes) || shownOpen.has(world)) return world;
   const all: AnyOutage[] = withFreezes([...past, ...openOutages(world)], freezes);
   const view = {
     ...world,
-    outages: { ...world.outages, past: all.filter((it): it is PastOutage => it.to !== null) },
+    outages: {
+      ...world.outages,
+      past: all.filter((it): it is PastOutage => it.to !== null),
+      ...(applicationFreezes && { others: othersWithFreezes(world.outages) }),
+    },
   };
   shownOpen.set(
     view,

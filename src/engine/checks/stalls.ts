@@ -1,6 +1,6 @@
 /** Which running virtual machines are frozen, because they are waiting for their disks. */
 import type { StalledVms, StorageObstacle } from '../../domain/diagnosis.ts';
-import type { HostId, LunId, VmId } from '../../domain/ids.ts';
+import type { HostId, LunId, SimEventId, VmId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { unsharedNetwork } from '../cluster/storage/file-sharing.ts';
@@ -40,14 +40,24 @@ const holdOn = (world: ReadWorld, lun: Lun, host: HostId): StorageObstacle | nul
 const canRedirect = (world: ReadWorld, { id, kind, access }: Lun): boolean =>
   kind === 'csv' && access.some(({ host }) => pathObstacle(world, host, id) === null);
 
+/** Whether a LUN waits for the other controller of its array to take over (F-20). */
+export const isInTakeover = ({ arrays }: ReadWorld, { array, controller }: Lun): boolean =>
+  arrays[array].stallUntil !== null &&
+  serves(arrays[array]) &&
+  arrays[array].controllersOut.includes(controller);
+
+/** Returns the event of the controller fault during which one of these LUNs is taken over. */
+export const takeoverOf = ({ luns, faults }: ReadWorld, ids: readonly LunId[]): SimEventId | undefined =>
+  readAll(faults).findLast(
+    ({ fault }) => fault.kind === 'controllerFailover' && ids.some((id) => luns[id].array === fault.array),
+  )?.because;
+
 /** Returns the virtual machines that wait only for the other controller of an array to take over (F-20). */
 const inTakeover = (world: ReadWorld, seen: Set<VmId>): StalledVms[] =>
   readAll(world.arrays).flatMap((array): StalledVms[] => {
     if (array.stallUntil === null || !serves(array)) return [];
     const vms = readAll(world.luns)
-      .flatMap((lun) =>
-        lun.array === array.id && array.controllersOut.includes(lun.controller) ? lun.vms : [],
-      )
+      .flatMap((lun) => (lun.array === array.id && isInTakeover(world, lun) ? lun.vms : []))
       .filter((vm) => isServing(world.vms[vm]) && !seen.has(vm) && seen.add(vm));
     if (vms.length === 0) return [];
     const hosts = [...new Set(vms.map((vm) => world.vms[vm].lastHost))];

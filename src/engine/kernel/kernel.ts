@@ -39,10 +39,12 @@ type Subscriber = {
   synchronous?: true;
 };
 
-/** `note` runs at the end of an instant in which one of the `after` events was emitted, or in which a machine is frozen. */
 export type FreezeWatch = {
   after: ReadonlySet<SimEventName>;
+  /** Runs at the end of an instant in which one of the `after` events was emitted, or in which a machine is frozen. */
   note: (world: World, lastEventId: SimEventId) => void;
+  /** Runs after that, at the end of every instant of a datacenter that has a guest cluster. */
+  noteApplications: (world: World) => void;
 };
 
 /** The rules by name, the subscribers of each event, and the rule for each request. */
@@ -302,9 +304,10 @@ export const createKernel = (
   };
 
   const endInstant = (): void => {
-    if (storageEventId === null && world.outages.freezes?.at(-1)?.to !== null) return;
-    freezeWatch?.note(world, storageEventId ?? world.nextFact - 1);
+    if (storageEventId !== null || world.outages.freezes?.at(-1)?.to === null)
+      freezeWatch?.note(world, storageEventId ?? world.nextFact - 1);
     storageEventId = null;
+    if (world.nextId.guestCluster) freezeWatch?.noteApplications(world);
   };
 
   const runUntil = (at: SimMs): void => {

@@ -6,11 +6,11 @@ import type { SimEventName } from '../../domain/events.ts';
 import type { SimEventId, VmId } from '../../domain/ids.ts';
 import { NO_FREEZES } from '../../domain/outages/freezes.ts';
 import type { Freeze } from '../../domain/records/outages.ts';
-import { frozenIn } from '../checks/stalls.ts';
+import { frozenIn, takeoverOf } from '../checks/stalls.ts';
 import type { FreezeWatch } from '../kernel/kernel.ts';
 import { OUTAGES_LISTED, reasonsOf } from '../kernel/outages.ts';
-import { allOf } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
+import { noteApplicationFreezes } from './application-freezes.ts';
 
 /** The event with which the host of a virtual machine began to hold its I/O. */
 const holdOf = ({ vms, luns }: World, vm: VmId): SimEventId | undefined =>
@@ -22,15 +22,8 @@ const holdOf = ({ vms, luns }: World, vm: VmId): SimEventId | undefined =>
     })
     .at(0);
 
-/** Returns the event of the controller fault during which a machine's LUNs are being taken over. */
-const takeoverOf = ({ vms, luns, faults }: World, vm: VmId): SimEventId | undefined =>
-  allOf(faults).findLast(
-    ({ fault }) =>
-      fault.kind === 'controllerFailover' && vms[vm].luns.some((lun) => luns[lun].array === fault.array),
-  )?.because;
-
 const openFreeze = (world: World, vm: VmId, lastEventId: SimEventId): Freeze => {
-  const because = holdOf(world, vm) ?? takeoverOf(world, vm) ?? lastEventId;
+  const because = holdOf(world, vm) ?? takeoverOf(world, world.vms[vm].luns) ?? lastEventId;
   const reasons = reasonsOf(world.history, because);
   return { vm, from: world.now, to: null, planned: false, because, endedBy: null, reasons };
 };
@@ -79,4 +72,5 @@ export const freezeWatch: FreezeWatch = {
     'volumeNotAccessible',
   ]),
   note,
+  noteApplications: noteApplicationFreezes,
 };

@@ -57,27 +57,6 @@ export const forgottenUntil = ({ outages }: ReadWorld, services: readonly Servic
   return ends.length === 0 ? 0 : Math.max(...ends) + recoveryMs(services);
 };
 
-/**
- * Returns the periods in which no node of a guest cluster ran, and one of them only had its I/O paused. The guest cluster
- * does not notice these, so it records no outage, but its users wait.
- */
-const stallsOf = ({ id, members }: ReadGuestCluster, downs: ReadonlyMap<MemberId, Noted[]>): Noted[] => {
-  const ofNodes = members.map(({ vm }) => downs.get(vm) ?? []);
-  const freezes = ofNodes.flat().filter(({ frozenUntil }) => frozenUntil !== undefined);
-  const narrowed = (stalls: Noted[], own: readonly Noted[]) =>
-    stalls.flatMap((stall) =>
-      own
-        .map((down) => ({ ...stall, from: Math.max(stall.from, down.from), to: Math.min(stall.to, down.to) }))
-        .filter(({ from, to }) => from < to),
-    );
-  return ofNodes
-    .reduce(
-      narrowed,
-      freezes.map((it): Noted => ({ ...it, to: it.frozenUntil! })),
-    )
-    .map((it) => ({ ...it, cause: { ...it.cause, member: id, since: it.from } }));
-};
-
 /** Outages that ended before `since` are left out. */
 export const evidenceIn = (world: ReadWorld, since: SimMs): MemberHistory => {
   const downs = new Map<MemberId, Noted[]>();
@@ -108,12 +87,9 @@ export const evidenceIn = (world: ReadWorld, since: SimMs): MemberHistory => {
     const isOverdue = outage.planned && (waitsForCluster(world, vm) || isLeftOff(world, vm));
     note(vm.id, isOverdue ? { ...outage, planned: false } : outage);
   }
-  for (const cluster of Object.values(world.guestClusters)) {
+  for (const cluster of Object.values(world.guestClusters))
     if (cluster.outage)
       note(cluster.id, { ...cluster.outage, ...(!isOnlyFrozen(cluster) && { memory: 'lost' }) });
-    const stalls = stallsOf(cluster, downs);
-    if (stalls.length > 0) downs.set(cluster.id, [...(downs.get(cluster.id) ?? []), ...stalls]);
-  }
   for (const { id, vm, reachableAt } of Object.values(world.servers))
     if (vm === null) note(id, { from: 0, to: reachableAt, planned: false, because: 0 });
   // The outages of a server that is a virtual machine are those of that machine.

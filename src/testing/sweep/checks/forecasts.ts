@@ -244,9 +244,19 @@ const ofFounders = ({ cluster, backAfter, backWith }: QuorumForecast, engine: En
 };
 
 /** Checks the reasons that the records show. The others come from the diagnosis, which has its own check. */
-const isReason = ({ vm: id, why }: RestartForecast, { vms, hosts, groups, clusters }: World): boolean => {
+const isReason = ({ vm: id, why }: RestartForecast, world: World): boolean => {
+  const { vms, hosts, groups, clusters, luns } = world;
   const vm = vms[id];
   if (why === 'unprotected') return vm.group === null && !hasHa(vm, hosts[vm.lastHost]);
+  // A machine outside the cluster still needs it to reach a shared volume (R-1404).
+  if (why === 'clusterDown' && vm.group === null) {
+    const { cluster } = hosts[vm.lastHost];
+    return (
+      cluster !== null &&
+      clusters[cluster].component === null &&
+      vm.luns.some((lun) => luns[lun].kind !== 'plain')
+    );
+  }
   const isClusterDown = vm.group !== null && clusters[groups[vm.group].cluster].component === null;
   return why === undefined || (why === 'clusterDown') === isClusterDown;
 };

@@ -235,10 +235,11 @@ const ofStage = ({ vm, shown: { stage, tile } }: Case, condition: VmCondition): 
   return { 'machine on the stage': stage.state === tile.state, 'users on the stage': stage.users === users };
 };
 
-/** The stage leaves a stopped machine in its lost site, although the other site may already own its group. */
+/** The stage leaves a stopped or saved machine in its lost site, although the other site may already own its group. */
 const isLeftInLostSite = ({ vm, world, shown: { stage } }: Case): boolean => {
   const { site } = world.hosts[vm.lastHost];
-  return stage?.host === vm.lastHost && vm.phase.kind === 'off' && Boolean(site && world.sites[site].down);
+  const isAtRest = vm.phase.kind === 'off' || vm.phase.kind === 'saved';
+  return stage?.host === vm.lastHost && isAtRest && Boolean(site && world.sites[site].down);
 };
 
 const ofMachine = (one: Case, condition: VmCondition): string[] => {

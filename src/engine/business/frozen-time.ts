@@ -6,6 +6,7 @@ import { NO_FREEZES, othersWithFreezes, withFreezes } from '../../domain/outages
 import { LONGEST_PAUSE_MS } from '../../domain/outages/outage-chart.ts';
 import type { Freeze, PastOutage, OutageTransitions } from '../../domain/records/outages.ts';
 import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { noteOrigin, originOf } from '../kernel/origin.ts';
 import { readAll } from '../kernel/small-tables.ts';
@@ -65,3 +66,13 @@ export const isCounted = (world: World, outage: AnyOutage): boolean =>
   !outage.planned ||
   lengthOf(world, outage) > LONGEST_PAUSE_MS ||
   (outage.to === null && !world.migrations[world.vms[outage.vm].migration!]?.live);
+
+/** Returns a test for the downtime that is only the pause of a live migration, by its machine and its start. */
+export const pausesIn = (world: World): ((member: string, since: SimMs) => boolean) => {
+  const pauses = new Set(
+    [...world.outages.past, ...openOutages(world)].flatMap((it) =>
+      isCounted(world, it) ? [] : `${it.vm} ${it.from}`,
+    ),
+  );
+  return (member, since) => pauses.has(`${member} ${since}`);
+};

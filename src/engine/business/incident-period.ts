@@ -11,7 +11,7 @@ import { sumOf } from '../../lib/format/numbers.ts';
 import type { Sliced } from '../../lib/slices.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
-import { isCounted, type AnyOutage } from './frozen-time.ts';
+import { isCounted, pausesIn, type AnyOutage } from './frozen-time.ts';
 import { amountsIn, moneyIn } from './money/figures.ts';
 import { lossesIn, machineOutages } from './money/losses.ts';
 import { NOTICED_MS } from './services/slowness.ts';
@@ -44,15 +44,12 @@ const jobEndsIn = ({ history, jobs }: World) => {
 /** The pause of a live migration begins no incident. */
 const ofServices = (world: World, services: readonly Service[], intervals: readonly ServiceInterval[]) => {
   const noticed = new Map(noticedByPeople(services).map((it) => [it.name, it]));
-  const pauses = new Set(
-    machineOutages(world).flatMap((it) => (isCounted(world, it) ? [] : `${it.vm} ${it.from}`)),
-  );
+  const isPause = pausesIn(world);
   const jobEndOf = jobEndsIn(world);
   return intervals.flatMap((interval): Hindrance[] => {
     const { service, from, to, lost, cause } = interval;
     const down = cause.kind === 'down' ? cause : null;
-    if (lost === 0 || !noticed.has(service) || (down && pauses.has(`${down.member} ${down.since}`)))
-      return [];
+    if (lost === 0 || !noticed.has(service) || (down && isPause(down.member, down.since))) return [];
     const reach = Math.max(to, down ? jobEndOf(down.because) : 0);
     const isPriced = losesMoney(noticed.get(service)!);
     return [{ from, to, reach, planned: down?.planned ?? false, isPriced, interval }];

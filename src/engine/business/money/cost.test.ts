@@ -3,7 +3,7 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
 import { toFile } from '../../../scenario/to-file.ts';
-import { PRODUCT_DATACENTERS } from '../../../testing/product-datacenters.ts';
+import { PRODUCT_DATACENTERS, productDatacenter } from '../../../testing/product-datacenters.ts';
 import { referenceAt } from '../../../testing/reference.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { answer } from '../../answers/queries.ts';
@@ -144,4 +144,19 @@ describe('the figures of a datacenter', () => {
     accepted(engine, 'configureMoney', { restoreDefaults: true });
     expect(answer(engine, 'money', {})).toMatchObject({ host: 7_500, array: 18_000, currency: '$' });
   });
+});
+
+it('given a live migration of each machine in turn, then no pause costs anything, at any instant', () => {
+  const sample = productDatacenter('r2-shared-volumes');
+  const engine = createEngine({ ...sample, money: { perHour: { [sample.vms[0].name]: 1_000 } } });
+  const { vms, hosts, outages } = engine.world;
+  for (const { id, lastHost } of Object.values(vms).slice(0, 4)) {
+    const to = Object.values(hosts).find((host) => host.id !== lastHost)!.id;
+    accepted(engine, 'liveMigrate', { vm: id, to });
+    while (vms[id].migration !== null) {
+      engine.runUntil(engine.world.now + SECOND / 4);
+      expect(answer(engine, 'cost', { from: 0 })).toMatchObject({ total: 0, perHour: 0 });
+    }
+  }
+  expect(outages.past).toHaveLength(4);
 });

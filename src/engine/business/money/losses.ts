@@ -6,7 +6,7 @@ import type { MemberId, Service, ServiceInterval } from '../../../domain/service
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
-import { openOutages, type AnyOutage } from '../frozen-time.ts';
+import { isCounted, openOutages, pausesIn, type AnyOutage } from '../frozen-time.ts';
 import { servicesIn } from '../services/defined.ts';
 import { amountsIn, moneyIn } from './figures.ts';
 
@@ -57,9 +57,10 @@ const ofMachines = (world: World, period: ReportPeriod): CausedLoss[] => {
   const amounts = amountsIn(world);
   if (amounts.size === 0) return [];
   const nameOf = nameIn(world);
-  return machineOutages(world).flatMap(({ vm, from: since, to: end }) => {
+  return machineOutages(world).flatMap((outage) => {
+    const { vm, from: since, to: end } = outage;
     const [from, to] = [Math.max(since, period.from), Math.min(end ?? Infinity, period.to)];
-    if (!amounts.has(vm) || to <= from) return [];
+    if (!amounts.has(vm) || to <= from || !isCounted(world, outage)) return [];
     return {
       ...fixedExposure(amounts.get(vm)!),
       name: nameOf(vm),
@@ -74,10 +75,20 @@ const ofMachines = (world: World, period: ReportPeriod): CausedLoss[] => {
 
 const isCostly = ({ work, sales, perHour }: Exposure): boolean => work + sales + perHour > 0;
 
+/** Connections survive the pause of a live migration, so it costs nothing. */
+const withoutPauses = (world: World, intervals: readonly ServiceInterval[]): readonly ServiceInterval[] => {
+  if (!intervals.some(({ cause }) => cause.kind === 'down' && cause.planned)) return intervals;
+  const isPause = pausesIn(world);
+  return intervals.filter(({ cause }) => cause.kind !== 'down' || !isPause(cause.member, cause.since));
+};
+
 /** Returns the losses in a period that is not in the future, from the intervals of its services. */
 export const lossesIn = (
   world: World,
   period: ReportPeriod,
   intervals: readonly ServiceInterval[],
   services?: readonly Service[],
-): CausedLoss[] => [...ofServices(world, intervals, services), ...ofMachines(world, period)].filter(isCostly);
+): CausedLoss[] =>
+  [...ofServices(world, withoutPauses(world, intervals), services), ...ofMachines(world, period)].filter(
+    isCostly,
+  );

@@ -22,6 +22,7 @@ import { allEvents, chainOf } from '../../../engine/kernel/history.ts';
 import type { Dice } from '../../../engine/testing/dice.ts';
 import { whySummary } from '../../../features/why/why-summary.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
+import { LONGEST_PAUSE_MS } from '../../../domain/outages/outage-chart.ts';
 import { PAUSE, sessionsText } from '../../../domain/services/text.ts';
 import { findsOf, says } from '../phrases.ts';
 
@@ -223,15 +224,21 @@ const ofMembers = (engine: Engine, { services, stretches, outages }: Trace): str
 };
 
 /** An incident's cost must cover the time in which services reconnect after it, and a cost of 0 must have a reason. */
-const ofCost = (engine: Engine, { now, services, stretches }: Trace): string[] => {
+const ofCost = (engine: Engine, { now, services, stretches, outages }: Trace): string[] => {
   const incident = answer(engine, 'currentIncident', {});
   if (!incident) return [];
   const { from, to, cost } = incident;
   const { employees, hourOfWork, salesPerDay } = moneyIn(engine.world);
   const hasPrice = ({ users, workLostPercent, salesLostPercent }: Service) =>
     employees * hourOfWork * users * workLostPercent + salesPerDay * salesLostPercent > 0;
-  const ofPriced = stretches.filter(({ service }) =>
-    services.some((it) => it.name === service && hasPrice(it)),
+  // The pause of a live migration does not count as downtime.
+  const isPause = ({ cause }: ServiceInterval) =>
+    cause.kind === 'down' &&
+    outages.some(
+      (it) => it.vm === cause.member && it.from === cause.since && it.planned && it.ms <= LONGEST_PAUSE_MS,
+    );
+  const ofPriced = stretches.filter(
+    (one) => !isPause(one) && services.some((it) => it.name === one.service && hasPrice(it)),
   );
   const priced = ofPriced.filter(({ state }) => state === 'Unavailable');
   // Any other wording would also deny that a service was degraded.

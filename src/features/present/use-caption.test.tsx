@@ -62,6 +62,22 @@ it('given a migration after a failure, then the downtime is that of the incident
   expect(labels).toEqual(['downtime', 'planned downtime']);
 });
 
+it('given a live migration after a failure, then the figures of the failure do not stand beside its result', () => {
+  const engine = createEngine(productDatacenter('three-nodes'));
+  const failure = kill(engine, 'HVNODE02');
+  engine.runUntil(15 * MINUTE);
+  accepted(engine, 'healFault', failure);
+  engine.runUntil(50 * MINUTE);
+  const vm = vmNamed(engine, 'VM-DC01');
+  accepted(engine, 'liveMigrate', { vm, to: hostNamed(engine, 'HVNODE03') });
+  while (engine.world.vms[vm].migration !== null) engine.runUntil(engine.world.now + SECOND);
+  expect(captionOf(engine, answer(engine, 'businessImpact', {}))).toMatchObject({
+    sentence: 'VM-DC01 moved to HVNODE03.',
+    figures: [{ label: expect.stringMatching(/available$/) }],
+    showsIncident: false,
+  });
+});
+
 it('given an application that crashed before a node fails, then the cluster is not said to learn of both', () => {
   const engine = createEngine(productDatacenter('reference'));
   inject(engine, { kind: 'appCrash', vm: 'vm:1' });

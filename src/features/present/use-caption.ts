@@ -24,8 +24,12 @@ const countFigure = ({ vms, serving, frozen }: VmCount): ShownFigure => {
 };
 
 /** Beside an unrelated sentence, the length and cost of what is over would look like its result. */
-const isAbout = ({ to, planned }: { to: number | null; planned: boolean }, headline: Headline): boolean =>
-  to === null || isResult(headline) || headline.tone === 'calm' || (planned && headline.tone === 'good');
+const isAbout = ({ to, planned }: { to: number | null; planned: boolean }, headline: Headline): boolean => {
+  const { tone, since = 0 } = headline;
+  return (
+    to === null || (to >= since && (isResult(headline) || tone === 'calm' || (planned && tone === 'good')))
+  );
+};
 
 const costFigures = ({ incident, currency, perHour }: BusinessImpact): ShownFigure[] =>
   incident?.cost ? [{ label: 'cost', value: incidentCostText(incident, currency), isBad: perHour > 0 }] : [];

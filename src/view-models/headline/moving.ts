@@ -68,7 +68,7 @@ export const movedHeadline = ({ facts, tables, at }: DatacenterState) => {
     if (tone === undefined) continue;
     const name = nameOfIn(tables)(event.ids.vm!);
     const detail = `${eventSentence(event, nameOfIn(tables))}.`;
-    return { tone, sentence: `${name} ${predicate}.`, detail };
+    return { tone, sentence: `${name} ${predicate}.`, detail, since: event.at };
   }
   return null;
 };

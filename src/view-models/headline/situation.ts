@@ -38,6 +38,8 @@ export type Headline = {
   besideServices?: { cause: string; below: string };
   /** Set if `sentence` reports the end of an incident, to whose duration the parts add up. */
   ending?: IncidentEnding;
+  /** Set if `sentence` reports a move. An incident that ended before this time has nothing to do with it. */
+  since?: SimMs;
   /** The reasons that `detail` gives, with what they claim. */
   reasons?: readonly DownReason[];
   /** The form for the setting that `detail` mentions last. */

@@ -132,6 +132,6 @@ export const moving: HeadlineRule = (situation) => {
 /** A successful move is not reported while other virtual machines are unavailable, or beside anything serious. */
 export const migrationEnded: HeadlineRule = ({ state, problems }) => {
   const ended = [...state.tables.migrations.values()].findLast(({ endedAt }) => isGoodNews(endedAt, state));
-  if (ended && missingIn(state) <= 0) return ofEnded(ended, state);
+  if (ended && missingIn(state) <= 0) return { ...ofEnded(ended, state), since: ended.startedAt };
   return problems.some(({ severity }) => severity === 'serious') ? null : movedHeadline(state);
 };

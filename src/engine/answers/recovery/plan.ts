@@ -434,9 +434,7 @@ export function* planRecovery(world: World, needed: readonly VmId[] = []): Slice
     servedAt: outcome.servedAt,
     isOfWork,
     firstBackAt: isOfWork && outcome.firstBackAt > (steps.at(-1)?.at ?? at) ? outcome.firstBackAt : null,
-    spared: inOrder(new Set([...(untouched?.noticed ?? []), ...(untouched?.down ?? [])])).filter(
-      (vm) => !hit.has(vm) && !down.has(vm),
-    ),
+    spared: inOrder(untouched?.noticed ?? []).filter((vm) => !hit.has(vm) && !down.has(vm)),
     lost,
     undecided: inOrder(down).filter((vm) => !explained.has(vm)),
     isFailingOver,

@@ -4,9 +4,9 @@ import type { Scenario } from '../../domain/scenario.ts';
 import type { DesignSource } from '../../domain/cost/table.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { RisksJob } from '../../domain/risks/analysis.ts';
-import { repairsIn } from '../../engine/answers/recovery/moves.ts';
 import { restoreEngine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
+import { isOutOfRepair } from '../risks/broken.ts';
 import { savedAtStart, savedOf } from '../risks/job.ts';
 import { openSaved } from '../risks/open.ts';
 import { atRest } from '../years/at-rest.ts';
@@ -18,7 +18,7 @@ import { appliedWithQuote } from './applied/answer.ts';
  */
 export const needsRepair = (world: World, { assumptions }: Scenario): boolean =>
   Object.values(world.vms).some(({ outage }) => outage?.planned === false) ||
-  (!assumptions && repairsIn(world).length > 0);
+  (!assumptions && isOutOfRepair(world));
 
 /**
  * Advances to a full minute. Heartbeats and health checks repeat within a minute, so results would otherwise depend on

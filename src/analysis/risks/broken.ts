@@ -2,13 +2,20 @@
 import type { HostId } from '../../domain/ids.ts';
 import type { BrokenPart } from '../../domain/risks/analysis.ts';
 import { repairsIn } from '../../engine/answers/recovery/moves.ts';
+import { poolsCatchingUp, poolsIn } from '../../engine/hardware/pools.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { formatCount } from '../../lib/format/format.ts';
+
+/** Whether something has to be put back into service, or a pool lacks copies of its data. */
+export const isOutOfRepair = (world: World): boolean =>
+  repairsIn(world).length > 0 || poolsIn(world).some(({ pool }) => pool.gaps.length > 0);
 
 /** `subjects`: those of the single failures that have already happened. */
 export const brokenIn = (world: World, subjects: readonly string[]): BrokenPart[] => {
   const repairs = repairsIn(world);
-  if (repairs.length === 0) return [];
+  // Other repairs include the wait for a pool.
+  if (repairs.length === 0)
+    return poolsCatchingUp(world).map(({ name }) => ({ name, isFault: false, state: 'catching up' }));
   const isOff = (id: HostId) => world.hosts[id].power.kind === 'off';
   const faults = Object.values(world.faults).map(({ fault }) => ('host' in fault ? fault.host : undefined));
   const stepsOf = (id: string) =>

@@ -15,10 +15,10 @@ import { versionOn } from '../../engine/hardware/version.ts';
 import { companionsOf } from '../../engine/hyperv/own-luns.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { named } from '../../engine/checks/names.ts';
-import { repairsIn } from '../../engine/answers/recovery/moves.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { evidenceBehind } from './imported.ts';
 import { moreNodes } from '../../domain/risks/risk-text.ts';
+import { isOutOfRepair } from './broken.ts';
 
 /** One change, or the same change for several objects. Kind `repair` has none, and repairs everything that is broken. */
 export type CandidateChange = {
@@ -245,7 +245,7 @@ export const candidatesFor = (
   const kinds = new Set([...spares, ...reasons.flatMap(({ kind }) => BY_REASON[kind] ?? [])]);
   return [
     ...fixFor(evidence, one, reasons),
-    ...(repairsIn(world).length > 0 ? [{ kind: 'repair' as const, changes: [], size: 0.5 }] : []),
+    ...(isOutOfRepair(world) ? [{ kind: 'repair' as const, changes: [], size: 0.5 }] : []),
     ...[...kinds].flatMap((kind) =>
       candidateOf(
         world,

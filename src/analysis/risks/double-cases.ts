@@ -1,7 +1,8 @@
 /** Two hosts at once, and one host while another is in maintenance. Their number grows with the square of the hosts. */
 import type { Host } from '../../domain/records/hardware.ts';
 import type { FailureCase } from '../../domain/risks/analysis.ts';
-import { accepts } from '../../engine/answers/offers/refusal.ts';
+import { refusalText } from '../../domain/refusals.ts';
+import { accepts, refusalOf } from '../../engine/answers/offers/refusal.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { formatCount } from '../../lib/format/format.ts';
@@ -46,6 +47,20 @@ const fullest = (world: World, pairs: Pair[]): Pair[] => {
   return pairs.filter((pair) => kept.has(pair));
 };
 
+/** Says why these hosts cannot be evacuated. Of nodes with the same refusal, that of the first is quoted. */
+const undrainableNotes = (world: World, hosts: readonly Host[]): string[] => {
+  const refusalFor = ({ id, node }: Host) => node && refusalOf(world, 'evacuateNode', { host: id });
+  return [...Map.groupBy(hosts, (host) => refusalFor(host)?.because).values()].map((alike) => {
+    const [lead, refusal] = [
+      `Maintenance is not played for ${listed(alike.map(({ name }) => name))}`,
+      refusalFor(alike[0]),
+    ];
+    return refusal
+      ? `${lead}. ${refusalText(refusal).reason}`
+      : `${lead}, because only a node of a failover cluster can be evacuated.`;
+  });
+};
+
 export const doubleCases = (world: World): { cases: FailureCase[]; notes: string[] } => {
   const hosts = Object.values(world.hosts).filter(({ power }) => power.kind !== 'off');
   const clusters = [...Map.groupBy(hosts, (host) => clusterNameOf(world, host) ?? host).values()];
@@ -53,7 +68,7 @@ export const doubleCases = (world: World): { cases: FailureCase[]; notes: string
   const all = isMixed ? pairsAmong(hosts) : clusters.flatMap(pairsAmong);
   const pairs = fullest(world, all);
   const drainable = new Set(hosts.filter(({ id }) => accepts(world, 'evacuateNode', { host: id })));
-  const others = hosts.filter((host) => !drainable.has(host)).map(({ name }) => name);
+  const others = hosts.filter((host) => !drainable.has(host));
   const inTurn = pairs
     .filter(([first, second]) => first.cluster === second.cluster)
     .flatMap(([first, second]): Pair[] => [
@@ -71,9 +86,7 @@ export const doubleCases = (world: World): { cases: FailureCase[]; notes: string
     clusters.length > 1 &&
       byMaintained.length > 0 &&
       'During maintenance, only the other nodes of the same cluster fail.',
-    others.length > 0 &&
-      hosts.length > 1 &&
-      `Maintenance is not played for ${listed(others)}, because only a running node of a failover cluster can be evacuated.`,
+    ...(hosts.length > 1 ? undrainableNotes(world, others) : []),
   ];
   return {
     cases: [

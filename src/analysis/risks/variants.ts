@@ -8,6 +8,7 @@ import type { RandomSource } from '../../engine/kernel/kernel.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { lazyEngineParts } from '../../engine/wiring/lazy-rules.ts';
 import { repairsIn } from '../../engine/answers/recovery/moves.ts';
+import { poolsCatchingUp } from '../../engine/hardware/pools.ts';
 import { wiring } from '../../engine/wiring/wiring.ts';
 import { plansOf, type History, type ReplayPlans, type RedesignedPlan } from '../what-if/history.ts';
 import { Replay, type ReplayPlan } from '../what-if/replay.ts';
@@ -27,6 +28,7 @@ export const repairAll = ({ world, order, runUntil }: Pick<Engine, 'world' | 'or
     for (const { name, args } of repairsIn(world)) order(name, args);
     runUntil(world.now + ROUND_MS);
   }
+  for (const { pool } of poolsCatchingUp(world)) runUntil(Math.max(world.now, pool.healthyAt ?? 0));
 };
 
 const repaired = (world: World, randomSource?: RandomSource): World => {

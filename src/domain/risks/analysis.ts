@@ -224,13 +224,13 @@ export type Risk = {
 };
 
 /**
- * A part that the repairs of a fix candidate put back into service. `name` completes "Repair …". Only a host has a
- * `state`. `isFault`: it was not taken out of service on purpose.
+ * A part that the repairs of a fix candidate put back into service. `name` completes "Repair …". Only a host or a
+ * storage pool has a `state`. `isFault`: it was not taken out of service on purpose.
  */
 export type BrokenPart = {
   name: string;
   isFault: boolean;
-  state?: 'down' | 'in maintenance' | 'out of its cluster';
+  state?: 'down' | 'in maintenance' | 'out of its cluster' | 'catching up';
 };
 
 /** What is known before the first case is played. */

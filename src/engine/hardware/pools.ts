@@ -9,6 +9,10 @@ export type PoolArray = ReadWorld['arrays'][string] & { readonly pool: ReadPool 
 export const poolsIn = (world: ReadWorld): PoolArray[] =>
   allOf(world.arrays).filter((array): array is PoolArray => array.pool !== undefined);
 
+/** The pools whose storage jobs will make all volumes healthy without an administrator. */
+export const poolsCatchingUp = (world: ReadWorld): PoolArray[] =>
+  poolsIn(world).filter(({ pool }) => pool.healthyAt !== null);
+
 export const poolOfCluster = (world: ReadWorld, cluster: ClusterId | null): PoolArray | undefined =>
   poolsIn(world).find(({ pool }) => pool.cluster === cluster);
 

@@ -66,6 +66,13 @@ const ofChanges = (alike: readonly Change[], hosts: number): LabelsInput | undef
 
 const ofRepairs = (broken: readonly BrokenPart[]): LabelsInput => {
   if (broken.length === 0) return { name: 'repairs', heading: 'Repair what is broken' };
+  if (broken.every(({ state }) => state === 'catching up'))
+    return {
+      name: 'a healthy pool',
+      heading: 'Wait for the storage pool',
+      button: 'Skip the wait',
+      text: 'It is catching up, and needs no change.',
+    };
   const [{ name, isFault }] = broken;
   if (broken.length > 1)
     return { name: `${spelled(broken.length)} repairs`, heading: `Make ${spelled(broken.length)} repairs` };

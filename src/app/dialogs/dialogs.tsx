@@ -71,7 +71,7 @@ export type OpenedDialog =
    * The search for actions. `on` is the object that it was opened on. `command` opens that form immediately; on a job,
    * to restart it.
    */
-  | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName }
+  | { kind: 'orders'; what: 'faults' | 'everything'; on: string | null; command?: CommandName; to?: string }
   | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
   | ({ kind: 'replicas' } & ReplicaDialogOf)
   | { kind: 'faults' }

@@ -1,5 +1,6 @@
 /** Opens the dialog with the forecast for an action that was chosen in the search. */
 import type { ClusterId, HostId, SiteId, VmId } from '../../domain/ids.ts';
+import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
 import type { ForecastRequest } from '../../features/commands/steps.ts';
 import { useHostRows } from '../../store/selectors/rows.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
@@ -103,7 +104,9 @@ export function ForecastDialog({
     case 'updateCluster':
       return <UpdateDialog cluster={subject as ClusterId} earlier={earlier} onClose={onClose} />;
     case 'upgradeCluster':
-      return <UpgradeDialog cluster={subject as ClusterId} onClose={onClose} />;
+      return (
+        <UpgradeDialog cluster={subject as ClusterId} goal={to as ClusterOs | undefined} onClose={onClose} />
+      );
     default: {
       const HostDialog = HOST_DIALOGS[action];
       return host && <HostDialog host={host} onClose={onClose} />;

@@ -30,6 +30,8 @@ export type ActionsDialogProps = Pick<ViewProps, 'goTo'> & {
   on: string | null;
   /** A command to open directly, skipping the search. */
   command?: CommandName;
+  /** The target that the dialog of `command` begins with. */
+  to?: string;
   /** The action and arguments of a job to restart. */
   again?: { name: string; fields: CurrentSettings };
   /** The actions of the window, in groups. */
@@ -46,7 +48,7 @@ const NOTHING: ReadonlyMap<string, string> = new Map();
 const isAboutFaults = ({ target }: SearchResult): boolean =>
   'form' in target && ['injectFault', 'healFault', 'healEverything'].includes(target.form.operation);
 
-const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: ActionsDialogProps) => {
+const useSteps = ({ what, on, command, to, again, actions, help, goTo, onClose }: ActionsDialogProps) => {
   const { tables, veiled } = useOpeningState();
   const onConnect = useConnect();
   const faultsOnly = what === 'faults';
@@ -66,7 +68,7 @@ const useSteps = ({ what, on, command, again, actions, help, goTo, onClose }: Ac
   const [step, setStep] = useState<DialogStep | null>(() => {
     if (again) return restartStep(forms, again.name, again.fields);
     const form = forms.find(({ id }) => id === command);
-    return form ? stepFor({ form, values: {} }, related) : null;
+    return form ? stepFor({ form, values: to === undefined ? {} : { 'body.to': to } }, related) : null;
   });
   const isListing = step === null && state.query === '' && !veiled;
   const canHit = useCanHit(

@@ -41,14 +41,21 @@ const STEPS: Record<Next, { button: string; description: string }> = {
 
 const MINUTES = [15, 30, 45, 60, 90, 120, 180];
 
+type UpgradeDialogProps = {
+  cluster: ClusterId;
+  /** The version that is chosen at first; by default the next one. */
+  goal?: ClusterOs | undefined;
+  onClose: () => void;
+};
+
 /** Rehearses the upgrade to a chosen version, and starts its next step. */
-export function UpgradeDialog({ cluster, onClose }: { cluster: ClusterId; onClose: () => void }) {
+export function UpgradeDialog({ cluster, goal, onClose }: UpgradeDialogProps) {
   const runAction = useRunAction();
   const readOnly = useReadOnly();
   const isRedacted = useDatacenter(({ veiled }) => veiled);
   const record = useEntity('clusters', cluster);
   const later = record ? laterVersions(record.os) : [];
-  const [chosen, choose] = useState<ClusterOs>();
+  const [chosen, choose] = useState(goal);
   const [installMinutes, setMinutes] = useState<number>(INSTALL_MINUTES.usual);
   const to = later.find((os) => os === chosen) ?? later.at(0);
   const forecast = useUpgradeForecast({ cluster, to, installMinutes });

@@ -15,7 +15,7 @@ const MAX_NAMES = 4;
 const durationOrNone = (ms: number): string => (ms === 0 ? 'None' : formatDuration(ms));
 
 const endOf = ({ os, blocker }: UpgradeRound): string =>
-  blocker === null ? `Functional level ${FUNCTIONAL_LEVELS[os]}` : 'Blocked';
+  blocker === null ? `Update to functional level ${FUNCTIONAL_LEVELS[os]}` : 'Blocked';
 
 export function Rehearsal({ forecast }: { forecast: UpgradeForecast }) {
   const nameOf = useNameOf();
@@ -62,7 +62,7 @@ export function Rehearsal({ forecast }: { forecast: UpgradeForecast }) {
             numeric: true,
             cell: (round) => durationOrNone(round.noSpareMs),
           },
-          { title: 'Ends with', cell: endOf },
+          { title: 'Afterward', cell: endOf },
         ]}
       />
       {rounds.map(

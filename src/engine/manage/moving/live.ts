@@ -1,4 +1,5 @@
 /** Moves without downtime: the files of a running virtual machine to another LUN (R-1382), or all of it to another host (R-1405). */
+import { runningMs } from '../../../domain/connect/uptime.ts';
 import type { CauseId, HostId, VmId } from '../../../domain/ids.ts';
 import { clusterRolesOf } from '../../../domain/roles/settings.ts';
 import { can, newestOf } from '../../../domain/versions/versions.ts';
@@ -38,9 +39,12 @@ export const movesRunning = (
  * not simulated.
  */
 export const continueOn = (ctx: Ctx, id: VmId, on: HostId, cause: CauseId): void => {
-  const { phase } = ctx.edit('vms', id);
+  const vm = ctx.edit('vms', id);
+  const { phase } = vm;
   if (phase.kind === 'paused') setPhase(ctx, id, { ...phase, on }, cause);
   if (phase.kind !== 'running') return;
+  // The phase begins again, but the uptime goes on.
+  vm.ranMs = runningMs(vm, ctx.world.now);
   setPhase(ctx, id, { ...phase, on, since: ctx.world.now, guest: freezeGuest(ctx, phase.guest) }, cause);
   thawGuest(ctx, id, cause);
 };

@@ -74,7 +74,10 @@ export function* expectedWaits(
     downsOf: (member, service) =>
       evidence
         .downsOf(member, service)
-        .map((down) => (down.to < Infinity ? down : { ...down, to: endOf(down.cause.member) })),
+        // A stopped role of a server waits for a repair, even while its machine runs.
+        .map((down) =>
+          down.to < Infinity || down.cause.role ? down : { ...down, to: endOf(down.cause.member) },
+        ),
   });
   return { waits: [...found.values()].flat().filter(({ lost, to }) => lost > 0 && to > from), evidence };
 }

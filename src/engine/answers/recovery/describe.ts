@@ -165,7 +165,8 @@ export function* describePlan(world: World): Sliced<DescribedPlan> {
     spared,
     keptDown,
     lost: lostIn(plan),
-    mended: protection.mended.map(idOf),
+    // `mendedAt` is then the end of the way home, which does not wait for any warning.
+    mended: home ? [] : protection.mended.map(idOf),
     mendedAt: home?.normalAt ?? protection.mendedAt,
     disturbed: home?.vms ?? protection.disturbed,
     outlook: sentences(

@@ -17,7 +17,8 @@ export const toleranceMs = (leftMs: number): number => Math.max(15 * SECOND, lef
  * anything.
  */
 export const disturbs = ({ kind }: SimEvent): boolean =>
-  SIM_EVENTS[kind].level !== 'info' || ['vmStarting', 'vmSaving', 'vmRestoring'].includes(kind);
+  SIM_EVENTS[kind].level !== 'info' ||
+  ['vmStarting', 'vmShuttingDown', 'vmSaving', 'vmRestoring'].includes(kind);
 
 /** Checks that a countdown holds if nothing else happens, in one of five calls at random. */
 export const untrueCountdown = (engine: Engine, dice: Dice): string[] => {

@@ -26,7 +26,8 @@ const isNear = (a: number, b: number): boolean => Math.abs(a - b) <= 1e-6 * Math
 const ofShare = (engine: Engine, { share, perHour, totalPerHour }: BusinessImpact): string[] => {
   if (share === null) return skipped('a total outage costs nothing');
   const [vms, frozen] = [Object.values(engine.world.vms), frozenIn(engine.world)];
-  const isTotal = vms.every((vm) => !isServing(vm) || frozen.has(vm.id));
+  // The pause of a live migration costs nothing.
+  const isTotal = vms.every((vm) => frozen.has(vm.id) || !(isServing(vm) || vm.phase.kind === 'switching'));
   const rate = answer(engine, 'cost', { from: 0, to: 0 }).perHour;
   return judge(
     'share',

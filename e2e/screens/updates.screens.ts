@@ -31,6 +31,13 @@ tour('updates: a rolling update', async ({ page, lab, look }) => {
   await look('updates-failed');
 });
 
+tour('updates: the question about 2025', async ({ page, look }) => {
+  await page.goto('./#question=straight-to-2025');
+  await page.getByRole('button', { name: 'Rehearse the upgrade…' }).click({ timeout: 90_000 });
+  await page.getByText(/2025 takes 3\srounds/).waitFor();
+  await look('upgrade-question');
+});
+
 tour('updates: a rolling upgrade', async ({ page, lab, look }) => {
   await lab.runFile(clusterOf2016(), 20_000);
   await lab.show('Hosts');

@@ -1,5 +1,5 @@
 import { PRESETS } from '../../src/domain/cost/targets.ts';
-import { manyMachines, sample } from '../datacenters.ts';
+import { manyMachines, powerLoss, sample, withOrders } from '../datacenters.ts';
 import { analyzed, openFold } from '../plan.ts';
 import { readyReport } from '../report.ts';
 import { tour } from './tour.ts';
@@ -53,4 +53,17 @@ tour('weak points: the page, a failure, a remedy, and neutral names', async ({ p
   await openFold(page, 'Pairs of hosts');
   await page.getByRole('grid').last().getByRole('gridcell').nth(1).focus();
   await look('weak-points-many');
+});
+
+tour('weak points: a pool that is catching up', async ({ page, lab, look }) => {
+  const repair = { at: '25m', do: 'healEverything' };
+  await lab.runFile(withOrders(sample('hyperconverged'), powerLoss('HVNODE01'), repair), 1_740_000);
+  await lab.show('Risks');
+  await analyzed(page);
+  await page.getByText('Fix: a healthy pool').click();
+  await look('weak-points-catching-up');
+  await page.getByRole('button', { name: 'Skip the wait' }).click();
+  await page.getByText('Fix: a healthy pool').waitFor({ state: 'hidden' });
+  await analyzed(page);
+  await look('weak-points-caught-up');
 });

@@ -105,4 +105,6 @@ tour('window: starting', async ({ page, lab, look }) => {
   await page.reload();
   await page.getByText('Starting the datacenter…').waitFor();
   await look('window-starting');
+  await page.getByText(/Quit the browser/).waitFor({ timeout: 60_000 });
+  await look('window-starting-slowly');
 });

@@ -76,9 +76,9 @@ const ofFix = (fix: Fix, { cluster }: Names): Addition[] => {
 };
 
 const ofRepairs = (broken: readonly BrokenPart[], { hosts }: Names): Addition[] =>
-  broken.map(({ name, isFault }) => ({
+  broken.map(({ name, isFault, state }) => ({
     at: hosts.includes(name) ? 'inHosts' : 'head',
-    label: isFault ? `Repair of ${name}` : `${name} in service`,
+    label: isFault ? `Repair of ${name}` : `${name} ${state === 'catching up' ? 'healthy' : 'in service'}`,
     hosts: [name],
   }));
 

@@ -63,6 +63,8 @@ export const freezeWatch: FreezeWatch = {
     'controllerFailedOver',
     'controllerReturned',
     'arrayGoesOn',
+    'poolVolumeDetached',
+    'poolVolumeLost',
     'volumeWaits',
     'volumeWithoutSharing',
     'volumePaused',

@@ -165,9 +165,8 @@ export function* describePlan(world: World): Sliced<DescribedPlan> {
     spared,
     keptDown,
     lost: lostIn(plan),
-    // `mendedAt` is then the end of the way home, which does not wait for any warning.
-    mended: home ? [] : protection.mended.map(idOf),
-    mendedAt: home?.normalAt ?? protection.mendedAt,
+    mended: protection.mended.map(idOf),
+    mendedAt: Math.max(home?.normalAt ?? 0, protection.mendedAt),
     disturbed: home?.vms ?? protection.disturbed,
     outlook: sentences(
       seen && planForecastText(seen, words),

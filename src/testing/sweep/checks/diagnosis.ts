@@ -68,13 +68,12 @@ const ofMachines = (engine: Engine): string[] => {
   // Copying the files of a virtual machine that is moved or created can take hours without an event.
   const isCopying = () =>
     Object.values(rested.world.vms).some((vm) => vm.move !== null || isUnderCreation(vm));
-  // So can booting on a host that has a hundredth of its speed.
-  const isBootingSlowly = () =>
-    Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'hostSlow') &&
-    Object.values(rested.world.vms).some(
-      ({ phase }) => phase.kind === 'running' && phase.guest.kind === 'booting',
-    );
-  for (let hours = 0; hours < 48 && (isCopying() || isBootingSlowly()); hours += 1)
+  // So can a start on a host or an array that has a hundredth of its speed.
+  const isStartingSlowly = () =>
+    Object.values(rested.world.faults).some(
+      ({ fault }) => fault.kind === 'hostSlow' || fault.kind === 'arraySlow',
+    ) && diagnose(rested.world).machines.some(({ blocker }) => PASSING.has(blocker.kind));
+  for (let hours = 0; hours < 48 && (isCopying() || isStartingSlowly()); hours += 1)
     rested.runUntil(rested.world.now + HOUR);
   if (Object.values(rested.world.faults).some(({ fault }) => fault.kind === 'heartbeatJitter'))
     return skipped('lost heartbeats never let it come to rest');

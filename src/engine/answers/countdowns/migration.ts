@@ -43,11 +43,12 @@ const nodeOn = (world: World, host: HostId) => {
 };
 
 /**
- * Whether a fault may delay or fail the migration: a hung node, any fault since its start, or a fault on its hosts or
- * its virtual machine.
+ * Whether a fault may delay or fail the migration: a hung node, a disk that Chkdsk must check on the target, any fault
+ * since its start, or a fault on its hosts or its virtual machine.
  */
 const isAtRisk = (world: World, { vm, from, to, startedAt }: Migration): boolean =>
   [from, to].some((host) => nodeOn(world, host)?.hungUntil) ||
+  world.vms[vm].luns.some((id) => world.luns[id].kind === 'plain' && world.luns[id].checkMs > 0) ||
   allOf(world.faults).some(
     ({ fault, since }) =>
       since >= startedAt ||

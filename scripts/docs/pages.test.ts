@@ -13,6 +13,7 @@ const pages = [
   'README.md',
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',
+  'CHANGELOG.md',
   'released/README.md',
   'src/README.md',
   'src/principles.md',

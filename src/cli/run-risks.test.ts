@@ -1,7 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { inThisThread } from '../lib/workers/workers.ts';
 import { serveRisks } from '../analysis/risks/serve.ts';
+import { rvtools, csv } from '../analysis/risks/testing/inventories.ts';
 import { readArguments } from './arguments.ts';
+import { runImport } from './run-import.ts';
 import { runRisks } from './run-risks.ts';
 import { runInTerminal } from './terminal.ts';
 import { smallCase } from './testing/outside.ts';
@@ -26,7 +28,43 @@ const runRisksWith = async (
   return { code: await runRisks(read.value, environment, signal, here), out, err };
 };
 
+/** Returns the datacenter file that `import` writes for these sheets. */
+const imported = async (sheets: Record<string, string>): Promise<unknown> => {
+  let written = '';
+  await runImport(['import', ...Object.keys(sheets), '--out', 'own.json'], {
+    read: (file) => new TextEncoder().encode(sheets[file]),
+    write: (_, text) => void (written = text),
+    out: () => {},
+    err: () => {},
+  });
+  return JSON.parse(written);
+};
+
+const GUESTS = [
+  { name: 'mail', host: 'oak', size: 12 },
+  { name: 'shop', host: 'elm', size: 12 },
+];
+const exportOf = (hostSize: number) => rvtools({ hosts: ['oak', 'elm'], hostSize, guests: GUESTS });
+const listOf = (sizeGB: number) => ({ 'list.csv': csv(['Name', 'RAM GB'], ['mail', sizeGB]) });
+
 describe('the command weak-points', () => {
+  it.each([
+    ['hosts with room', exportOf(96), true, 0],
+    ['hosts without room', exportOf(20), false, 1],
+    ['a list without hosts', listOf(4), null, 4],
+    ['machines without the sheet of their hosts', { vInfo: exportOf(96).vInfo }, null, 4],
+  ])('given an import of %s, then the exit code follows the verdict', async (_, sheets, survives, code) => {
+    const result = await runRisksWith(['--singles', '--format', 'ndjson'], undefined, await imported(sheets));
+    const { verdicts } = JSON.parse(result.out.at(-1)!) as { verdicts: { survives: boolean | null }[] };
+    expect([verdicts.at(-1)!.survives, result.code]).toEqual([survives, code]);
+  });
+
+  it('given hosts without a cluster, then it exits with 1, as its headline says', async () => {
+    const vms = (smallCase().vms as object[]).map((vm) => ({ ...vm, highlyAvailable: false }));
+    const { code, out } = await runRisksWith(['--singles'], undefined, smallCase({ vms, clusters: [] }));
+    expect([code, out[0]]).toEqual([1, expect.stringMatching(/^Does not survive the loss of a host/)]);
+  });
+
   it('given a cluster that survives any host, then it exits with 0 despite other risks', async () => {
     const { code, out } = await runRisksWith([]);
     expect([code, out[0]]).toEqual([

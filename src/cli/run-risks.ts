@@ -1,6 +1,6 @@
 /** The command `weak-points`: which failures a datacenter does not survive. */
 import type { Analysis } from '../domain/risks/analysis.ts';
-import { failsWithOneHost } from '../domain/risks/headline.ts';
+import { survivesOneHost } from '../domain/risks/survival.ts';
 import { analysisProgressOf } from '../domain/risks/text.ts';
 import { findRisksWith } from '../analysis/risks/share-out.ts';
 import type { RunArguments } from './arguments.ts';
@@ -11,6 +11,7 @@ import { workersOf } from './run-years.ts';
 import { caseJson, summaryJson, riskLines } from './risks-lines.ts';
 import { inAThread } from './risks-threads.ts';
 
+const CANNOT_TELL = 4;
 const CANCELED = 130;
 
 /** Returns a function that prints progress at each tenth and, as JSON, the newly finished cases in order. */
@@ -28,11 +29,13 @@ const createProgressPrinter = ({ format }: RunArguments, environment: CliEnviron
 };
 
 const exitCodeOf = (analysis: Analysis): number => {
-  if (failsWithOneHost(analysis)) return 1;
+  const survives = survivesOneHost(analysis);
+  if (survives === false) return 1;
   const isUnknown = analysis.cases.some(
     ({ kind }, index) => kind === 'host' && analysis.cells[index]?.verdict === 'unknown',
   );
-  return isUnknown ? NO_ANSWER : 0;
+  if (isUnknown) return NO_ANSWER;
+  return survives ? 0 : CANNOT_TELL;
 };
 
 const find = async (

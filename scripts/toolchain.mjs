@@ -121,34 +121,32 @@ function matchesInstalled(lock) {
   );
 }
 
-const sources = [
+/** Whole folders, so that a new plugin of the build or page of the manual cannot be forgotten. */
+export const BUILD_SOURCES = [
   'src',
   'mocks',
   'public',
   'docs',
+  'scripts',
   'README.md',
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',
-  'scripts/manual',
-  'scripts/still',
-  'scripts/stubs',
-  'scripts/chunk-groups.ts',
-  'scripts/first-answers.ts',
-  'scripts/first-datacenter.ts',
-  'scripts/list-files.ts',
-  'scripts/sample-sketches.ts',
-  'scripts/service-worker.ts',
-  'scripts/sketches-of-samples.ts',
-  'scripts/worker-build.ts',
+  'CHANGELOG.md',
+  'LICENSE',
+  'bench',
+  'e2e',
+  'released/README.md',
   'index.html',
   'vite.config.ts',
+  'tsconfig.json',
+  'package.json',
   'package-lock.json',
 ];
 
 /** True when dist is missing or something it is made of is newer. Folders count, so a deleted file does too. */
 export function buildIsStale() {
   const page = at('dist', 'index.html');
-  return !existsSync(page) || sources.some((path) => newest(at(path)) > statSync(page).mtimeMs);
+  return !existsSync(page) || BUILD_SOURCES.some((path) => newest(at(path)) > statSync(page).mtimeMs);
 }
 
 function newest(path) {

@@ -26,7 +26,6 @@ jobs:
           - npm test && MODE=thorough npm run e2e
           - npm test && npm run e2e:one-file
           - npm run sweep -- --sweep-minutes 60
-          - npm run e2e:browsers
     steps:
       - uses: actions/checkout@v5
         with:
@@ -37,3 +36,15 @@ jobs:
           cache: npm
       - run: npm ci
       - run: ${{ matrix.command }}
+
+  browsers:
+    name: npm run e2e:browsers
+    runs-on: ubuntu-24.04
+    # The command installs Debian's Firefox and WebKit, which it can do only as root.
+    container: node:24-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: npm run e2e:browsers

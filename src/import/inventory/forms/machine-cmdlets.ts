@@ -169,6 +169,10 @@ const drivesOf = (product: Pick<TableForm, 'title' | 'fits'>, { areDvds = false 
     },
   });
 
+/** Properties that PowerCLI gives a host and no virtual machine. */
+const ESX_PROPERTIES =
+  'cpu(total|usage)mhz|memory(total|usage)[mg]b|processortype|hyperthreadingactive|maxevcmode|connectionstate';
+
 /** The state numbers are unverified recollections, except for Hyper-V's Running and Off. An unknown number is reported. */
 export const MACHINE_CMDLETS = [
   drivesOf(
@@ -187,21 +191,34 @@ export const MACHINE_CMDLETS = [
   hostsOf({
     title: 'Get-VMHost',
     platform: 'hyper-v',
-    fits: ({ has }) => has('(ps)?(computer)?name', 'memorycapacity\\w*'),
+    fits: ({ has }) =>
+      has('(ps)?(computer)?name', 'memorycapacity\\w*|numaspanningenabled|virtualmachinemigrationenabled'),
   }),
   hostsOf({
     title: 'Get-SCVMHost',
     platform: 'hyper-v',
     fits: ({ has, command }) =>
-      has('(computer)?name', 'totalmemory') &&
-      (has('hostcluster|logical(processor|cpu)count|overallstate') || command.endsWith('vmhost')),
+      has('(computer)?name') &&
+      (has('overallstate|hypervstate') ||
+        command === 'get-scvmhost' ||
+        (has('totalmemory') && (has('hostcluster|logical(processor|cpu)count') || command === 'get-vmhost'))),
   }),
   hostsOf({
     title: 'PowerCLI Get-VMHost',
     platform: 'vmware',
+    // A report on machines can have the same columns of use, but then also their memory or their host.
     fits: ({ has, command }) =>
-      has('name', 'memorytotal[mg]b') &&
-      (has('connectionstate|numcpu|cputotalmhz') || command === 'get-vmhost'),
+      (has('name', 'memorytotal[mg]b') &&
+        (has('connectionstate|numcpu|cputotalmhz') || command === 'get-vmhost')) ||
+      (has('name', ESX_PROPERTIES) &&
+        !has('memory[mg]b|vmhost|host|vm') &&
+        (has('numcpu|connectionstate') || command === 'get-vmhost')),
+  }),
+  hostsOf({
+    title: 'Get-VMHost',
+    platform: 'hyper-v',
+    fits: ({ has, command }) =>
+      has('(ps)?(computer)?name', 'logicalprocessorcount') && command === 'get-vmhost',
   }),
   machinesOf({
     title: 'Get-SCVirtualMachine',

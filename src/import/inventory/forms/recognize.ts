@@ -11,13 +11,14 @@ import { LIVE_OPTICS } from './live-optics.ts';
 import { MACHINE_CMDLETS } from './machine-cmdlets.ts';
 import { PROXMOX } from './proxmox.ts';
 import { RVTOOLS_DEVICES } from './rvtools-devices.ts';
-import { isOfRvTools, RVTOOLS_FORMS } from './rvtools.ts';
+import { isOfRvTools, POWERCLI_FORMS, RVTOOLS_FORMS } from './rvtools.ts';
 import type { Table } from './table.ts';
 
 /** The first matching form wins. */
 const FORMS: readonly TableForm[] = [
   AZURE_MIGRATE,
   PROXMOX,
+  ...POWERCLI_FORMS,
   ...RVTOOLS_FORMS,
   ...RVTOOLS_DEVICES,
   ...LIVE_OPTICS,

@@ -2,7 +2,7 @@
 import { RVTOOLS_SHEETS } from './columns.ts';
 import { hostFactIn, machineIn } from './common-facts.ts';
 import { HOST_FIELDS, MACHINE_FIELDS, preferring, TEMPLATE_FIELDS } from './headings.ts';
-import { form, type HeadingClues, type RowContext } from './form.ts';
+import { form, type TableForm, type HeadingClues, type RowContext } from './form.ts';
 import {
   COUNT,
   EXPORTED_DISK,
@@ -248,6 +248,20 @@ const vDatastore = form({
     });
   },
 });
+
+/** These cmdlets print the fields of a sheet, and differ from it in properties that RVTools calls otherwise. */
+export const POWERCLI_FORMS: TableForm[] = [
+  {
+    ...vCluster,
+    title: 'PowerCLI Get-Cluster',
+    fits: ({ has, hasProperty }) => has('name') && hasProperty('haenabled'),
+  },
+  {
+    ...vDatastore,
+    title: 'PowerCLI Get-Datastore',
+    fits: (clues) => vDatastore.fits(clues) && clues.has('freespace[mg]b|capacitygb'),
+  },
+];
 
 export const RVTOOLS_FORMS = [vInfo, vHost, vCluster, vDatastore];
 

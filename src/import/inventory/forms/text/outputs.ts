@@ -17,7 +17,19 @@ const COLOR = /\x1B\[[\d;]*m/g;
 const LINES_OF_A_ROW = 40;
 
 /** A Markdown code fence, as chats and wikis add it. */
-const FENCE = /^```\w*\s*$/;
+const FENCE = /^\s*(`{3,}|~{3,}) ?[\w-]*\s*$/;
+
+const MARKDOWN_HEADING = /^#{1,6} /;
+
+/** Blanks the fences of a Markdown text, and the headings between its blocks, which a table would take for rows. */
+const withoutMarkdown = (lines: string[]): string[] => {
+  if (!lines.some((line) => FENCE.test(line))) return lines;
+  let isInBlock = false;
+  return lines.map((line) => {
+    if (FENCE.test(line)) isInBlock = !isInBlock;
+    return FENCE.test(line) || (!isInBlock && MARKDOWN_HEADING.test(line)) ? '' : line;
+  });
+};
 
 /** Matches a line of CSV headings. A sentence differs by the spaces after its commas. */
 const CSV_HEADINGS = /^(?![\s{[])(?!.*[,:] ).*?([,;]).*?\1/;
@@ -30,7 +42,7 @@ const outputsIn = (text: string): Output[] => {
   checkTableLimit('rows', lines.length / LINES_OF_A_ROW);
   const outputs: Output[] = [{ prompt: '', firstLine: 1, lines: [], isCsv: null }];
   let isInCell = false;
-  for (const [i, line] of lines.entries()) {
+  for (const [i, line] of withoutMarkdown(lines).entries()) {
     const output = outputs.at(-1)!;
     const isPrompt = PROMPT.test(line);
     if (output.prompt !== '' && output.lines.length === 0 && line.startsWith('>>')) {
@@ -41,10 +53,9 @@ const outputsIn = (text: string): Output[] => {
       checkTableCount(outputs);
       outputs.push({ prompt: isPrompt ? line : output.prompt, firstLine: i + 2, lines: [], isCsv: null });
     } else {
-      const kept = FENCE.test(line) ? '' : line;
-      output.lines.push(kept);
-      if (output.isCsv === null && kept.trim() !== '') output.isCsv = CSV_HEADINGS.test(kept.slice(0, 500));
-      if (output.isCsv && kept.split('"').length % 2 === 0) isInCell = !isInCell;
+      output.lines.push(line);
+      if (output.isCsv === null && line.trim() !== '') output.isCsv = CSV_HEADINGS.test(line.slice(0, 500));
+      if (output.isCsv && line.split('"').length % 2 === 0) isInCell = !isInCell;
     }
   }
   return outputs.filter(({ isCsv }) => isCsv !== null);

@@ -14,6 +14,7 @@ import type { NamedVotes } from './clusters/votes.ts';
 import type { Customers } from './customers/customers.ts';
 import type { MemorySettings } from './machines/memory-settings.ts';
 import type { ImportEvidence } from './import/evidence.ts';
+import type { NamesInFiles } from './import/names-in-files.ts';
 import type { AppliedChange } from './risks/analysis.ts';
 import type { FaultFieldName, FaultKind } from './faults.ts';
 import type { FailbackWindow } from './clusters/failback.ts';
@@ -319,6 +320,8 @@ export type Scenario = StoredTargets & {
   /** Set for an imported datacenter. */
   assumptions?: Assumption[];
   evidence?: ImportEvidence[];
+  /** Read it with `namesInFilesOf`. */
+  namesInFiles?: NamesInFiles;
   /** The changes and answers of Risks that the design includes, oldest first. */
   applied?: AppliedChange[];
   ownedHardware?: OwnedHardware;

@@ -155,6 +155,7 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...(file.library && { library: file.library }),
   ...(file.assumptions && { assumptions: file.assumptions }),
   ...(file.evidence && { evidence: file.evidence }),
+  ...(file.namesInFiles && { namesInFiles: file.namesInFiles }),
   ...(file.applied && { applied: file.applied }),
   ...(file.ownedHardware && { ownedHardware: file.ownedHardware }),
   ...(file.realNames !== undefined && { realNames: file.realNames }),

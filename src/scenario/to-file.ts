@@ -100,6 +100,7 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...(scenario.library && { library: scenario.library }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
   ...(scenario.evidence && { evidence: scenario.evidence }),
+  ...(scenario.namesInFiles && { namesInFiles: scenario.namesInFiles }),
   ...(scenario.applied && { applied: scenario.applied }),
   ...(scenario.ownedHardware && { ownedHardware: scenario.ownedHardware }),
   ...(scenario.realNames !== undefined && { realNames: scenario.realNames }),

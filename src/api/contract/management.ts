@@ -188,6 +188,10 @@ export const datacenterSchema = z
       .literal(true)
       .optional()
       .meta({ description: "Present if it holds the user's own data. The API never replaces names" }),
+    namesInFiles: z
+      .record(z.enum(['clusters', 'hosts', 'vms', 'groups', 'networks']), z.array(z.string()))
+      .optional()
+      .meta({ description: 'Present for an import: the names that it read, and did not invent' }),
     eventsAt: z.array(z.number()).optional().meta({
       description: 'When the timed actions (orders) of its file start, in ms. Absent in a lesson or drill',
     }),

@@ -1,6 +1,7 @@
 /** Reads a table of physical servers and assesses them. */
 import { consolidationPriceOf } from '../../analysis/cost/bill/consolidation.ts';
 import { assess } from '../../domain/assessment/assessment.ts';
+import { NO_NAMES } from '../../domain/import/names-in-files.ts';
 import type { ProposedCluster, HostChoice } from '../../domain/assessment/clusters.ts';
 import { datacenterFileOf } from '../../domain/assessment/datacenter-file.ts';
 import { basisOf, figureNamesOf } from '../../domain/money/figures.ts';
@@ -47,7 +48,12 @@ const datacenterOf = (
   const name = `${formatQuantity(vms, 'converted server')} on ${formatCount(hosts)} hosts`;
   const file = datacenterFileOf(clusters, choice, name);
   const money = { ...file.money, ...figuresFor(choice, figures) };
-  const text = JSON.stringify({ ...file, ...(Object.keys(money).length > 0 && { money }), realNames });
+  const text = JSON.stringify({
+    ...file,
+    ...(Object.keys(money).length > 0 && { money }),
+    realNames,
+    namesInFiles: NO_NAMES,
+  });
   const parsed = parseScenarioText(text);
   // Creating the datacenter reports the problems of its file.
   return { datacenter: new Blob([text]), price: parsed.ok ? consolidationPriceOf(parsed.scenario) : null };

@@ -191,6 +191,8 @@ export type InventoryMachine = {
   host: string | null;
   /** The name of one of the clusters; that of its host, if it has one. A cluster can be without hosts. */
   cluster: string | null;
+  /** The name of its clustered role. */
+  role?: string;
   /** Whether its cluster restarts it. */
   clustered: boolean | null;
   physical: boolean | null;

@@ -31,6 +31,19 @@ export const assumptions = listSchema(assumption, LIMITS.evidence).meta({
     'What an imported inventory did not tell, and storage that is not simulated. Weak points asks about them, and keeps what depends on them out of its headline',
 });
 
+export const namesInFiles = z
+  .strictObject({
+    clusters: listSchema(name, LIMITS.clusters),
+    hosts: listSchema(name, LIMITS.hosts),
+    vms: listSchema(name, LIMITS.vms),
+    groups: listSchema(name, LIMITS.vms),
+    networks: listSchema(name, LIMITS.networks),
+  })
+  .meta({
+    description:
+      'The names that an import read from its files. In a datacenter with "assumptions", no script uses any other name',
+  });
+
 const checks = listSchema(oneOf(CHECKS), CHECKS.length).optional();
 
 const piece = z.strictObject({

@@ -21,7 +21,7 @@ import {
   textSchema,
   wholeSchema,
 } from './fields.ts';
-import { applied, assumptions, evidence } from './assumption-schema.ts';
+import { applied, assumptions, evidence, namesInFiles } from './assumption-schema.ts';
 import { libraryItem } from './library-schema.ts';
 import { hostGroup } from './host-group-schema.ts';
 import { LIMITS } from '../limits.ts';
@@ -518,6 +518,7 @@ export const datacenterFile = z.strictObject({
   customers: customers.optional(),
   assumptions: assumptions.optional(),
   evidence: evidence.optional(),
+  namesInFiles: namesInFiles.optional(),
   applied: applied.optional(),
   ownedHardware: z
     .strictObject({

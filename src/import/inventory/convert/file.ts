@@ -11,6 +11,7 @@ import { convertArrays } from './arrays.ts';
 import { clusterEntryOf, hostEntryIn, quorumModelOf } from './cluster.ts';
 import { convertLinks } from './links.ts';
 import type { ConversionContext } from './machines.ts';
+import { namesInFilesFor } from './names-in-files.ts';
 import { Networks } from './networks.ts';
 import {
   recordCluster,
@@ -185,6 +186,7 @@ export const importedFileOf = (
     startsAt: VERSIONS[newestVersionOf(parts)].startsAt,
     assumptions: notes.assumptions,
     evidence: notes.evidence,
+    namesInFiles: namesInFilesFor(parts, shared.networks.all, inventory),
     ...companyFor(vms.length),
     networks: shared.networks.all,
     hosts: pieces.flatMap(({ hosts }) => hosts),

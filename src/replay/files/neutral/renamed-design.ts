@@ -1,4 +1,5 @@
 /** Gives a datacenter its neutral names. All exports start here, so that an object has the same name in each. */
+import { namesInFilesOf, NO_NAMES } from '../../../domain/import/names-in-files.ts';
 import { hasRealNames } from '../../../domain/import/real-names.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { timedActionsOf } from '../../../engine/random-faults.ts';
@@ -26,12 +27,13 @@ export const renamedDesign = (file: Scenario, { actions, branches = [] }: SavedH
   const journal = [...actions, ...branches.flatMap(({ past }) => past?.actions ?? [])];
   const names = definedNames(file, journal);
   const replaced = replacerWith(names);
-  const { name, ...design } = file;
+  const { name, namesInFiles: _, ...design } = file;
   // The times of random faults are drawn from the names of their targets, so they become timed actions.
   const timed = { ...design, orders: timedActionsOf(file), randomFaults: [] };
   const scenario = checked({
     ...replaced(timed),
     name: TITLE,
+    ...(namesInFilesOf(file) && { namesInFiles: NO_NAMES }),
     ...(hasRealNames(file) && { realNames: false }),
   });
   const renamedAction = <A extends Pick<SavedAction, 'at'> & { args: object }>(action: A): A => ({

@@ -52,6 +52,7 @@ const machineOf = (fact: MachineFact, stored: MachineStorage, merging: MergeCont
     system: fact.system ?? null,
     diskMB: fact.diskMB ?? null,
     usedDiskMB: fact.usedDiskMB ?? null,
+    ...(fact.role && { role: fact.role }),
     ...(fact.cpuPeakPercent && { cpuPeakPercent: fact.cpuPeakPercent }),
     ...(fact.powerWord && !fact.power && { powerWord: fact.powerWord }),
     ...(fact.hostCpuPercent && { hostCpuPercent: fact.hostCpuPercent }),

@@ -1,0 +1,30 @@
+/** Lists the objects of an import that have the name which the files give them, and only them. */
+import type { NamesInFiles } from '../../../domain/import/names-in-files.ts';
+import { nameKey } from '../../../domain/names.ts';
+import { withoutDomain } from '../forms/merge/names.ts';
+import type { Inventory } from '../inventory.ts';
+import type { DatacenterPart } from './parts.ts';
+
+export const namesInFilesFor = (
+  parts: readonly DatacenterPart[],
+  networks: readonly { name: string }[],
+  inventory: Inventory,
+): NamesInFiles => {
+  const namesakes = Map.groupBy(inventory.machines, ({ name }) => nameKey(name));
+  const machines = parts
+    .flatMap(({ placed }) => placed.map(({ machine }) => machine))
+    .filter(({ name, source }) => name === source.name && !source.isEstimated)
+    .filter(({ name }) => namesakes.get(nameKey(name))?.length === 1);
+  const listed = new Set(inventory.networks.map(({ name }) => name));
+  return {
+    clusters: parts.flatMap(({ name, group }) => (name === group.cluster?.name ? name : [])),
+    hosts: parts
+      .flatMap(({ hosts }) => hosts)
+      .flatMap(({ name, source }) =>
+        source && [source.name, withoutDomain(source.name)].includes(name) ? name : [],
+      ),
+    vms: machines.map(({ name }) => name),
+    groups: machines.flatMap(({ name, source }) => (source.role === name ? name : [])),
+    networks: networks.flatMap(({ name }) => (listed.has(name) ? name : [])),
+  };
+};

@@ -38,4 +38,7 @@ export const timeline = {
   markGesture: async ({ link, resultOf, params, body }) => ({
     body: await resultOf(link.timeline('gesture', { ...params, ...body })),
   }),
+  waitInGesture: async ({ link, resultOf, params, body }) => ({
+    body: await resultOf(link.timeline('wait', { ...params, ...body })),
+  }),
 } satisfies Partial<Handlers>;

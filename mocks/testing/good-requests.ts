@@ -374,6 +374,11 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   exercise: { path: '/exercise' },
   orderExercise: { path: '/exercise', body: { kind: 'place', place } },
   markGesture: { path: '/gestures/first', body: { isRunning: false } },
+  waitInGesture: {
+    path: '/gestures/first/wait',
+    body: { turn: 1, until: 0, endsWith: null },
+    before: [['PUT /gestures/first', { isRunning: true, holdsClock: true }, 0]],
+  },
   undo: { path: '/timeline/undo', ...empty },
   startAgain: { path: '/datacenter/start-again', ...empty },
 };

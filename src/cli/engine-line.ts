@@ -13,7 +13,8 @@ import type { Link } from '../worker/client/link.ts';
 import type { JournalEntry } from '../protocol/commands.ts';
 import type { Answer, QueryArgs, QueryName, WorldQueryName } from '../protocol/queries.ts';
 import { replayedInfo } from '../replay/play/frames.ts';
-import { createPlayer, type Player, type Step } from '../replay/play/player.ts';
+import { endOfWait } from '../replay/play/end-of-wait.ts';
+import { createPlayer, type Step } from '../replay/play/player.ts';
 import type { DatacenterLink } from '../powershell/connection/connection.ts';
 import { NotSimulated } from '../powershell/language/errors.ts';
 
@@ -43,13 +44,6 @@ const linkTo = (engine: Engine): Pick<Link, 'ask' | 'send' | 'timeline'> => {
   };
 };
 
-/** Runs to the next instant with an event, or to `end`. */
-const runToEvent = ({ world }: Engine, player: Player, end: SimMs): void => {
-  const { nextFact } = world;
-  while (world.nextFact === nextFact && world.now < end)
-    player.runUntil(Math.min(end, player.nextAt() ?? end));
-};
-
 type Options = {
   /** The timed steps to run as time passes. */
   steps?: readonly Step[];
@@ -65,9 +59,11 @@ export const engineLine = (engine: Engine, { steps = [], limit }: Options): Data
   return {
     apiFetch: (path, init) => answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment),
     routes: () => ROUTES,
-    pass: async ({ latest }) => {
+    pass: async ({ until, endsWith }) => {
       if (engine.world.now >= limit.at) throw new NotSimulated(limit.message);
-      runToEvent(engine, player, Math.min(latest ?? Infinity, limit.at));
+      const end = Math.min(until ?? Infinity, limit.at);
+      const isOver = endOfWait(engine.world, { until: end, endsWith });
+      while (!isOver()) player.runUntil(Math.min(end, player.nextAt() ?? end));
     },
     jumps: () => 0,
     realMs: () => 0,

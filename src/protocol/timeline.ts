@@ -1,4 +1,5 @@
 /** Requests that move a window in time, change names and branches, or schedule actions. None of them is itself an action. */
+import type { ScriptWait } from '../domain/replay/script-wait.ts';
 import type { ExerciseAction, PublishedExercise } from '../domain/learn/exercise.ts';
 import type { DescribedPlan } from '../domain/outages/recovery-plan.ts';
 import type { BranchInfo } from '../domain/replay/timeline.ts';
@@ -23,9 +24,11 @@ export type TimelineRequests = {
   };
   /**
    * Reports that a script is running as this gesture, or has ended. Refused if it claims to be running after it was
-   * undone.
+   * undone. With `holdsClock`, time passes only during its waits.
    */
-  gesture: { args: { id: string; isRunning: boolean }; value: { isRunning: boolean } };
+  gesture: { args: { id: string; isRunning: boolean; holdsClock?: boolean }; value: { isRunning: boolean } };
+  /** Lets time pass for a script that holds the clock. A wait that is not over is continued by the same `turn`. */
+  wait: { args: ScriptWait & { id: string; turn: number; speed?: number }; value: { isOver: boolean } };
   /**
    * Makes the recovery plan for this instant, or with `untilNormal` the whole way back, takes its first steps, and
    * schedules the others.

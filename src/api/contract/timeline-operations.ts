@@ -2,6 +2,7 @@
  * Operations for time travel and branches. Like the clock, they belong to the lab and are not part of the simulated
  * history.
  */
+import { MAX_SPEED } from '../../domain/film/pace.ts';
 import { isReadable, READABLE_RULE } from '../../domain/names.ts';
 import { LONGEST_BRANCH_NAME } from '../../domain/replay/timeline.ts';
 import { pageSchemaOf } from './collections.ts';
@@ -47,6 +48,11 @@ export const GESTURE = {
   pattern: /^[\w-]{1,64}$/,
   rule: 'text of 1 to 64 letters, digits, hyphens or underscores',
 };
+
+const TURN_RULE = 'a whole number, 1 or more';
+const SPEED_RULE = `a number from 1 to ${MAX_SPEED.toLocaleString('en')}`;
+
+const gestureParams = z.strictObject({ id: z.string().regex(GESTURE.pattern, { error: GESTURE.rule }) });
 
 const branch = z
   .object({
@@ -208,8 +214,40 @@ export const timelineOperations = {
     path: '/gestures/{id}',
     tag,
     summary: 'Mark a script as running or ended: Undo stops a running one, even before its first action',
-    params: z.strictObject({ id: z.string().regex(GESTURE.pattern, { error: GESTURE.rule }) }),
-    body: z.strictObject({ isRunning: z.boolean() }),
+    params: gestureParams,
+    body: z.strictObject({
+      isRunning: z.boolean(),
+      holdsClock: z
+        .boolean()
+        .optional()
+        .meta({ description: 'While the script runs, simulated time passes only during its waits' }),
+    }),
     answer: { status: 200, schema: z.object({ isRunning: z.boolean() }) },
+  }),
+  waitInGesture: operation({
+    method: 'POST',
+    path: '/gestures/{id}/wait',
+    tag,
+    summary: 'Let time pass for a script: answers at the end of the wait, or after a second',
+    params: gestureParams,
+    body: z.strictObject({
+      turn: z.int({ error: TURN_RULE }).min(1, { error: TURN_RULE }).meta({
+        description: 'Counts the waits of the script. To continue a wait that is not over, repeat its number',
+      }),
+      until: wholeNumber('a whole number of simulated milliseconds, 0 or more, or null')
+        .nullable()
+        .meta({ description: 'The latest end of the wait' }),
+      endsWith: z
+        .union([z.literal('event'), jobId], { error: '"event", the id of a job, or null' })
+        .nullable()
+        .meta({ description: 'What ends the wait sooner: any event, the end of this job, or nothing' }),
+      speed: z
+        .number({ error: SPEED_RULE })
+        .min(1, { error: SPEED_RULE })
+        .max(MAX_SPEED, { error: SPEED_RULE })
+        .optional()
+        .meta({ description: 'Replaces a speed of 1 during the wait' }),
+    }),
+    answer: { status: 200, schema: z.object({ isOver: z.boolean() }) },
   }),
 };

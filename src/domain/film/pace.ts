@@ -16,6 +16,10 @@ const ALL_SCENES_MS = 25 * SECOND;
 /** The return of the last people is the point of the film. */
 const LAST_MS = 3 * SECOND;
 
+/** Returns the speed at which a span takes the real time of one scene, or `realMs`. */
+export const sceneSpeed = (spanMs: SimMs, realMs = SCENE_MS): number =>
+  clamp(Math.ceil((10 * spanMs) / realMs) / 10, 1, MAX_SPEED);
+
 export const paceOf = ({ scenes, to, ending }: Film): PaceLeg[] => {
   const end = ending?.at ?? to;
   const last = { from: end - LAST_MS, to: end };
@@ -28,7 +32,7 @@ export const paceOf = ({ scenes, to, ending }: Film): PaceLeg[] => {
   const shareMs = Math.min(SCENE_MS, ALL_SCENES_MS / spans.length);
   const legs = spans.map((it) => ({
     to: it.to,
-    speed: clamp(Math.ceil((10 * (it.to - it.from)) / shareMs) / 10, 1, MAX_SPEED),
+    speed: sceneSpeed(it.to - it.from, shareMs),
   }));
   return [...legs, { to: end, speed: 1 }].sort((a, b) => a.to - b.to);
 };

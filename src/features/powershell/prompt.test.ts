@@ -160,7 +160,7 @@ it('given a worker that ignores Ctrl+C, then it is ended, and the next input get
   const prompt = new Prompt(
     start,
     async () => null,
-    () => ({ forward: async () => null, end: () => {} }),
+    () => ({ forward: async () => null, wait: async () => {}, setAsking: () => {}, end: () => {} }),
   );
   prompt.enter('1');
   prompt.cancel();

@@ -106,6 +106,7 @@ export class Prompt {
     if (question === null) return this.#add({ text, isWhole: false, isForServer: false });
     this.#echo(text);
     this.state.setState({ question: null });
+    this.#gesture?.setAsking(false);
     this.open().post({ type: 'line', text });
   }
 
@@ -249,9 +250,13 @@ export class Prompt {
         return this.clear();
       case 'computer':
         return this.state.setState({ computer: message.name });
-      case 'waiting':
-        return this.state.setState({ waiting: message.what });
+      case 'wait': {
+        const [shell, { id, wait }] = [this.#shell, message];
+        this.state.setState({ waiting: wait.what });
+        return void this.#gesture?.wait(wait).then(() => shell?.post({ type: 'waited', id }));
+      }
       case 'question':
+        this.#gesture?.setAsking(true);
         return this.state.setState({ question: message.prompt, waiting: null });
       case 'files':
         return this.state.setState({ files: message.files });

@@ -37,9 +37,10 @@ const onFocusChange = (notify: () => void) => {
 
 const useIsHeld = (view: ViewName): boolean => {
   const isOnStage = useValue(film, (state) => state.isOnStage);
+  const isScripted = useValue(film, (state) => state.isScripted);
   const isCovered = useValue(openDialogs) > 0;
   const isInField = useSyncExternalStore(onFocusChange, isTyping);
-  return isCovered || isInField || !(isOnStage || PLAYING_VIEWS.has(view));
+  return isCovered || (!isScripted && (isInField || !(isOnStage || PLAYING_VIEWS.has(view))));
 };
 
 const end = () => film.setState({ mode: 'off' });

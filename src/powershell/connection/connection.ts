@@ -14,6 +14,7 @@ import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { unpacked, type PackedItem } from '../../lib/packed.ts';
 import type { IdOf } from '../../domain/records.ts';
+import type { ScriptWait } from '../../domain/replay/script-wait.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { gone, notForOtherCopy, replaced, rethrow } from './errors.ts';
 import { waitForJob } from './jobs.ts';
@@ -27,16 +28,16 @@ import {
 } from './records.ts';
 import { ComputerStack } from './computer-stack.ts';
 
-/** `what` completes "Waiting for". `latest`: the wait's deadline. */
-export type PendingWait = { what: string; latest: SimMs | null };
+/** `what` completes "Waiting for". */
+export type PendingWait = ScriptWait & { what: string };
 
 /** The transport to a datacenter: from a web worker, or in-process on the command line. */
 export type DatacenterLink = {
   apiFetch: ApiFetch;
   /** The link brings the routes, so that the worker needs no copy of the whole contract. */
   routes: () => Routes;
-  /** Resolves when simulated time may have passed. It is called again until the wait is over. */
-  pass: (wait: PendingWait) => Promise<void>;
+  /** Lets simulated time pass. It may resolve early, and is called again until the wait is over. */
+  pass: (wait: PendingWait, signal?: AbortSignal) => Promise<void>;
   /** Counts the jumps in time, such as Undo. */
   jumps: () => number;
   /** Real time. It is constant where only this connection changes the datacenter. */
@@ -185,19 +186,30 @@ export class Connection {
 
   /** Waits until `holds` is true, and returns whether that was within `maxMs` of simulated time. */
   async until(what: string, holds: () => Promise<boolean>, maxMs?: number): Promise<boolean> {
+    const until = maxMs === undefined ? null : await this.#timeIn(maxMs);
+    return this.waitUntil({ what, until, endsWith: 'event' }, holds);
+  }
+
+  async sleep(ms: number): Promise<void> {
+    const until = await this.#timeIn(ms);
+    await this.waitUntil({ what: 'Start-Sleep', until, endsWith: null }, async () => false);
+  }
+
+  /** Like `until`, for a condition that can only come true at the end of this wait. */
+  async waitUntil(wait: PendingWait, holds: () => Promise<boolean>): Promise<boolean> {
     this.refresh();
-    const latest = maxMs === undefined ? null : (await this.now()) + Math.round(maxMs);
     while (!(await holds())) {
-      if (latest !== null && (await this.now()) >= latest) return false;
-      await this.#line.pass({ what, latest });
+      if (wait.until !== null && (await this.now()) >= wait.until) return false;
+      await this.#line.pass(wait, this.#signal);
       this.refresh();
       if (!(await this.#isSameDatacenter())) throw replaced();
     }
     return true;
   }
 
-  async sleep(ms: number): Promise<void> {
-    await this.until('Start-Sleep', async () => false, ms);
+  async #timeIn(ms: number): Promise<SimMs> {
+    this.refresh();
+    return (await this.now()) + Math.round(ms);
   }
 
   async #isSameDatacenter(): Promise<boolean> {

@@ -45,7 +45,8 @@ export const waitForJob = async (
     if (job && identityMarkOf(job) !== identityMarkOf(first!)) job = null;
     return job?.state !== 'running';
   };
-  if (first?.state === 'running') await connection.until(titleOf(first), isOver);
+  if (first?.state === 'running')
+    await connection.waitUntil({ what: titleOf(first), until: null, endsWith: id }, isOver);
   if (!job) {
     const message = `Job ${id.slice('job:'.length)} is no longer listed. Its action may have been undone.`;
     // After Undo, the rest of the input must not start further actions.

@@ -1,5 +1,6 @@
 /** The messages between the page and the PowerShell worker. */
 import type { Routes } from '../../api/client/routes.ts';
+import type { PendingWait } from '../connection/connection.ts';
 import type { Completion } from '../help/completion-result.ts';
 import type { SessionFile } from '../language/files.ts';
 import type { Stream } from '../language/host.ts';
@@ -27,6 +28,8 @@ export type ToShell =
   | { type: 'complete'; id: number; text: string; offset: number }
   /** `response` is null if the request got no response. */
   | { type: 'response'; id: number; response: ApiResponse | null }
+  /** The wait with this `id` is over. */
+  | { type: 'waited'; id: number }
   | { type: 'line'; text: string };
 
 export type FromShell =
@@ -36,7 +39,7 @@ export type FromShell =
   | { type: 'clear' }
   /** The host that the shell is on; null for the VMM server. */
   | { type: 'computer'; name: string | null }
-  | { type: 'waiting'; what: string }
+  | { type: 'wait'; id: number; wait: PendingWait }
   | { type: 'question'; prompt: string }
   | { type: 'files'; files: SessionFile[] }
   | { type: 'request'; id: number; request: ApiRequest }

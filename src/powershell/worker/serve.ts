@@ -101,6 +101,8 @@ export const serveShell = (send: (message: FromShell) => void) => {
         return inTurn(() => complete(message));
       case 'response':
         return receive(message.id, message.response);
+      case 'waited':
+        return receive(message.id, null);
       case 'line':
         return answer(message.text);
     }

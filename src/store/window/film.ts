@@ -18,6 +18,8 @@ type FilmState = {
   isChosen: boolean;
   /** The stage covers the console, so the view behind it does not hold a film. */
   isOnStage: boolean;
+  /** A script waits for the film, so neither the prompt nor a view holds it. */
+  isScripted: boolean;
 };
 
 export const film = createStore<FilmState>(() => ({
@@ -25,17 +27,19 @@ export const film = createStore<FilmState>(() => ({
   start: { after: 0 },
   isChosen: false,
   isOnStage: false,
+  isScripted: false,
 }));
 
 export const lastActionIn = ({ facts }: DatacenterState) => facts.findLast(isActionEvent);
 
-/**
- * Starts the film of an accepted action, given the state from before it. A clock that the user, a lesson or a program
- * has set is left alone.
- */
-export const startFilm = (before: DatacenterState, isPlan?: boolean): void => {
-  const { transport, exercise } = before;
+/** A clock that the user, a lesson or a program has set is left alone. */
+export const mayStartFilm = ({ transport, exercise }: DatacenterState): boolean => {
   const { mode, isChosen } = film.getState();
-  if (mode !== 'on' && !isChosen && !exercise && transport.speed === 1)
+  return mode !== 'on' && !isChosen && !exercise && transport.speed === 1;
+};
+
+/** Starts the film of an accepted action, given the state from before it. */
+export const startFilm = (before: DatacenterState, isPlan?: boolean): void => {
+  if (mayStartFilm(before))
     film.setState({ mode: 'own', start: { after: lastActionIn(before)?.id ?? 0, isPlan } });
 };

@@ -142,6 +142,7 @@ export const HISTORY_REFUSALS: Record<TimelineRequestName, LinkError | null> = {
   label: null,
   stopPlan: null,
   gesture: null,
+  wait: null,
   carryOutPlan: NO_PLAN,
   fork: NO_UNDO,
   switch: NO_UNDO,

@@ -12,9 +12,11 @@ import type {
   PlaybackCommand,
   PlaybackReply,
 } from '../../protocol/frames.ts';
+import { endOfWait } from '../../replay/play/end-of-wait.ts';
 import type { Clock } from '../environment.ts';
 import { PlaybackPlan } from './playback-plan.ts';
 import { runWithin } from './run-within.ts';
+import { ScriptHolds, type PacedWait } from './script-holds.ts';
 import { createSpeedGauge } from './speed-gauge.ts';
 
 const SLICE_EVERY_MS = 16;
@@ -55,6 +57,11 @@ export type Playback = {
   setSeen: (seen: boolean) => void;
   /** Pauses simulated time while all visible windows show the past. A request to advance still runs. */
   setHeld: (held: boolean) => void;
+  /** From now on, time passes only while this script waits. The hold ends with its window, or with the engine. */
+  holdFor: (script: string, isOpen: () => boolean) => void;
+  release: (script: string) => void;
+  /** Resolves when the wait of a script is over. Returns null if the script does not hold the clock. */
+  wait: (script: string, wait: PacedWait) => Promise<void> | null;
 };
 
 type Found = Pick<PlaybackReply, 'nothingDue'>;
@@ -73,6 +80,7 @@ const factor = (speed: Speed): number => (speed === 'max' ? MAX_FACTOR : speed);
 export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): Playback => {
   const gauge = createSpeedGauge();
   const plan = new PlaybackPlan();
+  const scripts = new ScriptHolds();
   let engine: Engine | null = null;
   let mode: PlaybackState['mode'] = 'paused';
   let speed: Speed = 1;
@@ -85,7 +93,9 @@ export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): 
   let exact = 0;
   let advance: { to: SimMs; done: () => void } | null = null;
 
-  const currentSpeed = (): number => pace.at(0)?.speed ?? factor(speed);
+  const filmSpeed = () => pace.at(0)?.speed ?? (speed === 1 && !plan.leg ? scripts.speed : undefined);
+  const currentSpeed = (): number => filmSpeed() ?? factor(speed);
+  const wake = () => scripts.wake();
   const greedy = () => speed === 'max' || advance !== null;
   const running = () => engine !== null && seen && mode === 'playing' && (!held || advance !== null);
 
@@ -135,21 +145,28 @@ export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): 
       const wall = clock.now();
       const wallMs = Math.min(wall - lastWall, LONGEST_WALL_MS);
       const legEnd = (plan.leg ?? pace.at(0))?.to ?? Infinity;
-      const target = advance?.to ?? Math.min(exact + wallMs * currentSpeed(), legEnd);
+      const wanted = advance?.to ?? Math.min(exact + wallMs * currentSpeed(), legEnd);
+      const target = Math.min(wanted, scripts.limit(it.world.now));
       lastWall = wall;
       const until = wall + (greedy() ? GREEDY_BUDGET_MS : BUDGET_MS);
-      const reached = runWithin(it, Math.floor(target), () => clock.now() >= until);
+      const reached = runWithin(
+        it,
+        Math.floor(target),
+        () => clock.now() >= until,
+        scripts.isEmpty ? undefined : wake,
+      );
+      wake();
       // Time beyond the budget is not made up later: the simulation runs slower, and the gauge reports that.
       exact = reached ? target : it.world.now;
       gauge.note(clock.now(), it.world.now);
       if (!advance && plan.spend(wallMs, it.world.now)) beginLeg();
       if (pace.length > 0 && pace[0].to <= it.world.now) restart();
-      if (reached) endAdvance();
+      if (reached && target === wanted) endAdvance();
     });
 
   const sleepMs = (): number => {
-    if (greedy()) return GREEDY_EVERY_MS;
-    if (plan.leg || pace.length > 0 || !isCalm?.(engine!)) return SLICE_EVERY_MS;
+    if (greedy() && !wake()) return GREEDY_EVERY_MS;
+    if (plan.leg || pace.length > 0 || !scripts.isEmpty || !isCalm?.(engine!)) return SLICE_EVERY_MS;
     // Sleeps until a round simulated time, so that the clock's seconds are equally long.
     return Math.ceil(CALM_EVERY_MS - ((exact / factor(speed)) % CALM_EVERY_MS));
   };
@@ -172,6 +189,7 @@ export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): 
     halt();
     endAdvance();
     plan.set([]);
+    scripts.releaseAll();
     pace = [];
     mode = 'paused';
     engine = null;
@@ -221,7 +239,12 @@ export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): 
       pause();
       const found: Found = {};
       guarded((it) => {
-        if (!it.step()) found.nothingDue = true;
+        const limit = scripts.limit(it.world.now);
+        if (limit < Infinity) {
+          const isOver = endOfWait(it.world, { until: limit, endsWith: 'event' });
+          runWithin(it, limit, isOver, isOver);
+        } else if (!it.step()) found.nothingDue = true;
+        wake();
         restart();
       });
       return found;
@@ -243,7 +266,7 @@ export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): 
     transport: () => ({
       mode,
       speed,
-      ...(pace.length > 0 && { filmSpeed: pace[0].speed }),
+      ...(filmSpeed() !== undefined && { filmSpeed: filmSpeed() }),
       reached: running() ? gauge.reached() : 0,
     }),
     playbackSetting: () =>
@@ -268,6 +291,22 @@ export const createPlayback = ({ clock, afterSlice, failed, isCalm }: Options): 
       );
       keepGoing();
       return (await done) ?? {};
+    },
+    holdFor: (script, isOpen) => {
+      if (running()) slice();
+      scripts.hold(script, isOpen);
+    },
+    release: (script) => {
+      if (running()) slice();
+      scripts.release(script);
+    },
+    wait: (script, wait) => {
+      // The real time in which the script worked is used up first, so that it does not count for the wait.
+      if (running()) slice();
+      const ended = engine && scripts.wait(script, wait, engine.world);
+      halt();
+      keepGoing();
+      return ended;
     },
     setHeld: (now) => {
       if (now === held) return;

@@ -9,9 +9,14 @@ const INSTANTS_PER_CHECK = 32;
 
 /**
  * Runs the simulation until `target`, or until `spent` returns true because the time budget is used up. It always stops
- * between two instants. Returns whether it reached the target.
+ * between two instants, and right after one that `interrupts`. Returns whether it reached the target.
  */
-export const runWithin = (engine: Engine, target: SimMs, spent: () => boolean): boolean => {
+export const runWithin = (
+  engine: Engine,
+  target: SimMs,
+  spent: () => boolean,
+  interrupts?: () => boolean,
+): boolean => {
   for (;;) {
     for (let i = 0; i < INSTANTS_PER_CHECK; i++) {
       const next = engine.nextAt();
@@ -20,6 +25,7 @@ export const runWithin = (engine: Engine, target: SimMs, spent: () => boolean): 
         return true;
       }
       engine.runUntil(next);
+      if (interrupts?.()) return false;
     }
     if (spent()) return false;
   }

@@ -32,6 +32,9 @@ import type { Visits } from './visits.ts';
 /** The worker's services, and the port of the requesting window. */
 export type RequestContext = TimeTravelContext & { visits: Visits; scripts: Scripts; port: Port };
 
+/** A browser ends a service worker whose request stays open for minutes, so a long wait takes several requests. */
+const MAX_WAIT_REQUEST_MS = 1_000;
+
 const refused = (message: string, next: string, field?: string) =>
   new Refused({ error: 'branch-refused', message, next, field });
 
@@ -260,10 +263,20 @@ export const TIMELINE_HANDLERS: {
     return { exercise: published(session.shown()) };
   },
   undo,
-  gesture: async ({ session, scripts, port }, { id, isRunning }) => {
+  gesture: async ({ session, scripts, port, playback, windows }, { id, isRunning, holdsClock }) => {
     if (isRunning && session.undone.has(id)) throw new Refused(UNDONE);
     if (isRunning) scripts.add(id, port);
     else scripts.delete(id);
+    if (isRunning && holdsClock) playback.holdFor(id, () => windows.of(port) !== undefined);
+    else playback.release(id);
     return { isRunning };
+  },
+  wait: async ({ playback, clock }, { id, ...wait }) => {
+    const ended = playback.wait(id, wait);
+    if (!ended)
+      throw refused('This script does not hold the clock.', 'Mark it as running, with "holdsClock".', 'id');
+    const { promise: isLate, resolve } = Promise.withResolvers<false>();
+    const cancel = clock.schedule(() => resolve(false), MAX_WAIT_REQUEST_MS);
+    return { isOver: await Promise.race([ended.then(() => true), isLate]).finally(cancel) };
   },
 };

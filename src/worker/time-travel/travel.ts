@@ -25,7 +25,8 @@ export const createTravel = (context: TimeTravelContext) => {
 
   return {
     order: (port: Port, { name, args }: TimelineMessage) => {
-      if (name === 'look' || name === 'replay') return runRequest<TimelineRequestName>(port, name, args);
+      if (name === 'look' || name === 'replay' || name === 'wait')
+        return runRequest<TimelineRequestName>(port, name, args);
       const done = changing.then(
         () =>
           context.objection(name !== 'carryOutPlan') ??

@@ -3,6 +3,7 @@ import type { OverCommitted } from '../domain/clusters/reserve.ts';
 import type { Diagnosis } from '../domain/diagnosis.ts';
 import type { SimEvent } from '../domain/events.ts';
 import type { PaceLeg } from '../domain/film/pace.ts';
+import type { NamesInFiles } from '../domain/import/names-in-files.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import type { Countdowns } from '../domain/machines/countdown.ts';
 import type { BusinessImpact } from '../domain/services/business-impact.ts';
@@ -75,6 +76,8 @@ export type DatacenterInfo = {
   timing: { profile: TimingProfileName; jitter: boolean };
   /** Set only if the datacenter holds the user's own data. */
   realNames?: true;
+  /** Set only for an import. */
+  namesInFiles?: NamesInFiles;
   /** The times of the actions that its file schedules, in order. Absent if there are none, and in a lesson or drill. */
   eventsAt?: SimMs[];
   /** Increases each time the datacenter is restarted or another is opened; nothing of the old run is kept. */

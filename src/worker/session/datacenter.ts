@@ -1,4 +1,5 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
+import { namesInFilesOf } from '../../domain/import/names-in-files.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { DatacenterInfo, PlaybackState } from '../../protocol/frames.ts';
@@ -32,7 +33,9 @@ export const infoOf = ({ record, engine }: Datacenter): DatacenterInfo => {
   // Without an engine, the stored design may be damaged.
   const eventsAt = record.exercise || !engine ? [] : orders.map(({ at }) => at).sort((a, b) => a - b);
   const scheduled = eventsAt.length > 0 && { eventsAt };
-  return { name, description, startsAt, seed, timing, ...marked, ...scheduled, run: record.run };
+  const namesInFiles = namesInFilesOf(record.scenario);
+  const imported = namesInFiles && { namesInFiles };
+  return { name, description, startsAt, seed, timing, ...marked, ...imported, ...scheduled, run: record.run };
 };
 
 /**

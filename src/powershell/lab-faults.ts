@@ -14,9 +14,10 @@ import {
 } from '../domain/faults.ts';
 import type { FaultId } from '../domain/ids.ts';
 import { listed } from '../domain/text/listed.ts';
+import { nameAtPrompt } from './cluster/names.ts';
 import type { Connection } from './connection/connection.ts';
 import { cmdlet } from './connection/definitions.ts';
-import { nameOf } from './connection/records.ts';
+import type { Identified } from './connection/records.ts';
 import { ShellError } from './language/errors.ts';
 import { warnOfThreats } from './vmm/change.ts';
 
@@ -38,6 +39,7 @@ type FaultArguments = { Kind: string; Target?: readonly string[] | undefined };
 
 async function idOf(c: Connection, kind: TargetKind, name: string): Promise<string> {
   const all = await c.list(`${kind}s`);
+  const nameOf = (one: Identified) => nameAtPrompt(c, one);
   const found = all.find((one) => nameOf(one).toLowerCase() === name.toLowerCase());
   if (found) return found.id;
   throw new ShellError(`${name} was not found. The datacenter has ${listed(all.map(nameOf)) || 'none'}.`, {

@@ -17,6 +17,7 @@ import {
   type ClusterItem,
   type ClusterObject,
 } from './items.ts';
+import { assignName, diskNamesIn, joining } from './names.ts';
 import { Cluster, Force, namesParameter, piped } from './parameters.ts';
 import { clusterIn } from './scope.ts';
 import { targets } from './select.ts';
@@ -27,7 +28,7 @@ import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 /** Presents a LUN to the cluster, and returns the disk's new resource. */
 const present = async (c: Connection, of: ClusterItem, lun: LunId, kind: 'plain' | 'csv') => {
-  await c.run('presentLun', { lun, cluster: of.id, kind });
+  await joining(c, of.id, lun, () => c.run('presentLun', { lun, cluster: of.id, kind }));
   return itemIn(
     c,
     of,
@@ -44,7 +45,9 @@ const diskOf = async (c: Connection, item: ClusterObject<'resources'>): Promise<
 };
 
 export const removeClusterDisk = async (c: Connection, item: ClusterObject<'resources'>): Promise<void> => {
-  await c.run('presentLun', { lun: await diskOf(c, item), cluster: null });
+  const lun = await diskOf(c, item);
+  await c.run('presentLun', { lun, cluster: null });
+  assignName(c, { id: lun }, undefined);
 };
 
 /**
@@ -90,9 +93,10 @@ const getAvailable = cmdlet({
     const of = await clusterIn(call, args);
     await runningCluster(c, of);
     const requested = args.Disk?.data as Disk | undefined;
+    const names = await diskNamesIn(c, of.id);
     return (await availableDisks(c, of, args.All))
       .filter((lun) => lun.id === (requested?.lun ?? lun).id)
-      .map((lun) => AVAILABLE_DISK.of({ of, lun: c.ref('luns', lun), name: clusterDiskName(lun) }));
+      .map((lun) => AVAILABLE_DISK.of({ of, lun: c.ref('luns', lun), name: names.get(lun.id)! }));
   },
 });
 
@@ -120,10 +124,10 @@ const add = cmdlet({
       const known = AVAILABLE_DISK.is(object) ? object.data : null;
       const lun = await c.record(known?.lun ?? c.ref('luns', (object.data as Disk).lun));
       const of = name === undefined && known ? known.of : await clusterIn(call, { Cluster: name });
+      const diskName = (await diskNamesIn(c, lun.cluster ?? of.id)).get(lun.id) ?? clusterDiskName(lun);
       // Presenting it again would turn a shared volume back into a plain disk.
-      if (lun.cluster !== null)
-        throw invalidClusterArgument(`${clusterDiskName(lun)} already belongs to a cluster.`);
-      if (await call.shouldProcess(clusterDiskName(lun)))
+      if (lun.cluster !== null) throw invalidClusterArgument(`${diskName} already belongs to a cluster.`);
+      if (await call.shouldProcess(diskName))
         await call.write(RESOURCE.of(await present(c, of, lun.id, 'plain')));
     }),
 });

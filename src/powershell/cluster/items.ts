@@ -7,10 +7,10 @@ import { windowsName } from '../../domain/clusters/resource-names.ts';
 import type { GroupId, LunId, NodeId } from '../../domain/ids.ts';
 import type { ResourceType } from '../../domain/records/groups.ts';
 import type { Connection } from '../connection/connection.ts';
-import { drafts } from '../connection/drafts.ts';
 import type { RecordRef, ApiRecord } from '../connection/records.ts';
 import type { CommandInvocation } from '../language/cmdlet.ts';
 import { ShellError } from '../language/errors.ts';
+import { assignedName, settleNames } from './names.ts';
 
 export const MODULE = 'FailoverClusters';
 export const NAMESPACE = 'Microsoft.FailoverClusters.PowerShell';
@@ -20,7 +20,7 @@ export type ItemKind = 'nodes' | 'groups' | 'resources' | 'networks';
 
 /** `via` is the host through which the cluster is queried, if the command named one or runs on one. */
 export type ClusterItem = RecordRef<'clusters'> & { readonly os: ClusterOs; readonly via?: string };
-/** `shownName` is its name in the console, which parameters also accept. */
+/** `shownName` is its name in the console, which parameters also accept until it is renamed. */
 export type ClusterObject<K extends ItemKind = ItemKind> = RecordRef<K> & {
   readonly of: ClusterItem;
   readonly shownName: string;
@@ -30,12 +30,6 @@ export const clusterItem = (c: Connection, cluster: ApiRecord<'clusters'>): Clus
   ...c.ref('clusters', cluster),
   os: cluster.os,
 });
-
-/**
- * The names that this session has given to disks and networks. A disk is keyed by its LUN, because its resource gets
- * replaced.
- */
-export const assignedNames = drafts<string>();
 
 type Recorded<K extends ItemKind> = {
   id: RecordRef<K>['id'];
@@ -51,8 +45,13 @@ export const itemIn = <K extends ItemKind>(
   record: Recorded<K>,
 ): ClusterObject<K> => ({
   ...c.ref(kind, record),
-  name: assignedNames(c).get(record.lun ?? record.id) ?? windowsName(record),
-  shownName: record.name,
+  // An object in a variable follows a renaming, so that its text never names another disk.
+  get name() {
+    return assignedName(c, record) ?? windowsName(record);
+  },
+  get shownName() {
+    return assignedName(c, record) ?? record.name;
+  },
   of,
 });
 
@@ -61,7 +60,10 @@ export const itemById = async <K extends ItemKind>(
   of: ClusterItem,
   kind: K,
   id: RecordRef<K>['id'],
-): Promise<ClusterObject<K>> => itemIn(c, of, kind, { ...(await c.table<ItemKind>(kind)).get(id)!, id });
+): Promise<ClusterObject<K>> => {
+  if (kind === 'resources') await settleNames(c, of.id);
+  return itemIn(c, of, kind, { ...(await c.table<ItemKind>(kind)).get(id)!, id });
+};
 
 export const clusterObjectNotFound = (message: string, target: string): ShellError =>
   new ShellError(message, {

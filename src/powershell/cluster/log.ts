@@ -7,6 +7,7 @@ import { MINUTE } from '../../domain/units.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { MODULE } from './items.ts';
+import { nameAtPrompt, settleNames } from './names.ts';
 import { Cluster, piped } from './parameters.ts';
 import { clusterIn } from './scope.ts';
 import { hostOfNodeName } from './select.ts';
@@ -50,7 +51,8 @@ export const eventsAbout = async (
 /** Returns a function that gives the name of any object in an event. */
 export const namer = async (c: Connection): Promise<(id: AnyId) => string> => {
   const lists = await Promise.all(NAMED.map((kind) => c.list(kind)));
-  const names = new Map<string, string>(lists.flat().map(({ id, name }) => [id, name]));
+  for (const { id } of await c.list('clusters')) await settleNames(c, id);
+  const names = new Map<string, string>(lists.flat().map((it) => [it.id, nameAtPrompt(c, it)]));
   return (id) => names.get(id) ?? removedName(id);
 };
 

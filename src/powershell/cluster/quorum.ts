@@ -9,7 +9,6 @@ import type { ApiRecord } from '../connection/records.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
 import { runClusterAction } from './acting.ts';
 import {
-  assignedNames,
   invalidClusterArgument,
   itemById,
   MODULE,
@@ -18,6 +17,7 @@ import {
   runningCluster,
   type ClusterItem,
 } from './items.ts';
+import { assignedName, diskNamesIn, joining } from './names.ts';
 import { Cluster, piped } from './parameters.ts';
 import { clusterIn, namedItems } from './scope.ts';
 import { awaitCoreGroups, CLUSTER } from './types/cluster.ts';
@@ -63,7 +63,10 @@ const witnessDisk = async (c: Connection, of: ClusterItem, name: string): Promis
       luns.map((lun) => ({ lun, name: nameOf(lun) })),
       name,
     )?.lun;
-  const disk = namedBy(({ id }) => assignedNames(c).get(id) ?? '') ?? namedBy(clusterDiskName);
+  const names = await diskNamesIn(c, of.id);
+  const disk =
+    namedBy(({ id }) => names.get(id) ?? '') ??
+    namedBy((lun) => (lun.cluster === null ? '' : (assignedName(c, lun) ?? clusterDiskName(lun))));
   if (disk) return disk;
   throw clusterObjectNotFound(
     `${of.name} has no disk named '${name}'. Get-ClusterResource and Get-ClusterAvailableDisk list the disks.`,
@@ -82,12 +85,9 @@ export const setQuorum = async (
   const lun = kind === 'disk' ? (await witnessDisk(c, of, witness)).id : null;
   await awaitCoreGroups(c, of);
   const { id: cluster } = await runningCluster(c, of);
-  await runClusterAction(c, 'changeQuorum', {
-    cluster,
-    model,
-    lun,
-    share: kind === 'share' ? witness : null,
-  });
+  const change = () =>
+    runClusterAction(c, 'changeQuorum', { cluster, model, lun, share: kind === 'share' ? witness : null });
+  await (lun === null ? change() : joining(c, cluster, lun, change));
   const hasSettled = async () => {
     const { witness: id } = await c.record(of);
     return id === null || (await c.table('resources')).get(id)!.state !== 'OnlinePending';

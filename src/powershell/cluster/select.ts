@@ -21,6 +21,7 @@ import {
   type ClusterObject,
   type ItemKind,
 } from './items.ts';
+import { settleNames } from './names.ts';
 import { clustersIn, computerNamed, whichCluster, type ClusterScope } from './scope.ts';
 import { NODES, type ItemSource } from './sources.ts';
 
@@ -53,6 +54,7 @@ const candidates = async <K extends ItemKind>(
   { InputObject: piped }: ClusterScope,
 ): Promise<Found<K>> => {
   const cluster = await c.record(of);
+  if (source.kind === 'resources') await settleNames(c, of.id);
   const found = (records: (ApiRecord<K> & { name: string })[]): Found<K> => {
     const items = records.map((record) => itemIn(c, of, source.kind, record));
     const by = (key: 'name' | 'shownName') => indexed(items.map((item) => ({ name: item[key], item })));

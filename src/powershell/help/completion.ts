@@ -1,4 +1,5 @@
 /** Tab completion. It reads declarations, variables and lists of names, and never runs any of the input. */
+import { nameAtPrompt } from '../cluster/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { ID_PREFIXES, type RecordKind } from '../connection/records.ts';
 import type { Cmdlet, Parameter } from '../language/cmdlet.ts';
@@ -87,7 +88,9 @@ const namesOfKind = async (
   if (kind === 'topics') return [...commands.map(({ name }) => name), ...Object.keys(TOPICS)];
   if (kind === 'modules') return commands.map(moduleOf).filter(Boolean);
   if (!Object.hasOwn(ID_PREFIXES, kind)) return [];
-  return (await connection.list(kind as RecordKind)).flatMap((one) => ('name' in one ? one.name : []));
+  return (await connection.list(kind as RecordKind)).flatMap((one) =>
+    'name' in one ? nameAtPrompt(connection, one) : [],
+  );
 };
 
 const argument: Source = async (site, context) => {

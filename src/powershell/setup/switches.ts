@@ -1,4 +1,5 @@
 /** The cmdlets for the adapters of a host, and for its one virtual switch. */
+import { nameAtPrompt } from '../cluster/names.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { COMPUTERS, computersOf, hyperVCmdlet } from '../hyper-v/define.ts';
 import { NotSimulated } from '../language/errors.ts';
@@ -28,7 +29,8 @@ const ADAPTER = objectType<Port>({
   properties: {
     Name: ({ name }) => name,
     Status: ({ link }) => (link === 'up' ? 'Up' : 'Disconnected'),
-    LabNetwork: async ({ network }, c) => network && (await c.table('networks')).get(network)!.name,
+    LabNetwork: async ({ network }, c) =>
+      network && nameAtPrompt(c, (await c.table('networks')).get(network)!),
     LabSubnet: async ({ network, subnet }, c) =>
       subnet ?? (network && (await c.table('networks')).get(network)!.subnet),
   },

@@ -6,9 +6,10 @@ import { hostOs, type ClusterOs } from '../../domain/versions/cluster-os.ts';
 import type { HostReading, VmReading } from '../../domain/terms/console-status.ts';
 import { ROOT_GROUP, hostGroupPath } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
+import { nameAtPrompt } from '../cluster/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { gone, notForOtherCopy } from '../connection/errors.ts';
-import { nameOf, type RecordKind, type RecordRef, type ApiRecord } from '../connection/records.ts';
+import type { RecordKind, RecordRef, ApiRecord } from '../connection/records.ts';
 import { ShellError } from '../language/errors.ts';
 import { PsObject } from '../language/object-type.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';
@@ -65,7 +66,7 @@ export async function resolveRecord<K extends RecordKind>(
   if (input instanceof PsObject && isRef(input.data, kind)) return c.record(input.data);
   const wanted = input instanceof PsObject ? (input.reference?.id ?? '') : input;
   const found = (await c.list(kind)).find((one) =>
-    input instanceof PsObject ? one.id === wanted : isSameName(nameOf(one), wanted),
+    input instanceof PsObject ? one.id === wanted : isSameName(nameAtPrompt(c, one), wanted),
   );
   if (found) return found;
   throw input instanceof PsObject

@@ -1,36 +1,32 @@
-/**
- * The Name property of disks and networks. The datacenter has no action to rename them, so the session stores the new
- * name.
- */
+/** The Name property of disks and networks. */
 import { nameKey } from '../../../domain/names.ts';
+import type { Connection } from '../../connection/connection.ts';
 import { toText } from '../../language/convert.ts';
 import { NotSimulated } from '../../language/errors.ts';
-import {
-  currentRecord,
-  assignedNames,
-  invalidClusterArgument,
-  itemIn,
-  type ClusterObject,
-} from '../items.ts';
+import { currentRecord, invalidClusterArgument, itemIn, type ClusterObject } from '../items.ts';
+import { assignName, settleNames } from '../names.ts';
 import type { ClusterProperty } from './properties.ts';
 
-export const CHANGEABLE_NAME: ClusterProperty<ClusterObject<'resources' | 'networks'>> = {
+type Item = ClusterObject<'resources' | 'networks'>;
+
+/** Returns the objects whose names are taken. Clusters share their networks, so all of those count. */
+async function othersOf(c: Connection, item: Item): Promise<Item[]> {
+  await settleNames(c, item.of.id);
+  const { groups } = await c.record(item.of);
+  return (await c.list(item.kind))
+    .filter((it) => it.id !== item.id && (!('group' in it) || groups.includes(it.group)))
+    .map((it) => itemIn(c, item.of, item.kind, it));
+}
+
+export const CHANGEABLE_NAME: ClusterProperty<Item> = {
   get: ({ name }) => name,
   async set(item, value, c) {
     const [record, name] = [await currentRecord(c, item), toText(value).trim()];
-    const id = 'lun' in record ? record.lun : record.id;
-    if (id === null) throw new NotSimulated('Of the resources of a cluster, only disks can be renamed.');
-    const { groups, networks } = await c.record(item.of);
-    const others = (await c.list(item.kind))
-      .filter(
-        (it) => it.id !== item.id && ('group' in it ? groups.includes(it.group) : networks.includes(it.id)),
-      )
-      .map((it) => nameKey(itemIn(c, item.of, item.kind, it).name));
-    if (name === '' || others.includes(nameKey(name)))
+    if ('lun' in record && record.lun === null)
+      throw new NotSimulated('Of the resources of a cluster, only disks can be renamed.');
+    if (name === '' || (await othersOf(c, item)).some((it) => nameKey(it.name) === nameKey(name)))
       throw invalidClusterArgument(`The name '${name}' is empty or already in use. Choose another one.`);
-    assignedNames(c).set(id, name);
-    Object.assign(item, { name });
-    c.refresh();
+    assignName(c, record, name);
   },
   warning: 'The new name applies only in this session. The console keeps the old one.',
 };

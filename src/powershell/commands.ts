@@ -6,6 +6,7 @@ import { HELP_COMMANDS } from './help/help-commands.ts';
 import { HYPER_V_COMMANDS } from './hyper-v/hyper-v.ts';
 import { LAB_COMMANDS } from './lab-faults.ts';
 import { PROGRAMS } from './programs/commands.ts';
+import { withReference } from './reference/reference.ts';
 import { STORAGE_COMMANDS } from './storage/commands.ts';
 import { VMM_COMMANDS } from './vmm/vmm.ts';
 import { FEATURE_CMDLETS } from './setup/features.ts';
@@ -14,7 +15,7 @@ import { ISCSI_CMDLETS } from './setup/iscsi.ts';
 import { DISK_SETUP_CMDLETS } from './setup/disks.ts';
 import { STEPS_WITHOUT_EFFECT } from './setup/without-effect.ts';
 
-export const COMMANDS: readonly DatacenterCommand[] = [
+export const COMMANDS: readonly DatacenterCommand[] = withReference([
   ...GENERAL_COMMANDS,
   ...HELP_COMMANDS,
   ...CLUSTER_COMMANDS,
@@ -28,4 +29,4 @@ export const COMMANDS: readonly DatacenterCommand[] = [
   ...STEPS_WITHOUT_EFFECT,
   ...PROGRAMS,
   ...LAB_COMMANDS,
-];
+]);

@@ -73,7 +73,6 @@ export const AFFINITY_RULE_CMDLETS = [
     summary: 'Changes the type of an affinity rule, or lets the cluster break it if no other node is left.',
     example: 'Set-ClusterAffinityRule Directory -SoftAntiAffinity 1',
     parameters: { ...ON_LIST, RuleType, SoftAntiAffinity: { type: 'any', help: '1 or 0.' } },
-    notSimulated: ['Enabled'],
     run: changing(rules, (call, rule, { RuleType: type, SoftAntiAffinity: soft }) =>
       rules.change(call.context, rule, (now) => ({
         type: type ? TYPES[type] : now.type,

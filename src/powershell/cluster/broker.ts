@@ -75,7 +75,6 @@ const addRole = cmdlet({
     IgnoreNetwork,
     ...IN_CLUSTER,
   },
-  notSimulated: ['Storage', 'DnsName', 'NetworkNameName', 'Wait'],
   changes: true,
   async run(args, call) {
     const { id } = await clusterIn(call, args);
@@ -114,7 +113,6 @@ const addResource = cmdlet({
     ResourceType: { ...text(2), aliases: ['Type', 'ResType'] },
     ...IN_CLUSTER,
   },
-  notSimulated: ['SeparateMonitor'],
   changes: true,
   async run(args, call) {
     const c = call.context;

@@ -43,7 +43,6 @@ const get = cmdlet({
   summary: 'Gets the clusters, whose properties are the settings for heartbeats, votes and balancing.',
   example: '(Get-Cluster).SameSubnetThreshold = 10',
   parameters: { Name: name('clusters') },
-  notSimulated: ['Domain'],
   outputs: [CLUSTER],
   run: async ({ Name }, call) =>
     forEach(call, await clustersLike(call, Name), async (of) => {
@@ -111,7 +110,6 @@ const create = cmdlet({
     ManagementPointNetworkType: ignored('string', 'A cluster always has its own IP address.', 'Singleton'),
     Force,
   },
-  notSimulated: ['S2D'],
   changes: true,
   outputs: [CLUSTER],
   run: async ({ Name, Node: nodeNames, NoStorage, StaticAddress: addresses }, call) => {
@@ -207,7 +205,6 @@ const stop = cmdlet({
   summary: 'Takes all virtual machines of a cluster Offline, then stops the cluster service on every node.',
   example: 'Stop-Cluster -Force',
   parameters: { Cluster: { ...Cluster, position: 0, aliases: ['Name'] }, Force, InputObject: piped() },
-  notSimulated: ['Wait'],
   changes: true,
   outputs: [],
   run: async (args, call) => {
@@ -232,7 +229,6 @@ const startCluster = cmdlet({
   summary: 'Starts the cluster service on every node where it is stopped.',
   example: 'Start-Cluster',
   parameters: { Name: { ...Cluster, position: 0 }, Wait },
-  notSimulated: ['IgnorePersistentState'],
   changes: true,
   outputs: [CLUSTER],
   run: async ({ Name, Wait: seconds }, call) => {

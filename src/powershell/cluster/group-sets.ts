@@ -82,7 +82,6 @@ export const GROUP_SET_CMDLETS = [
       StartupSetting: { type: 'string', values: ['Delay', 'Online'], aliases: ['StartupDelayTrigger'] },
       StartupDelay: { type: 'integer', help: 'In seconds.' },
     },
-    notSimulated: ['StartupCount', 'IsGlobal'],
     run: changing(sets, (call, set, { StartupSetting, StartupDelay }) =>
       sets.change(call.context, set, (start) => ({
         ...start,

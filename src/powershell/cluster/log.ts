@@ -92,7 +92,6 @@ export const getLog = cmdlet({
     Cluster,
     InputObject: piped(),
   },
-  notSimulated: ['Health'],
   run: async (args, call) => {
     const c = call.context;
     const of = await clusterIn(call, args);

@@ -110,7 +110,6 @@ export const moveRole = cmdlet({
     Cluster,
     InputObject: piped('groups', 'vms'),
   },
-  notSimulated: ['IgnoreLocked', 'IgnoreAffinityRule'],
   changes: true,
   outputs: [GROUP],
   check: checkWait,

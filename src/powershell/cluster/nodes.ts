@@ -110,7 +110,6 @@ const suspend = cmdlet({
     },
     Wait: { type: 'switch', help: 'Waits until the drain has finished.' },
   },
-  notSimulated: ['RetryDrainOnFailure', 'AvoidPlacement', 'Reason'],
   changes: true,
   outputs: [NODE],
   requires: async ({ Drain, ForceDrain }, c) => {
@@ -207,7 +206,6 @@ const startNode = cmdlet({
     },
     Wait: { ...Wait, help: `The maximum wait in seconds; 0 returns at once. Without it, ${JOIN_SECONDS}.` },
   },
-  notSimulated: ['IgnorePersistentState'],
   changes: true,
   outputs: [NODE],
   requires: async ({ ClearQuarantine }, c) => {
@@ -258,7 +256,6 @@ const add = cmdlet({
     Cluster,
     InputObject: piped(),
   },
-  notSimulated: ['Type'],
   changes: true,
   outputs: [NODE],
   run: async (args, call) => {
@@ -276,7 +273,6 @@ const remove = cmdlet({
   summary: 'Evicts a node from its cluster.',
   example: 'Remove-ClusterNode HVNODE04 -Force',
   parameters: { ...ON_NODES, Force, Wait },
-  notSimulated: ['IgnoreStorageConnectivityLoss', 'CleanupDisks'],
   changes: true,
   outputs: [],
   run: async (args, call) =>
@@ -297,7 +293,6 @@ const clear = cmdlet({
     Force,
     Wait,
   },
-  notSimulated: ['CleanupDisks', 'Cluster', 'InputObject'],
   changes: true,
   outputs: [],
   run: async (args, call) =>

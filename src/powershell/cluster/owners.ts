@@ -71,7 +71,6 @@ const get = cmdlet({
   example: 'Get-ClusterGroup | Get-ClusterOwnerNode',
   parameters: ON_OWNED,
   exclusive: [['Group', 'Resource']],
-  notSimulated: ['ResourceType'],
   outputs: [OWNER_LIST],
   run: async (args, call) => (await owned(call, args)).map((item) => OWNER_LIST.of(item)),
 });

@@ -193,7 +193,6 @@ const set = cmdlet({
     Cluster,
   },
   exclusive: [['Name', 'Multiple']],
-  notSimulated: ['Delete'],
   changes: true,
   outputs: [],
   run: async ({ Name, Value: input, Multiple, InputObject: object }, call) => {

@@ -146,7 +146,6 @@ const set = cmdlet({
     InputObject: piped(),
   },
   exclusive: [CHOICES],
-  notSimulated: ['Credential', 'SASToken', 'ContainerName'],
   changes: true,
   outputs: [QUORUM],
   requires: async ({ CloudWitness }, c) => {

@@ -47,13 +47,6 @@ const invokeCauRun = cmdlet({
     RequireAllNodesOnline: { type: 'switch', help: 'The run does not start while a node is down.' },
     Force,
   },
-  notSimulated:
-    `NodeOrder PreUpdateScript PostUpdateScript ConfigurationName WarnAfter StopAfter RebootTimeoutMinutes
-    SeparateReboots SuspendClusterNodeTimeoutMinutes SuspendRetriesPerNode WaitForStorageRepairTimeoutMinutes
-    ForcePauseNoDrain ForcePauseAndDrain ForcePauseDrainAndReboot SkipUpdateChecks ForceSelfUpdate SiteAwareUpdatingOrder
-    AttemptSoftReboot RunPluginsSerially StopOnPluginFailure OsRollingUpgrade RebootMode ForceRecovery ClearCorruptReports`.split(
-      /\s+/,
-    ),
 
   check: checkPlugIns,
   changes: true,
@@ -95,7 +88,6 @@ const getCauRun = cmdlet({
   summary: 'Gets the updating run that is in progress. Without one, it returns RunNotInProgress.',
   example: 'Get-CauRun -ClusterName HVCLUSTER01',
   parameters: ON_CLUSTER,
-  notSimulated: ['WaitForStart', 'WaitForCompletion', 'ShowClusterNodeState'],
   requires: (_, c) => needsAnywhere(c, 'Get-CauRun', 'clusterAwareUpdating'),
   run: async ({ ClusterName }, call) => {
     const c = call.context;

@@ -102,7 +102,6 @@ export const testCluster = cmdlet({
     Cluster,
     InputObject: piped(),
   },
-  notSimulated: ['Disk', 'Pool'],
   outputs: [RESULT, TEST_INFO],
   check: ({ Include = [], Ignore = [] }) => void oneOf([...Include, ...Ignore]),
   run: async (args, call) => {

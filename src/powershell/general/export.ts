@@ -88,7 +88,6 @@ const exportCsv = utility({
     InputObject: INPUT,
     ...CSV,
   },
-  notSimulated: ['NoClobber'],
   changes: true,
   begin: (args, call) =>
     gatheringSteps(call, async (items) => {
@@ -184,7 +183,6 @@ const convertToJson = utility({
     Depth: { type: 'integer', range: [1, 100] },
     Compress: SWITCH,
   },
-  notSimulated: ['AsArray', 'EnumsAsStrings'],
   begin({ Depth = 2, Compress }, call) {
     const items: Value[] = [];
     return {

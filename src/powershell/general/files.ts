@@ -22,7 +22,6 @@ const writing = (name: string, isAppended: boolean) =>
     summary: `${isAppended ? 'Adds lines to' : 'Writes lines to'} a file in the memory of the prompt.`,
     example: `${name} notes.txt 'HVNODE01 is drained'`,
     parameters: { ...FILE, Value: { ...INPUT, position: 1, mandatory: true } },
-    notSimulated: ['PassThru', 'NoNewline'],
     changes: true,
     begin({ Path }, call) {
       const lines: string[] = [];
@@ -39,7 +38,6 @@ const getContent = management({
   summary: 'Reads the lines of a file that a command of this session wrote.',
   example: 'Get-Content notes.txt',
   parameters: { Path: PATHS, Raw: SWITCH, Encoding: FILE.Encoding },
-  notSimulated: ['Tail', 'TotalCount', 'Wait', 'Delimiter', 'ReadCount'],
   run: ({ Path, Raw }, { files }) =>
     Path.map((it) => files.read(it)).flatMap((text) =>
       text === '' ? [] : Raw ? text : text.replace(/\r?\n$/, '').split(/\r?\n/),
@@ -52,7 +50,6 @@ const removeItem = management({
   summary: 'Deletes files that commands of this session wrote.',
   example: 'Remove-Item notes.txt',
   parameters: { Path: PATHS, Force: SWITCH, Recurse: SWITCH },
-  notSimulated: ['Filter', 'Include', 'Exclude'],
   changes: true,
   async run({ Path }, call) {
     for (const path of Path) {
@@ -77,7 +74,6 @@ const testPath = management({
     Path: PATHS,
     PathType: { type: 'string', aliases: ['Type'], values: ['Any', 'Container', 'Leaf'] },
   },
-  notSimulated: ['IsValid', 'Filter', 'Include', 'Exclude', 'NewerThan', 'OlderThan'],
   async run({ Path, PathType = 'Any' }, call) {
     for (const path of Path) {
       const kind = path === '' ? null : await kindOf(path, call);
@@ -91,7 +87,6 @@ const splitPath = management({
   summary: 'Returns the folder of a path, or its last part or its drive.',
   example: String.raw`Split-Path C:\ClusterStorage\Volume1 -Leaf`,
   parameters: { Path: PATHS, Parent: SWITCH, Leaf: SWITCH, Qualifier: SWITCH },
-  notSimulated: ['NoQualifier', 'Resolve', 'IsAbsolute'],
   exclusive: [['Parent', 'Leaf', 'Qualifier']],
   run: ({ Path, Leaf, Qualifier }) =>
     Path.map((path) => {

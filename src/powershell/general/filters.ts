@@ -45,7 +45,6 @@ const whereProperty = core({
     InputObject: INPUT,
     ...OPERATOR_SWITCHES,
   },
-  notSimulated: ['Is', 'IsNot', 'Not'],
   exclusive: [OPERATORS],
   begin(args, call) {
     const { Property, Value } = args;
@@ -93,7 +92,6 @@ function member(
 const FOR_EACH = {
   name: 'ForEach-Object',
   aliases: ['foreach', '%'],
-  notSimulated: ['Parallel', 'RemainingScripts'],
 } as const;
 
 const forEachBlock = core({

@@ -30,7 +30,6 @@ const SHARED = {
   Force: SWITCH,
   InputObject: INPUT,
 } as const;
-const NOT_SIMULATED = ['View', 'ShowError', 'DisplayError', 'Expand'];
 
 const shared = ({ GroupBy, Force }: { GroupBy: Value; Force: boolean }): FormatOptions => ({
   groupBy: GroupBy === undefined ? undefined : selectorOf(GroupBy, ['name', 'label']),
@@ -45,7 +44,6 @@ const table = utility({
   summary: 'Shows objects as a table.',
   example: 'Get-ClusterGroup | Format-Table Name, OwnerNode, State -AutoSize',
   parameters: { Property: PROPERTIES, AutoSize: SWITCH, Wrap: SWITCH, HideTableHeaders: SWITCH, ...SHARED },
-  notSimulated: [...NOT_SIMULATED, 'RepeatHeader'],
   outputs: [FORMATTED],
   begin(args, call) {
     const selectors = args.Property?.map((it) =>
@@ -62,7 +60,6 @@ const list = utility({
   summary: 'Shows objects as a list, with one property on each line.',
   example: 'Get-Cluster | Format-List *Subnet*',
   parameters: { Property: PROPERTIES, ...SHARED },
-  notSimulated: NOT_SIMULATED,
   outputs: [FORMATTED],
   begin(args, call) {
     const selectors = args.Property?.map((it) => selectorOf(it, ['name', 'label', 'formatstring']));
@@ -81,7 +78,6 @@ const wide = utility({
     AutoSize: SWITCH,
     ...SHARED,
   },
-  notSimulated: NOT_SIMULATED,
   exclusive: [['Column', 'AutoSize']],
   outputs: [FORMATTED],
   begin(args, call) {
@@ -96,7 +92,6 @@ const outString = utility({
   summary: 'Returns objects as the text that would be printed.',
   example: 'Get-VM | Format-Table | Out-String -Width 200',
   parameters: { Width: { type: 'integer', range: [2, 2 ** 31 - 1] }, Stream: SWITCH, InputObject: INPUT },
-  notSimulated: ['NoNewline'],
   begin: ({ Width, Stream }, call) =>
     formatting(call, {}, (render) => {
       const text = render(Math.min(Width ?? call.host.width(), 10_000));
@@ -115,7 +110,6 @@ const outFile = utility({
     Width: { type: 'integer', range: [2, 2 ** 31 - 1] },
     InputObject: INPUT,
   },
-  notSimulated: ['NoClobber', 'NoNewline'],
   changes: true,
   begin: ({ Path, Append, Width }, call) =>
     formatting(call, {}, (render) =>
@@ -137,7 +131,6 @@ const outHost = core({
   summary: 'Prints objects instead of passing them on.',
   example: 'Get-VM | Out-Host',
   parameters: { InputObject: INPUT },
-  notSimulated: ['Paging'],
   begin: (_, call) => printing(call, {}),
 });
 
@@ -147,7 +140,6 @@ const outGridView = utility({
   summary: 'Prints objects as a table; here it opens no window.',
   example: 'Get-VM | Select-Object Name, Status | Out-GridView',
   parameters: { Title: { type: 'string' }, InputObject: INPUT },
-  notSimulated: ['PassThru', 'OutputMode', 'Wait'],
   begin({ Title }, call) {
     if (Title !== undefined) call.print(`${Title}\n`);
     return printing(call, { shape: 'table' });

@@ -57,7 +57,6 @@ export const convertToHtml = utility({
     Fragment: SWITCH,
     InputObject: INPUT,
   },
-  notSimulated: ['CssUri'],
   begin: (
     {
       Property = ['*'],

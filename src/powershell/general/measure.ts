@@ -63,7 +63,6 @@ export const MEASURE = utility({
     Minimum: SWITCH,
     InputObject: INPUT,
   },
-  notSimulated: ['Line', 'Word', 'Character', 'IgnoreWhiteSpace', 'StandardDeviation', 'AllStats'],
   outputs: [MEASURED],
   begin(args, call) {
     const selectors = args.Property?.map((it) => selectorOf(it));

@@ -32,7 +32,6 @@ const newObject = utility({
     ArgumentList: { type: 'any', position: 1, aliases: ['Args'], help: 'Only for a WindowsPrincipal.' },
     Property: { type: 'hashtable' },
   },
-  notSimulated: ['ComObject', 'Strict'],
   check: (args) => void (args.TypeName !== undefined && creator(args.TypeName, args.ArgumentList)),
   run({ TypeName, ArgumentList, Property }, call) {
     const created = creator(TypeName, ArgumentList)();
@@ -60,7 +59,6 @@ const addMember = utility({
     Force: SWITCH,
     InputObject: { ...INPUT, mandatory: true },
   },
-  notSimulated: ['NotePropertyMembers', 'SecondValue', 'TypeName'],
   run({ Name, Value, PassThru, Force, InputObject: target }) {
     if (!(target instanceof CustomObject || target instanceof PsObject))
       throw new NotSimulated(`Add-Member is not supported for ${typeNameOf(target)}.`);
@@ -150,7 +148,6 @@ const getMember = utility({
     },
     InputObject: INPUT,
   },
-  notSimulated: ['Static', 'Force', 'View'],
   outputs: [MEMBER],
   begin: ({ Name = ['*'], MemberType = ['All'] }, call) =>
     gatheringSteps(call, async (items) => {

@@ -28,16 +28,6 @@ function fromComputer(value: Value, computer: string): Value {
 const INVOKE = {
   name: 'Invoke-Command',
   aliases: ['icm'],
-  notSimulated: [
-    'Session',
-    'FilePath',
-    'AsJob',
-    'VMName',
-    'VMId',
-    'InputObject',
-    'Authentication',
-    'HideComputerName',
-  ],
 } as const;
 
 const ARGUMENTS = { type: 'any', list: true, aliases: ['Args'] } as const;
@@ -127,7 +117,6 @@ const importModule = core({
   summary: 'Does nothing, because all simulated modules are loaded.',
   example: 'Import-Module FailoverClusters',
   parameters: { Name: NAME, Force: SWITCH, Global: SWITCH, DisableNameChecking: SWITCH },
-  notSimulated: ['Prefix', 'PassThru', 'RequiredVersion', 'MinimumVersion'],
   check: checkModules,
   run: checkModules,
 });
@@ -138,7 +127,6 @@ const addSnapIn = core({
   summary: 'Does nothing, because the snap-in of VMM is loaded.',
   example: 'Add-PSSnapin Microsoft.SystemCenter.VirtualMachineManager',
   parameters: { Name: NAME },
-  notSimulated: ['PassThru'],
   check: checkModules,
   run: checkModules,
 });

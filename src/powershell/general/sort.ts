@@ -65,7 +65,6 @@ const sort = utility({
     CaseSensitive: SWITCH,
     InputObject: INPUT,
   },
-  notSimulated: ['Culture', 'Top', 'Bottom', 'Stable'],
   outputs: 'input',
   begin({ Property, Descending, Unique, CaseSensitive }, call) {
     const selectors = Property?.map((it) => selectorOf(it, ['ascending', 'descending']));
@@ -160,7 +159,6 @@ const group = utility({
     CaseSensitive: SWITCH,
     InputObject: INPUT,
   },
-  notSimulated: ['Culture'],
   exclusive: [
     ['AsHashTable', 'CaseSensitive'],
     ['AsHashTable', 'NoElement'],

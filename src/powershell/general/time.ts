@@ -35,7 +35,6 @@ const getDate = utility({
   summary: 'Returns the simulated date and time.',
   example: "Get-Date -Format 'HH:mm:ss'",
   parameters: { Date: { type: 'date', position: 0, pipeline: 'value' }, Format: { type: 'string' } },
-  notSimulated: ['UFormat', 'DisplayHint', 'Year', 'Month', 'Day', 'Hour', 'Minute', 'Second', 'Millisecond'],
   outputs: [DATE_TIME, STRING],
   async run({ Date: input, Format }, call) {
     const date = input ?? new DateTime(await call.host.now());

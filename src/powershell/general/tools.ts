@@ -26,7 +26,6 @@ const compareObject = utility({
     PassThru: SWITCH,
     CaseSensitive: SWITCH,
   },
-  notSimulated: ['SyncWindow', 'Culture'],
   begin({ ReferenceObject, Property, IncludeEqual, ExcludeDifferent, PassThru, CaseSensitive }, call) {
     const listOf = (name: string, value: Value) => {
       if (!isNull(value)) return toList(value);

@@ -98,7 +98,6 @@ const error = utility({
   summary: 'Reports an error, after which the script continues.',
   example: "Write-Error 'The node is down.'",
   parameters: { Message: MESSAGE },
-  notSimulated: ['Category', 'ErrorId', 'ErrorRecord', 'Exception', 'TargetObject', 'RecommendedAction'],
   run: ({ Message }, call) =>
     call.error(new ShellError(toText(Message), { exception: 'WriteErrorException' })),
 });
@@ -117,7 +116,6 @@ const readHost = utility({
   summary: 'Asks for a line of text.',
   example: "$Name = Read-Host 'Virtual machine'",
   parameters: { Prompt: { type: 'any', position: 0, remaining: true } },
-  notSimulated: ['AsSecureString', 'MaskInput'],
   run: ({ Prompt }, call) => promptUser(call, Prompt === undefined ? '' : `${toText(Prompt)}: `),
 });
 

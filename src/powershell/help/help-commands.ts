@@ -68,7 +68,6 @@ const getHelp = cmdlet({
     Full: { type: 'switch' },
     Parameter: { type: 'string', help: 'Shows only the parameters with this name.' },
   },
-  notSimulated: ['Online', 'ShowWindow', 'Path', 'Category', 'Component', 'Functionality', 'Role'],
   exclusive: [['Examples', 'Detailed', 'Full', 'Parameter']],
   run: ({ Name, Examples, Detailed, Full, Parameter }, { commands, host }) => {
     const page = (sections: readonly HelpSection[]) => [
@@ -116,15 +115,6 @@ const getCommand = cmdlet({
     CommandType: { type: 'string', aliases: ['Type'], values: ['Cmdlet', 'Application', 'All'] },
     Syntax: { type: 'switch' },
   },
-  notSimulated: [
-    'All',
-    'ArgumentList',
-    'ListImported',
-    'ParameterName',
-    'ParameterType',
-    'ShowCommandInfo',
-    'TotalCount',
-  ],
   run: async ({ Name, Module, Verb, Noun, CommandType = 'All', Syntax }, call) => {
     const { commands } = call;
     const named = new Set<AnyCommand>();

@@ -91,9 +91,9 @@ export const commandSections = (definitions: readonly AnyCommand[], detail: Help
   ];
   const shown: HelpSection = ['EXAMPLES', examples.map((line) => [line])];
   if (detail === 'examples') return [...head, shown];
-  const lacking = unique(cmdlets.flatMap(({ notSimulated = [] }) => notSimulated)).filter(
-    (name) => !cmdlets.some(({ parameters }) => name in parameters),
-  );
+  const lacking = unique(
+    cmdlets.flatMap((one) => one.lacking ?? []).flatMap((it) => (it.declaredAs ? [] : it.name)),
+  ).filter((name) => !cmdlets.some(({ parameters }) => name in parameters));
   const more: HelpSection[] = [
     ['PARAMETERS', parameterLines(definitions, () => true)],
     ['NOT SIMULATED', lacking.length > 0 ? [lacking.map((name) => `-${name}`).join(', ')] : []],

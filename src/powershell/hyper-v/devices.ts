@@ -146,7 +146,6 @@ export const DEVICE_CMDLETS = [
     summary: 'Lists the network adapters of virtual machines. IP addresses are not simulated.',
     example: 'Get-VMNetworkAdapter -VMName *',
     parameters: { ...BY_VM_NAME, ...NAME },
-    notSimulated: ['ManagementOS', 'All', 'IsLegacy', 'SwitchName', 'VMSnapshot'],
     outputs: [HyperV.adapter],
     run: (args, call) =>
       eachTarget(call, args, async (vm) =>
@@ -165,15 +164,6 @@ export const DEVICE_CMDLETS = [
       DynamicMacAddress: { type: 'switch' },
       NotMonitoredInCluster: { type: 'boolean', help: 'Applies to all adapters of the virtual machine.' },
     },
-    notSimulated: [
-      'ManagementOS',
-      'MacAddressSpoofing',
-      'DhcpGuard',
-      'RouterGuard',
-      'VmqWeight',
-      'MaximumBandwidth',
-      'AllowTeaming',
-    ],
     exclusive: [['StaticMacAddress', 'DynamicMacAddress']],
     ...CHANGES,
     run(args, call) {

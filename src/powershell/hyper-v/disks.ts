@@ -103,7 +103,6 @@ export const getVhd = hyperVCmdlet({
     VMId: { type: 'string', list: true, pipeline: 'property' },
     ...COMPUTERS,
   },
-  notSimulated: ['DiskNumber'],
   outputs: [VHD],
   async run({ Path = [], VMId, ComputerName }, call) {
     const files = await diskFiles(call.context);
@@ -153,7 +152,6 @@ export const resizeVhd = hyperVCmdlet({
     SizeBytes: { type: 'number', position: 1, mandatory: true },
     ...COMPUTERS,
   },
-  notSimulated: ['ToMinimumSize', 'AsJob', 'Passthru'],
   changes: true,
   async run({ Path, SizeBytes, ComputerName }, call) {
     const c = call.context;

@@ -171,7 +171,6 @@ export const HOST_CMDLETS = [
       'Changes the default folders of a host, and the settings for migrations, which all nodes of a cluster share.',
     example: 'Set-VMHost -ComputerName (Get-ClusterNode) -MaximumStorageMigrations 4',
     parameters: SET,
-    notSimulated: ['MacAddressMinimum', 'MacAddressMaximum', 'ResourceMeteringSaveInterval'],
     changes: true,
     outputs: [HyperV.host],
     async requires(args, c) {

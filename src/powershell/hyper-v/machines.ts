@@ -215,7 +215,6 @@ export const MACHINE_CMDLETS = [
     summary: 'Resets a virtual machine, without shutting its guest down. Asks first, unless -Force is given.',
     example: 'Restart-VM WEB01 -Force',
     parameters: { ...POWER, ...FORCE },
-    notSimulated: ['Wait', 'For', 'Delay', 'Timeout', 'Type'],
     ...CHANGES,
     run: (args, call) =>
       eachNamed(call, args, (vm) =>
@@ -246,7 +245,6 @@ export const MACHINE_CMDLETS = [
       'Deletes a virtual machine that is off, and unlike in Hyper-V, also its files. Asks first, unless -Force is given.',
     example: 'Remove-VM -Name WEB01 -Force',
     parameters: { ...BY_NAME, AsJob: AS_JOB.AsJob, ...FORCE },
-    notSimulated: ['Passthru'],
     ...CHANGES,
     run: (args, call) => {
       const remove = (action: CmdletAction) =>

@@ -8,14 +8,6 @@ import { HyperV } from '../vmm/objects/types.ts';
 import { lunAt } from '../vmm/values.ts';
 import { AS_JOB, BY_NAME, runActions, resolveComputer, eachNamed, hyperVCmdlet, vmObject } from './define.ts';
 
-const OTHER_FILES = [
-  'VirtualMachinePath',
-  'SnapshotFilePath',
-  'SmartPagingFilePath',
-  'Vhds',
-  'RetainVhdCopiesOnSource',
-];
-
 const move = hyperVCmdlet({
   name: 'Move-VM',
   summary: 'Live migrates a virtual machine within its cluster, or moves it to another host with its files.',
@@ -27,7 +19,6 @@ const move = hyperVCmdlet({
     DestinationStoragePath: { type: 'string' },
     ...AS_JOB,
   },
-  notSimulated: [...OTHER_FILES, 'DestinationCredential', 'CompatibilityReport'],
   changes: true,
   outputs: [HyperV.vm, Task],
   run: (args, call) =>
@@ -58,7 +49,6 @@ const moveStorage = hyperVCmdlet({
     DestinationStoragePath: { type: 'string', position: 1, mandatory: true },
     AsJob: AS_JOB.AsJob,
   },
-  notSimulated: OTHER_FILES,
   changes: true,
   outputs: [Task],
   requires: (_, c) => needsAnywhere(c, 'Move-VMStorage', 'liveStorageMigration'),

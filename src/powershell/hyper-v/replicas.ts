@@ -90,7 +90,6 @@ export const REPLICA_CMDLETS = [
       name: 'Resume-VMReplication',
       summary: 'Resumes a replication at the end where it stopped, or resynchronizes it.',
       result: replicationOn,
-      notSimulated: ['ResynchronizeStartTime'],
     },
     {
       Resynchronize: { ...SWITCH, aliases: ['Resync'] },

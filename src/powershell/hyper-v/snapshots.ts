@@ -68,7 +68,6 @@ function changing(verb: 'Restore' | 'Remove', action: CheckpointAction, summary:
         },
         ...AS_JOB,
       },
-      notSimulated: ['IncludeAllChildSnapshots'],
       run: (args, call) =>
         each(call, args.VMSnapshot, async ({ data }) => {
           await reachable(call.context, (data as Snapshot).vm);
@@ -79,7 +78,6 @@ function changing(verb: 'Restore' | 'Remove', action: CheckpointAction, summary:
       ...common,
       example: `${verb}-VMSnapshot -VMName WEB01 -Name Before -Confirm:$false`,
       parameters: { ...SNAPSHOTS, ...AS_JOB },
-      notSimulated: ['IncludeAllChildSnapshots'],
       async run(args, call) {
         const found: Snapshot[] = [];
         await eachTarget(call, args, async (vm) => {
@@ -104,7 +102,6 @@ export const SNAPSHOT_CMDLETS = [
       ...SNAPSHOTS,
       SnapshotType: { type: 'string', values: ['Standard', 'Recovery', 'Replica'] },
     },
-    notSimulated: ['ParentOf', 'ChildOf', 'Id'],
     outputs: [HyperV.snapshot, RecoveryPoint],
     run: (args, call) =>
       eachTarget(

@@ -64,6 +64,19 @@ export type Parameter = {
 
 export type Parameters = Record<string, Parameter>;
 
+/** A parameter of the real cmdlet that is not simulated. A script that binds it in any way ends there. */
+export type LackingParameter = {
+  name: string;
+  aliases: readonly string[];
+  /** Our parameter of this name, if only the position or the input from the pipeline is lacking. */
+  declaredAs?: string;
+  /** The last part of the .NET name of the values that it takes by position or from the pipeline. Defaults to all. */
+  type?: string | undefined;
+  position?: number | undefined;
+  byValue?: boolean;
+  byProperty?: boolean;
+};
+
 type One<P extends Parameter> = P extends { values: readonly (infer V)[] } ? V : Converted[P['type']];
 type Argument<P extends Parameter> = P extends { list: true } ? readonly One<P>[] : One<P>;
 
@@ -141,8 +154,11 @@ export type CmdletDefinition<P extends Parameters, Context> = Described & {
   /** When the command runs on a host, this definition is preferred over others that accept the arguments. */
   remote?: true;
   parameters: P;
-  /** Parameters of the real cmdlet that are refused by name. They also make shortened names ambiguous. */
-  notSimulated?: readonly string[];
+  /** Added from the tables in `reference`. These parameters also make shortened names ambiguous. */
+  lacking?: readonly LackingParameter[];
+  /** Other versions may have parameters that `lacking` does not list, so an argument that nothing takes ends the script. */
+  hasOtherVersions?: boolean;
+  notSimulated?: readonly string[] | undefined;
   /** Groups of parameters of which at most one may be given. */
   exclusive?: readonly (readonly string[])[];
   /**

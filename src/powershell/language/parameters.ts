@@ -1,11 +1,11 @@
 /** The common parameters of cmdlets, and the resolution of abbreviated parameter names. */
-import type { CmdletDefinition, Parameter, Parameters } from './cmdlet.ts';
+import type { CmdletDefinition, LackingParameter, Parameter, Parameters } from './cmdlet.ts';
 import { NotSimulated, ShellError } from './errors.ts';
 
 /** What binding needs of a cmdlet or a function. */
 export type Signature = Pick<
   CmdletDefinition<Parameters, never>,
-  'parameters' | 'notSimulated' | 'exclusive' | 'changes'
+  'parameters' | 'lacking' | 'hasOtherVersions' | 'exclusive' | 'changes'
 > & {
   /** A simple function has no common parameters, and keeps what it cannot bind in $args. */
   isSimple?: boolean;
@@ -26,8 +26,14 @@ const OF_CHANGES: Parameters = {
   Confirm: { type: 'switch', aliases: ['cf'] },
 };
 
-const COMMON_NOT_SIMULATED =
-  'Debug InformationAction InformationVariable OutBuffer PipelineVariable WarningVariable';
+const COMMON_NOT_SIMULATED = [
+  { name: 'Debug', aliases: ['db'] },
+  { name: 'InformationAction', aliases: ['infa'] },
+  { name: 'InformationVariable', aliases: ['iv'] },
+  { name: 'OutBuffer', aliases: ['ob'] },
+  { name: 'PipelineVariable', aliases: ['pv'] },
+  { name: 'WarningVariable', aliases: ['wv'] },
+];
 
 const commonOf = ({ isSimple, changes }: Signature): Parameters =>
   isSimple ? {} : { ...(changes && OF_CHANGES), ...COMMON };
@@ -47,17 +53,25 @@ const choices = new WeakMap<Signature, Choice[]>();
 function choicesOf(signature: Signature): Choice[] {
   const known = choices.get(signature);
   if (known) return known;
-  const choice = (name: string, parameter: Parameter | null, isOwn: boolean): Choice => ({
-    name,
-    spellings: [name, ...(parameter?.aliases ?? [])].map((it) => it.toLowerCase()),
-    parameter: parameter && { ...parameter, name },
+  const choice = (
+    it: NamedParameter | Pick<LackingParameter, 'name' | 'aliases'>,
+    isOwn: boolean,
+  ): Choice => ({
+    name: it.name,
+    spellings: [it.name, ...(it.aliases ?? [])].map((one) => one.toLowerCase()),
+    parameter: null,
     isOwn,
   });
+  const declared = (parameters: Parameters, isOwn: boolean): Choice[] =>
+    Object.entries(parameters)
+      .map(([name, it]) => ({ ...it, name }))
+      .map((parameter) => ({ ...choice(parameter, isOwn), parameter }));
+  const lacking = (signature.lacking ?? []).filter((it) => !it.declaredAs);
   const all = [
-    ...Object.entries(signature.parameters).map(([name, it]) => choice(name, it, true)),
-    ...(signature.notSimulated ?? []).map((name) => choice(name, null, true)),
-    ...Object.entries(commonOf(signature)).map(([name, it]) => choice(name, it, false)),
-    ...(signature.isSimple ? [] : COMMON_NOT_SIMULATED.split(' ')).map((name) => choice(name, null, false)),
+    ...declared(signature.parameters, true),
+    ...lacking.map((it) => choice(it, !(it.name in OF_CHANGES))),
+    ...declared(commonOf(signature), false),
+    ...(signature.isSimple ? [] : COMMON_NOT_SIMULATED).map((it) => choice(it, false)),
   ];
   choices.set(signature, all);
   return all;

@@ -17,8 +17,6 @@ const ENDING = {
   ...CREDENTIAL,
 } as const;
 
-const OTHER_WAYS = ['AsJob', 'DcomAuthentication', 'Impersonation', 'ThrottleLimit', 'WsmanAuthentication'];
-
 /** Restarts or shuts down hosts. Returns the records, from before the action, of those that have begun to go down. */
 async function end(
   call: ProgramCall,
@@ -63,7 +61,6 @@ const restart = cmdlet({
     },
     Delay: { type: 'integer', help: 'Has no effect.' },
   },
-  notSimulated: OTHER_WAYS,
   changes: true,
   outputs: [],
   async run({ ComputerName, Wait, Timeout = -1 }, call) {
@@ -106,7 +103,6 @@ const stop = cmdlet({
   summary: 'Shuts hosts down, and returns at once.',
   example: 'Stop-Computer HVNODE02 -Force',
   parameters: ENDING,
-  notSimulated: OTHER_WAYS,
   changes: true,
   outputs: [],
   run: async ({ ComputerName }, call) => void (await end(call, 'shutDownHost', ComputerName)),

@@ -70,7 +70,6 @@ export const getCounter = cmdlet({
     },
     ComputerName: COMPUTER_NAME,
   },
-  notSimulated: ['ListSet', 'SampleInterval', 'MaxSamples', 'Continuous'],
   outputs: [SAMPLE_SET],
   run: async ({ Counter = PATHS, ComputerName = ['.'] }, call) => {
     const [c, paths] = [call.context, Counter.map(knownPath)];

@@ -193,7 +193,6 @@ export const getWinEvent = cmdlet({
     ComputerName: { type: 'string', aliases: ['Cn'], completes: 'hosts' },
     ...CREDENTIAL,
   },
-  notSimulated: ['ListLog', 'ListProvider', 'Path', 'FilterXPath', 'FilterXml', 'Force'],
   outputs: [RECORD],
   async run({ LogName, ProviderName, FilterHashtable, MaxEvents, Oldest, ComputerName }, call) {
     const filters = [

@@ -34,7 +34,6 @@ export const moveMailboxServer = cmdlet({
     TargetMachine: { type: 'string', mandatory: true, completes: 'vms' },
     MoveComment: { type: 'string', mandatory: true, help: 'The reason, which is not kept.' },
   },
-  notSimulated: ['DomainController', 'IgnoreDismounted'],
   changes: true,
   outputs: [],
   run: async ({ Identity, TargetMachine }, call) => {

@@ -83,7 +83,6 @@ export const testConnection = cmdlet({
     Count: { type: 'integer', range: [1, 100], help: 'How many replies are listed. The default is 4.' },
     Quiet: { type: 'switch', help: 'Returns only True or False.' },
   },
-  notSimulated: ['AsJob', 'BufferSize', 'Delay', 'Source', 'ThrottleLimit', 'TimeToLive'],
   outputs: [REPLY],
   run: ({ ComputerName, Count = 4, Quiet }, call) =>
     forEach(call, ComputerName, async (name) => {
@@ -119,7 +118,6 @@ export const testNetConnection = cmdlet({
       help: 'Quiet returns only True or False.',
     },
   },
-  notSimulated: ['CommonTCPPort', 'DiagnoseRouting', 'Hops', 'Port', 'TraceRoute'],
   outputs: [NET_RESULT],
   async run({ ComputerName: name, InformationLevel }, call) {
     const responds = await answersPing(call, name);

@@ -89,7 +89,6 @@ const getService = cmdlet({
     DisplayName: { type: 'string', list: true },
     ComputerName: COMPUTER_NAME,
   },
-  notSimulated: ['DependentServices', 'RequiredServices', 'Include', 'Exclude', 'InputObject'],
   outputs: [SERVICE],
   check: (args) => void servicesFor(args),
   async run(args, call) {
@@ -171,7 +170,6 @@ const startService = cmdlet({
   example: 'Invoke-Command -ComputerName HVNODE01 { Start-Service MSiSCSI }',
   parameters: ON_SERVICES,
   exclusive: [['Name', 'DisplayName']],
-  notSimulated: ['Include', 'Exclude'],
   changes: true,
   outputs: [SERVICE],
   check: (args) => void servicesFor(args),
@@ -187,7 +185,6 @@ const stopService = cmdlet({
   example: 'Get-Service ClusSvc -ComputerName HVNODE02 | Stop-Service',
   parameters: { ...ON_SERVICES, Force: { type: 'switch', help: 'Always applies.' } },
   exclusive: [['Name', 'DisplayName']],
-  notSimulated: ['Include', 'Exclude', 'NoWait'],
   changes: true,
   outputs: [SERVICE],
   check: (args) => void servicesFor(args),
@@ -209,7 +206,6 @@ const setService = cmdlet({
     ComputerName: COMPUTER_NAME,
     PassThru,
   },
-  notSimulated: ['DisplayName', 'Description'],
   changes: true,
   outputs: [SERVICE],
   async run({ StartupType = 'Automatic', Status, ...args }, call) {

@@ -24,7 +24,6 @@ const enter = cmdlet({
     },
     ...CREDENTIAL,
   },
-  notSimulated: ['Session', 'VMName', 'VMId', 'ConfigurationName', 'Authentication', 'Port', 'UseSSL'],
   outputs: [],
   async run({ ComputerName }, { context: c, computer }) {
     const name = (isLocalComputer(ComputerName) && computer) || ComputerName;

@@ -84,7 +84,6 @@ const getter = (
       Authentication: { type: 'string', values: ['PacketPrivacy'] },
       ...CREDENTIAL,
     },
-    notSimulated: ['Filter', 'Query', 'List', 'Impersonation', 'AsJob', 'InputObject', 'OperationTimeoutSec'],
     outputsFor: ({ Class = '' }) =>
       types.has(Class.toLowerCase()) ? [types.get(Class.toLowerCase())!] : undefined,
     check: (args) => void typeIn(types, args),

@@ -85,8 +85,6 @@ const NAMES = { type: 'string', list: true } as const;
 const isNamed = ({ lun }: Disk, patterns: readonly string[] = ['*']): boolean =>
   patterns.some((it) => wildcard(it)(lun.name));
 
-const BY_ID = ['UniqueId', 'Path', 'FriendlyName'];
-
 export const DISK_SETUP_CMDLETS = [
   cmdlet({
     name: 'New-LabLun',
@@ -119,7 +117,6 @@ export const DISK_SETUP_CMDLETS = [
       iSCSISession: { ...PIPED.InputObject, accepts: [SESSION] },
       CimSession,
     },
-    notSimulated: ['UniqueId', 'Path', 'SerialNumber', 'VirtualDisk', 'iSCSIConnection'],
     outputs: [DISK],
     run(args, call) {
       const session = args.iSCSISession?.data as { host: Host } | undefined;
@@ -154,7 +151,6 @@ export const DISK_SETUP_CMDLETS = [
       InputObject: { ...PIPED.InputObject, list: true },
       CimSession,
     },
-    notSimulated: [...BY_ID, 'PartitionStyle', 'Signature', 'Guid'],
     changes: 'labOnly',
     outputs: [],
     async run(args, call) {
@@ -184,7 +180,6 @@ export const DISK_SETUP_CMDLETS = [
       PassThru: { type: 'switch' },
       ...PIPED,
     },
-    notSimulated: [...BY_ID, 'VirtualDisk'],
     changes: true,
     outputs: [DISK],
     run: (args, call) =>
@@ -212,7 +207,6 @@ export const DISK_SETUP_CMDLETS = [
       ['UseMaximumSize', 'Size'],
       ['DriveLetter', 'AssignDriveLetter'],
     ],
-    notSimulated: ['GptType', 'MbrType', 'IsActive', 'IsHidden'],
     changes: 'labOnly',
     outputs: [PARTITION],
     run: (args, call) =>
@@ -238,7 +232,6 @@ export const DISK_SETUP_CMDLETS = [
       InputObject: { ...PIPED.InputObject, accepts: [DISK, VOLUME], aliases: ['Disk', 'Volume'] },
       CimSession,
     },
-    notSimulated: ['PartitionNumber', 'UniqueId', 'DiskId', 'Offset', 'StorageSubSystem'],
     outputs: [PARTITION],
     async run(args, call) {
       if (args.DiskNumber && args.DriveLetter)
@@ -259,7 +252,6 @@ export const DISK_SETUP_CMDLETS = [
       InputObject: { ...PIPED.InputObject, accepts: [PARTITION], aliases: ['Partition'] },
       CimSession,
     },
-    notSimulated: ['ObjectId', 'UniqueId', 'Path', 'FilePath'],
     outputs: [VOLUME],
     run: (args, call) =>
       onDisks(call, args, args.DriveLetter ?? 'all', async (disk) => {
@@ -287,7 +279,6 @@ export const DISK_SETUP_CMDLETS = [
       Force: { type: 'switch' },
       CimSession,
     },
-    notSimulated: ['Compress', 'FileSystemLabel', 'Path'],
     changes: true,
     outputs: [VOLUME],
     run: ({ FileSystem = 'NTFS', ...args }, call) =>

@@ -82,7 +82,6 @@ export const FEATURE_CMDLETS = [
     summary: 'Shows whether a host has Hyper-V, Failover Clustering and Multipath I/O.',
     example: 'Get-WindowsFeature Failover-Clustering -ComputerName HVNODE01',
     parameters: { Name: { ...Name, pipeline: 'value' }, ...ON_HOST },
-    notSimulated: ['Vhd'],
     outputs: [FEATURE],
     check: (args) => void featuresNamed(args.Name),
     run: (args, call) =>
@@ -109,7 +108,6 @@ export const FEATURE_CMDLETS = [
       Restart: { type: 'switch', help: 'No restart is needed here, although a real server may ask for one.' },
       ...ON_HOST,
     },
-    notSimulated: ['Vhd', 'ConfigurationFilePath'],
     changes: true,
     outputs: [RESULT],
     check: (args) => void featuresNamed(args.Name),

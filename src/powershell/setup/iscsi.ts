@@ -153,7 +153,6 @@ const connect = cmdlet({
     IsMultipathEnabled: { type: 'boolean', help: 'Needed for a second session.' },
     ...LOGON,
   },
-  notSimulated: ['ReportToPnP'],
   changes: 'labOnly',
   outputs: [SESSION],
   run(args, call) {
@@ -248,7 +247,6 @@ export const ISCSI_CMDLETS = [
       IscsiSession: related(SESSION),
       CimSession,
     },
-    notSimulated: ['IscsiConnection', 'InitiatorPort'],
     outputs: [TARGET],
     // All portals lead to the one target, so an object only decides the host.
     run: ({ NodeAddress = ['*'], ...args }, call) => {
@@ -271,7 +269,6 @@ export const ISCSI_CMDLETS = [
       Disk: related(DISK),
       CimSession,
     },
-    notSimulated: ['SessionIdentifier', 'IscsiConnection', 'InitiatorPort'],
     outputs: [SESSION],
     run: (args, call) =>
       onPortals(call, args.CimSession, args.IscsiTarget ?? args.IscsiTargetPortal ?? args.Disk, (known) =>
@@ -290,7 +287,6 @@ export const ISCSI_CMDLETS = [
       ChapUsername: LOGON.ChapUsername,
       ChapSecret: LOGON.ChapSecret,
     },
-    notSimulated: ['SessionIdentifier'],
     changes: 'labOnly',
     outputs: [],
     async run({ InputObject }, call) {

@@ -75,7 +75,6 @@ export const SWITCH_CMDLETS = [
       Physical: { type: 'switch' },
       CimSession,
     },
-    notSimulated: ['InterfaceDescription', 'InterfaceIndex', 'IncludeHidden'],
     outputs: [ADAPTER],
     run: ({ Name = ['*'], CimSession: names }, call) =>
       onHosts(call, names, async (host) => {
@@ -89,7 +88,6 @@ export const SWITCH_CMDLETS = [
     summary: 'Gets the virtual switch of each host that has one.',
     example: 'Get-VMSwitch -ComputerName HVNODE01, HVNODE02',
     parameters: { Name: { type: 'string', position: 0, aliases: ['SwitchName'] }, ...COMPUTERS },
-    notSimulated: ['Id', 'ResourcePoolName', 'SwitchType'],
     outputs: [SWITCH],
     async run({ Name = '*', ComputerName }, call) {
       const name = await switchName(call.context);
@@ -113,13 +111,6 @@ export const SWITCH_CMDLETS = [
       Notes: ignored('string', 'Notes are not stored.'),
       ...COMPUTERS,
     },
-    notSimulated: [
-      'SwitchType',
-      'NetAdapterInterfaceDescription',
-      'Id',
-      'EnablePacketDirect',
-      'AllowNetLbfoTeams',
-    ],
     changes: true,
     outputs: [SWITCH],
     run: ({ Name: name, NetAdapterName, ComputerName }, call) =>

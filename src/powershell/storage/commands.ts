@@ -62,7 +62,6 @@ const matching = <T>(
 
 const FriendlyName = { type: 'string', list: true, position: 0, help: 'May have wildcards.' } as const;
 const StoragePool = { type: 'object', accepts: [POOL], pipeline: 'value' } as const;
-const BY_STATE = ['HealthStatus', 'Usage', 'UniqueId', 'StorageSubSystem', 'StorageNode'];
 
 const volumesIn = async (
   call: ClusterCall,
@@ -89,7 +88,6 @@ const maintenance = (verb: 'Enable' | 'Disable', summary: string) =>
       InputObject: { type: 'object', accepts: [SCALE_UNIT], pipeline: 'value', position: 0, mandatory: true },
       CimSession,
     },
-    notSimulated: ['IgnoreDetachedVirtualDisks', 'ValidateVirtualDisksHealthy', 'Model', 'Manufacturer'],
     changes: 'labOnly',
     outputs: [],
     run: async ({ InputObject }, call) => {
@@ -109,7 +107,6 @@ export const STORAGE_COMMANDS: readonly DatacenterCommand[] = [
     summary: 'Gets the pool of Storage Spaces Direct. The primordial pool is not simulated.',
     example: 'Get-StoragePool -IsPrimordial $false',
     parameters: { FriendlyName, IsPrimordial: { type: 'boolean' }, CimSession },
-    notSimulated: BY_STATE,
     outputs: [POOL],
     run: async (args, call) => {
       if (args.IsPrimordial) throw new NotSimulated('The primordial pool is not simulated.');
@@ -125,7 +122,6 @@ export const STORAGE_COMMANDS: readonly DatacenterCommand[] = [
       'Gives the pool the version of the functional level, for good. Asks first, unless -Confirm:$false is given.',
     example: 'Get-StoragePool -IsPrimordial $false | Update-StoragePool -WhatIf',
     parameters: { FriendlyName, InputObject: StoragePool, CimSession },
-    notSimulated: ['UniqueId', 'Name', 'PassThru'],
     changes: 'asks',
     outputs: [],
     run: async ({ InputObject, ...args }, call) => {
@@ -141,7 +137,6 @@ export const STORAGE_COMMANDS: readonly DatacenterCommand[] = [
     summary: 'Gets the volumes of a pool with their health.',
     example: 'Get-VirtualDisk | Where-Object HealthStatus -ne Healthy',
     parameters: { FriendlyName, StoragePool, CimSession },
-    notSimulated: BY_STATE,
     outputs: [VIRTUAL_DISK],
     run: async (args, call) => (await volumesIn(call, args)).map((it) => VIRTUAL_DISK.of(it)),
   }),
@@ -170,7 +165,6 @@ export const STORAGE_COMMANDS: readonly DatacenterCommand[] = [
     summary: 'Gets the drives of a pool. Their serial numbers name their servers.',
     example: 'Get-PhysicalDisk | Where-Object OperationalStatus -ne OK',
     parameters: { FriendlyName, StoragePool, CimSession },
-    notSimulated: [...BY_STATE, 'CanPool', 'SerialNumber', 'VirtualDisk', 'PhysicallyConnected'],
     outputs: [PHYSICAL_DISK],
     run: async (args, call) =>
       matching(drivesOf(await poolIn(call, args)), driveName, args.FriendlyName).map((it) =>
@@ -183,7 +177,6 @@ export const STORAGE_COMMANDS: readonly DatacenterCommand[] = [
     summary: 'Gets the repairs of a pool. Do not restart a server while there is one.',
     example: 'while (Get-StorageJob) { Start-Sleep 10 }',
     parameters: { Name: FriendlyName, CimSession },
-    notSimulated: ['JobState', 'UniqueId', 'StorageSubSystem'],
     outputs: [STORAGE_JOB],
     run: async (args, call) => {
       const [{ pool, volumes }, now] = [await poolIn(call, args), await call.context.now()];

@@ -69,7 +69,6 @@ const SETTINGS = {
   ...JOB,
   ...JOB_GROUP,
 } as const;
-const VLANS = ['VLanEnabled', 'VLanID', 'VMNetwork', 'LogicalNetwork'];
 
 async function settingsOf(
   args: Arguments<typeof SETTINGS>,
@@ -136,7 +135,6 @@ export const ADAPTER_CMDLETS = [
     summary: 'Adds a network adapter to a stopped virtual machine.',
     example: 'New-VirtualNetworkAdapter -VM WEB01 -Synthetic -NoConnection',
     parameters: { VM: { ...A_VM, pipeline: 'value' }, Synthetic: { type: 'switch' }, ...SETTINGS },
-    notSimulated: VLANS,
     exclusive: [['VirtualNetwork', 'NoConnection']],
     changes: true,
     outputs: [Vmm.adapter],
@@ -161,7 +159,6 @@ export const ADAPTER_CMDLETS = [
         help: 'Connects an adapter, and sets the guest and its DHCP reservation to its MAC address.',
       },
     },
-    notSimulated: VLANS,
     exclusive: [
       ['VirtualNetwork', 'NoConnection'],
       ...['NoConnection', 'PhysicalAddressType', 'PhysicalAddress', 'LabDhcpReservation', 'JobGroup'].map(
@@ -216,7 +213,6 @@ export const ADAPTER_CMDLETS = [
       ...JOB,
       ...JOB_GROUP,
     },
-    notSimulated: ['HostDrive', 'AnyHostDrive', 'Bus', 'LUN'],
     exclusive: [['ISO', 'NoMedia']],
     changes: true,
     outputs: [DvdDrive],

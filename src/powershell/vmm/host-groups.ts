@@ -76,7 +76,6 @@ const GROUP_CMDLETS = [
       ...SERVER,
       ...JOB,
     },
-    notSimulated: ['Description'],
     changes: true,
     outputs: [HostGroup],
     async run(args, call) {
@@ -95,7 +94,6 @@ const GROUP_CMDLETS = [
     summary: 'Renames a host group.',
     example: 'Set-VMHostGroup Berlin -Name Hamburg',
     parameters: { ...THE_GROUP, Name: { type: 'string', mandatory: true } },
-    notSimulated: ['Description'],
     changes: true,
     outputs: [HostGroup],
     async run(args, call) {
@@ -165,7 +163,6 @@ const CLUSTER_CMDLETS = [
       ...SERVER,
       ...JOB,
     },
-    notSimulated: ['ClusterReserve', 'Description', 'VMPaths'],
     changes: true,
     outputs: [HostCluster],
     async run(args, call) {
@@ -189,7 +186,6 @@ const CLUSTER_CMDLETS = [
       ClusterReserve: { type: 'integer' },
       PROAutomationLevel: { type: 'string', values: allowedValuesOf(PRO_LEVELS) },
     },
-    notSimulated: ['Description'],
     changes: true,
     outputs: [HostCluster],
     run(args, call) {

@@ -78,7 +78,6 @@ export const JOB_CMDLETS = [
     summary: 'Starts the action of a failed or canceled job again, as a new job.',
     example: 'Get-Job | Where-Object Status -eq Failed | Restart-Job',
     parameters: { ...THE_JOB, ...CREDENTIAL, ...JOB },
-    notSimulated: ['SkipLastFailedStep'],
     changes: true,
     outputs: [Task],
     async run(args, call) {

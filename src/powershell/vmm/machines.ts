@@ -99,7 +99,6 @@ const getter = (name: string, isOfScCmdlet?: true) =>
     summary: 'Lists the virtual machines of all hosts and of the library.',
     example: `${name} | Where-Object Status -ne Running | Format-Table Name, Status, VMHost`,
     parameters: GET,
-    notSimulated: ['Cloud', 'Service'],
     outputs: [Vmm.vm, Library.storedVm],
     async run(args, { context: c }) {
       const { machines, stored } = await find(args, c);

@@ -102,12 +102,6 @@ export const moveVm = vmmCmdlet({
     'Migrates a virtual machine, live if its cluster can, or deploys one that is stored in the library.',
   example: 'Move-VM WEB01 -VMHost NODE2',
   parameters: MOVE,
-  notSimulated: [
-    'BlockLMIfHostBusy',
-    'BlockLiveMigrationIfHostBusy',
-    'DiscardSavedState',
-    'UseDiffDiskOptimization',
-  ],
   exclusive: [['UseCluster', 'UseLAN']],
   changes: true,
   outputs: [Vmm.vm],

@@ -72,16 +72,6 @@ export const setVm = vmmCmdlet({
   summary: 'Changes the settings of a virtual machine.',
   example: 'Set-VM WEB01 -MemoryMB 4096 -CPUCount 2',
   parameters: PARAMETERS,
-  notSimulated: [
-    'Description',
-    'Owner',
-    'Tag',
-    'CostCenter',
-    'OperatingSystem',
-    'CPUType',
-    'DynamicMemoryMinimumMB',
-    'HAVMPriority',
-  ],
   changes: true,
   outputs: [Vmm.vm],
   run: (args, call) =>

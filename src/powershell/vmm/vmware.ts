@@ -52,7 +52,6 @@ export const VMWARE_CMDLETS = [
       ...SERVER,
       ...JOB,
     },
-    notSimulated: ['TCPPort', 'SecureMode', 'Description'],
     changes: true,
     outputs: [Manager],
     async run(args, call) {
@@ -93,7 +92,6 @@ export const VMWARE_CMDLETS = [
       ...SERVER,
       ...JOB,
     },
-    notSimulated: ['VMXPath', 'MemoryMB', 'CPUCount', 'Owner', 'Description'],
     changes: true,
     outputs: [Vmm.vm],
     async run(args, call) {

@@ -11,7 +11,6 @@ const start = replicaCmdlet(
     name: 'Start-VMInitialReplication',
     summary:
       'Sends the first copy of a virtual machine over the network or to external media, now or at a set time.',
-    notSimulated: ['UseBackup'],
   },
   { DestinationPath: MEDIA, InitialReplicationStartTime: { type: 'date' } },
   async ({ id: vm, name }, { DestinationPath: path, InitialReplicationStartTime: time }, { call }) => {

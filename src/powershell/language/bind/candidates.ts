@@ -1,4 +1,5 @@
 /** Finds the definitions of a command that accept its arguments, and the one that best fits a piped object. */
+import type { LackingParameter } from '../cmdlet.ts';
 import { typeNameOf } from '../convert.ts';
 import { ShellError } from '../errors.ts';
 import { castTo } from '../members/casts.ts';
@@ -7,6 +8,7 @@ import { PsObject } from '../object-type.ts';
 import { bindingError, ownParameters, type NamedParameter, type Signature } from '../parameters.ts';
 import { CustomObject, isNull, type Awaitable, type Value } from '../values.ts';
 import { converted, FIT, fitOf } from './arguments.ts';
+import { asksFor, hasTypeOf, isPropertyOf, notFromPipeline, openLacking, takersOf } from './lacking.ts';
 import {
   bindingStep,
   match,
@@ -49,8 +51,13 @@ function candidateOf<D extends Definition>(
   // Running on the right computer outweighs unabbreviated parameter names, which outweigh the fit of the values.
   let score = matched.exactNames * 100 + (situation.isRemote && definition.remote ? 10_000 : 0);
   const missing = unbound.filter((it) => it.mandatory && !(situation.isPiped && it.pipeline));
-  if (missing.length > 0)
-    throw new BindingMismatch(missingError(missing.map((it) => it.name)), null, RANK.mandatory);
+  if (missing.length > 0) {
+    const piped = openLacking(definition, matched.bound).filter(
+      (it) => situation.isPiped && (it.byProperty || (it.byValue && it.type === undefined)),
+    );
+    const problem = piped.length > 0 ? notFromPipeline(piped) : missingError(missing.map((it) => it.name));
+    throw new BindingMismatch(problem, null, RANK.mandatory);
+  }
   for (const [name, { parameter, value, word, isKnown, span }] of matched.bound) {
     if (!isKnown) continue;
     args[name] = bindingStep(span, RANK.value, () => converted(parameter, value, word));
@@ -75,6 +82,8 @@ export function acceptingDefinitions<D extends Definition>(
       return [candidateOf(definition, inputs, situation)];
     } catch (error) {
       if (!(error instanceof BindingMismatch)) throw error;
+      // On a host, the cmdlet of another module must not stand in for the one that Windows would run.
+      if (error.rank === RANK.lacking && situation.isRemote && definition.remote) throw error;
       mismatches.push(error);
       return [];
     }
@@ -132,8 +141,31 @@ function choose<D extends Definition>(candidates: readonly BindingCandidate<D>[]
     if (intake.fit !== FIT.none && isComplete(candidate, intake) && score > (best?.score ?? -1))
       best = { candidate, intake, score };
   }
+  const rivals = rivalsOf(candidates, best, item);
+  if (rivals.length > 0) throw notFromPipeline(rivals, item);
   if (!best) throw notBound(item);
   return best;
+}
+
+/** Returns the lacking parameters to which the real cmdlet might bind a piped object, besides or instead of `best`. */
+function rivalsOf(
+  candidates: readonly BindingCandidate<Definition>[],
+  best: Choice<Definition> | undefined,
+  item: Value,
+): LackingParameter[] {
+  const lacking = (best ? [best.candidate] : candidates).flatMap((it) =>
+    openLacking(it.definition, it.bound),
+  );
+  if (lacking.length === 0 || isNull(item)) return [];
+  if (!best) return takersOf(lacking, item);
+  const [{ parameter }] = best.intake.parts;
+  if (asksFor(parameter, item)) return [];
+  if (best.intake.fit === FIT.converted && item instanceof PsObject)
+    return takersOf(lacking, item).filter(({ declaredAs }) => declaredAs !== parameter.name);
+  // An object of a module has properties for several parameter sets, and the one that we have is as good as any.
+  return lacking.filter(
+    (it) => (it.byValue && hasTypeOf(it, item)) || (item instanceof CustomObject && isPropertyOf(it, item)),
+  );
 }
 
 type Choice<D extends Definition> = { candidate: BindingCandidate<D>; intake: Intake; score: number };

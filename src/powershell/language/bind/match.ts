@@ -1,4 +1,5 @@
 /** Matches the arguments of a command to the parameters of one of its definitions, by name and then by position. */
+import type { LackingParameter } from '../cmdlet.ts';
 import { toText } from '../convert.ts';
 import { NotSimulated, ShellError, type Span } from '../errors.ts';
 import {
@@ -10,6 +11,7 @@ import {
 } from '../parameters.ts';
 import type { Value } from '../values.ts';
 import { FIT, fitOf } from './arguments.ts';
+import { asksFor, hasTypeOf, notByPosition, openLacking } from './lacking.ts';
 
 /** `isKnown` is false in the check before a script runs, for a value that is only known at run time. */
 export type Operand = { value: Value; word?: string; isKnown: boolean; span: Span };
@@ -37,7 +39,11 @@ export class BindingMismatch extends Error {
   }
 }
 
-export const RANK = { unknownName: 0, knownName: 1, position: 2, mandatory: 3, value: 4 };
+export const RANK = { unknownName: 0, knownName: 1, position: 2, mandatory: 3, value: 4, lacking: 5 };
+
+/** Returns the error for an argument that no parameter takes. */
+const unplaced = ({ hasOtherVersions }: Signature, message: string, id: string) =>
+  hasOtherVersions ? new NotSimulated(message) : bindingError(message, id);
 
 /** Runs a step of binding, and wraps its error in a BindingMismatch. */
 export function bindingStep<T>(span: Span, rank: number, step: () => T): T {
@@ -55,16 +61,21 @@ export function match(signature: Signature, inputs: readonly CommandArgument[]):
   const loose: CommandArgument[] = [];
   for (let index = 0; index < inputs.length; index++) {
     const { name, span } = inputs[index];
-    const fail = (message: string, id: string, rank = RANK.knownName) =>
-      new BindingMismatch(bindingError(message, id), span, rank + index / (inputs.length + 1));
+    const progress = index / (inputs.length + 1);
+    const fail = (message: string, id: string) =>
+      new BindingMismatch(bindingError(message, id), span, RANK.knownName + progress);
     const found =
       name === null ? null : bindingStep(span, RANK.knownName, () => parameterNamed(signature, name));
     if (!found) {
       if (name !== null && !signature.isSimple)
-        throw fail(
-          `A parameter cannot be found that matches parameter name '${name}'.${signature.module ? ' If the real cmdlet has it, it is not simulated.' : ''}`,
-          'NamedParameterNotFound',
-          RANK.unknownName,
+        throw new BindingMismatch(
+          unplaced(
+            signature,
+            `A parameter cannot be found that matches parameter name '${name}'.${signature.module ? ' If the real cmdlet has it, it is not simulated.' : ''}`,
+            'NamedParameterNotFound',
+          ),
+          span,
+          RANK.unknownName + progress,
         );
       loose.push(inputs[index]);
       continue;
@@ -87,6 +98,17 @@ export function match(signature: Signature, inputs: readonly CommandArgument[]):
   return result;
 }
 
+/** Throws if the real cmdlet would give a positional argument to one of `rivals`, and not to `parameter`. */
+function assertNoRival(
+  rivals: readonly LackingParameter[],
+  parameter: NamedParameter | undefined,
+  { value, isKnown, span }: Operand,
+): void {
+  if (parameter && isKnown && asksFor(parameter, value)) return;
+  const takers = parameter ? rivals.filter((it) => isKnown && hasTypeOf(it, value)) : rivals;
+  if (takers.length > 0) throw new BindingMismatch(notByPosition(takers), span, RANK.lacking);
+}
+
 function matchPositions(
   signature: Signature,
   loose: readonly CommandArgument[],
@@ -94,7 +116,8 @@ function matchPositions(
 ): void {
   const own = ownParameters(signature);
   const taken = new Set(own.filter((it) => bound.has(it.name)).map((it) => it.position));
-  const positions = [...new Set(own.flatMap((it) => it.position ?? []))]
+  const lacking = openLacking(signature, bound).filter((it) => it.position !== undefined);
+  const positions = [...new Set([...own, ...lacking].flatMap((it) => it.position ?? []))]
     .filter((it) => !taken.has(it))
     .toSorted((a, b) => a - b);
   const remaining = own.find((it) => it.remaining && !bound.has(it.name));
@@ -107,6 +130,8 @@ function matchPositions(
     const choices = own.filter((it) => position !== undefined && it.position === position);
     const fit = (it: NamedParameter) => (operand!.isKnown ? fitOf(it, operand!.value) : FIT.asItIs);
     const [parameter] = choices.toSorted((a, b) => fit(b) - fit(a));
+    const rivals = lacking.filter((it) => it.position === position);
+    assertNoRival(rivals, parameter, operand!);
     if (parameter && parameter !== remaining) bound.set(parameter.name, { ...operand!, parameter });
     else if (signature.isSimple) rest.push(operand!.value);
     else left.push(operand!);
@@ -115,7 +140,7 @@ function matchPositions(
   if (remaining) return void bound.set(remaining.name, { ...together(left), parameter: remaining });
   const [{ isKnown, value, span }] = left;
   const message = `A positional parameter cannot be found that accepts ${isKnown ? `argument '${toText(value)}'` : 'this argument'}.`;
-  throw new BindingMismatch(bindingError(message, 'PositionalParameterNotFound'), span, RANK.position);
+  throw new BindingMismatch(unplaced(signature, message, 'PositionalParameterNotFound'), span, RANK.position);
 }
 
 const together = (operands: Operand[]): Operand =>

@@ -54,7 +54,7 @@ const STAND_INS = [
       ComputerName: { type: 'string', list: true },
       CpuCount: { type: 'integer' },
     },
-    notSimulated: ['Id'],
+    lacking: [{ name: 'Id', aliases: [] }],
     outputs: [VM],
     async run({ Name = ['*'], ComputerName, CpuCount }, call) {
       for (const name of Name) {

@@ -4,10 +4,10 @@
  * parameters.
  */
 import { expect, it } from 'vitest';
-import { COMMANDS } from './commands.ts';
-import { commandTable } from './language/command-table.ts';
-import { NotSimulated } from './language/errors.ts';
-import { parameterNamed } from './language/parameters.ts';
+import { COMMANDS } from '../commands.ts';
+import { commandTable } from '../language/command-table.ts';
+import { NotSimulated } from '../language/errors.ts';
+import { parameterNamed } from '../language/parameters.ts';
 
 const IN_CLUSTER = 'InputObject Cluster';
 const ASKING = 'WhatIf Confirm';

@@ -14,7 +14,10 @@ const CONSTANTS: Record<string, Record<string, string>> = {
     Address: 'no host has an address that could contradict it',
     AddressMask: 'no host has an address that could contradict it',
   },
-  'cluster/types/cluster.ts': { SharedVolumesRoot: 'the system drive is always C' },
+  'cluster/types/cluster.ts': {
+    SharedVolumesRoot: 'the system drive is always C',
+    Domain: 'all computers are in the domain of the administrator',
+  },
   'cluster/types/node.ts': { Type: 'a cluster has no storage nodes' },
   'general/write.ts': { Password: 'it is the text of every secure string' },
   'hyper-v/objects/devices.ts': {

@@ -119,14 +119,14 @@ describe('given a prompt on the first of three nodes', () => {
   it('when a script needs several things that are missing, then one refusal lists them with their lines', async () => {
     const { run, engine } = onNode();
     const text = await run(`Stop-VM VM-WEB02
-function f { param([ValidateScript({ Test-Path ($_) })]$a) Send-MailMessage -To $Host }
-try { Get-VM | select Name, SmartPagingFilePath, Notes > vms.txt } catch [IO.IOException] { Send-MailMessage } catch { }
+function f { param([ValidateScript({ Test-Path ($_) })]$a) Invoke-WebRequest -Uri $Host }
+try { Get-VM | select Name, SmartPagingFilePath, Notes > vms.txt } catch [IO.IOException] { Invoke-WebRequest } catch { }
 Set-VMProcessor VM-WEB02 -Reserve 1 -Maximum 2
 trap { Get-Service WinRM }`);
     expect(text.match(/^ {2}Lines? [\d, ]+:/gm)?.join('')).toBe(
       '  Line 2:  Lines 2, 3:  Line 2:  Line 3:  Line 3:  Line 3:  Line 3:  Line 4:  Line 4:  Line 5:  Line 5:',
     );
-    for (const name of 'ValidateScript Send-MailMessage $Host SmartPagingFilePath Notes > IOException -Reserve -Maximum trap WinRM'.split(
+    for (const name of 'ValidateScript Invoke-WebRequest $Host SmartPagingFilePath Notes > IOException -Reserve -Maximum trap WinRM'.split(
       ' ',
     ))
       expect(text).toContain(name);
@@ -177,7 +177,7 @@ describe('given a script with something that is not simulated', () => {
   };
 
   it.each([
-    "if ($false) { Send-MailMessage }; 'ran'",
+    "if ($false) { Invoke-WebRequest }; 'ran'",
     "foreach ($it in @()) { Get-VM | select Notes > vms.txt }; 'ran'",
     "try { 'ran' } catch { $Host.UI.WriteLine() }",
     "function f { param([pscredential]$c, [ValidateScript({ $_ })]$a) }; 'ran'",
@@ -188,7 +188,7 @@ describe('given a script with something that is not simulated', () => {
   });
 
   it.each([
-    ["try { Send-MailMessage } catch { 'caught' } finally { 'last' }", 'Send-MailMessage'],
+    ["try { Invoke-WebRequest } catch { 'caught' } finally { 'last' }", 'Invoke-WebRequest'],
     ['if ($true) { 2 > two.txt }', "'>'"],
     ['if ($true) { 1 && 2 }', "'&&'"],
     ['$(1; 2) >> two.txt', "'>'"],

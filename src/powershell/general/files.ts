@@ -60,7 +60,10 @@ const removeItem = management({
   },
 });
 
-async function kindOf(path: string, { files, host }: CommandInvocation<unknown>): Promise<PathKind | null> {
+export async function kindOfPath(
+  path: string,
+  { files, host }: CommandInvocation<unknown>,
+): Promise<PathKind | null> {
   if (files.find(path) !== undefined) return 'Leaf';
   return files.isFolder(path) ? 'Container' : host.pathKind(fullPath(path));
 }
@@ -76,7 +79,7 @@ const testPath = management({
   },
   async run({ Path, PathType = 'Any' }, call) {
     for (const path of Path) {
-      const kind = path === '' ? null : await kindOf(path, call);
+      const kind = path === '' ? null : await kindOfPath(path, call);
       await call.write(kind !== null && (PathType === 'Any' || PathType === kind));
     }
   },

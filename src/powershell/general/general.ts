@@ -8,6 +8,7 @@ import { convertToHtml } from './html.ts';
 import { MEASURE } from './measure.ts';
 import { OBJECTS } from './objects.ts';
 import { REMOTING } from './remoting.ts';
+import { REPORTING } from './reports.ts';
 import { SELECT } from './select.ts';
 import { SORTING } from './sort.ts';
 import { TIME } from './time.ts';
@@ -26,6 +27,7 @@ export const GENERAL_COMMANDS: readonly Command<unknown>[] = [
   ...OBJECTS,
   ...REMOTING,
   ...FILES,
+  ...REPORTING,
   ...TOOLS,
   convertToHtml,
 ];

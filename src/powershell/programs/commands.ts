@@ -3,7 +3,7 @@ import type { DatacenterCommand } from '../connection/definitions.ts';
 import { clusterExe } from './cluster-exe/program.ts';
 import { COMPUTER_COMMANDS } from './computers.ts';
 import { diskpart } from './diskpart.ts';
-import { getWinEvent } from './event-log.ts';
+import { EVENT_CMDLETS } from './event-log.ts';
 import { moveMailboxServer } from './guest-clusters.ts';
 import { HOST_PROGRAMS } from './host-programs.ts';
 import { pingExe } from './ping-exe.ts';
@@ -21,7 +21,7 @@ export const PROGRAMS: readonly DatacenterCommand[] = [
   diskpart,
   pingExe,
   ...WMI_CMDLETS,
-  getWinEvent,
+  ...EVENT_CMDLETS,
   getCounter,
   moveMailboxServer,
 ];

@@ -11,7 +11,7 @@ import { toDate, toInteger, toList, toText } from '../language/convert.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';
 import { isLocalComputer } from '../language/host.ts';
 import { DateTime, type Value } from '../language/values.ts';
-import { wildcard } from '../language/wildcard.ts';
+import { hasWildcard, wildcard } from '../language/wildcard.ts';
 import { CREDENTIAL } from '../vmm/define.ts';
 import { windowsHost, type ProgramCall } from './arguments.ts';
 import { writtenBy, writtenByGuest, type WrittenEvent } from './event-writers.ts';
@@ -175,9 +175,38 @@ async function testOf(call: ProgramCall, key: string, value: Value): Promise<(en
   return (entry) => tests.some((fits) => fits(textOf(entry)));
 }
 
-export const getWinEvent = cmdlet({
-  name: 'Get-WinEvent',
-  module: 'Microsoft.PowerShell.Diagnostics',
+const WIN_EVENT = { name: 'Get-WinEvent', module: 'Microsoft.PowerShell.Diagnostics' };
+const ON_COMPUTER = {
+  ComputerName: { type: 'string', aliases: ['Cn'], completes: 'hosts' },
+  ...CREDENTIAL,
+} as const;
+
+const LOG = objectType<{ name: string; count: number }>({
+  name: 'System.Diagnostics.Eventing.Reader.EventLogConfiguration',
+  properties: { RecordCount: ({ count }) => count, LogName: ({ name }) => name },
+  table: ['RecordCount', 'LogName'],
+});
+
+const listLogs = cmdlet({
+  ...WIN_EVENT,
+  summary: 'Lists the logs that are simulated.',
+  example: 'Get-WinEvent -ListLog *Hyper-V* -ComputerName HVNODE01',
+  parameters: { ListLog: { type: 'string', list: true, mandatory: true }, ...ON_COMPUTER },
+  outputs: [LOG],
+  async run({ ListLog, ComputerName }, call) {
+    const entries = await logEntriesOf(call.context, await computerNamed(call, ComputerName));
+    for (const pattern of ListLog) {
+      const names = Object.values(LOGS).filter(wildcard(pattern));
+      if (names.length === 0) throw new NotSimulated(`The log ${pattern} is not simulated.`);
+      if (hasWildcard(pattern)) await call.warning('Only the logs that are simulated are listed.');
+      for (const name of names)
+        await call.write(LOG.of({ name, count: entries.filter(({ log }) => LOGS[log] === name).length }));
+    }
+  },
+});
+
+const getEvents = cmdlet({
+  ...WIN_EVENT,
   summary: 'Gets the events of a host from the logs of the system, the cluster and Hyper-V, newest first.',
   example: "Get-WinEvent -ComputerName HVNODE01 -FilterHashtable @{ LogName = 'System'; Id = 1135 }",
   parameters: {
@@ -190,8 +219,7 @@ export const getWinEvent = cmdlet({
     ProviderName: { type: 'string', list: true },
     MaxEvents: { type: 'integer', range: [1, 2 ** 53] },
     Oldest: { type: 'switch' },
-    ComputerName: { type: 'string', aliases: ['Cn'], completes: 'hosts' },
-    ...CREDENTIAL,
+    ...ON_COMPUTER,
   },
   outputs: [RECORD],
   async run({ LogName, ProviderName, FilterHashtable, MaxEvents, Oldest, ComputerName }, call) {
@@ -211,3 +239,5 @@ export const getWinEvent = cmdlet({
     return (Oldest ? entries.toReversed() : entries).slice(0, MaxEvents).map((it) => RECORD.of(it));
   },
 });
+
+export const EVENT_CMDLETS = [getEvents, listLogs];

@@ -21,6 +21,12 @@ const STATUS = enumType('System.ServiceProcess.ServiceControllerStatus', {
   Running: 4,
 });
 
+const START_TYPE = enumType('System.ServiceProcess.ServiceStartMode', {
+  Automatic: 2,
+  Manual: 3,
+  Disabled: 4,
+});
+
 const SERVICES = [
   { name: 'ClusSvc', title: 'Cluster Service' },
   { name: 'MSiSCSI', title: 'Microsoft iSCSI Initiator Service' },
@@ -39,6 +45,13 @@ async function isRunning(c: Connection, { name, host }: Omit<Service, 'isRunning
   return node !== null && (await c.table('nodes')).get(node)!.phase.kind !== 'stopped';
 }
 
+/** A service starts with its host once it is in use. Until then, it has the start type with which Windows installs it. */
+function startTypeOf({ name, host }: Service) {
+  if (name === 'ClusSvc' && host.node === null) return 'Disabled';
+  const isUnused = name === 'MSiSCSI' && (!host.fabric.startsWith('iscsi') || lacks(host, 'initiator'));
+  return isUnused ? 'Manual' : 'Automatic';
+}
+
 const SERVICE = objectType<Service>({
   name: 'System.ServiceProcess.ServiceController',
   text: ({ name }) => name,
@@ -48,6 +61,7 @@ const SERVICE = objectType<Service>({
     DisplayName: ({ title }) => title,
     MachineName: ({ host }) => host.name,
     Status: (it) => STATUS.of(it.isRunning ? 'Running' : 'Stopped'),
+    StartType: (it) => START_TYPE.of(startTypeOf(it)),
   },
   methods: {
     Refresh: { takes: [0, 0], call: async (it, _, c) => void (it.isRunning = await isRunning(c, it)) },

@@ -70,6 +70,8 @@ export const OF_POWERSHELL = {
     'Add-Member': 'NotePropertyMembers:Hashtable@0 SecondValue@3 TypeName',
     'Get-Member': 'Static Force View',
     'Get-Random': '',
+    'Send-MailMessage': `Attachments=PsPath Subject=sub SmtpServer=ComputerName BodyAsHtml=BAH Encoding=BE
+      DeliveryNotificationOption=DNO ReplyTo`,
   },
   'Microsoft.PowerShell.Security': { 'Get-Credential': 'Title' },
   'Microsoft.PowerShell.Management': {
@@ -79,6 +81,10 @@ export const OF_POWERSHELL = {
     'Remove-Item': `Stream ${ITEMS} ${ASKING}`,
     'Test-Path': `IsValid NewerThan OlderThan ${ITEMS}`,
     'Split-Path': 'NoQualifier Resolve IsAbsolute LeafBase Extension Credential UseTransaction=usetx',
+    'Join-Path': 'Path=PSPath ChildPath. AdditionalChildPath@2 Resolve Credential UseTransaction=usetx',
+    'New-Item': 'Path. Name. ItemType=Type. Value=Target. Credential UseTransaction=usetx',
+    mkdir: 'Path. Name. Value< Credential UseTransaction=usetx',
+    'Invoke-Item': `Path=LiteralPath=PSPath Filter Include Exclude Credential UseTransaction=usetx ${ASKING}`,
     'Restart-Computer': SHUTDOWN,
     'Stop-Computer': SHUTDOWN,
     'Test-Connection': `ComputerName=IPAddress=Server=Destination=TargetName Source=FCN=SRC@1 AsJob

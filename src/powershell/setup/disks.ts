@@ -15,7 +15,9 @@ import { MODULE as module } from '../storage/objects.ts';
 import { CimSession, failure, onHosts, type Host } from './hosts.ts';
 import { SESSION } from './iscsi.ts';
 import {
+  beganBare,
   DISK,
+  mountedVolumesOf,
   seenDisksOf,
   isDiskOffline,
   PARTITION,
@@ -244,23 +246,39 @@ export const DISK_SETUP_CMDLETS = [
   cmdlet({
     name: 'Get-Volume',
     module,
-    summary: 'Gets the volumes on the disks of a bare array. C:, the system disk, is not simulated.',
+    summary: 'Gets the volumes of a host. C:, the system disk, is not simulated.',
     example: 'Get-Volume -DriveLetter E',
     parameters: {
-      DriveLetter: { ...BY_LETTER, position: 0 },
+      DriveLetter: { ...BY_LETTER, values: ['C', 'D', ...LETTERS], position: 0 },
       FileSystemLabel: NAMES,
       InputObject: { ...PIPED.InputObject, accepts: [PARTITION], aliases: ['Partition'] },
       CimSession,
     },
     outputs: [VOLUME],
-    run: (args, call) =>
-      onDisks(call, args, args.DriveLetter ?? 'all', async (disk) => {
+    async run(args, call) {
+      const c = call.context;
+      const own = args.DriveLetter?.find((it) => !LETTERS.includes(it));
+      if (own !== undefined) throw new NotSimulated(`The drive ${own}: of a host is not simulated.`);
+      const show = async (disk: Disk) => {
         const isWanted =
           isNamed(disk, args.FileSystemLabel) ||
-          args.FileSystemLabel!.some((it) => wildcard(it)(diskLabelOf(disk, call.context)));
+          args.FileSystemLabel!.some((it) => wildcard(it)(diskLabelOf(disk, c)));
         if (hasReached(disk.lun, 'partitioned') && !disk.isDuplicate && isWanted)
           await call.write(VOLUME.of(disk));
-      }),
+      };
+      if (await beganBare(c)) return onDisks(call, args, args.DriveLetter ?? 'all', show);
+      if (!args.DriveLetter && !args.FileSystemLabel)
+        await call.warning('The system disk of a host is not simulated, so C: is not listed.');
+      await onHosts(call, args.CimSession, async (host) => {
+        const all = await mountedVolumesOf(c, host);
+        for (const letter of args.DriveLetter ?? [null]) {
+          const found = all.filter(({ lun }) => letter === null || lun.letter === letter);
+          if (letter !== null && found.length === 0)
+            throw failure(`${host.name} has no drive ${letter}.`, letter);
+          for (const volume of found) await show(volume);
+        }
+      });
+    },
   }),
   cmdlet({
     name: 'Format-Volume',

@@ -8,6 +8,8 @@ import { objectType } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { NotSimulated } from '../language/errors.ts';
+import { VOLUME_HEALTH } from '../storage/objects.ts';
+import { volumesOf } from '../vmm/objects/hosts.ts';
 import type { Host } from './hosts.ts';
 
 const CIM = 'Microsoft.Management.Infrastructure.CimInstance#MSFT_';
@@ -18,9 +20,12 @@ export type Disk = { host: Host; lun: ApiRecord<'luns'>; number: number; isDupli
 export const hasPath = (host: Host, lun: ApiRecord<'luns'>, array: ApiRecord<'arrays'>): boolean =>
   !array.down && !isApart(host, array) && !lun.unreachableFrom.includes(host.id) && pathsOf(host).up > 0;
 
+export const beganBare = async (c: Connection): Promise<boolean> =>
+  (await c.list('arrays')).some(({ bare }) => bare);
+
 export const seenDisksOf = async (c: Connection, host: Host): Promise<Disk[]> => {
   const arrays = await c.table('arrays');
-  if (![...arrays.values()].some(({ bare }) => bare))
+  if (!(await beganBare(c)))
     throw new NotSimulated(
       'Disks are simulated only in a datacenter that began with bare hosts. Here, presenting a LUN also formats it.',
     );
@@ -34,11 +39,26 @@ export const seenDisksOf = async (c: Connection, host: Host): Promise<Disk[]> =>
   ).flat();
 };
 
+/** Returns the volumes that a host has mounted, where disks have no numbers. Windows lists no share among them. */
+export const mountedVolumesOf = async (c: Connection, host: Host): Promise<Disk[]> =>
+  (await volumesOf(c, host))
+    .filter(({ kind }) => kind !== 'smb')
+    .map((lun) => ({ host, lun, number: 0, isDuplicate: false }));
+
 export const isDiskOffline = ({ lun, isDuplicate }: Disk): boolean =>
   isDuplicate || !hasReached(lun, 'online');
 export const Size = ({ lun }: Disk) => lun.sizeMB * 2 ** 20;
 const DriveLetter = ({ lun }: Disk) => lun.letter;
 const fileSystemOf = ({ lun }: Disk) => (lun.blank ? '' : lun.kind === 'csv' ? 'CSVFS' : 'NTFS');
+
+async function HealthStatus({ host, lun }: Disk, c: Connection): Promise<string> {
+  if (lun.inPool) return VOLUME_HEALTH[lun.inPool.state];
+  if (lun.lost) return 'Unhealthy';
+  const isRedirected = lun.access.some((it) => it.host === host.id && it.how === 'redirected');
+  return isRedirected || hasPath(host, lun, (await c.table('arrays')).get(lun.array)!)
+    ? 'Healthy'
+    : 'Unknown';
+}
 
 /** The labels that Format-Volume gave, by LUN. The datacenter does not store them. */
 export const volumeLabels = drafts<string>();
@@ -53,6 +73,7 @@ export const DISK = objectType<Disk>({
     BusType: ({ host: { fabric } }) =>
       fabric.startsWith('iscsi') ? 'iSCSI' : fabric.startsWith('fc') ? 'Fibre Channel' : 'SAS',
     OperationalStatus: (disk) => (isDiskOffline(disk) ? 'Offline' : 'Online'),
+    HealthStatus,
     IsOffline: isDiskOffline,
     IsClustered: ({ lun }) => lun.cluster !== null,
     PartitionStyle: ({ lun }) => (hasReached(lun, 'initialized') ? 'GPT' : 'RAW'),
@@ -73,6 +94,7 @@ export const VOLUME = objectType<Disk>({
     DriveLetter,
     FileSystemLabel: diskLabelOf,
     FileSystem: fileSystemOf,
+    HealthStatus,
     SizeRemaining: async (disk, c) => Size(disk) - (await usedBytes(c, disk.lun)),
     Size,
   },

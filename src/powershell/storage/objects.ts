@@ -57,7 +57,12 @@ export const POOL = objectType<PoolItem>({
 
 type VolumeItem = { of: PoolItem; volume: Volume };
 
-const VOLUME_HEALTH = { healthy: 'Healthy', degraded: 'Warning', detached: 'Unknown', lost: 'Unhealthy' };
+export const VOLUME_HEALTH = {
+  healthy: 'Healthy',
+  degraded: 'Warning',
+  detached: 'Unknown',
+  lost: 'Unhealthy',
+};
 
 /** The ResiliencySettingName of each layout. Tiered volumes have no setting or redundancy at the volume level. */
 const SETTINGS: Partial<Record<PoolVolume['resiliency'], string>> = {

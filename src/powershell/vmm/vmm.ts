@@ -7,6 +7,7 @@ import { ADAPTER_CMDLETS } from './adapters.ts';
 import { CHECKPOINT_CMDLETS } from './checkpoints.ts';
 import { newVm } from './deployment.ts';
 import { DISK_CMDLETS } from './disks.ts';
+import { getHardDisks } from './hard-disks.ts';
 import { HOST_GROUP_CMDLETS } from './host-groups.ts';
 import { HOST_CMDLETS } from './hosts.ts';
 import { JOB_CMDLETS } from './jobs.ts';
@@ -27,6 +28,7 @@ export const VMM_COMMANDS: readonly DatacenterCommand[] = [
   ...DISK_CMDLETS,
   ...CHECKPOINT_CMDLETS,
   ...LIBRARY_CMDLETS,
+  getHardDisks,
   ...HOST_CMDLETS,
   ...HOST_GROUP_CMDLETS,
   ...PLACEMENT_CMDLETS,

@@ -16,6 +16,7 @@ import type { Connection, ActionFields } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import type { ApiRecord } from '../../connection/records.ts';
 import { toInteger, toText } from '../../language/convert.ts';
+import { DOMAIN } from '../../language/members/identity.ts';
 import type { Value } from '../../language/values.ts';
 import { runClusterAction } from '../acting.ts';
 import {
@@ -172,6 +173,7 @@ const VOTES: ClusterProperties<ClusterItem> = {
 const PROPERTIES: ClusterProperties<ClusterItem> = {
   Name: NAME,
   Id: { get: ({ id }) => guidOf(id) },
+  Domain: { get: () => DOMAIN },
   ...Object.fromEntries(HEARTBEATS.flatMap((one) => Object.entries(one))),
   ...RESILIENCY,
   ...ROLES,

@@ -4,6 +4,7 @@ import { NotSimulated, ShellError } from '../errors.ts';
 import { joinedWithinLimit } from '../limits.ts';
 import type { InterpreterHost } from '../host.ts';
 import type { ObjectType, TypeDefinition } from '../object-type.ts';
+import { ProcessExit } from '../run/signals.ts';
 import { DateTime, enumType, TimeSpan, type EnumType, type Value } from '../values.ts';
 import { spanOfMs } from '../values/arithmetic.ts';
 import { enumMember } from '../values/compare.ts';
@@ -12,6 +13,7 @@ import { double, numberType, plain, roundToEven, typed } from '../values/numbers
 import { method, objectType } from './builtin.ts';
 import { creatorOf, GUID, INTEGER_RANGES, typeKey } from './casts.ts';
 import { IDENTITY, ROLE, toPrincipal } from './identity.ts';
+import { STOPWATCH } from './stopwatch.ts';
 import { DAY_OF_WEEK, forUnits, midnightOf } from './time.ts';
 
 /** The parts of the session that static members may use. */
@@ -128,7 +130,22 @@ const MEMBERS: Record<string, Members> = {
       Escape: method(1, 1, (_, [text]) => toText(text).replaceAll(/[\\*+?|{[()^$.# ]/g, '\\$&')),
     },
   },
-  Environment: { properties: { NewLine: () => '\r\n', MachineName: (statics) => statics.computerName() } },
+  Environment: {
+    properties: { NewLine: () => '\r\n', MachineName: (statics) => statics.computerName() },
+    methods: {
+      Exit: method(1, 1, (_, [code]) => {
+        throw new ProcessExit(toInteger(code));
+      }),
+    },
+  },
+  'Diagnostics.Stopwatch': {
+    methods: {
+      new: method(0, 0, ({ host }) => STOPWATCH.of({ host, since: null, earlierMs: 0 })),
+      StartNew: method(0, 0, async ({ host }) =>
+        STOPWATCH.of({ host, since: await host.now(), earlierMs: 0 }),
+      ),
+    },
+  },
   'Net.Dns': { methods: { GetHostName: method(0, 0, (statics) => statics.computerName()) } },
   'Net.NetworkInformation.IPGlobalProperties': {
     methods: {

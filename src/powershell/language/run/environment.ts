@@ -67,6 +67,8 @@ export type Environment = {
   /** The error that a bare `throw` rethrows. */
   caught: ErrorRecord | null;
   isInTry: boolean;
+  /** Whether a `switch` statement is running, whose enumerator hides a variable named $switch. */
+  isInSwitch?: boolean;
   /** Inside a pipeline or a `foreach`, where lists are not read again for each statement. */
   isNested: boolean;
   calls: number;

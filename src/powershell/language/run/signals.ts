@@ -24,6 +24,13 @@ export class JumpSignal {
   }
 }
 
+/** The exit by [Environment]::Exit, which runs no `finally` block. */
+export class ProcessExit extends JumpSignal {
+  constructor(exitCode: number) {
+    super('exit', exitCode);
+  }
+}
+
 /**
  * Unwinds through the earlier commands of a pipeline, which must not catch the errors of later ones. `reason` is what a
  * later command threw; without one, the command at `index` needs no more input.

@@ -18,7 +18,7 @@ import type { Environment, Write } from './environment.ts';
 import { ERROR_RECORD, errorRecordIn, errorRecordOf, type ErrorRecord } from './error-record.ts';
 import { evaluate, operate, assignableOf } from './expressions.ts';
 import { runPipeline } from './pipeline.ts';
-import { ScriptFailure, JumpSignal, located, PipelineStop } from './signals.ts';
+import { ScriptFailure, JumpSignal, located, PipelineStop, ProcessExit } from './signals.ts';
 import { standstillOf } from './standstill.ts';
 import { recover, rememberError } from './streams.ts';
 import { setVariable } from './variables.ts';
@@ -165,7 +165,7 @@ async function choose(
 ): Promise<void> {
   const value = await evaluateStatement(subject, outer);
   for (const item of itemsOf(value) ?? (value === undefined ? [] : [value])) {
-    const env = { ...outer, item };
+    const env = { ...outer, item, isInSwitch: true };
     let [isMatched, left]: [boolean, string | null] = [false, null];
     for (const { test, body } of cases) {
       await env.run.meter.step();
@@ -224,6 +224,7 @@ async function attempt({ body, handlers, cleanup }: Try, env: Environment, write
       );
     }
   } catch (error) {
+    if ((error instanceof PipelineStop ? error.reason : error) instanceof ProcessExit) throw error;
     // The finally block does not run after a refusal, an exceeded limit or Ctrl+C.
     if (error instanceof ScriptFailure || error instanceof JumpSignal || error instanceof PipelineStop)
       await execute(cleanup, env, write);

@@ -55,7 +55,7 @@ const AUTOMATIC = new Map<string, (env: Environment) => Value>([
 
 /** Variables that are refused, because they have a value or an effect in real PowerShell that is not simulated. */
 const NOT_SIMULATED =
-  /^([$^]|host|home|pid|pwd|profile|input|foreach|switch|this|ofs|shellid|stacktrace|myinvocation|executioncontext|outputencoding|nestedpromptlevel|formatenumerationlimit|errorview|consolefilename|maximum\w+count|is(windows|linux|macos|coreclr)|informationpreference|ps(home|culture|uiculture|edition|scriptroot|commandpath|defaultparametervalues|senderinfo|sessionoption|style))$/;
+  /^([$^]|host|home|pid|pwd|profile|input|foreach|this|ofs|shellid|stacktrace|myinvocation|executioncontext|outputencoding|nestedpromptlevel|formatenumerationlimit|errorview|consolefilename|maximum\w+count|is(windows|linux|macos|coreclr)|informationpreference|ps(home|culture|uiculture|edition|scriptroot|commandpath|defaultparametervalues|senderinfo|sessionoption|style))$/;
 
 const STREAM_OF = new Map(Object.values(PREFERENCES).map((it) => [it.variable.toLowerCase(), it]));
 
@@ -110,6 +110,9 @@ export function readVariable(node: Variable, env: Environment): Awaitable<Value>
     });
   const from = scope === 'using' ? env.home! : scopeOf(node, env);
   const stored = scope === 'local' ? from.variables.get(key) : from.find(key);
+  // Scripts like this name for a virtual switch.
+  if (key === 'switch' && env.isInSwitch)
+    throw new NotSimulated('The variable $switch is not supported inside a switch statement.');
   if (stored || INITIAL.has(key) || env.scope.strictness === 0)
     return stored ? stored.value : (INITIAL.get(key) ?? null);
   throw new ShellError(`The variable '$${node.name}' cannot be retrieved because it has not been set.`, {

@@ -27,6 +27,10 @@ type Vm = ApiRecord<'vms'>;
 export const drivesOf = ({ disks }: Vm, vm: VmRef): Drive[] =>
   disks.map((disk) => ({ vm, place: diskSlotOf(disk) }));
 
+/** The drives that have a file, which a pass-through disk has not. */
+export const hardDisksOf = (record: Vm, vm: VmRef): Drive[] =>
+  drivesOf(record, vm).filter((_, index) => record.disks[index].type !== 'pass-through');
+
 export const adaptersIn = (record: Vm, vm: VmRef): Adapter[] =>
   adaptersOf(record).map(({ mac }, position) => ({ vm, mac, position }));
 

@@ -8,6 +8,8 @@ import { editionIn } from '../../../domain/versions/limits.ts';
 import { PRO_LEVELS } from '../../../domain/terms/vmm-names.ts';
 import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
 import { folderOfVolume } from '../../../domain/storage/volume-paths.ts';
+import { sum } from '../../../lib/format/numbers.ts';
+import { usedBytes } from '../../cluster/types/volume.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { RecordRef, ApiRecord } from '../../connection/records.ts';
 import {
@@ -34,11 +36,26 @@ const OVERALL: Record<HostStatus, string> = {
 
 export const hostRecordIn = (c: Connection, server: HostRef): Promise<Host> => c.record(server);
 
-/** The volumes that a host has mounted and that can take files. */
-async function volumesOf(c: Connection, { mounted }: Host): Promise<ApiRecord<'luns'>[]> {
-  const luns = await c.table('luns');
-  return mounted.flatMap((id) => luns.get(id) ?? []).filter(({ passThrough }) => !passThrough);
+/** The volumes on which a host can store files: its own, and the shared ones, whichever node coordinates them. */
+export async function volumesOf(c: Connection, { id, mounted }: Host): Promise<ApiRecord<'luns'>[]> {
+  return (await c.list('luns')).filter(
+    (lun) => !lun.passThrough && (mounted.includes(lun.id) || lun.access.some(({ host }) => host === id)),
+  );
 }
+
+type Lun = ApiRecord<'luns'>;
+
+/** A volume that only this host has. Those of a cluster, and those that ESX hosts share, are remote. */
+const isLocal = ({ cluster, kind }: Lun): boolean => cluster === null && kind === 'plain';
+
+const totalBytes = async ({ sizeMB }: Lun) => sizeMB * BYTES_PER_MB;
+const usedSpace = (lun: Lun, c: Connection) => usedBytes(c, lun);
+const freeBytes = async (lun: Lun, c: Connection) => (await totalBytes(lun)) - (await usedBytes(c, lun));
+
+const storage =
+  (bytesOf: (lun: Lun, c: Connection) => Promise<number>, counts: (lun: Lun) => boolean = () => true) =>
+  async (host: Host, c: Connection): Promise<number> =>
+    sum(await Promise.all((await volumesOf(c, host)).filter(counts).map((lun) => bytesOf(lun, c))));
 
 export const VMM_HOST_LIST = [
   'Name',
@@ -75,7 +92,17 @@ export const vmmHost = (links: ObjectLinks): Properties<HostRef> => ({
     VirtualServerState: ({ power, vmms }) =>
       power.kind !== 'on' ? 'Unknown' : vmms === 'running' ? 'Running' : 'Stopped',
     CPUManufacturer: ({ cpu }) => cpu.vendor,
+    ProcessorManufacturer: ({ cpu }) => cpu.vendor,
+    CPUModel: ({ cpu }) => cpu.family,
     LogicalProcessorCount: ({ logicalCpus }) => logicalCpus,
+    LogicalCPUCount: ({ logicalCpus }) => logicalCpus,
+    LocalStorageTotalCapacity: storage(totalBytes, isLocal),
+    LocalStorageAvailableCapacity: storage(freeBytes, isLocal),
+    RemoteStorageTotalCapacity: storage(totalBytes, (lun) => !isLocal(lun)),
+    RemoteStorageAvailableCapacity: storage(freeBytes, (lun) => !isLocal(lun)),
+    TotalStorageCapacity: storage(totalBytes),
+    AvailableStorageCapacity: storage(freeBytes),
+    UsedStorageCapacity: storage(usedSpace),
     // Bytes, although AvailableMemory is in megabytes.
     TotalMemory: ({ ramMB }) => ramMB * BYTES_PER_MB,
     VMPaths: async (host, c) => {

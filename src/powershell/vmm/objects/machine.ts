@@ -13,7 +13,7 @@ import type { ApiRecord } from '../../connection/records.ts';
 import { enumType } from '../../language/values.ts';
 import { folderOf, hostById, readingOf, type VmRef } from '../inventory.ts';
 import { BYTES_PER_MB } from '../values.ts';
-import { adaptersIn, checkpointFrom, drivesOf, folderOn, snapshotsOf } from './devices.ts';
+import { adaptersIn, checkpointFrom, drivesOf, folderOn, hardDisksOf, snapshotsOf } from './devices.ts';
 import { from, type ObjectLinks, type Properties } from './properties.ts';
 
 const OF_HYPER_V = new Map([
@@ -139,10 +139,7 @@ export const vmmMachine = (links: ObjectLinks): Properties<VmRef> => ({
     Location: (vm, c) => folderOn(c, vm),
     TotalSize: totalBytes,
     VirtualDiskDrives: (vm, _, machine) => drivesOf(vm, machine).map((one) => links.drive(one)),
-    VirtualHardDisks: (vm, _, machine) =>
-      drivesOf(vm, machine).flatMap((one, i) =>
-        vm.disks[i].type === 'pass-through' ? [] : [links.drive(one)],
-      ),
+    VirtualHardDisks: (vm, _, machine) => hardDisksOf(vm, machine).map((one) => links.drive(one)),
     VirtualNetworkAdapters: (vm, _, machine) => adaptersIn(vm, machine).map((one) => links.adapter(one)),
     VMCheckpoints: (vm, _, machine) => snapshotsOf(vm, machine).map((one) => links.snapshot(one)),
     LastRestoredVMCheckpoint: (vm, _, machine) => {

@@ -79,6 +79,13 @@ describe('a story whose later beats are being prepared', () => {
     expect([beatShown(), sentence()]).toEqual(['2', story.beats[1].screen]);
   });
 
+  it('when Next is pressed four times, then only the second beat follows', async () => {
+    const { complete } = await opened(1);
+    for (let presses = 0; presses < 4; presses += 1) await press('PageDown');
+    await complete();
+    expect([beatShown(), sentence()]).toEqual(['2', story.beats[1].screen]);
+  });
+
   it('when the key of a question of a later beat is pressed, then it is asked when it is ready', async () => {
     const { complete } = await opened(1);
     await press('1');

@@ -90,7 +90,7 @@ export class Talk {
   /** The titles of the beats that follow those of `story`, and are still being prepared. */
   readonly upcoming: readonly string[];
   readonly position;
-  readonly #waiting: ((talk: Talk) => void)[] = [];
+  #waiting: ((talk: Talk) => void) | undefined;
   readonly #seekableRunOf: CreateSeekableRun;
   readonly #runs = new Map<Scenario, Pick<Shown, 'scenario' | 'seekableRun'>>();
 
@@ -105,10 +105,13 @@ export class Talk {
     return this.upcoming.length === 0;
   }
 
-  /** Runs input that may need later beats: now, or else in its turn on the talk that `completed` returns. */
+  /**
+   * Runs input that may need later beats: now, or else on the talk that `completed` returns. Only the last input waits,
+   * because a presenter who sees nothing happen presses the key again.
+   */
   whenComplete(input: (talk: Talk) => void): void {
     if (this.isComplete) return input(this);
-    this.#waiting.push(input);
+    this.#waiting = input;
     this.position.setState({ isWaiting: true });
   }
 
@@ -119,7 +122,7 @@ export class Talk {
     // The run stays, so that the picture is not drawn again. The pace depends on the first mark after the beat, too.
     const { marks } = (shown.aside ? shown : talk.position.getState()).seekableRun;
     talk.position.setState({ ...shown, seekableRun: { ...shown.seekableRun, marks }, isWaiting: false });
-    for (const input of this.#waiting) input(talk);
+    this.#waiting?.(talk);
     return talk;
   }
 

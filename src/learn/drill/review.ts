@@ -2,6 +2,7 @@
 import { attemptDowntimeText, type DrillVerdict, type VerdictRow } from '../../domain/learn/attempt.ts';
 import {
   DANGEROUS_SCORE,
+  FULL_SCORE,
   guessPrice,
   PASSING_SCORE,
   UNFINISHED_SCORE,
@@ -84,11 +85,13 @@ const lostText = (drill: Drill, played: PlayedAttempt, { kind, text }: VerdictRo
 };
 
 const lostOf = (drill: Drill, played: PlayedAttempt, verdict: DrillVerdict): Review['lost'] => {
-  const rows = verdict.rows.flatMap((row, index) =>
-    row.points < row.of && row.kind !== 'danger'
-      ? { text: lostText(drill, played, row, index), points: row.of - row.points }
-      : [],
-  );
+  // The score stops at 0, so the deductions, which come last, cost only what is left.
+  let left = FULL_SCORE;
+  const rows = verdict.rows.flatMap((row, index) => {
+    const points = row.kind === 'danger' ? 0 : Math.min(row.of - row.points, left);
+    left -= points;
+    return points > 0 ? { text: lostText(drill, played, row, index), points } : [];
+  });
   const total = (some: Review['lost']) => sum(some.map(({ points }) => points));
   const all = [...Map.groupBy(rows, ({ text }) => text)]
     .map(([text, same]) => ({ text, points: total(same) }))

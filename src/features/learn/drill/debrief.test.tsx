@@ -1,6 +1,6 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Attempt } from '../../../domain/learn/attempt.ts';
+import { newAttempt, type Attempt } from '../../../domain/learn/attempt.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { newDrillSession } from '../../../domain/learn/drill-session.ts';
 import type { DrillSession } from '../../../domain/learn/exercise.ts';
@@ -53,12 +53,7 @@ describe.each(eachNth(6, DRILLS_AND_NIGHTS))('given careless attempts at $id', (
       expect(dialog.querySelectorAll('a, button:not(.debrief-mark)').length).toBeLessThanOrEqual(8);
       expect(dialog.querySelectorAll('.debrief-flag').length).toBeLessThanOrEqual(3);
       expect(blueIn(dialog)).toHaveLength(1);
-      expect(
-        Math.max(
-          0,
-          review.lost.reduce((left, { points }) => left - points, 100),
-        ),
-      ).toBe(verdict.score);
+      expect(review.lost.reduce((left, { points }) => left - points, 100)).toBe(verdict.score);
       expect(dialog.querySelectorAll('[data-dangerous]')).toHaveLength(
         verdict.mistakes.filter(({ dangerous }) => dangerous).length,
       );
@@ -100,6 +95,11 @@ describe('given a database that users cannot reach', () => {
     const { dialog } = show(drill, { ...solved, answers: solved.answers.with(1, +!right) });
     expect(dialog.textContent).toContain(`The right answer: ${drill.questions[1].answers[right].text}`);
     expect(blueIn(dialog)).toEqual([NEXT]);
+  });
+
+  it('when hints cost more than was earned, then the points lost add up to 100', () => {
+    const { review } = show(drill, { ...newAttempt(0), hints: 2, finishedAt: solved.finishedAt });
+    expect(review.lost.reduce((sum, { points }) => sum + points, 0)).toBe(100);
   });
 
   it('when the score cannot be stored, then the debrief says so', () => {

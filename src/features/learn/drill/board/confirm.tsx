@@ -35,10 +35,19 @@ type ConfirmProps = {
   onClose: () => void;
 };
 
+const repairsUnderWay = ({ repairs, endMs }: ShownDrill): string[] =>
+  repairs.flatMap(({ text, endsAt, outcome }) => {
+    if (outcome !== null || endsAt === null) return [];
+    return endsAt > endMs
+      ? `The repair "${text}" will not end in time.`
+      : `The repair "${text}" is still under way. To act on its result, keep working.`;
+  });
+
 /** Names what is still open, and the rules that are judged only at the end. */
 function BeforeFinishing({ drill }: { drill: ShownDrill }) {
   const unanswered = openQuestionsOf(drill);
   const open = [
+    ...repairsUnderWay(drill),
     ...drill.checks
       .filter(({ state }) => state === 'open')
       .map((check) => `${checkStateText(check)}: ${check.text.replaceAll('*', '')}.`),

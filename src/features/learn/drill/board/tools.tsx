@@ -73,25 +73,26 @@ const useSkip = () => {
 
 type StepsProps = { next: NextStep | null; on: Record<'again' | 'answer' | 'finish', () => void> };
 
-const LABELS = { again: 'Start again', answer: 'Answer the questions' };
+/** Finish has a button of its own. */
+const LABELS = { again: 'Start again', answer: 'Answer the questions', finish: 'Nothing to skip' };
 
 export function Steps({ next, on }: StepsProps) {
   const skip = useSkip();
   const run = (step: NextStep) => (step.kind === 'skip' ? skip(step.to) : on[step.kind]());
-  // The first button stays the same element whatever it offers, so that it keeps the focus.
-  const first = next ?? { kind: 'finish' };
+  const step = next?.kind === 'finish' ? null : next;
+  // Both buttons stay whatever they offer, so that the first keeps the focus, and no click lands on the other.
   return (
     <div className="desk-steps">
-      <Button look={next ? 'primary' : 'plain'} onClick={({ detail }) => detail < 2 && run(first)}>
-        {first.kind === 'skip' ? (
-          <SkipLabel {...first} />
-        ) : first.kind === 'finish' ? (
-          'Finish…'
-        ) : (
-          LABELS[first.kind]
-        )}
+      <Button
+        look={step ? 'primary' : 'plain'}
+        aria-disabled={!step}
+        onClick={({ detail }) => step && detail < 2 && run(step)}
+      >
+        {step?.kind === 'skip' ? <SkipLabel {...step} /> : LABELS[step?.kind ?? 'finish']}
       </Button>
-      {first.kind !== 'finish' && <Button onClick={on.finish}>Finish…</Button>}
+      <Button look={next?.kind === 'finish' ? 'primary' : 'plain'} onClick={on.finish}>
+        Finish…
+      </Button>
     </div>
   );
 }

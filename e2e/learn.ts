@@ -5,6 +5,13 @@ import { TOPICS } from '../src/domain/learn/topics.ts';
 
 export const learnOf = (page: Page): Locator => page.getByRole('dialog', { name: 'Learn' });
 
+/** Answers the question of who is working, as a new learner. */
+export const beginAgenda = async (page: Page, name: string): Promise<void> => {
+  const dialog = page.getByRole('dialog', { name: /^Agenda/ });
+  await dialog.getByLabel('Your name').fill(name);
+  await dialog.getByRole('button', { name: 'Begin the agenda' }).click();
+};
+
 /** Chooses from the list, or in one column from the field. */
 export const chooseTopic = async (page: Page, title: string): Promise<void> => {
   const field = learnOf(page).getByRole('combobox', { name: 'Topic' });

@@ -48,7 +48,7 @@ export const asRecipient = async <T>(
 
 /** What a platform keeps about one learner. */
 export type LearnerRecord = {
-  core: { student_id: string; lesson_status?: string; score?: { raw: string } };
+  core: { student_id: string; entry?: string; lesson_status?: string; score?: { raw: string } };
   suspend_data?: string;
 };
 

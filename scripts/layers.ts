@@ -214,7 +214,7 @@ const layers: Record<string, Layer> = {
       'features',
     ],
     // What the build makes of a file is the app's to load.
-    packages: [...views, 'virtual:'],
+    packages: [...views, 'idb', 'virtual:'],
   },
 };
 

@@ -1,8 +1,8 @@
-import { expect, test, type Locator, type Page } from '@playwright/test';
+import { expect, test, type BrowserContext, type Locator, type Page } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { closeDebrief, debriefOf } from '../debrief.ts';
 import { finishDrill, takeTicket } from '../drills.ts';
-import { learnOf } from '../learn.ts';
+import { beginAgenda, learnOf } from '../learn.ts';
 import { csvOf, dropFiles, forTrainers, press, savedBy } from '../trainer.ts';
 
 const DRILL = 'Empty a host for repair';
@@ -24,10 +24,7 @@ const takeDrill = async (page: Page, work?: () => Promise<void>) => {
   await page.goto('./#/learn');
 };
 
-const handIn = async (page: Page, name: string): Promise<string> => {
-  await learnOf(page).getByLabel('Your name').fill(name);
-  return savedBy(learnOf(page), 'Hand in');
-};
+const handIn = (page: Page): Promise<string> => savedBy(learnOf(page), 'Hand in');
 
 test('given an agenda that a trainer sends as a link, when three learners hand in, then the grid has each of them once', async ({
   page,
@@ -49,18 +46,19 @@ test('given an agenda that a trainer sends as a link, when three learners hand i
     return page.evaluate(() => navigator.clipboard.readText());
   });
 
-  const join = async () => {
-    const lab = await Lab.open(await browser.newPage(), new URL(link).hash);
-    await press(lab.page.getByRole('dialog', { name: 'Agenda: Monday' }), 'Open the agenda');
+  const join = async (name: string, computer?: BrowserContext) => {
+    const lab = await Lab.open(await (computer ?? browser).newPage(), new URL(link).hash);
+    await beginAgenda(lab.page, name);
     await expect(itemOf(lab.page, DRILL).getByRole('button')).toBeFocused();
     return lab;
   };
 
+  const computer = await browser.newContext();
   const ofAda =
     await test.step('one learner fails, hands in, passes, reloads and hands in again', async () => {
-      const lab = await join();
+      const lab = await join('Ada', computer);
       await takeDrill(lab.page);
-      const early = await handIn(lab.page, 'ada');
+      const early = await handIn(lab.page);
       await takeDrill(lab.page, async () => {
         await lab.find('drain roles HVNODE02');
         await lab.page.getByRole('dialog').locator('.ui-primary').click();
@@ -72,18 +70,24 @@ test('given an agenda that a trainer sends as a link, when three learners hand i
       await closeDebrief(lab.page);
       await press(lab.page, 'Learn');
       await expect(itemOf(lab.page, DRILL)).toContainText('passed, 100');
-      const late = await handIn(lab.page, 'Ada');
+      const late = await handIn(lab.page);
+      await press(learnOf(lab.page), 'Close');
+      await press(lab.page, 'Leave the drill');
+      await lab.page.getByRole('complementary', { name: DRILL }).waitFor({ state: 'hidden' });
       await lab.page.close();
       return { 'ada.json': late, 'ada-early.json': early };
     });
 
-  const ofOthers = await test.step('one gives up, and one does nothing', async () => {
-    const { page: bob } = await join();
+  const ofOthers = await test.step('the next at that computer gives up, and one does nothing', async () => {
+    const { page: bob } = await join('Bob', computer);
     await takeDrill(bob);
-    const gaveUp = await handIn(bob, 'Bob');
-    await bob.close();
-    const { page: cleo } = await join();
-    const idle = await handIn(cleo, MARKUP);
+    const gaveUp = await handIn(bob);
+    await press(learnOf(bob), 'I am someone else');
+    await press(bob, 'Continue as Ada');
+    await expect(itemOf(bob, DRILL)).toContainText('passed, 100');
+    await computer.close();
+    const { page: cleo } = await join(MARKUP);
+    const idle = await handIn(cleo);
     await cleo.close();
     return { 'bob.json': gaveUp, 'cleo.json': idle };
   });

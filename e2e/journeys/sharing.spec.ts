@@ -3,7 +3,7 @@ import { unzipSync } from 'fflate';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Lab } from '../console.ts';
 import { finishDrill, takeTicket } from '../drills.ts';
-import { learnOf } from '../learn.ts';
+import { beginAgenda, learnOf } from '../learn.ts';
 import { asRecipient, downloaded, launch, shareDatacenter, sharedIn } from '../sharing.ts';
 import { Stage } from '../stage.ts';
 import { forTrainers, press, savedBy } from '../trainer.ts';
@@ -98,7 +98,14 @@ test('given an agenda as a SCORM package, when two learners share a browser, the
     await lab.page.getByRole('dialog').waitFor({ state: 'hidden' });
   });
   expect(ada.core).toMatchObject({ lesson_status: 'passed', score: { raw: '100' } });
-  expect((await take('bob')).core).toMatchObject({ lesson_status: 'failed', score: { raw: '0' } });
+  expect((await take('bob')).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '0' } });
+
+  await test.step('a new attempt in that browser gets nothing from the debrief that is still open', async () => {
+    const record = { core: { student_id: 'ada', entry: 'ab-initio' } };
+    const { page: course, finish } = await launch(context, zip, record, 'window');
+    await expect(learnOf(course)).toContainText('Reported to your learning platform: incomplete.');
+    expect((await finish()).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
+  });
 
   await test.step('one resumes in an empty profile', async () => {
     const elsewhere = await browser.newContext();
@@ -113,10 +120,11 @@ test('given an agenda as a SCORM package, when two learners share a browser, the
     const path = test.info().outputPath('index.html');
     writeFileSync(path, unzipSync(readFileSync(zip))['index.html']);
     await asRecipient(browser, path, async ({ page: there }) => {
+      await beginAgenda(there, 'Cleo');
       await expect(learnOf(there).getByRole('alert')).toContainText('No learning platform was found.');
       await expect(learnOf(there)).toContainText(MARKUP);
-      await learnOf(there).getByLabel('Your name').fill('Cleo');
       expect(JSON.parse(await savedBy(learnOf(there), 'Hand in'))).toMatchObject({
+        learner: 'Cleo',
         items: [{ title: DRILL }],
       });
     });

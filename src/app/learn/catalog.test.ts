@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { DEFAULT_OS, OS_NAMES } from '../../domain/versions/cluster-os.ts';
-import type { SavedAttempt } from '../../domain/learn/agenda.ts';
+import type { Marks } from '../../domain/learn/agenda.ts';
 import { COURSE } from '../../domain/learn/course.ts';
 import { itemKeyOf, type LearnItem } from '../../domain/learn/item.ts';
 import { LESSONS } from '../../domain/learn/lessons/all.ts';
@@ -116,14 +116,17 @@ it('given a lesson that was only watched, then the path continues, and returns t
   expect(nextIn({ lessons: [], drills, watched: path.map(itemKeyOf) })).toBe('what-a-cluster-is');
 });
 
-it('given an agenda, then it replaces the path, and only its own attempts count', () => {
+it('given an agenda, then it replaces the path, and only its own results count', () => {
   const agenda = { title: '', items: ['empty-a-host', 'unknown', 'the-witness'], attempts: [] };
-  const progress = { ...NO_PROGRESS, drills: { 'empty-a-host': 100 }, agenda };
-  const failed = { ...agenda, attempts: [{ item: 'empty-a-host', score: 40 } as SavedAttempt] };
-  expect(learnStepsOf(ITEMS, progress).map(({ item }) => item.id)).toEqual(['empty-a-host', 'the-witness']);
-  expect(nextIn(progress)).toBe('empty-a-host');
-  expect(nextIn({ ...progress, agenda: failed })).toBe('the-witness');
-  expect(nextIn({ ...progress, agenda: failed, lessons: ['the-witness'] })).toBe('empty-a-host');
+  const progress = { ...NO_PROGRESS, lessons: ['the-witness'], drills: { 'empty-a-host': 100 } };
+  const nextWith = (marks: Marks) => nextOf(learnStepsOf(ITEMS, progress, { ...agenda, marks }))?.item.id;
+  expect(learnStepsOf(ITEMS, progress, agenda).map(({ item }) => item.id)).toEqual([
+    'empty-a-host',
+    'the-witness',
+  ]);
+  expect(nextWith({})).toBe('empty-a-host');
+  expect(nextWith({ 'empty-a-host': 40 })).toBe('the-witness');
+  expect(nextWith({ 'empty-a-host': 40, 'the-witness': 'completed' })).toBe('empty-a-host');
 });
 
 it('given a watched question, then the story of its topic is still to be watched', () => {

@@ -9,11 +9,15 @@ import { DrillPanel } from '../../features/learn/drill/drill-panel.tsx';
 import { NEXT_NIGHT } from '../../features/learn/on-call/next-night.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewName } from '../../ui/layout/view-props.ts';
-import { PlatformNote } from '../sharing/platform-note.tsx';
+import { OpenItemFollower } from './agenda/learner.tsx';
+import { ResultNote } from './agenda/result-note.tsx';
 import { saveTurn } from './items.ts';
 import { useNextStep } from './next-step.ts';
 import type { SideProps } from './side.tsx';
 import { SaveResult } from './trainer/save-result.tsx';
+
+/** A drill hides what these views show, or has nothing to do with it. */
+const PLANNING_VIEWS: readonly ViewName[] = ['weak-points', 'cost', 'assessment'];
 
 export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { onLeave: () => void }) {
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
@@ -34,6 +38,9 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
   });
   const isSolution = drill?.phase === 'solution';
   useEffect(() => follow(isSolution), [isSolution]);
+  const leavePlanning = useEffectEvent(() => PLANNING_VIEWS.includes(route.view) && showView('overview'));
+  const hasTicket = drill?.phase === 'briefing';
+  useEffect(() => void (hasTicket && leavePlanning()), [hasTicket, run]);
   const show = async (at: SimMs) => {
     await goToTime(at);
     showView('overview');
@@ -47,16 +54,19 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
   };
   return (
     drill && (
-      <DrillPanel
-        key={run}
-        drill={drill}
-        onShow={(at) => void show(at)}
-        next={nextAfter(drill)}
-        onLeave={onLeave}
-        notice={<PlatformNote />}
-      >
-        <SaveResult files={files} />
-      </DrillPanel>
+      <>
+        <DrillPanel
+          key={run}
+          drill={drill}
+          onShow={(at) => void show(at)}
+          next={nextAfter(drill)}
+          onLeave={onLeave}
+          notice={<ResultNote drill={drill} />}
+        >
+          <SaveResult files={files} />
+        </DrillPanel>
+        <OpenItemFollower onLearn={() => onOpen({ kind: 'learn' })} />
+      </>
     )
   );
 }

@@ -1,14 +1,16 @@
 /** Connects the Learn dialog to the code that starts its items. */
 import { use } from 'react';
 import { TopicsDialog } from '../../features/learn/topics/topics-dialog.tsx';
-import { useProgress } from '../../features/learn/progress-store.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import { chooseAgenda, mustAskForLearner, useAgenda, useAgendas } from './agenda/agenda-store.ts';
 import { LearnerAgenda } from './agenda/agenda.tsx';
+import { AskForLearner } from './agenda/learner.tsx';
 import { itemsWith } from './agenda/offers.ts';
+import { openItemOf } from './agenda/open-item.ts';
 import { beginItem, unfinishedTitle } from './items.ts';
 import { watchStory } from './story-address.ts';
 import { OwnDrills } from './trainer/own-drills.tsx';
@@ -21,6 +23,8 @@ type LearnProps = Pick<ViewProps, 'goTo'> & {
   onOpen: (dialog: OpenedDialog | null) => void;
 };
 
+const CHANGE_LEARNER = { id: 'learner', label: 'Change the learner…', run: () => chooseAgenda(undefined) };
+
 export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
   const files = use(load());
   const openTitle = useDatacenter(({ exercise }) => exercise && unfinishedTitle(exercise));
@@ -28,13 +32,18 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
   const { actions: forTrainers, showEditor } = useTrainerActions(files.exercises, onOpen);
   const { data: own } = useOwnDrills();
   const hasOwnDrills = Boolean(own?.length);
-  const { agenda } = useProgress().progress;
+  const agenda = useAgenda();
+  const mustAsk = useAgendas(mustAskForLearner);
+  const hasLearners = useAgendas((state) => mustAskForLearner({ ...state, chosen: undefined }));
+  const hasOpenItem = useDatacenter(({ exercise }) => openItemOf(exercise) !== null);
   const onClose = () => onOpen(null);
+  // The panel of an open lesson or drill asks itself.
+  if (mustAsk) return !hasOpenItem && <AskForLearner onClose={onClose} />;
   // Waits for the user's own drills, because the agenda may contain some, and the focus moves to its next item only once.
-  if (agenda && !own) return null;
+  if (agenda === undefined || (agenda && !own)) return null;
   return (
     <TopicsDialog
-      items={itemsWith(agenda && own)}
+      items={itemsWith(agenda ? own : [])}
       asked={asked}
       openTitle={openTitle}
       begin={(item, keep) => {
@@ -52,7 +61,8 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
       ownDrills={
         hasOwnDrills && <OwnDrills exercises={files.exercises} onEdit={showEditor} onClose={onClose} />
       }
-      agenda={agenda && own && <LearnerAgenda agenda={agenda} own={own} />}
+      agenda={agenda && { ...agenda, page: <LearnerAgenda agenda={agenda} own={own!} /> }}
+      forLearners={hasLearners ? [CHANGE_LEARNER] : []}
       onClose={onClose}
     />
   );

@@ -11,6 +11,7 @@ import { useConnect, useConnection } from '../../store/window/connection.ts';
 import { drawer } from '../../store/window/drawer.ts';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
 import { parseRoute } from '../routing/routing.ts';
+import { OpenItemFollower } from './agenda/learner.tsx';
 import { createGuide } from './guide.ts';
 import { useNextStep } from './next-step.ts';
 import type { SideProps } from './side.tsx';
@@ -21,7 +22,13 @@ export function LessonSide(props: LessonSideProps) {
   const lesson = useDatacenter(({ exercise }) => (exercise?.kind === 'lesson' ? exercise : null));
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
   const known = COURSE.find(({ id }) => id === lesson?.id);
-  if (lesson && known) return <Known key={run} {...props} id={known.id} at={lesson.place} />;
+  if (lesson && known)
+    return (
+      <>
+        <Known key={run} {...props} id={known.id} at={lesson.place} />
+        <OpenItemFollower onLearn={() => props.onOpen({ kind: 'learn' })} />
+      </>
+    );
   return (
     <LearnPanel kicker="Lesson" title="Unknown lesson" leaveLabel="Leave the lesson" onLeave={props.onLeave}>
       <p>This version of Failover Lab does not have this lesson. Leave it to return to your datacenter.</p>

@@ -3,6 +3,7 @@ import { itemKeyOf } from '../../domain/learn/item.ts';
 import { useProgress } from '../../features/learn/progress-store.ts';
 import { nextOf, learnStepsOf } from '../../features/learn/topics/steps.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import { useAgenda } from './agenda/agenda-store.ts';
 import { itemsWith } from './agenda/offers.ts';
 import { useOwnDrills } from './trainer/use-own-drills.ts';
 
@@ -12,9 +13,10 @@ import { useOwnDrills } from './trainer/use-own-drills.ts';
  */
 export const useNextStep = (onOpen: (dialog: OpenedDialog) => void, current?: string) => {
   const { progress } = useProgress();
-  const { data: own } = useOwnDrills(progress.agenda !== undefined);
+  const agenda = useAgenda();
+  const { data: own } = useOwnDrills(Boolean(agenda));
   // An agenda may contain the user's own drills, so its next step is unknown until they are read.
-  const next = progress.agenda && !own ? undefined : nextOf(learnStepsOf(itemsWith(own), progress))?.item;
+  const next = agenda && !own ? undefined : nextOf(learnStepsOf(itemsWith(own), progress, agenda))?.item;
   return next && itemKeyOf(next) !== current
     ? { label: `Next: ${next.title}`, run: () => onOpen({ kind: 'learn', asked: itemKeyOf(next) }) }
     : { label: 'Continue in Learn', run: () => onOpen({ kind: 'learn' }) };

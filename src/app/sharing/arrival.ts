@@ -1,6 +1,7 @@
 /** Opens a shared HTML file at its content. The file has its own storage, so a stored datacenter is the recipient's progress. */
 import { create } from 'zustand';
 import type { Link } from '../../worker/client/link.ts';
+import { offerAgenda } from '../learn/agenda/agenda-store.ts';
 import { SHARED_STORY } from '../learn/story-address.ts';
 import { readCarried } from './carried.ts';
 import { receiveShared } from './receive.ts';
@@ -25,7 +26,9 @@ const receiveCarried = async () => {
   const read = await readCarried();
   if (read.ok && read.kind === 'story') goToStory();
   const received = await receiveShared(read);
-  if (received.ok && received.items) startReporting(received.items, received.isPackage === true);
+  if (!received.ok || !received.course) return received;
+  const hasPlatform = await startReporting(received.course, received.isPackage === true);
+  if (!hasPlatform && received.kind === 'agenda') await offerAgenda(received.course);
   return received;
 };
 

@@ -1,19 +1,27 @@
 import { attemptsAt, bestScoreIn } from '../../domain/learn/agenda.ts';
 import { FULL_SCORE } from '../../domain/learn/drill.ts';
-import { useProgress } from '../../features/learn/progress-store.ts';
+import { isPass } from '../../one-file/scorm/status.ts';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { chosenAgenda, useAgendas } from '../learn/agenda/agenda-store.ts';
 import { TROUBLES, useReporting } from './reporting.ts';
 
 /** Tells the learner of a SCORM package what the learning platform has, or why it has nothing. */
 export function PlatformNote() {
-  const { trouble, packageStatus } = useReporting();
-  const { agenda } = useProgress().progress;
-  const lacksAttempts = agenda?.items.some(
-    (id) => bestScoreIn(agenda, id) !== (attemptsAt(agenda, id).at(-1)?.score ?? null),
-  );
+  const { trouble, isPractice, reported, reportPass } = useReporting();
+  const agenda = useAgendas(chosenAgenda);
   if (trouble) return <FormProblem>{TROUBLES[trouble]}</FormProblem>;
-  if (!packageStatus) return null;
-  const { done, total, score, status } = packageStatus;
+  if (isPractice)
+    return (
+      <p role="status">
+        Your learning platform opened this course without credit. What you do now does not change your grade.
+      </p>
+    );
+  if (!reported || !agenda) return null;
+  const { done, total, score, status } = reported;
+  const lacksAttempts =
+    !agenda.isSingleDrill &&
+    agenda.items.some((id) => (bestScoreIn(agenda, id) ?? -1) > (attemptsAt(agenda, id).at(-1)?.score ?? -1));
   const parts = [
     total > 1 && `${done} of ${total} done`,
     score !== null && `score ${score} of ${FULL_SCORE}`,
@@ -22,7 +30,15 @@ export function PlatformNote() {
   return (
     <p role="status">
       Reported to your learning platform: {parts.filter(Boolean).join(', ')}.
-      {lacksAttempts && ' The file of Hand in lacks the attempts that you made in another browser.'}
+      {isPass(reported) && done < total && ' Your earlier pass stays.'}
+      {reportPass && (
+        <>
+          {' '}
+          The course has changed, and you have done all that it now asks.{' '}
+          <LinkButton onClick={reportPass}>Report the pass</LinkButton>
+        </>
+      )}
+      {lacksAttempts && ' The file of Hand in lacks the attempts that this browser does not have.'}
     </p>
   );
 }

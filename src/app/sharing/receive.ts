@@ -1,6 +1,5 @@
-/** Checks shared content with the reader of its kind, and adds a drill or an agenda to Learn. */
+/** Checks shared content with the reader of its kind, and adds its drills to Learn. */
 import { newDrillSession } from '../../domain/learn/drill-session.ts';
-import { recordAgenda } from '../../features/learn/progress-store.ts';
 import { askTrainer } from '../../learn/trainer/ask.ts';
 import { askFiles } from '../../replay/files/file-worker.ts';
 import type { ReadShared, SharedContent } from '../../replay/files/shared-file.ts';
@@ -13,8 +12,8 @@ import { saveDrill } from '../learn/trainer/saved-drills.ts';
 type Parts = {
   /** Opens the datacenter of the content. A story and an agenda have none for the console. */
   open?: (open: Link['open']) => Promise<OpenResult>;
-  /** The ids of the lessons and drills. */
-  items?: readonly string[];
+  /** The lessons and drills that can earn a grade. */
+  course?: { title: string; items: readonly string[]; isSingleDrill: boolean };
 };
 
 type Refusal = { ok: false; reason: string };
@@ -37,9 +36,9 @@ const READERS: Record<SharedContent['kind'], (file: Blob) => Promise<Parts | Ref
     const read = await askTrainer('readDrill', file);
     if (!read.ok) return refused(read.problems);
     await saveDrill(read);
-    const { identity } = read.drill;
+    const { identity, title } = read.drill;
     return {
-      items: [identity],
+      course: { title, items: [identity], isSingleDrill: true },
       open: (open) => {
         const { scenario, exercise } = newDrillSession(read.drill, null, nextTurn(identity));
         return open(scenario, null, null, { exercise });
@@ -50,8 +49,7 @@ const READERS: Record<SharedContent['kind'], (file: Blob) => Promise<Parts | Ref
     const read = await askTrainer('readAgenda', file);
     if (!read.ok) return refused(read.problems);
     for (const drill of read.drills) await saveDrill(drill);
-    recordAgenda(read.title, read.items);
-    return { items: read.items };
+    return { course: { title: read.title, items: read.items, isSingleDrill: false } };
   },
 };
 

@@ -5,7 +5,6 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { readCopy, releasesWith } from '../../../scripts/compatibility/released.ts';
 import { COURSE } from '../../domain/learn/course.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { getProgress } from '../../features/learn/progress-store.ts';
 import { loadMoney } from '../../features/present/saved-amounts.ts';
 import { bundledDrill, drillJson } from '../../learn/drill/testing/drills.ts';
 import { STORIES } from '../../learn/story/catalog.ts';
@@ -124,11 +123,17 @@ it.each(eachNth(16, DRILLS))(
   },
 );
 
-it('given an agenda of all lessons and drills, then Learn has it', async () => {
+const courseIn = async (content: string) => {
+  emptyProfile();
+  const received = await receiveShared(await readShared(content));
+  return received.ok && received.course;
+};
+
+it('given an agenda of all lessons and drills, then all of them arrive', async () => {
   const ids = [...COURSE.map(({ id }) => id), ...DRILLS];
-  await arrive(await writeShared(sharedAgenda([...ids, drillJson(DRILLS[0])])));
+  const course = await courseIn(await writeShared(sharedAgenda([...ids, drillJson(DRILLS[0])])));
   const items = [...ids, bundledDrill(DRILLS[0]).identity];
-  expect(getProgress().agenda).toEqual({ title: 'An afternoon', items, attempts: [] });
+  expect(course).toEqual({ title: 'An afternoon', items, isSingleDrill: false });
 });
 
 it.each(releasesWith('shared-contents'))('given what %s shared, then each kind opens', async (release) => {
@@ -137,8 +142,7 @@ it.each(releasesWith('shared-contents'))('given what %s shared, then each kind o
   expect(actions.map(({ name }) => name)).toContain('forceQuorum');
   expect((await (await openStory(story)).whole).beats.length).toBeGreaterThan(1);
   expect((await arrive(drill)).store.getState().exercise).toMatchObject({ phase: 'briefing' });
-  await arrive(agenda);
-  expect(getProgress().agenda?.items).toHaveLength(2);
+  expect(await courseIn(agenda)).toHaveProperty('items.length', 2);
 });
 
 const envelope = (text: string | Uint8Array) => gzipSync(text, { level: 1 }).toString('base64');

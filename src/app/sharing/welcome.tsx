@@ -1,13 +1,23 @@
 /** Leads the recipient of a shared HTML file to its content, or says why that cannot be opened. */
 import { use, useEffect, useEffectEvent, useState } from 'react';
+import type { ShownExercise } from '../../domain/learn/exercise.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { useNotify } from '../../ui/layout/notices.tsx';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import { chosenAgenda, isBegunHere, useAgendas } from '../learn/agenda/agenda-store.ts';
+import { openItemOf } from '../learn/agenda/open-item.ts';
 import { receiveOnce, useArrival } from './arrival.ts';
 import { TROUBLES, useReporting } from './reporting.ts';
+
+/** Whether the open lesson or drill is left over from another attempt of the learning platform, or from a review. */
+const isLeftOver = (exercise: ShownExercise): boolean => {
+  const open = openItemOf(exercise);
+  const state = useAgendas.getState();
+  return open !== null && !open.isAtStart && chosenAgenda(state) !== undefined && !isBegunHere(state, open);
+};
 
 export function Welcome({ onOpen }: { onOpen: (dialog: OpenedDialog) => void }) {
   const received = use(receiveOnce());
@@ -22,7 +32,8 @@ export function Welcome({ onOpen }: { onOpen: (dialog: OpenedDialog) => void }) 
     // The page of an agenda says so itself.
     if (trouble && received.kind === 'drill')
       notify({ kind: 'error', title: 'Your result is not reported', text: TROUBLES[trouble] });
-    if (store.getState().exercise) return;
+    const { exercise } = store.getState();
+    if (exercise && !isLeftOver(exercise)) return;
     const again: OpenedDialog = { kind: 'read', from: { type: 'read', bytes: received.file } };
     if (received.kind === 'agenda') open({ kind: 'learn' });
     else if (received.kind === 'drill' && !isFirstVisit) open(again);

@@ -1,5 +1,12 @@
 /** A trainer's class overview: a row per learner, a column per lesson and drill, and the most common mistakes. */
-import { learnerKey, type HandedItem, type SavedHandIn, type LessonState, type ResultRow } from './result.ts';
+import {
+  learnerKey,
+  learnerNamesOf,
+  type HandedItem,
+  type SavedHandIn,
+  type LessonState,
+  type ResultRow,
+} from './result.ts';
 
 export type ClassColumn = Pick<HandedItem, 'kind' | 'title'>;
 
@@ -14,19 +21,19 @@ export type ClassGrid = { columns: ClassColumn[]; learners: Learner[] };
 
 export const columnKey = ({ kind, title }: ClassColumn): string => `${kind} ${title}`;
 
-/** Builds the grid, with one row per learner name. Columns follow the agenda, and the versions of a drill share one. */
+/** Builds the grid, with one row per learner. Columns follow the agenda, and the versions of a drill share one. */
 export const gridOf = (results: readonly ResultRow[], handIns: readonly SavedHandIn[]): ClassGrid => {
   const drills = [...new Set(results.map(({ result }) => result.drill.title))].toSorted();
   const columns = [
     ...handIns.flatMap(({ items }) => items.map(({ kind, title }) => ({ kind, title }))),
     ...drills.map((title) => ({ kind: 'drill' as const, title })),
   ];
-  const names = [...results.map(({ result }) => result), ...handIns].map(({ learner }) => learner);
-  const learners = Array.from(Map.groupBy(names, learnerKey), ([key, [name]]) => ({
+  const names = learnerNamesOf([...results.map(({ result }) => result), ...handIns]);
+  const learners = Array.from(names, ([key, name]) => ({
     key,
     name,
-    results: results.filter(({ result }) => learnerKey(result.learner) === key),
-    handIns: handIns.filter(({ learner }) => learnerKey(learner) === key),
+    results: results.filter(({ result }) => learnerKey(result) === key),
+    handIns: handIns.filter((handIn) => learnerKey(handIn) === key),
   }));
   return {
     columns: [...new Map(columns.map((column) => [columnKey(column), column])).values()],

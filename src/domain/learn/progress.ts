@@ -5,6 +5,11 @@ import type { LessonState } from './result.ts';
 
 export const PROGRESS_FORMAT = 'failover-lab-progress/1';
 
+/** `resumed` has the scores that a learning platform had kept. */
+type EarlierAgenda = Pick<Agenda, 'title' | 'items' | 'attempts'> & {
+  resumed?: Readonly<Record<string, number>>;
+};
+
 /** Unknown ids are kept, because a newer version may have written them. */
 export type LearnerProgress = {
   /** The ids of the lessons whose steps the learner did. */
@@ -13,14 +18,14 @@ export type LearnerProgress = {
   drills: Readonly<Record<string, number>>;
   /** The keys of the stories, questions and lessons that were watched. Files may lack this field. */
   watched: readonly string[];
-  /** Stored only in the browser. Its attempts can contain real names, so they are exported only when handed in. */
-  agenda?: Agenda | undefined;
+  /** Where earlier versions stored the agenda. It stays until it has been moved to IndexedDB. */
+  agenda?: EarlierAgenda | undefined;
 };
 
 export const NO_PROGRESS: LearnerProgress = { lessons: [], drills: {}, watched: [] };
 
-export const isBlank = ({ lessons, drills, watched, agenda }: LearnerProgress): boolean =>
-  !agenda && lessons.length + watched.length + Object.keys(drills).length === 0;
+export const isBlank = ({ lessons, drills, watched }: LearnerProgress): boolean =>
+  lessons.length + watched.length + Object.keys(drills).length === 0;
 
 export const bestScore = ({ drills }: LearnerProgress, id: string): number | null =>
   Object.hasOwn(drills, id) ? drills[id] : null;
@@ -61,7 +66,7 @@ const isScore = (value: unknown): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= FULL_SCORE;
 
 /** The attempts themselves are checked by the trainer's browser. */
-const isAgenda = (value: unknown): value is Agenda =>
+const isAgenda = (value: unknown): value is EarlierAgenda =>
   isObject(value) &&
   typeof value.title === 'string' &&
   Array.isArray(value.items) &&

@@ -15,6 +15,8 @@ export type DrillResult = {
   /** WORLD_VERSION of the app that wrote it. */
   version: number;
   learner: string;
+  /** Tells learners of the same name apart. Earlier files lack it. */
+  learnerId?: string | undefined;
   savedAt: string;
   /** A night on call includes its datacenter file, from which the same night is generated again. */
   drill: { identity: string; title: string; datacenter?: object };
@@ -31,23 +33,31 @@ export type LessonState = keyof typeof LESSON_STATES;
 export type HandedItem = { kind: 'lesson' | 'drill'; title: string; done?: LessonState };
 
 /** The file that a learner hands in for a whole agenda. `items` includes those not yet begun. */
-export type HandIn = Pick<DrillResult, 'version' | 'learner' | 'savedAt'> & {
+export type HandIn = Pick<DrillResult, 'version' | 'learner' | 'learnerId' | 'savedAt'> & {
   format: typeof HAND_IN_FORMAT;
   items: HandedItem[];
   results: readonly Pick<DrillResult, 'drill' | 'score' | 'attempts' | 'attempt'>[];
 };
 
 /** The part of a hand-in that the trainer's browser stores besides its results. */
-export type SavedHandIn = Pick<HandIn, 'learner' | 'items'> & { id: number };
+export type SavedHandIn = Pick<HandIn, 'learner' | 'learnerId' | 'items'> & { id: number };
 
 /** Returns each attempt of a hand-in as a single result, so that both formats are checked and stored alike. */
 export const resultsIn = ({
   version,
   learner,
+  learnerId,
   savedAt,
   results,
 }: Omit<HandIn, 'format' | 'items'>): DrillResult[] =>
-  results.map((one) => ({ ...one, format: RESULT_FORMAT, version, learner, savedAt }));
+  results.map((one) => ({
+    ...one,
+    format: RESULT_FORMAT,
+    version,
+    learner,
+    ...(learnerId && { learnerId }),
+    savedAt,
+  }));
 
 /** The learner's steps, in words. Checks stored by earlier versions lack this. */
 export type LearnerActivity = {
@@ -79,8 +89,8 @@ export type ResultCheck = {
 
 export type CheckedResult = { fileName: string; result: DrillResult; check: ResultCheck };
 
-/** A result that the trainer has collected. `sameAs` has the other learners with the same trace. */
-export type ResultRow = CheckedResult & { id: number; sameAs: string[] };
+/** A result that the trainer has collected. `name` is the learner's in the grid, and `sameAs` has the others with the same trace. */
+export type ResultRow = CheckedResult & { id: number; name: string; sameAs: string[] };
 
 /** The outcome of importing files. `added` is a count, and the lists have names. */
 export type ResultIntake = {
@@ -90,19 +100,43 @@ export type ResultIntake = {
   refused: { name: string; reason: string }[];
 };
 
-/** Normalizes a name. A learner is known only by name, and may type it differently the second time. */
-export const learnerKey = (name: string): string => name.toLowerCase().replaceAll(/\s+/g, ' ');
+type Signed = Pick<DrillResult, 'learner' | 'learnerId'>;
+
+/** Normalizes a name, which a learner may type differently the second time. */
+export const plainName = (name: string): string => name.toLowerCase().replaceAll(/\s+/g, ' ');
+
+/** An id alone would not do, because all learners of a browser may have the same. */
+export const learnerKey = ({ learner, learnerId = '' }: Signed): string =>
+  `${learnerId}:${plainName(learner)}`;
+
+/** The part of the id that the learner and the trainer see. */
+export const learnerCode = ({ learnerId }: Pick<Signed, 'learnerId'>): string =>
+  learnerId?.slice(0, 4) ?? 'no code';
+
+/** Returns the name of each learner by key. Namesakes get their code beside it. */
+export const learnerNamesOf = (files: readonly Signed[]): Map<string, string> => {
+  const learners = Array.from(Map.groupBy(files, learnerKey).values(), ([first]) => first);
+  const byName = Map.groupBy(learners, ({ learner }) => plainName(learner));
+  const nameOf = (one: Signed) =>
+    byName.get(plainName(one.learner))!.length > 1 ? `${one.learner} (${learnerCode(one)})` : one.learner;
+  return new Map(learners.map((one) => [learnerKey(one), nameOf(one)]));
+};
 
 /** Returns a key that is equal for two files of one attempt, whenever they were saved. */
-export const resultKey = ({ learner, drill, score, attempt }: DrillResult): string =>
-  JSON.stringify([learnerKey(learner), drill.identity, score, attempt]);
+export const resultKey = (result: DrillResult): string =>
+  JSON.stringify([learnerKey(result), result.drill.identity, result.score, result.attempt]);
 
-export const resultRowsOf = (results: readonly (CheckedResult & { id: number })[]): ResultRow[] => {
+export const resultRowsOf = (
+  results: readonly (CheckedResult & { id: number })[],
+  handIns: readonly Signed[],
+): ResultRow[] => {
+  const names = learnerNamesOf([...results.map(({ result }) => result), ...handIns]);
   const alike = Map.groupBy(results, ({ check }) => check.trace);
   return results.map((one) => {
+    const own = learnerKey(one.result);
     const others = one.check.trace === null ? [] : alike.get(one.check.trace)!;
-    const names = new Map(others.map(({ result: { learner } }) => [learnerKey(learner), learner]));
-    names.delete(learnerKey(one.result.learner));
-    return { ...one, sameAs: [...names.values()] };
+    const keys = new Set(others.map(({ result }) => learnerKey(result)));
+    keys.delete(own);
+    return { ...one, name: names.get(own)!, sameAs: Array.from(keys, (key) => names.get(key)!) };
   });
 };

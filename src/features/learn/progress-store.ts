@@ -1,6 +1,5 @@
 /** The learner's progress in this browser. All windows share it; without storage, it lasts as long as the page. */
 import { useSyncExternalStore } from 'react';
-import { withAttempt, type SavedAttempt } from '../../domain/learn/agenda.ts';
 import { itemKeyOf } from '../../domain/learn/item.ts';
 import {
   NO_PROGRESS,
@@ -42,7 +41,7 @@ const current = (): ProgressSnapshot => {
 
 export const getProgress = (): LearnerProgress => current().progress;
 
-export const setProgress = (progress: LearnerProgress): void => {
+const store = (progress: LearnerProgress): void => {
   try {
     const text = progressText(progress);
     localStorage.setItem(key(), text);
@@ -51,6 +50,18 @@ export const setProgress = (progress: LearnerProgress): void => {
     cached = { progress, trouble: 'blocked' };
   }
   for (const listener of listeners) listener();
+};
+
+export const setProgress = (progress: LearnerProgress): void => {
+  const { agenda: _, ...own } = progress;
+  const { agenda } = getProgress();
+  store({ ...own, ...(agenda && { agenda }) });
+};
+
+/** To be called when the agenda of an earlier version is stored elsewhere. */
+export const forgetEarlierAgenda = (): void => {
+  const { agenda, ...own } = getProgress();
+  if (agenda) store(own);
 };
 
 /** A lesson in which "Do it for me" did a step counts as watched, not as done. */
@@ -70,19 +81,7 @@ export const recordWatched = (kind: 'story' | 'question', id: string): void => {
 export const recordScore = (id: string, score: number): void =>
   setProgress(withScore(current().progress, id, score));
 
-export const recordAgenda = (title: string, items: readonly string[]): void => {
-  const { progress } = current();
-  setProgress({ ...progress, agenda: { title, items, attempts: progress.agenda?.attempts ?? [] } });
-};
-
-export const removeAgenda = (): void => setProgress({ ...current().progress, agenda: undefined });
-
-export const recordAttempt = (attempt: SavedAttempt): void => {
-  const { progress } = current();
-  if (progress.agenda) setProgress({ ...progress, agenda: withAttempt(progress.agenda, attempt) });
-};
-
-export const subscribeToProgress = (changed: () => void) => {
+const subscribeToProgress = (changed: () => void) => {
   listeners.add(changed);
   addEventListener('storage', changed);
   return () => {

@@ -10,10 +10,16 @@ import { neutralDrill, neutralResult } from './neutral-drill.ts';
 /** `file`: the drill's file, if it does not come with the app. */
 type WorkedItem = HandedItem & { attempts: readonly SavedAttempt[]; file?: object };
 
-export type HandInWork = Pick<HandIn, 'learner' | 'savedAt'> & { items: readonly WorkedItem[] };
+export type HandInWork = Pick<HandIn, 'learner' | 'learnerId' | 'savedAt'> & { items: readonly WorkedItem[] };
 
 export const writeHandIn = (work: HandInWork, isNeutral = false): { file: HandIn; names: Replacement[] } => {
-  const head = { version: WORLD_VERSION, learner: cleanLine(work.learner), savedAt: work.savedAt };
+  const { learner, learnerId, savedAt } = work;
+  const head = {
+    version: WORLD_VERSION,
+    learner: cleanLine(learner),
+    ...(learnerId && { learnerId }),
+    savedAt,
+  };
   const parts = work.items.map(({ kind, title, done, attempts, file }) => {
     const neutral = isNeutral && drillHasRealNames(file) ? neutralDrill(file) : null;
     const results = resultsIn({ ...head, results: attempts })

@@ -6,6 +6,7 @@ import type { JsonFile } from '../../scenario/json-file.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 import { isDrill, readDrill } from '../drill/read.ts';
 import { readBytes } from '../../replay/files/file-bytes.ts';
+import { readShared } from '../../replay/files/shared-file.ts';
 import { readAgenda } from './agenda-file.ts';
 import { readResult } from './result-file.ts';
 
@@ -19,7 +20,7 @@ export type ReceivedDrill =
 export type Received =
   | { kind: 'drills'; drills: { drill: Drill; file: object }[] }
   /** The file of a single result has no `handIn`. */
-  | { kind: 'results'; results: DrillResult[]; handIn?: Pick<HandIn, 'learner' | 'items'> }
+  | { kind: 'results'; results: DrillResult[]; handIn?: Pick<HandIn, 'learner' | 'learnerId' | 'items'> }
   | { kind: 'refused'; reason: string };
 
 export const drillIn = (content: JsonFile): ReceivedDrill => {
@@ -35,13 +36,41 @@ const refusedFor = ([{ field, reason, next }]: ScenarioProblem[]): Received =>
 
 const ofResults = (file: DrillResult | HandIn): Received =>
   file.format === HAND_IN_FORMAT
-    ? { kind: 'results', results: resultsIn(file), handIn: { learner: file.learner, items: file.items } }
+    ? {
+        kind: 'results',
+        results: resultsIn(file),
+        handIn: { learner: file.learner, learnerId: file.learnerId, items: file.items },
+      }
     : { kind: 'results', results: [file] };
+
+/** The element of a shared HTML file that has its content: see `one-file/format.ts`. */
+const CARRIED = /<script type="application\/octet-stream" id="carried-content">([^<]*)</;
+const HTML_START = /^\s*<!doctype html/i;
+const ZIP_START = 'PK\u0003\u0004';
+
+const readPage = async (page: string): Promise<Received> => {
+  const encoded = CARRIED.exec(page)?.[1];
+  if (encoded === undefined)
+    return refused(
+      'This web page has no agenda or drill. For results, ask for the file that Hand in writes.',
+    );
+  const shared = await readShared(encoded);
+  if (!shared.ok) return refused(`${shared.reason} Save the file again.`);
+  return shared.kind === 'agenda' || shared.kind === 'drill'
+    ? readHandIn(shared.file)
+    : refused(`The file has a ${shared.kind}, and no result, agenda or drill. Open it with a double-click.`);
+};
 
 export const readHandIn = async (blob: Blob): Promise<Received> => {
   if (blob.size > MAX_BYTES) return refused('The file is larger than 8 MB, which no result is.');
   const bytes = await blob.arrayBuffer().catch(() => null);
   if (bytes === null) return refused('The browser cannot read it. If it is a folder, add the files in it.');
+  const start = new TextDecoder().decode(bytes.slice(0, 100));
+  if (HTML_START.test(start)) return readPage(new TextDecoder().decode(bytes));
+  if (start.startsWith(ZIP_START))
+    return refused(
+      'It is a zip file. Extract it, and add the files in it. Of a SCORM package, add index.html.',
+    );
   const content = await readBytes(new Uint8Array(bytes), MAX_BYTES);
   if (!content.ok) return refused(`${content.problems[0].reason} Ask the sender for the file again.`);
   if (isDrill(content.file)) {

@@ -21,13 +21,14 @@ const MAX_ACTIONS = 5_000;
 /** `scenario` is that of the drill. */
 export type FinishedAttempt = Pick<
   DrillResult,
-  'learner' | 'savedAt' | 'drill' | 'score' | 'attempts' | 'attempt'
+  'learner' | 'learnerId' | 'savedAt' | 'drill' | 'score' | 'attempts' | 'attempt'
 > & {
   scenario: Scenario;
 };
 
 export const writeResult = ({
   learner,
+  learnerId,
   savedAt,
   drill,
   score,
@@ -38,6 +39,7 @@ export const writeResult = ({
   format: RESULT_FORMAT,
   version: WORLD_VERSION,
   learner: cleanLine(learner),
+  ...(learnerId && { learnerId }),
   savedAt,
   score,
   ...(attempts !== undefined && { attempts }),
@@ -54,6 +56,10 @@ const resultFile = z.object({
   format: z.literal(RESULT_FORMAT),
   version: count,
   learner: z.string().max(LONGEST_NAME).transform(cleanLine).refine(isReadable),
+  learnerId: z
+    .string()
+    .regex(/^\w{1,64}$/)
+    .exactOptional(),
   savedAt: z.iso.datetime({ offset: true }),
   score: z
     .number()
@@ -79,7 +85,7 @@ const resultFile = z.object({
   }),
 });
 
-const handInFile = resultFile.pick({ version: true, learner: true, savedAt: true }).extend({
+const handInFile = resultFile.pick({ version: true, learner: true, learnerId: true, savedAt: true }).extend({
   format: z.literal(HAND_IN_FORMAT),
   items: z
     .array(

@@ -1,99 +1,77 @@
-/** A learner's standing in the lessons and drills of a package, and how a learning platform keeps it. */
+/** How a learning platform has launched the package, and the grade that a learner's marks earn. */
+import { markIn, type Grade, type Marks } from '../../domain/learn/agenda.ts';
 import { FULL_SCORE, PASSING_SCORE } from '../../domain/learn/drill.ts';
-import {
-  bestScore,
-  lessonState,
-  withLesson,
-  withScore,
-  withWatched,
-  type LearnerProgress,
-} from '../../domain/learn/progress.ts';
-import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
-import { isAccepted, type Platform } from './platform.ts';
+import { ELEMENTS, readValue, type Values } from './delivery.ts';
+import type { Platform } from './platform.ts';
+import { readSuspendData, type SuspendData } from './suspend-data.ts';
 
 export type PackageItem = { id: string; isLesson: boolean };
 
-export type PackageStatus = {
-  status: 'incomplete' | 'completed' | 'passed' | 'failed';
-  /** The average of the best scores, in which a drill without an attempt counts 0. Null before the first attempt. */
-  score: number | null;
-  done: number;
-  total: number;
-  /** The marks of the items, from which another browser resumes. */
-  marks: string;
+export type Launch = {
+  /** False for a review, a preview, and a session without credit. */
+  isGraded: boolean;
+  /** The platform has no earlier session of this attempt. */
+  isNew: boolean;
+  grade: Grade;
+  kept: SuspendData;
 };
 
-/**
- * A platform keeps 4,096 characters, which the ids of 200 items would exceed. Positions would be shorter still, but
- * would give marks to the wrong items after a trainer has changed the agenda.
- */
-const keyOf = (id: string): string => mix(fold(id, FNV_START)).toString(36);
-
-const LESSON_MARKS = { completed: 'c', watched: 'w' };
-
-const markOf = (progress: LearnerProgress, { id, isLesson }: PackageItem): string | number | null => {
-  if (!isLesson) return bestScore(progress, id);
-  const state = lessonState(progress, id);
-  return state ? LESSON_MARKS[state] : null;
-};
-
-/** Adds the marks that a platform has kept to the progress. The better result counts, and unknown marks are ignored. */
-export const withMarks = (progress: LearnerProgress, items: readonly PackageItem[], marks: string) => {
-  const kept = new Map(Array.from(marks.matchAll(/(\w+)=(\w+)/g), ([, key, mark]) => [key, mark]));
-  return items.reduce((sum, { id, isLesson }) => {
-    const mark = kept.get(keyOf(id));
-    if (!isLesson)
-      return /^\d+$/.test(mark ?? '') && Number(mark) <= FULL_SCORE ? withScore(sum, id, Number(mark)) : sum;
-    if (mark === LESSON_MARKS.completed) return withLesson(sum, id);
-    return mark === LESSON_MARKS.watched ? withWatched(sum, id) : sum;
-  }, progress);
-};
-
-export const packageStatusOf = (progress: LearnerProgress, items: readonly PackageItem[]): PackageStatus => {
-  const marks = items.map((item) => markOf(progress, item));
-  const scores = marks.filter((mark) => typeof mark === 'number');
-  const drills = items.filter(({ isLesson }) => !isLesson).length;
-  const lessonsDone = marks.filter((mark) => mark === LESSON_MARKS.completed).length;
-  const done = lessonsDone + scores.filter((score) => score >= PASSING_SCORE).length;
-  const isFinished = lessonsDone + scores.length === items.length;
-  const result = drills === 0 ? 'completed' : done === items.length ? 'passed' : 'failed';
+export const launchOf = (platform: Platform): Launch => {
+  const read = (element: string) => readValue(platform, element);
+  const [status, score] = [read(ELEMENTS.status) || 'not attempted', read(ELEMENTS.score)];
+  const hasBegun = !['not attempted', 'browsed'].includes(status);
+  // After a reload of the frame alone, Moodle still says ab-initio, but has the status of the session before.
+  const text = read('cmi.core.entry') === 'ab-initio' && !hasBegun ? '' : read(ELEMENTS.suspendData);
   return {
-    status: isFinished ? result : 'incomplete',
-    score: scores.length === 0 ? null : Math.round(scores.reduce((sum, one) => sum + one) / drills),
-    done,
-    total: items.length,
-    marks: items.flatMap(({ id }, i) => (marks[i] === null ? [] : `${keyOf(id)}=${marks[i]}`)).join(';'),
+    isGraded:
+      !['review', 'browse'].includes(read('cmi.core.lesson_mode')) && read('cmi.core.credit') !== 'no-credit',
+    isNew: !hasBegun && text === '',
+    grade: { status, score: score === '' ? null : Number(score) },
+    kept: readSuspendData(text),
   };
 };
 
-export const keptMarks = (platform: Platform): string => platform.LMSGetValue('cmi.suspend_data') ?? '';
-
-/** Returns whether the platform has accepted all values, and stored them. */
-const send = (platform: Platform, values: Record<string, string | number>): boolean => {
-  const outcomes = Object.entries(values).map(([name, value]) => platform.LMSSetValue(name, String(value)));
-  return [...outcomes, platform.LMSCommit('')].every(isAccepted);
+/** Moodle turns a session that ends as "not attempted" into "completed", even a preview. */
+export const openingStatus = ({ isGraded, grade: { status } }: Launch): string => {
+  if (isGraded) return ['not attempted', 'browsed'].includes(status) ? 'incomplete' : status;
+  return status === 'not attempted' ? 'browsed' : status;
 };
 
-/** Asks the platform to keep the marks for the next session. It would count a session without a status as completed. */
-export const reportStart = (platform: Platform): boolean =>
-  send(platform, {
-    'cmi.core.exit': 'suspend',
-    ...(['', 'not attempted'].includes(platform.LMSGetValue('cmi.core.lesson_status')) && {
-      'cmi.core.lesson_status': 'incomplete',
-    }),
-  });
+export const doneCountOf = (marks: Marks | undefined, items: readonly PackageItem[]): number =>
+  items
+    .map(({ id }) => markIn(marks, id))
+    .filter((mark) => mark === 'completed' || Number(mark) >= PASSING_SCORE).length;
 
-export const reportPackageStatus = (
-  platform: Platform,
-  { status, score, done, total, marks }: PackageStatus,
-): boolean =>
-  send(platform, {
-    'cmi.suspend_data': marks,
-    'cmi.core.lesson_location': `${done} of ${total} done`,
-    'cmi.core.lesson_status': status,
-    ...(score !== null && {
-      'cmi.core.score.min': 0,
-      'cmi.core.score.max': FULL_SCORE,
-      'cmi.core.score.raw': score,
-    }),
-  });
+/**
+ * The score is the average of the best scores, in which a drill without an attempt counts 0. The status is never "failed",
+ * because a learner may always try again, and Moodle would open a failed attempt for review only.
+ */
+export const gradeOf = (marks: Marks | undefined, items: readonly PackageItem[]): Grade => {
+  const drills = items.filter(({ isLesson }) => !isLesson);
+  const scores = drills.map(({ id }) => markIn(marks, id)).filter((mark) => typeof mark === 'number');
+  const pass = drills.length === 0 ? 'completed' : 'passed';
+  return {
+    status: doneCountOf(marks, items) === items.length ? pass : 'incomplete',
+    score: scores.length === 0 ? null : Math.round(scores.reduce((sum, one) => sum + one) / drills.length),
+  };
+};
+
+const PASSES = ['completed', 'passed'];
+
+export const isPass = ({ status }: Grade): boolean => PASSES.includes(status);
+
+/** Returns the grade that follows `before`. Only a better pass replaces a pass, whatever has become of the package. */
+export const nextGrade = (before: Grade, earned: Grade): Grade => {
+  if (!isPass(before)) return { ...earned, score: earned.score ?? before.score };
+  const gain = PASSES.indexOf(earned.status) - PASSES.indexOf(before.status);
+  return gain > 0 || (gain === 0 && (earned.score ?? -1) > (before.score ?? -1)) ? earned : before;
+};
+
+export const valuesOf = ({ status, score }: Grade): Values => ({
+  [ELEMENTS.status]: status,
+  ...(score !== null && {
+    'cmi.core.score.min': '0',
+    'cmi.core.score.max': String(FULL_SCORE),
+    [ELEMENTS.score]: String(score),
+  }),
+});

@@ -1,30 +1,30 @@
 /** Connects the learner's agenda page to the code that hands in the results. */
-import { attemptsAt, type Agenda } from '../../../domain/learn/agenda.ts';
-import { lessonState } from '../../../domain/learn/progress.ts';
+import { attemptsAt, lessonStateIn, type Agenda } from '../../../domain/learn/agenda.ts';
 import { drillHasRealNames } from '../../../domain/import/real-names.ts';
 import { AgendaPage } from '../../../features/learn/agenda/agenda-page.tsx';
-import { removeAgenda, useProgress } from '../../../features/learn/progress-store.ts';
 import { askTrainer } from '../../../learn/trainer/ask.ts';
 import { exportData } from '../../../ui/export/export-data.ts';
 import { PlatformNote } from '../../sharing/platform-note.tsx';
 import { useIsReported } from '../../sharing/reporting.ts';
 import { resultExportContent } from '../trainer/saved-drills.ts';
+import { isOnPlatform } from './agenda-database.ts';
+import { chooseAgenda, removeChosenAgenda } from './agenda-store.ts';
 import { offersWith } from './offers.ts';
+import { StorageProblem } from './result-note.tsx';
 
 type LearnerAgendaProps = { agenda: Agenda; own: Parameters<typeof offersWith>[0] };
 
 export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
-  const { progress } = useProgress();
   const isReported = useIsReported();
   const offers = offersWith(own);
   const rows = agenda.items.flatMap((id) => {
     const offer = offers.find((one) => one.id === id);
-    const done = lessonState(progress, id);
+    const done = lessonStateIn(agenda, id);
     return offer ? { ...offer, ...(done && { done }) } : [];
   });
   const handIn = async (learner: string) => {
     const items = rows.map((row) => ({ ...row, attempts: attemptsAt(agenda, row.id) }));
-    const work = { learner, savedAt: new Date().toISOString(), items };
+    const work = { learner, learnerId: agenda.learnerId, savedAt: new Date().toISOString(), items };
     const about = agenda.title || 'Agenda';
     const exportRequest = {
       isReal: rows.some(({ file }) => drillHasRealNames(file)),
@@ -38,11 +38,21 @@ export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
   };
   return (
     <AgendaPage
+      learner={agenda}
       missing={agenda.items.length - rows.length}
       isReported={isReported}
-      platformNote={<PlatformNote />}
+      notes={
+        <>
+          <PlatformNote />
+          <StorageProblem />
+        </>
+      }
       handIn={handIn}
-      onRemove={removeAgenda}
+      ownership={
+        isOnPlatform()
+          ? null
+          : { onChange: () => chooseAgenda(undefined), onRemove: () => void removeChosenAgenda() }
+      }
     />
   );
 }

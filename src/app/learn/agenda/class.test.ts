@@ -1,12 +1,11 @@
 /** A class without a server: the agenda, the files that learners hand in, and the trainer's grid. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { AGENDA_FORMAT, withAttempt, type Agenda, type SavedAttempt } from '../../../domain/learn/agenda.ts';
-import { newAttempt, type Attempt } from '../../../domain/learn/attempt.ts';
+import { AGENDA_FORMAT, type SavedAttempt } from '../../../domain/learn/agenda.ts';
+import type { Attempt } from '../../../domain/learn/attempt.ts';
 import { summaryOf } from '../../../domain/learn/class-grid.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
-import { NO_PROGRESS, progressText, readProgress } from '../../../domain/learn/progress.ts';
 import type { LessonState } from '../../../domain/learn/result.ts';
 import { gridColumns } from '../../../features/learn/trainer/result-columns.ts';
 import { judge, solutionAttemptOf } from '../../../learn/drill/judge.ts';
@@ -18,8 +17,12 @@ import {
 } from '../../../learn/drill/testing/drills.ts';
 import { readAgenda } from '../../../learn/trainer/agenda-file.ts';
 import { writeHandIn, type HandInWork } from '../../../learn/trainer/hand-in.ts';
+import { scormPackage } from '../../../one-file/scorm/package.ts';
+import { withContent } from '../../../one-file/template.ts';
+import { writeShared, type SharedContent } from '../../../replay/files/shared-file.ts';
 import { textTableOf } from '../../../ui/grid/grid-table.ts';
 import { createProfile } from '../../datacenters/testing/browser.ts';
+import { TEMPLATE } from '../../sharing/testing/pages.ts';
 import { resultsDesk } from '../trainer/results-desk.ts';
 
 const SQL = firstEdition('sql-is-unreachable');
@@ -66,15 +69,6 @@ const shownGrid = async () => {
   });
 };
 
-it('given four attempts at a drill of the agenda and one at another, when the page is reloaded, then the first and the best are kept', () => {
-  const at = (item: string, score: number) => ({ ...kept(SQL, newAttempt(0), score), item });
-  const empty: Agenda = { title: 'Monday', items: ['set'], attempts: [] };
-  const tries = [at('set', 20), at('set', 60), at('other', 100), at('set', 90), at('set', 40)];
-  const read = readProgress(progressText({ ...NO_PROGRESS, agenda: tries.reduce(withAttempt, empty) }));
-
-  expect(read.ok && read.progress.agenda).toEqual({ ...empty, attempts: [tries[0], tries[3]] });
-});
-
 it.each([
   [{ format: 'failover-lab-agenda/2' }, 'format', 'newer version'],
   [{ items: [] }, 'items', 'missing or invalid'],
@@ -113,6 +107,30 @@ it('given a learner who hands in three times, when the files are added in any or
   expect((await shownGrid()).map(([name]) => name)).toEqual(['Learner', 'Bob']);
 });
 
+it('given namesakes, one of whom hands in twice, then each has a row with a code, and copied steps are noticed', async () => {
+  const fileOf = (learnerId: string, attempt: Attempt) => {
+    const items = [drillItem(SQL, kept(SQL, attempt))];
+    const { file } = writeHandIn({
+      learner: 'Kim Lee',
+      learnerId,
+      savedAt: '2026-03-01T10:00:00.000Z',
+      items,
+    });
+    return new File([JSON.stringify(file)], 'Kim Lee');
+  };
+  const hinted = { ...SOLVED, hints: 2 };
+  await resultsDesk.add([fileOf('aaaa1', hinted), fileOf('bbbb2', hinted), fileOf('aaaa1', SOLVED)]);
+
+  expect((await shownGrid()).slice(1).map((row) => row.slice(0, 2))).toEqual([
+    ['Kim Lee (aaaa)', '100'],
+    ['Kim Lee (bbbb)', '80'],
+  ]);
+  const { rows, grid } = await resultsDesk.list();
+  expect(rows.find(({ name }) => name === 'Kim Lee (bbbb)')!.sameAs).toEqual(['Kim Lee (aaaa)']);
+  await resultsDesk.remove(grid.learners.slice(0, 1));
+  expect((await shownGrid()).slice(1)).toEqual([['Kim Lee', '80', '80']]);
+});
+
 it('given mistakes that learners repeat, when they are counted, then each learner counts once and an edited score not at all', async () => {
   const answers = SOLVED.answers.with(0, 0);
   const wrong = (hints: number) => kept(SQL, { ...SOLVED, answers, hints });
@@ -144,16 +162,37 @@ it('given names and titles that are formulas, when the grid is saved as CSV, the
   ]);
 });
 
-it("given results of a trainer's own drill, when the file of the agenda follows, then they are verified", async () => {
-  const file = { ...firstEditionJson('sql-is-unreachable'), title: 'Of a colleague' };
-  const own = drillFrom(file);
-  await resultsDesk.add([handIn('Ada', drillItem(own, kept(own, SOLVED)))]);
-  expect((await shownGrid())[1]).toEqual(['Ada', 'Drill missing', '']);
+const pageOf = async (kind: SharedContent['kind'], file: object) =>
+  withContent(TEMPLATE, await writeShared({ kind, title: '', file: new Blob([JSON.stringify(file)]) }));
 
-  const agenda = { format: AGENDA_FORMAT, title: '', items: ['why-quorum', file] };
-  await resultsDesk.add([new File([JSON.stringify(agenda)], 'agenda.json')]);
-  expect((await shownGrid())[1]).toEqual(['Ada', '100', '100']);
-});
+it.each([
+  ['story', () => pageOf('story', {}), 'has a story'],
+  ['page', async () => TEMPLATE, 'no agenda or drill'],
+  ['package', async () => scormPackage('', TEMPLATE), 'add index.html'],
+])(
+  'given the file of a %s, when it is added to Results, then the reason says what it is',
+  async (name, content, reason) => {
+    const { refused } = await resultsDesk.add([new File([await content()], name)]);
+    expect(refused).toEqual([{ name, reason: expect.stringContaining(reason) }]);
+  },
+);
+
+it.each([
+  ['JSON', async (agenda: object) => JSON.stringify(agenda)],
+  ['HTML', (agenda: object) => pageOf('agenda', agenda)],
+])(
+  "given results of a trainer's own drill, when the %s file of the agenda follows, then they are verified",
+  async (_, write) => {
+    const file = { ...firstEditionJson('sql-is-unreachable'), title: 'Of a colleague' };
+    const own = drillFrom(file);
+    await resultsDesk.add([handIn('Ada', drillItem(own, kept(own, SOLVED)))]);
+    expect((await shownGrid())[1]).toEqual(['Ada', 'Drill missing', '']);
+
+    const agenda = { format: AGENDA_FORMAT, title: '', items: ['why-quorum', file] };
+    await resultsDesk.add([new File([await write(agenda)], 'agenda')]);
+    expect((await shownGrid())[1]).toEqual(['Ada', '100', '100']);
+  },
+);
 
 it('given thirty learners with ten drills each and two damaged files, when they are added, then progress is reported and all others are verified', async () => {
   const items = DRILLS.slice(0, 10)

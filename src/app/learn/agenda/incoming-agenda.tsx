@@ -1,53 +1,65 @@
-/** Describes an agenda from a link or a file, before it is added to Learn. */
+/** Describes an agenda from a link or a file, and asks whose it is. */
 import { useMutation } from '@tanstack/react-query';
 import { useCallback } from 'react';
-import { recordAgenda, useProgress } from '../../../features/learn/progress-store.ts';
-import { formatQuantity } from '../../../lib/format/format.ts';
+import { LearnerDialog } from '../../../features/learn/agenda/learner-dialog.tsx';
 import type { ReadAgenda } from '../../../learn/trainer/agenda-file.ts';
 import { askTrainer } from '../../../learn/trainer/ask.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { FormProblem } from '../../../ui/controls/form-row.tsx';
-import { Dialog } from '../../../ui/layout/dialog.tsx';
 import type { IncomingSource } from '../../datacenters/datacenter-files.ts';
 import { ReadingDialog, RefusedDialog, useRead } from '../../datacenters/reading.tsx';
 import { saveDrill } from '../trainer/saved-drills.ts';
+import { isOnPlatform } from './agenda-database.ts';
+import { beginAgenda, chooseAgenda, useAgenda, useAgendas } from './agenda-store.ts';
 
 type IncomingAgendaProps = { from: IncomingSource; onLearn: () => void; onClose: () => void };
+
+const ON_PLATFORM = {
+  field: '',
+  reason: 'This page belongs to a course of your learning platform, which has its own agenda.',
+  next: 'Open the other agenda outside of the course.',
+};
+
+function Confirm({
+  read,
+  onLearn,
+  onClose,
+}: Omit<IncomingAgendaProps, 'from'> & { read: ReadAgenda & { ok: true } }) {
+  const agendas = useAgendas((state) => state.agendas);
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: async (choose: () => void) => {
+      for (const drill of read.drills) await saveDrill(drill);
+      choose();
+      onLearn();
+    },
+  });
+  return (
+    <LearnerDialog
+      agenda={read}
+      begun={agendas}
+      onContinue={(id) => mutate(() => chooseAgenda(id, read))}
+      onBegin={(name) => !isPending && mutate(() => beginAgenda(name, read))}
+      onClose={onClose}
+      otherButton={<Button onClick={onClose}>Cancel</Button>}
+    >
+      {agendas.some(({ items }) => items.some((id) => !read.items.includes(id))) && (
+        <p>
+          If you continue, this agenda replaces your earlier one. To hand that one in later, open its link
+          again.
+        </p>
+      )}
+      {error && <FormProblem>{error.message}</FormProblem>}
+    </LearnerDialog>
+  );
+}
 
 export function IncomingAgenda({ from, onLearn, onClose }: IncomingAgendaProps) {
   const read = useRead(
     useCallback(() => askTrainer('readAgenda', from.type === 'link' ? from.hash : from.bytes), [from]),
   );
-  const { agenda: earlier } = useProgress().progress;
-  const { mutate, error } = useMutation({
-    mutationFn: async ({ title, items, drills }: ReadAgenda & { ok: true }) => {
-      for (const drill of drills) await saveDrill(drill);
-      recordAgenda(title, items);
-      onLearn();
-    },
-  });
-  if (read === null) return <ReadingDialog from={from} onClose={onClose} />;
-  if (!read.ok) return <RefusedDialog from={from} problems={read.problems} onClose={onClose} />;
-  return (
-    <Dialog
-      title={read.title ? `Agenda: ${read.title}` : 'Agenda'}
-      open
-      onClose={onClose}
-      description={`Your trainer has chosen ${formatQuantity(read.items.length, 'item')} for you. Learn lists them, and keeps your progress in this browser.`}
-      buttons={
-        <>
-          <Button onClick={onClose}>Cancel</Button>
-          {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter opens the agenda */}
-          <Button look="primary" autoFocus onClick={() => mutate(read)}>
-            Open the agenda
-          </Button>
-        </>
-      }
-    >
-      {earlier?.items.some((id) => !read.items.includes(id)) && (
-        <p>This agenda replaces your earlier one. To hand that one in later, open its link again.</p>
-      )}
-      {error && <FormProblem>{error.message}</FormProblem>}
-    </Dialog>
-  );
+  const isLoaded = useAgenda() !== undefined;
+  if (read === null || !isLoaded) return <ReadingDialog from={from} onClose={onClose} />;
+  if (!read.ok || isOnPlatform())
+    return <RefusedDialog from={from} problems={read.ok ? [ON_PLATFORM] : read.problems} onClose={onClose} />;
+  return <Confirm read={read} onLearn={onLearn} onClose={onClose} />;
 }

@@ -98,7 +98,7 @@ const completeEarlier = async (): Promise<void> => {
   }
 };
 
-const handInKey = ({ learner, items }: HandIn): string => JSON.stringify([learnerKey(learner), items]);
+const handInKey = (handIn: HandIn): string => JSON.stringify([learnerKey(handIn), handIn.items]);
 
 /** Saves the drills among the files, and returns what the other files add to the grid. */
 const sortOut = async (files: readonly File[]): Promise<{ intake: ResultIntake; news: NewContent[] }> => {
@@ -166,7 +166,7 @@ export const resultsDesk: ResultsService = {
   add: (files, onProgress = () => {}) => enqueue(() => takeIn(files, onProgress)),
   list: async () => {
     const [all, handed] = await Promise.all([results.list(), handIns.list()]);
-    const rows = resultRowsOf(all);
+    const rows = resultRowsOf(all, handed);
     const grid = gridOf(rows, handed.toReversed());
     grid.learners.sort((a, b) => compareTexts(a.name, b.name));
     return { rows, grid, isStored: ![...all, ...handed].some(isUnstored) };

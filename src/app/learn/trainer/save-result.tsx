@@ -2,7 +2,6 @@ import { use } from 'react';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { DrillResult } from '../../../domain/learn/result.ts';
 import { hasRealNames } from '../../../domain/import/real-names.ts';
-import { useProgress } from '../../../features/learn/progress-store.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
 import { askTrainer } from '../../../learn/trainer/ask.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
@@ -10,6 +9,8 @@ import { exportData } from '../../../ui/export/export-data.ts';
 import type { LazyFiles } from '../../datacenters/lazy-files.ts';
 import { valueOrThrow } from '../../datacenters/my-datacenters.ts';
 import { useIsReported } from '../../sharing/reporting.ts';
+import { chosenAgenda, useAgenda } from '../agenda/agenda-store.ts';
+import { browserLearnerId } from '../agenda/learner-id.ts';
 import { savedDrills, resultExportContent } from './saved-drills.ts';
 
 const asFile = (result: DrillResult) => resultExportContent(result, result.drill.title);
@@ -24,12 +25,13 @@ const neutralFile = async (original: DrillResult) => {
 export function SaveResult({ files }: { files: LazyFiles }) {
   const { link } = use(files()).exercises;
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
-  const { agenda } = useProgress().progress;
+  const agenda = useAgenda();
   const isReported = useIsReported();
   const save = async ({ identity, title, turn, debrief }: ShownDrill, learner: string) => {
     const { scenario } = valueOrThrow(await link.ask('saved', { withState: false }));
     const result = await askTrainer('writeResult', {
       learner,
+      learnerId: chosenAgenda()?.learnerId ?? browserLearnerId(),
       savedAt: new Date().toISOString(),
       drill: { identity, title },
       score: debrief!.verdict.score,

@@ -1,26 +1,37 @@
 /** The page beside the steps of an agenda, on which the learner hands in the results. */
 import { useState, type ReactNode } from 'react';
+import type { Agenda } from '../../../domain/learn/agenda.ts';
+import { learnerCode } from '../../../domain/learn/result.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { ResultForm } from '../trainer/result-form.tsx';
 
 type AgendaPageProps = {
+  learner: Pick<Agenda, 'learner' | 'learnerId'>;
   /** The number of agenda items that this browser does not have. */
   missing: number;
   /** A learning platform has the results, so that no file is needed. */
   isReported: boolean;
-  /** What that platform has, or why it has nothing. */
-  platformNote: ReactNode;
+  /** Where the results are kept, or why they are not. */
+  notes: ReactNode;
   handIn: (learner: string) => Promise<boolean>;
-  onRemove: () => void;
+  /** Null on a learning platform, which decides whose agenda this is. */
+  ownership: { onChange: () => void; onRemove: () => void } | null;
 };
 
-export function AgendaPage({ missing, isReported, platformNote, handIn, onRemove }: AgendaPageProps) {
+export function AgendaPage({ learner, missing, isReported, notes, handIn, ownership }: AgendaPageProps) {
   const [isRemoving, setRemoving] = useState(false);
   return (
     <div className="trainer-stack trainer-wrap">
-      {platformNote}
+      {learner.learner !== undefined && (
+        <p>
+          You are working as <b>{learner.learner}</b>
+          {learner.learnerId && <span className="ui-muted"> ({learnerCode(learner)})</span>}.{' '}
+          {ownership && <LinkButton onClick={ownership.onChange}>I am someone else</LinkButton>}
+        </p>
+      )}
+      {notes}
       <h3>{isReported ? 'If your trainer asks, hand in a file too' : 'At the end, hand in one file'}</h3>
       <p className="topic-answer">
         It has your finished lessons, and your first and best attempt at each drill.
@@ -31,12 +42,14 @@ export function AgendaPage({ missing, isReported, platformNote, handIn, onRemove
           again. If that does not help, tell your trainer.
         </FormProblem>
       )}
-      <ResultForm label="Hand in" save={handIn} />
-      <p>
-        <LinkButton onClick={() => (isRemoving ? onRemove() : setRemoving(true))}>
-          {isRemoving ? 'Remove the agenda and my attempts permanently' : 'Remove the agenda'}
-        </LinkButton>
-      </p>
+      <ResultForm label="Hand in" learner={learner.learner} save={handIn} />
+      {ownership && (
+        <p>
+          <LinkButton onClick={() => (isRemoving ? ownership.onRemove() : setRemoving(true))}>
+            {isRemoving ? 'Remove the agenda and my attempts permanently' : 'Remove the agenda'}
+          </LinkButton>
+        </p>
+      )}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 /** The panel beside the console that guides a drill from the ticket to the debrief. */
-import { useEffect, useEffectEvent, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { useStartAgain } from '../../../api/client/commands.ts';
 import { useExerciseRequest } from '../../../api/client/exercise.ts';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
@@ -7,7 +7,7 @@ import type { SimMs } from '../../../domain/units.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { useNotify } from '../../../ui/layout/notices.tsx';
 import { LearnPanel } from '../panel.tsx';
-import { recordAttempt, recordScore } from '../progress-store.ts';
+import { recordScore } from '../progress-store.ts';
 import { Board } from './board/board.tsx';
 import { Debrief } from './debrief.tsx';
 import { DrillNews } from './news.tsx';
@@ -33,19 +33,9 @@ export function DrillPanel({ drill, onShow, next, onLeave, notice, children }: D
   const notify = useNotify();
   const restart = useStartAgain();
   const score = learner === undefined ? debrief?.verdict.score : undefined;
-  const record = useEffectEvent(() => {
-    if (!debrief || score === undefined || isRetry) return;
-    const { identity, title, turn } = drill;
-    recordScore(id, score);
-    recordAttempt({
-      item: id,
-      drill: { identity, title },
-      score,
-      attempts: turn + 1,
-      attempt: debrief.attempt,
-    });
-  });
-  useEffect(() => record(), [id, score, isRetry]);
+  useEffect(() => {
+    if (score !== undefined && !isRetry) recordScore(id, score);
+  }, [id, score, isRetry]);
 
   const confirmed = {
     finish: () => void runAction({ kind: 'finish' }),

@@ -1,4 +1,4 @@
-/** Saves, loads and resets the progress, for a computer that several learners share. */
+/** Saves, loads and resets the progress, for a computer that several learners share. Their agendas are no part of it. */
 import { useState } from 'react';
 import {
   isBlank,
@@ -26,19 +26,18 @@ const readFile = async (file: File): Promise<ReadProgress> => {
 
 export const useProgressTools = (
   progress: LearnerProgress,
+  hasAgenda: boolean,
   chooseFile: (take: (file: File) => void) => void,
 ) => {
   const [outcome, setOutcome] = useState<ProgressToolResult | null>(null);
   const [hasHistory, setHasHistory] = useState(() => readHistory().length > 0);
-  const { agenda, ...saved } = progress;
-  const alsoAgenda = agenda ? ' The agenda was removed, with its attempts.' : '';
   const undo = () => {
     setProgress(progress);
     setOutcome({ text: 'The earlier progress was restored.' });
   };
   const replace = (next: LearnerProgress, text: string) => {
     setProgress(next);
-    setOutcome({ text: text + alsoAgenda, undo: isBlank(progress) ? undefined : undo });
+    setOutcome({ text, undo: isBlank(progress) ? undefined : undo });
   };
   const reset = () => {
     const restoreHistory = clearHistory();
@@ -50,7 +49,7 @@ export const useProgressTools = (
     };
     setHasHistory(false);
     setOutcome({
-      text: `Progress was reset, and the PowerShell history was cleared.${alsoAgenda}`,
+      text: 'Progress was reset, and the PowerShell history was cleared.',
       undo: undoBoth,
     });
   };
@@ -61,8 +60,9 @@ export const useProgressTools = (
     setOutcome({ text: `${file.name} was not loaded. ${read.reason} ${next}`, isProblem: true });
   };
   const save = () => {
+    const saved = { ...progress, agenda: undefined };
     download('Failover Lab progress', new Blob([progressText(saved)], { type: 'application/json' }), 'json');
-    if (agenda)
+    if (hasAgenda)
       setOutcome({ text: 'The file lacks the attempts for your agenda. To save those, choose Hand in.' });
   };
   const disabled = isBlank(progress) ? 'Nothing has been watched or completed yet.' : undefined;

@@ -1,8 +1,9 @@
 /** The learner's steps, on the path or on a trainer's agenda: which are done, and which one comes next. */
-import { bestScoreIn, type Agenda } from '../../../domain/learn/agenda.ts';
+import { bestScoreIn, lessonStateIn, type Agenda } from '../../../domain/learn/agenda.ts';
 import { PASSING_SCORE } from '../../../domain/learn/drill.ts';
 import { itemKeyOf, type LearnItem } from '../../../domain/learn/item.ts';
 import { bestScore, lessonState, type LearnerProgress } from '../../../domain/learn/progress.ts';
+import type { LessonState } from '../../../domain/learn/result.ts';
 import { pathThrough } from './path.ts';
 
 export type LearnStep = {
@@ -23,37 +24,43 @@ const drillStep = (item: LearnItem, best: number | null): LearnStep =>
         status: `${best >= PASSING_SCORE ? '' : 'not '}passed, ${best}`,
       };
 
+const lessonStep = (item: LearnItem, state: LessonState): LearnStep =>
+  state === 'completed'
+    ? { item, isDone: true, status: 'done' }
+    : { item, isDone: false, isPutOff: true, status: 'only watched' };
+
 /** A sample, a night on call and the practice have no end, so they are never done. */
 export const learnStepOf = (item: LearnItem, progress: LearnerProgress): LearnStep => {
   if (item.kind === 'drill') return drillStep(item, bestScore(progress, item.id));
-  if (item.kind === 'lesson' && lessonState(progress, item.id) === 'completed')
-    return { item, isDone: true, status: 'done' };
-  if (progress.watched.includes(itemKeyOf(item)))
-    return item.kind === 'lesson'
-      ? { item, isDone: false, isPutOff: true, status: 'only watched' }
-      : { item, isDone: true, status: 'watched' };
+  const state = item.kind === 'lesson' && lessonState(progress, item.id);
+  if (state) return lessonStep(item, state);
+  if (progress.watched.includes(itemKeyOf(item))) return { item, isDone: true, status: 'watched' };
   return item.standIn !== undefined && progress.watched.includes(item.standIn)
     ? { item, isDone: true, status: 'watched on 2008' }
     : { item, isDone: false };
 };
 
 /**
- * Leaves out the items that this browser lacks. Only attempts that the trainer gets count, and a failed drill does not
+ * Leaves out the items that this browser lacks. Only results that the trainer gets count, and a failed drill does not
  * hold up a class.
  */
-const agendaSteps = (items: readonly LearnItem[], progress: LearnerProgress, agenda: Agenda): LearnStep[] =>
+const agendaSteps = (items: readonly LearnItem[], agenda: Agenda): LearnStep[] =>
   agenda.items.flatMap((id) => {
     const item = items.find((one) => itemKeyOf(one) === id);
-    if (item?.kind !== 'drill') return item?.kind === 'lesson' ? learnStepOf(item, progress) : [];
+    const state = lessonStateIn(agenda, id);
+    if (item?.kind === 'lesson') return state ? lessonStep(item, state) : { item, isDone: false };
+    if (item?.kind !== 'drill') return [];
     const best = bestScoreIn(agenda, id);
     return { ...drillStep(item, best), isPutOff: best !== null };
   });
 
 /** Returns the steps of the agenda if there is one, and otherwise those of the path. */
-export const learnStepsOf = (items: readonly LearnItem[], progress: LearnerProgress): LearnStep[] =>
-  progress.agenda
-    ? agendaSteps(items, progress, progress.agenda)
-    : pathThrough(items).map((item) => learnStepOf(item, progress));
+export const learnStepsOf = (
+  items: readonly LearnItem[],
+  progress: LearnerProgress,
+  agenda?: Agenda | null,
+): LearnStep[] =>
+  agenda ? agendaSteps(items, agenda) : pathThrough(items).map((item) => learnStepOf(item, progress));
 
 export const nextOf = (steps: readonly LearnStep[]): LearnStep | undefined =>
   steps.find(({ isDone, isPutOff }) => !isDone && !isPutOff) ?? steps.find(({ isDone }) => !isDone);

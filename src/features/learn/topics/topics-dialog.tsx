@@ -1,5 +1,6 @@
 /** The Learn dialog: the path or a trainer's agenda, with the learner's progress. It opens at the next step. */
 import { useState, type ReactNode } from 'react';
+import type { Agenda } from '../../../domain/learn/agenda.ts';
 import type { LearnItem } from '../../../domain/learn/item.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import { Button } from '../../../ui/controls/button.tsx';
@@ -30,8 +31,10 @@ type TopicsDialogProps = StartItemCallbacks & {
   chooseFile: (take: (file: File) => void) => void;
   /** The list of the user's own drills, if there are any. */
   ownDrills: ReactNode;
-  /** The page on which a trainer's agenda is handed in, if there is one. */
-  agenda?: ReactNode;
+  /** The learner's agenda, if there is one, and the page on which it is handed in. */
+  agenda?: (Agenda & { page: ReactNode }) | null;
+  /** Further entries of the menu Progress. */
+  forLearners?: readonly Action[];
 };
 
 const OWN: TopicChoice = { id: 'own', group: 'Made or received', title: 'My drills', steps: [] };
@@ -124,7 +127,7 @@ function Path({ items, ownDrills, opensAt, frame, next, onBegin }: PathProps) {
 export function TopicsDialog(props: TopicsDialogProps) {
   const { items, asked, openTitle, forTrainers, chooseFile, ownDrills, agenda, onCall, onClose } = props;
   const { progress, trouble } = useProgress();
-  const { actions, outcome } = useProgressTools(progress, chooseFile);
+  const { actions, outcome } = useProgressTools(progress, Boolean(agenda), chooseFile);
   const wanted = asked === undefined ? undefined : itemNamed([...items, NEXT_NIGHT], asked);
   const { chosen, onBegin, problem, isLost, isPending } = useStartItem(wanted, props);
   const [wantsTopics, showTopics] = useState(false);
@@ -140,7 +143,7 @@ export function TopicsDialog(props: TopicsDialogProps) {
     chosen && problem !== null
       ? { label: isLost ? `Open the ${chosen.kind} anyway` : 'Try again', run: () => onBegin(chosen) }
       : openTitle !== null && { label: `Continue with “${openTitle}”`, run: onClose };
-  const steps = learnStepsOf(items, progress);
+  const steps = learnStepsOf(items, progress, agenda);
   const lead = nextOf(steps);
   const callbacks = { next: urgent ? undefined : lead?.item, onBegin };
   const frame: Frame = (list, page) => (
@@ -181,16 +184,16 @@ export function TopicsDialog(props: TopicsDialogProps) {
             }}
           />
         )}
-        <MenuButton label="Progress" actions={actions} />
+        <MenuButton label="Progress" actions={[...actions, ...(props.forLearners ?? [])]} />
         <MenuButton label="For trainers" actions={forTrainers} />
       </div>
       {agenda && !wantsTopics ? (
         frame(
           <section className="path-agenda" aria-label="Agenda">
-            <h3 className="topic-title">{progress.agenda?.title || 'Agenda'}</h3>
+            <h3 className="topic-title">{agenda.title || 'Agenda'}</h3>
             <StepList {...callbacks} steps={steps} lead={lead} />
           </section>,
-          <article>{agenda}</article>,
+          <article>{agenda.page}</article>,
         )
       ) : (
         <Path {...{ items, ownDrills, frame, ...callbacks }} opensAt={wanted ?? open ?? lead?.item} />

@@ -98,7 +98,7 @@ export const gridColumns = (columns: readonly ClassColumn[]): GridColumn<Learner
  * verification does not pass. Add new columns last, so that existing spreadsheets keep working.
  */
 export const EXPORTED_COLUMNS: readonly GridColumn<ResultRow>[] = [
-  { id: 'learner', title: 'Learner', value: ({ result }) => result.learner },
+  { id: 'learner', title: 'Learner', value: ({ name }) => name },
   { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title },
   { id: 'score', title: 'Score', value: ({ check }) => check.played?.score },
   {

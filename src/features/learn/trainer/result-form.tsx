@@ -7,11 +7,18 @@ import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import { DraftTextField } from './fields.tsx';
 import './trainer.css';
 
-type ResultFormProps = { label: string; save: (learner: string) => Promise<boolean> };
+export const NAME_MISSING = 'Enter your name, so that your trainer knows whose result it is.';
 
-/** Asks for the learner's name, and saves the result. The name is not remembered, because classrooms share computers. */
-export function ResultForm({ label, save }: ResultFormProps) {
-  const [name, setName] = useState('');
+type ResultFormProps = {
+  label: string;
+  learner?: string | undefined;
+  save: (learner: string) => Promise<boolean>;
+};
+
+/** Saves the result, and asks for the name unless the `learner` is known. It is not remembered, because classrooms share computers. */
+export function ResultForm({ label, learner, save }: ResultFormProps) {
+  const [typed, setName] = useState('');
+  const name = learner ?? typed;
   const button = useRef<HTMLButtonElement>(null);
   const {
     mutate,
@@ -19,8 +26,7 @@ export function ResultForm({ label, save }: ResultFormProps) {
     data: isSaved,
   } = useMutation({
     mutationFn: async () => {
-      if (!isReadable(cleanLine(name)))
-        throw new Error('Enter your name, so that your trainer knows whose result it is.');
+      if (!isReadable(cleanLine(name))) throw new Error(NAME_MISSING);
       button.current?.focus();
       return save(name);
     },
@@ -33,15 +39,17 @@ export function ResultForm({ label, save }: ResultFormProps) {
         mutate();
       }}
     >
-      <div className="trainer-save">
+      <div className={learner === undefined ? 'trainer-save' : undefined}>
         {/* The key remounts the field after saving, so that the surrounding dialog sees no unsaved input. */}
-        <DraftTextField
-          key={String(isSaved)}
-          label="Your name, for a trainer"
-          max={LONGEST_NAME}
-          value={name}
-          onChange={setName}
-        />
+        {learner === undefined && (
+          <DraftTextField
+            key={String(isSaved)}
+            label="Your name, for a trainer"
+            max={LONGEST_NAME}
+            value={name}
+            onChange={setName}
+          />
+        )}
         <Button submit ref={button}>
           {label}
         </Button>

@@ -2,19 +2,19 @@
  * Converts pools between file and scenario. A file lists them separately; a scenario appends them to the arrays, so
  * that all checks and rules for LUNs also apply to their volumes.
  */
-import { volumeLayoutOf, REPAIR_MBS, defaultResiliency, driveMB, LAYOUTS } from '../domain/pools/layouts.ts';
-import type { Media } from '../domain/pools/pool.ts';
+import {
+  volumeLayoutOf,
+  REPAIR_MBS,
+  defaultResiliency,
+  driveMB,
+  LAYOUTS,
+  DRIVE_RATES,
+} from '../domain/pools/layouts.ts';
 import type { Scenario, ScenarioArray } from '../domain/scenario.ts';
 import type { DatacenterFile, WrittenFile } from './schema/file-schema.ts';
 import type { FieldPath } from './problems.ts';
 
 type WrittenPool = NonNullable<WrittenFile['pools']>[number];
-
-/** What a capacity drive adds to the throughput of a pool; our estimates, for hard disks with their cache. */
-const OF_DRIVE: Record<Media, { writeMBs: number; readMBs: number; iops: number }> = {
-  flash: { writeMBs: 150, readMBs: 500, iops: 15_000 },
-  hardDisks: { writeMBs: 50, readMBs: 120, iops: 2_000 },
-};
 
 type PoolContext = {
   clusters: readonly { name: string; nodes: readonly string[] }[];
@@ -32,7 +32,7 @@ export const asArray = (file: PoolContext, written: WrittenPool): DatacenterFile
   const disks = nodes.length * pool.drives;
   const fallbackResiliency = defaultResiliency(nodes.length);
   const survived = volumes.map(({ resiliency = fallbackResiliency }) => LAYOUTS[resiliency].survives);
-  const { writeMBs, readMBs, iops } = OF_DRIVE[pool.media];
+  const { writeMBs, readMBs, iops } = DRIVE_RATES[pool.media];
   return {
     name,
     ...(site !== undefined && { site }),

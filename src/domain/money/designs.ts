@@ -71,6 +71,8 @@ const isForReplicas = ({ workloads, replicas }: HostPool): boolean =>
 export type DesignArray = {
   id: ArrayId;
   isLarge: boolean;
+  /** How many arrays work as this one, and are paid for. Default: 1. */
+  units?: number;
   capacityMB: number;
   disks: number;
   isFlash: boolean;

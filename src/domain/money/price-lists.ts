@@ -119,7 +119,8 @@ const OF_2008: PriceList = {
   },
   hostWatts: ({ logicalCpus }, busy) => wattsOf(logicalCpus, busy),
   rackUnits: (host) => (isLarge(host) ? 4 : 2),
-  array: (array, money) => (array.isLarge ? money.largeArray : money.array),
+  array: ({ isLarge: isLargeArray, units = 1 }, money) =>
+    units * (isLargeArray ? money.largeArray : money.array),
   switch: ({ isOnFibre }, money) => (isOnFibre ? money.fibreSwitch : money.ethernetSwitch),
   storagePort: ({ isOnFibre }, money) => (isOnFibre ? money.fibreAdapter / 2 : money.networkPort),
   licenses: (pool, money) =>
@@ -140,8 +141,9 @@ const OF_2025: PriceList = {
   },
   hostWatts: () => LATER.hostWatts,
   rackUnits: () => 2,
-  array: ({ capacityMB }, money) =>
-    money.arrayToday + Math.ceil(Math.max(0, capacityMB - ARRAY_MB) / DRIVE_MB) * money.driveToday,
+  array: ({ capacityMB, units = 1 }, money) =>
+    units * money.arrayToday +
+    Math.ceil(Math.max(0, capacityMB - units * ARRAY_MB) / DRIVE_MB) * money.driveToday,
   switch: (_, money) => money.switchToday,
   storagePort: (_, money) => money.networkPort,
   licenses: coreLicenses,

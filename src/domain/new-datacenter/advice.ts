@@ -1,9 +1,11 @@
 /** Advice on the choices of the form that the loss of a host does not show. */
+import { formatPercent } from '../../lib/format/format.ts';
 import { MODEL_NAMES } from '../clusters/quorum.ts';
 import type { ClusterOs } from '../versions/cluster-os.ts';
 import { can } from '../versions/versions.ts';
 import { isPoolTooSmall } from './file.ts';
-import { planned } from './machines.ts';
+import { placedMachinesOf, planned } from './machines.ts';
+import { peakLoadOf } from './peak-load.ts';
 import { recommendedQuorum, SAS_HOSTS, STORAGE, type FormValues } from './values.ts';
 
 const WHY = {
@@ -19,6 +21,22 @@ export const quorumModelAdvice = (hosts: number, os?: ClusterOs): string => {
   return `Recommended for ${hosts} hosts: ${MODEL_NAMES[model]}, because ${WHY[model]}`;
 };
 
+/** From this share of a host's processors, work on them takes at least twice as long as at rest. */
+const OVERLOADED = 1.25;
+
+const processorWarning = (values: FormValues): string | false => {
+  const running = placedMachinesOf(values).filter(({ runs }) => runs);
+  const loads = Array.from(
+    Map.groupBy(running, ({ on }) => on).values(),
+    (own) => peakLoadOf(own).processors,
+  );
+  const share = Math.max(0, ...loads) / values.processors;
+  return (
+    share > OVERLOADED &&
+    `In the busiest hour, the virtual machines need ${formatPercent(share)} of a host’s processors. Add hosts or processors.`
+  );
+};
+
 export const formWarningsOf = (values: FormValues): string[] => {
   const { hosts, quorum, storage, os, pool, bare } = values;
   if (bare) return [];
@@ -26,6 +44,7 @@ export const formWarningsOf = (values: FormValues): string[] => {
     pool !== undefined &&
       isPoolTooSmall(planned(values), hosts, pool) &&
       'The disks of the virtual machines do not fit into the pool. Choose more or larger drives.',
+    processorWarning(values),
     quorum === 'DO' &&
       `If the witness disk fails, the whole cluster stops. Choose ${MODEL_NAMES[recommendedQuorum(hosts, os)]}.`,
     storage === 'sas' &&

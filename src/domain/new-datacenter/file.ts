@@ -6,6 +6,7 @@ import { allocatedMB, defaultCapacityMB } from '../storage/array-capacity.ts';
 import { can, VERSIONS } from '../versions/versions.ts';
 import { placedMachinesOf, twoDigits, type PlacedMachine } from './machines.ts';
 import { lunPathsOf } from './mount-points.ts';
+import { arrayKindOf, sizedArrayOf } from './peak-load.ts';
 import { volumesOfPool, type PoolValues } from './pool.ts';
 import { hardwareOffersFor } from './offers.ts';
 import {
@@ -182,7 +183,7 @@ const inOneSite = (values: FormValues) => {
     ...companyFor(machines.length),
     networks: networksOf(values),
     hosts: hostEntriesOf(values, machines.length),
-    arrays: [{ ...STORAGE[values.storage].array, raid: 'RAID-10' as const, luns: [...witness, ...luns] }],
+    arrays: [{ ...sizedArrayOf(values), raid: 'RAID-10' as const, luns: [...witness, ...luns] }],
     clusters: [clusterOf(values)],
     vms: machines.map((machine, i) => ({
       ...vmOf(machine, used[i]),
@@ -191,17 +192,17 @@ const inOneSite = (values: FormValues) => {
   };
 };
 
-const TWO_SITES = {
+const twoSitesOf = ({ linkGbits = 1 }: FormValues) => ({
   sites: [{ name: DEFAULT_SITE.firstSite }, { name: DEFAULT_SITE.name }],
   siteLinks: [
     {
       name: 'WAN',
       between: [DEFAULT_SITE.firstSite, DEFAULT_SITE.name],
-      mbits: DEFAULT_SITE.mbits,
+      mbits: linkGbits * DEFAULT_SITE.mbits,
       km: DEFAULT_SITE.km,
     },
   ],
-};
+});
 
 const SERVERS_OF_SITES = [
   { name: 'DC-A', site: DEFAULT_SITE.firstSite },
@@ -209,10 +210,8 @@ const SERVERS_OF_SITES = [
 ];
 
 /** Adds a standby site with the same hosts, array and domain controller, and no virtual machines. */
-const withSecondSite = (
-  file: ReturnType<typeof inOneSite>,
-  { hosts: count, secondSite: kind }: FormValues,
-) => {
+const withSecondSite = (file: ReturnType<typeof inOneSite>, values: FormValues) => {
+  const { hosts: count, secondSite: kind } = values;
   const { firstSite: first, name: second } = DEFAULT_SITE;
   const [array] = file.arrays;
   const copy = `${array.name}-B`;
@@ -223,7 +222,7 @@ const withSecondSite = (
   const capacityMB = defaultCapacityMB(array, allocatedMB(array.luns));
   return {
     ...file,
-    ...TWO_SITES,
+    ...twoSitesOf(values),
     hosts,
     arrays: [
       { ...array, site: first, capacityMB, replication: { to: copy, kind } },
@@ -257,13 +256,10 @@ const replicaHostGB = (values: FormValues): number => {
   return memoryGB.find((gigabytes) => gigabytes >= needGB) ?? memoryGB.at(-1)!;
 };
 
-/**
- * Builds the replica site, which always has an array. If the primary has a pool, it uses Fibre Channel, which needs no
- * further networks.
- */
+/** Builds the replica site, which always has an array. */
 const replicaSide = (values: FormValues, machines: readonly Sized[]) => {
   const isCluster = values.secondSite === 'replicaCluster';
-  const { fabric, array } = STORAGE[values.pool ? 'flashFibreChannel' : values.storage];
+  const [{ fabric }, array] = [STORAGE[arrayKindOf(values)], sizedArrayOf(values)];
   const { name: site } = DEFAULT_SITE;
   const hosts = hostEntriesOf(values, machines.length)
     .slice(0, isCluster ? values.hosts : 1)
@@ -311,7 +307,7 @@ const withReplicaSite = (file: ReturnType<typeof inOneSite | typeof withPool>, v
   const inFirst = <T extends object>(one: T) => ({ ...one, site: DEFAULT_SITE.firstSite });
   return {
     ...file,
-    ...TWO_SITES,
+    ...twoSitesOf(values),
     hosts: [...file.hosts.map(inFirst), ...hosts],
     arrays: [...file.arrays.map(inFirst), array],
     clusters: [{ ...file.clusters[0], replicaBroker: 'HVBROKER01', replicaServer: {} }, ...clusters],

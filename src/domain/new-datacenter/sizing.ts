@@ -2,9 +2,11 @@
 import { sum } from '../../lib/format/numbers.ts';
 import { reserveOf, type LoadNode, type LoadVm } from '../clusters/reserve.ts';
 import { parentMB, vmMemoryMB } from '../hosts/memory.ts';
+import { MAX_BUSY_SHARE } from '../load/profiles.ts';
 import { hostName, isPoolTooSmall } from './file.ts';
 import { placedMachinesOf, planned, type PlacedMachine } from './machines.ts';
 import { hardwareOffersFor } from './offers.ts';
+import { carriersFor, peakLoadOf, poolCarries } from './peak-load.ts';
 import { POOL_OFFERS, defaultPool } from './pool.ts';
 import { withChange, FIRST_VALUES, type FormValues } from './values.ts';
 
@@ -27,7 +29,11 @@ const smallest = <T extends number>(offers: readonly T[], minimum: number, isEno
 
 const withProcessors = (values: FormValues): FormValues => {
   const { processors: offers, defaultValue } = hardwareOffersFor(values.os);
-  const needed = sum(planned(values).map(({ vcpus }) => vcpus)) / VCPUS_PER_PROCESSOR / (values.hosts - 1);
+  const machines = planned(values);
+  const needed = Math.max(
+    sum(machines.map(({ vcpus }) => vcpus)) / VCPUS_PER_PROCESSOR / (values.hosts - 1),
+    peakLoadOf(machines).processors / MAX_BUSY_SHARE / values.hosts,
+  );
   const processors = smallest<FormValues['processors']>(
     offers,
     defaultValue.processors,
@@ -68,8 +74,12 @@ const withDrives = (values: FormValues): FormValues => {
   const machines = planned(values);
   const fits = (drives: number, driveGB: number) =>
     !isPoolTooSmall(machines, hosts, { ...pool, drives, driveGB });
-  // Drives are added only if the largest ones do not suffice.
-  const drives = smallest(POOL_OFFERS.drives, pool.drives, (it) => fits(it, POOL_OFFERS.driveGB.at(-1)!));
+  // Drives are added only if the largest ones are too small, or too slow.
+  const drives = smallest(
+    POOL_OFFERS.drives,
+    pool.drives,
+    (it) => fits(it, POOL_OFFERS.driveGB.at(-1)!) && poolCarries(values, { ...pool, drives: it }),
+  );
   const driveGB = smallest(POOL_OFFERS.driveGB, defaultPool(hosts).driveGB, (it) => fits(drives, it));
   return { ...values, pool: { ...pool, drives, driveGB } };
 };
@@ -97,10 +107,10 @@ export const withAnswer = ({ values, following }: FormAnswers, change: Partial<F
     hardwareOffersFor(next.os) === hardwareOffersFor(values.os) ? following : INITIAL_ANSWERS.following;
   const still = offered.filter((hardware) => !isChosen(hardware, values, change));
   return {
-    values: SIZERS.reduce(
-      (sized, [hardware, size]) => (still.includes(hardware) ? size(sized) : sized),
-      next,
-    ),
+    values: SIZERS.reduce((sized, [hardware, size]) => (still.includes(hardware) ? size(sized) : sized), {
+      ...next,
+      ...carriersFor(next),
+    }),
     following: still,
   };
 };

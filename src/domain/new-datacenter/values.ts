@@ -172,6 +172,9 @@ export type FormValues = {
   /** Not in the form. New datacenters have it, and files from before this setting keep their results. */
   coreSavesMemory: boolean;
   storage: StorageKind;
+  /** Not in the form: how many arrays work as one, and the speed of the link between sites. Without them, 1. */
+  arrayUnits?: number | undefined;
+  linkGbits?: number | undefined;
   volumes: Volumes;
   /** Storage Spaces Direct, which takes the place of `storage` and `volumes`. */
   pool?: PoolValues | undefined;

@@ -148,3 +148,9 @@ export const largestNewVolumeMB = (
   const inPool = layout ?? volumeLayoutOf(defaultResiliency(length), length, pool);
   return Math.max(0, Math.floor(freeMB(pool, [...volumes, { sizeMB: 0, inPool }]) / inPool.footprint));
 };
+
+/** What a capacity drive adds to the throughput of a pool; our estimates, for hard disks with their cache. */
+export const DRIVE_RATES: Record<Media, { writeMBs: number; readMBs: number; iops: number }> = {
+  flash: { writeMBs: 150, readMBs: 500, iops: 15_000 },
+  hardDisks: { writeMBs: 50, readMBs: 120, iops: 2_000 },
+};

@@ -25,3 +25,7 @@ export const defaultCapacityMB = (layout: Layout, allocatedMB: number): number =
  */
 export const allocatedMB = (luns: readonly { sizeMB: number }[]): number =>
   luns.reduce((sum, { sizeMB }) => sum + sizeMB, 0);
+
+/** A model such as "3 x PowerVault MD3000i" stands for several arrays that work as one. */
+export const unitsInModel = (model: string): number =>
+  Number(/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash)/.exec(model)?.[1] ?? 1);

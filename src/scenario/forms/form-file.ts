@@ -19,6 +19,8 @@ import {
   type FormValues,
 } from '../../domain/new-datacenter/values.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { DEFAULT_SITE } from '../../domain/sites/new-site.ts';
+import { unitsInModel } from '../../domain/storage/array-capacity.ts';
 import { readJsonText } from '../json-file.ts';
 import { linesIn } from '../json-lines.ts';
 import { normalizeDatacenter, parseNewScenario, parseScenario } from '../parse.ts';
@@ -66,6 +68,15 @@ const poolOf = ([array]: Scenario['arrays'], hosts: number): Pick<FormValues, 'p
   };
 };
 
+/** Reads the sizes as they are, so that a datacenter whose array is too small for its load still opens in the form. */
+const carriersIn = ({ arrays, siteLinks }: Scenario): Pick<FormValues, 'arrayUnits' | 'linkGbits'> => {
+  const several = (count: number) => (Number.isInteger(count) && count > 1 ? count : undefined);
+  return {
+    arrayUnits: several(Math.max(1, ...arrays.map(({ model }) => unitsInModel(model)))),
+    linkGbits: several((siteLinks?.at(0)?.mbits ?? 0) / DEFAULT_SITE.mbits),
+  };
+};
+
 /** The values of the form that come closest to this datacenter. */
 const closestValues = (scenario: Scenario): FormValues => {
   const { name, clusters, vms } = scenario;
@@ -93,6 +104,7 @@ const closestValues = (scenario: Scenario): FormValues => {
     ...(host.bare && { bare: true }),
     coreSavesMemory: host.coreSavesMemory === true,
     storage: storage.find((kind) => STORAGE[kind].fabric === host.fabric) ?? defaultValue.storage,
+    ...carriersIn(scenario),
     volumes: volumesOf(arrays, vms),
     ...poolOf(arrays, hosts.length),
     quorum: clusters[0]?.quorumModel ?? FIRST_VALUES.quorum,

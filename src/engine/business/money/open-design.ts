@@ -11,6 +11,7 @@ import { isLocalDisks } from '../../../domain/storage/local-disks.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import { hasHa } from '../../../domain/vmware/esx.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
+import { unitsInModel } from '../../../domain/storage/array-capacity.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { installedGB } from '../../../domain/hosts/proposed-memory.ts';
 
@@ -161,6 +162,7 @@ export const openDesign = (world: ReadWorld, only?: ReadonlySet<HostId>): Design
       .map(({ id, model, capacityMB, disks, iops, pool, controllers }) => ({
         id,
         isLarge: LARGE_ARRAY.test(model),
+        ...(unitsInModel(model) > 1 && { units: unitsInModel(model) }),
         capacityMB,
         disks,
         controllers,

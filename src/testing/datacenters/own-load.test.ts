@@ -1,0 +1,95 @@
+/** A new datacenter carries its own load: without a fault, nothing is slow, even in the busiest hour. */
+import { expect, it } from 'vitest';
+import { pricedIn } from '../../analysis/cost/testing/tables.ts';
+import { DEGRADED_ABOVE } from '../../domain/load/contention.ts';
+import { formWarningsOf } from '../../domain/new-datacenter/advice.ts';
+import { NEW_DESIGNS, toDesign, whyNotDesign } from '../../domain/new-datacenter/designs.ts';
+import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
+import { MAX_IN_MIX, typicalMix } from '../../domain/new-datacenter/mix.ts';
+import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
+import { INITIAL_ANSWERS, withAnswer } from '../../domain/new-datacenter/sizing.ts';
+import type { FormValues } from '../../domain/new-datacenter/values.ts';
+import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
+import { VERSIONS } from '../../domain/versions/versions.ts';
+import { buildWorld } from '../../engine/build.ts';
+import { contentionIn } from '../../engine/load/contention.ts';
+import { formValuesIn } from '../../scenario/forms/form-file.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { eachNth } from '../sample-size.ts';
+
+const after = (...changes: Partial<FormValues>[]) => changes.reduce(withAnswer, INITIAL_ANSWERS).values;
+
+const scenarioOf = (values: FormValues, more = {}) => {
+  const read = parseScenario({ ...newDatacenterFileOf(values), ...more });
+  if (!read.ok) throw new Error(JSON.stringify(read.problems[0]));
+  return read.scenario;
+};
+
+/** Each version, design, kind of storage, number of hosts and total, as the changes that lead to it. */
+const TABLE = OS_KEYS.flatMap((os) =>
+  [2, 3, 4, 8, 16, 64]
+    .filter((hosts) => hosts <= VERSIONS[os].nodes)
+    .flatMap((hosts) =>
+      NEW_DESIGNS.filter((design) => !whyNotDesign(design, { os, hosts })).flatMap((design) => {
+        const chosen = toDesign(design, { os, hosts });
+        const { pool } = chosen;
+        const kinds: Partial<FormValues>[] = pool
+          ? [{}, { pool: { ...pool, media: 'hardDisks' } }]
+          : hardwareOffersFor(os).storage.map((storage) => ({ storage }));
+        return kinds.flatMap((kind) =>
+          [6, 20, 40, 150, MAX_IN_MIX].map((total) => ({
+            name: `${os}, ${design}, ${hosts} hosts, ${total} machines, ${kind.storage ?? kind.pool?.media ?? 'flash'}`,
+            changes: [{ os }, { hosts }, chosen, kind, { machines: typicalMix(total) }],
+          })),
+        );
+      }),
+    ),
+);
+
+/** Two Mondays at the end of a month, at the morning's peak and in the afternoon. */
+const BUSY = ['2008-06-30T10:30:00', '2025-03-31T15:30:00'];
+
+const slowIn = (values: FormValues): string[] =>
+  BUSY.flatMap((startsAt) => {
+    const scenario = scenarioOf(values, { startsAt });
+    const world = buildWorld(scenario, scenario.seed);
+    const slowdownOf = contentionIn(world).at(world.now);
+    return Object.values(world.vms).flatMap(({ id }) => {
+      const { factor, by } = slowdownOf(id);
+      return factor > DEGRADED_ABOVE ? by!.kind : [];
+    });
+  });
+
+it('given any choices, then no machine is slow, unless the form says that the hosts lack processors', () => {
+  const wrong = eachNth(41, TABLE).flatMap(({ name, changes }) => {
+    const values = after(...changes);
+    const isWarned = formWarningsOf(values).some((text) => text.includes('processors'));
+    const slow = [...new Set(slowIn(values))].filter((kind) => kind !== 'processors' || !isWarned);
+    return slow.length > 0 ? `${name}: ${slow.join()}` : [];
+  });
+  expect(wrong).toEqual([]);
+}, 900_000);
+
+const FORTY = after({ os: '2008' }, { hosts: 4 }, { machines: typicalMix(40) });
+
+it('given 40 machines on 2008, then one array would be slow, and all that they get are paid for', () => {
+  const small = { ...FORTY, arrayUnits: undefined };
+  expect([slowIn(small).includes('storage'), slowIn(FORTY)]).toEqual([true, []]);
+  const [one, all] = [small, FORTY].map(
+    (values) =>
+      pricedIn(scenarioOf(values))
+        .designs.find(({ source }) => source.kind === 'open')!
+        .bills.bought.lines.find(({ key }) => key === 'storage')!.now,
+  );
+  expect(all).toBe(FORTY.arrayUnits! * one);
+});
+
+it('given a sized datacenter, or one with a single array, then each opens in the form as it is', () => {
+  const large = after(
+    { hosts: 8, secondSite: 'synchronous' },
+    { storage: 'iscsi', machines: typicalMix(300) },
+  );
+  expect(large.linkGbits).toBeGreaterThan(1);
+  for (const values of [FORTY, { ...FORTY, arrayUnits: undefined }, large])
+    expect(formValuesIn(scenarioOf(values))).toEqual({ values });
+});

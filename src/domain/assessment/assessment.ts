@@ -4,14 +4,14 @@ import { HOST_RESERVE_MB } from '../hosts/memory.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { verdictOn, type CandidateVm, type CandidateVerdict } from './candidates.ts';
 import {
-  chosenFor,
   clustersFor,
   hostsBy,
   candidateMemoryMB,
   usableMemoryMB,
   type ProposedCluster,
-  type HostsInput,
   type HostChoice,
+  type HostsInput,
+  hostChoicesFor,
 } from './clusters.ts';
 import { arrayFor } from './datacenter-file.ts';
 import { averageLoadOf, busiestOf, hourlyLoadOf, type BusiestHour, type LoadQuantity } from './day.ts';
@@ -122,15 +122,20 @@ const loadOf = (
   };
 };
 
-/** `servers` must not be empty. */
+/** Returns the verdict on each server, and the virtual machines of the candidates. */
+export const candidatesOn = (servers: readonly MeasuredServer[], choice: HostChoice) => {
+  const hosts = { ...choice, freeMB: usableMemoryMB(choice) };
+  const verdicts = servers.map((server) => verdictOn(server, hosts));
+  return { verdicts, machines: verdicts.flatMap(({ machine }) => machine ?? []) };
+};
+
+/** `servers` must not be empty. Hosts without a size are the largest. */
 export const assess = (
   servers: readonly MeasuredServer[],
   hostsInput: HostsInput,
 ): Assessment & { clusters: ProposedCluster[] } => {
-  const choice = chosenFor(servers, hostsInput);
-  const hosts = { ...choice, freeMB: usableMemoryMB(choice) };
-  const verdicts = servers.map((server) => verdictOn(server, hosts));
-  const machines = verdicts.flatMap(({ machine }) => machine ?? []);
+  const choice = hostChoicesFor(servers, hostsInput).at(-1)!;
+  const { verdicts, machines } = candidatesOn(servers, choice);
   const clusters = machines.length > 0 ? clustersFor(machines, choice) : [];
   const candidates = machines.map(({ server }) => server);
   const others = servers.filter((_, i) => verdicts[i].machine === null);

@@ -14,29 +14,33 @@ import { systemOf, type MeasuredServer } from './server.ts';
 /** `spare`: how many hosts each cluster can lose. */
 export type HostChoice = { os: ClusterOs; processors: Processors; memoryGB: number; spare: 1 | 2 };
 
-/** Without `os`, the user has not chosen a version yet. */
-export type HostsInput = Omit<HostChoice, 'os'> & { os?: ClusterOs };
-export const DEFAULT_HOSTS: HostsInput = { processors: 8, memoryGB: 32, spare: 1 };
+/** What the user has chosen. The size of the hosts counts only together with a version. */
+export type HostsInput = Partial<HostChoice> & Pick<HostChoice, 'spare'>;
+export const DEFAULT_HOSTS: HostsInput = { spare: 1 };
 
-/**
- * Sets the version. If it belongs to another hardware era, the hosts become that era's smallest server, with its
- * default memory.
- */
-export const hostChoiceOnVersion = (input: HostsInput, os: ClusterOs): HostChoice => {
-  const offers = hardwareOffersFor(os);
-  return offers === hardwareOffersFor(input.os ?? DEFAULT_OS)
+export const hasSize = (input: HostsInput): input is HostChoice =>
+  input.os !== undefined && input.processors !== undefined && input.memoryGB !== undefined;
+
+/** Sets the version. One of another hardware era discards the size of the hosts. */
+export const hostsOnVersion = (input: HostsInput, os: ClusterOs): HostsInput =>
+  hasSize(input) && hardwareOffersFor(os) === hardwareOffersFor(input.os)
     ? { ...input, os }
-    : { ...input, os, processors: offers.processors[0], memoryGB: offers.defaultValue.memoryGB };
+    : { os, spare: input.spare };
+
+/** The version until the user chooses one: 2025 if any server's system is too new for hosts of 2008, else the default. */
+const versionFor = (servers: readonly MeasuredServer[]): ClusterOs => {
+  const isLater = (name: string) => isTooNew(systemOf(name, DEFAULT_OS)?.guest ?? 'windows-2000', DEFAULT_OS);
+  return [...new Set(servers.map(({ system }) => system))].some(isLater) ? '2025' : DEFAULT_OS;
 };
 
-/**
- * Fills in the version until the user chooses one: 2025 if any server's system is too new for hosts of 2008, else the
- * default.
- */
-export const chosenFor = (servers: readonly MeasuredServer[], input: HostsInput): HostChoice => {
-  const isLater = (name: string) => isTooNew(systemOf(name, DEFAULT_OS)?.guest ?? 'windows-2000', DEFAULT_OS);
-  const systems = [...new Set(servers.map(({ system }) => system))];
-  return hostChoiceOnVersion(input, input.os ?? (systems.some(isLater) ? '2025' : DEFAULT_OS));
+/** Returns the chosen hosts, or else each size on offer, the largest last. */
+export const hostChoicesFor = (servers: readonly MeasuredServer[], input: HostsInput): HostChoice[] => {
+  const { os = versionFor(servers), spare } = input;
+  if (hasSize(input)) return [input];
+  const offers = hardwareOffersFor(os);
+  return offers.processors.flatMap((processors) =>
+    offers.memoryGB.map((memoryGB) => ({ os, processors, memoryGB, spare })),
+  );
 };
 
 /** The virtual machines of each host. */

@@ -5,7 +5,7 @@
 import { useOpening, type OpenOther } from '../../api/client/opening.ts';
 import type { Assessment, ConsolidationPlan, Utilization } from '../../domain/assessment/assessment.ts';
 import { OS_KEYS, OS_NAMES } from '../../domain/versions/cluster-os.ts';
-import { hostChoiceOnVersion, type HostsInput, type HostChoice } from '../../domain/assessment/clusters.ts';
+import { hasSize, hostsOnVersion, type HostsInput } from '../../domain/assessment/clusters.ts';
 import { assessedPriceText, type ConsolidationPrice } from '../../domain/assessment/price.ts';
 import { assessmentHeadlineOf, sizingStepsOf } from '../../domain/assessment/text.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
@@ -14,6 +14,7 @@ import { formatCount, formatPercent, formatQuantity } from '../../lib/format/for
 import { Bar } from '../../ui/controls/bar.tsx';
 import { Button } from '../../ui/controls/button.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
 import { PlainTable, type TableColumn } from '../../ui/controls/plain-table.tsx';
 import { AssessmentChoice } from './choice.tsx';
 
@@ -56,19 +57,21 @@ export function AssessmentVerdict({
   );
 }
 
-type HostsProps = { assessment: Assessment; given: HostsInput; onChange: (choice: HostChoice) => void };
+type HostsProps = { assessment: Assessment; given: HostsInput; onChange: (hosts: HostsInput) => void };
 
 export function AssessedHosts({ assessment, given, onChange }: HostsProps) {
-  const choice = hostChoiceOnVersion(given, given.os ?? assessment.choice.os);
+  const { os = assessment.choice.os, spare } = given;
+  // Until the cheapest size of another era is known, the sizes on offer are those of the last result.
+  const choice = hasSize(given) ? given : { ...assessment.choice, spare };
   return (
     <section aria-label="Hosts needed">
       <h4>Hosts needed</h4>
       <div className="assessment-choices">
         <AssessmentChoice
           label="Version"
-          value={choice.os}
-          options={OS_KEYS.map((os) => [os, OS_NAMES[os]] as const)}
-          onChange={(os) => onChange(hostChoiceOnVersion(choice, os))}
+          value={os}
+          options={OS_KEYS.map((it) => [it, OS_NAMES[it]] as const)}
+          onChange={(next) => onChange(hostsOnVersion(given, next))}
         />
         <AssessmentChoice
           label="Host"
@@ -87,10 +90,13 @@ export function AssessedHosts({ assessment, given, onChange }: HostsProps) {
         <AssessmentChoice
           label="Reserve"
           value={choice.spare}
-          options={([1, 2] as const).map((spare) => [spare, `N+${spare}`] as const)}
-          onChange={(spare) => onChange({ ...choice, spare })}
+          options={([1, 2] as const).map((it) => [it, `N+${it}`] as const)}
+          onChange={(next) => onChange({ ...given, spare: next })}
         />
       </div>
+      {hasSize(given) && (
+        <LinkButton onClick={() => onChange({ os, spare })}>Use the cheapest size</LinkButton>
+      )}
       {assessment.plan && (
         <ul className="assessment-working">
           {sizingStepsOf(assessment, assessment.plan).map((line) => (

@@ -140,19 +140,31 @@ it('given any servers and hosts, then the datacenter is valid, and survives the 
   await fc.assert(property, { seed: 2008, numRuns: sampleSize(15, 1_500) });
 });
 
+const ON_SMALL_HOSTS = { hosts: { os: '2008', processors: 8, memoryGB: 32, spare: 1 } } as const;
+
+it('given a server that is larger than the chosen hosts, then it stays physical; without a choice, they are large enough', async () => {
+  const table = `${HEADINGS}A,2,48,5,20,2003`;
+  expect((await ask(table, ON_SMALL_HOSTS)).assessment?.servers).toMatchObject([
+    { is: 'no', reason: expect.stringContaining('48 GB of memory') },
+  ]);
+  expect((await ask(table)).assessment).toMatchObject({ servers: [{ is: 'yes' }], choice: { memoryGB: 64 } });
+});
+
 it('given more servers than one cluster holds, then there are several, up to the limits of a datacenter', async () => {
   const table = (length: number) => HEADINGS + Array.from({ length }, (_, i) => `S${i},2,16,5,20`).join('\n');
   // A host holds one machine of 16 GB, so a cluster holds 15.
-  const { clusters, arrays, hosts } = await scenarioOf(await ask(table(31)));
+  const { clusters, arrays, hosts } = await scenarioOf(await ask(table(31), ON_SMALL_HOSTS));
   expect([clusters.length, arrays.length, hosts.length]).toEqual([3, 3, 34]);
-  expect((await ask(table(1_000))).datacenter).toMatch(/^A datacenter has at most 1,000 hosts/);
+  expect((await ask(table(1_000), ON_SMALL_HOSTS)).datacenter).toMatch(
+    /^A datacenter has at most 1,000 hosts/,
+  );
 });
 
 it.each([
   ['A,2,4,5,20,Windows NT 4.0', 'no', 'not a supported guest'],
   ['A,2,4,5,20,2003,1200', 'no', '1,200 I/Os per second'],
   ['A,2,4,5,20,2003,10,500', 'no', 'half of a network port'],
-  ['A,2,48,5,20,2003', 'no', '48 GB of memory'],
+  ['A,2,96,5,20,2003', 'no', '96 GB of memory'],
   ['A,4,4,5,40,SLES 10', 'no', 'the guest can have 1'],
   ['A,2,4,5,20,2003,10,5,FAT32', 'condition', 'offline'],
   ['A,2,4,5,20,Windows Server 2019', 'yes', 'fits'],
@@ -170,7 +182,7 @@ describe('given servers of today', () => {
 
   it('when no version is chosen, then they get hosts of 2025 with shared volumes, and an old system must be upgraded', async () => {
     const findings = await ask(table);
-    expect(findings.assessment?.choice).toEqual({ os: '2025', processors: 32, memoryGB: 256, spare: 1 });
+    expect(findings.assessment?.choice).toEqual({ os: '2025', processors: 32, memoryGB: 128, spare: 1 });
     expect(reasonsOf(findings)[2]).toMatch(/^Upgrade to Windows Server 2025: its system is not a supported/);
     const { clusters, arrays, vms } = await scenarioOf(findings);
     expect(clusters).toMatchObject([{ os: '2025', quorumModel: 'NDM' }]);

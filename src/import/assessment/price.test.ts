@@ -1,14 +1,15 @@
 /** The expected amounts are calculated here from the price lists. */
 import { expect, it } from 'vitest';
 import { pricedIn } from '../../analysis/cost/testing/tables.ts';
-import { DEFAULT_HOSTS, hostChoiceOnVersion } from '../../domain/assessment/clusters.ts';
+import { DEFAULT_HOSTS, type HostChoice } from '../../domain/assessment/clusters.ts';
 import { assessedPriceText } from '../../domain/assessment/price.ts';
+import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { answer } from './answer.ts';
 import type { AssessmentFindings, AssessmentQuestion } from './question.ts';
 import { SAMPLE_TABLE } from './sample.ts';
 
-const TODAY = hostChoiceOnVersion(DEFAULT_HOSTS, '2025');
+const TODAY: HostChoice = { os: '2025', processors: 32, memoryGB: 256, spare: 1 };
 
 const ask = async (more: Partial<AssessmentQuestion> = {}) => {
   const question = {
@@ -97,3 +98,25 @@ it('given a server of $6,000, then keeping 17 costs their support, and buying th
     1.3 * more,
   ]);
 });
+
+const LARGE = Array.from({ length: 24 }, (_, i) => `S${i},8,${[32, 64, 76][i % 3]},10,Windows Server 2019`);
+
+it.each([
+  ['the sample', SAMPLE_TABLE, '2008'],
+  ['24 servers with 1,376 GB', ['Server,CPUs,RAM (GB),Avg CPU %,OS', ...LARGE].join('\n'), '2025'],
+] as const)(
+  'given %s, then it begins with the cheapest size that takes the most servers',
+  async (_, table, os) => {
+    const source = new Blob([table]);
+    const [first, offers] = [await ask({ source }), hardwareOffersFor(os)];
+    const others = [];
+    for (const processors of offers.processors)
+      for (const memoryGB of offers.memoryGB)
+        others.push(await ask({ source, hosts: { os, processors, memoryGB, spare: 1 } }));
+    const candidates = Math.max(...others.map(({ plan }) => plan?.candidates ?? 0));
+    const totals = others.flatMap(({ plan, price }) =>
+      plan?.candidates === candidates ? price.ways.hosts.total : [],
+    );
+    expect([first.plan.candidates, first.price.ways.hosts.total]).toEqual([candidates, Math.min(...totals)]);
+  },
+);

@@ -38,9 +38,18 @@ const amountsOf = (design: Design, baseline: Baseline, isBought: boolean): Price
   return { ...amounts, total: sumOf(Object.values(amounts), (it) => it) };
 };
 
+const baselineFor = (proposed: Scenario): Baseline =>
+  baselineOf(buildWorld(proposed, proposed.seed), proposed, undefined);
+
+/** The total of `consolidationPriceOf` for the hosts alone, which is much quicker to find. */
+export const hostsTotalOf = (proposed: Scenario): number => {
+  const baseline = baselineFor(proposed);
+  return amountsOf(baseline.open, baseline, true).total;
+};
+
 /** `proposed`: a datacenter with one virtual machine for each server. */
 export const consolidationPriceOf = (proposed: Scenario): ConsolidationPrice => {
-  const baseline = baselineOf(buildWorld(proposed, proposed.seed), proposed, undefined);
+  const baseline = baselineFor(proposed);
   const { open, pricing } = baseline;
   const { money, basis } = pricing;
   const servers: Design = { ...open, pools: [], arrays: [], outside: 0 };

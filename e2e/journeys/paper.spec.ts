@@ -134,7 +134,7 @@ test('given a dropped export, then its proposal is printed with 7 clicks, one fo
   await expect(page.getByText('You canceled the comparison.')).toBeVisible();
   await click('Try again');
   await choosePreset(page, 'Standard');
-  await page.getByRole('heading', { name: /^So far, .*: \$[\d,]+ to \$[\d,]+ for three years/ }).waitFor();
+  await page.getByRole('heading', { name: /^So far, .*: \$[\d,]+ for three years/ }).waitFor();
   let answers = 0;
   for (; await openQuestions(page).first().isVisible(); answers += 1) await answerNext(page);
   expect(answers).toBeLessThanOrEqual(6);

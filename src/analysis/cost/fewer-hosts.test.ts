@@ -4,6 +4,9 @@ import { typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { withAnswer, INITIAL_ANSWERS } from '../../domain/new-datacenter/sizing.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { recommend } from '../../domain/cost/recommend.ts';
+import { FAILURE_PHRASES } from '../../domain/cost/cell-text.ts';
+import { FAILURES } from '../../domain/cost/table.ts';
+import { orderSteps } from '../../domain/cost/order.ts';
 import { setbacksOf, retainingText } from '../../domain/cost/replacing.ts';
 import { PRESETS, type PresetName } from '../../domain/cost/targets.ts';
 import { upgradeIn } from '../../domain/cost/upgrade.ts';
@@ -43,6 +46,33 @@ it.each([
   expect(orderIn(choice(name)).join('\n')).toMatch(new RegExp(`^${kept}\n.*Change: a second switch`, 's'));
   expect(orderIn(choice(name)).join()).not.toMatch(/Buy: \d+ host/);
   expect(choice(name, false).all.filter(({ design }) => design.keeps)).toEqual([]);
+});
+
+it.each([true, false])(
+  'given any design (owned: %s), then its order names all that is paid for, except work',
+  (isOwned) => {
+    const result = choice('critical', isOwned);
+    for (const column of result.all) {
+      const ordered = orderSteps(column, result).flatMap(({ items }) => items);
+      const paid = column.bill.lines.filter(
+        ({ key, now }) => now > 0 && key !== 'setup' && key !== 'retiring',
+      );
+      expect(paid.filter(({ label }) => label === '' || !ordered.includes(label))).toEqual([]);
+    }
+  },
+);
+
+it('given any design that loses more work than today, then the paper names the failure of both figures', () => {
+  const result = choice('critical');
+  const losses = result.all.flatMap((column) =>
+    setbacksOf(column, result).flatMap((text) => (text.startsWith('lost work') ? { text, column } : [])),
+  );
+  expect(losses.some(({ text }) => /\(30.s, now none\)/.test(text))).toBe(true);
+  for (const { text, column } of losses) {
+    const kind = FAILURES.find((it) => text.startsWith(`lost work after ${FAILURE_PHRASES[it]} (`))!;
+    const [then, now] = [column, result.yours].map(({ design }) => design.outcomes[kind]!.lostWorkMs);
+    expect([then > now, text.endsWith('now none)')]).toEqual([true, now === 0]);
+  }
 });
 
 it('when a cluster shrinks to one host, then the paper says what keeping all would cost, and what gets worse', () => {

@@ -36,7 +36,13 @@ it('given single hosts with their own drives, then they own no array, and a loss
     lostWorkMs: 24 * HOUR,
     machines: 1,
   });
-  expect(orderIn(result)).toEqual(['Keep: our 2 hosts', 'Build: a cluster for the machines of HV1 and HV2']);
+  expect(orderIn(result)).toEqual([
+    'Keep: our 2 hosts',
+    'Buy: 8 drives of 0.96 TB',
+    'Buy: 4 ports',
+    expect.stringMatching(/^Buy: Windows Server Datacenter/),
+    'Build: a cluster for the machines of HV1 and HV2',
+  ]);
   expect(columnStatusText(recommended!, result)).toBe('Cheapest so far');
   expect(result.columns.filter(({ bill }) => bill.total === recommended!.bill.total)).toEqual([recommended]);
   expect(yours.design.caveats.join()).not.toMatch(/array/);

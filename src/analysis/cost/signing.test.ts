@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { conditionsOf } from '../../domain/cost/assumed.ts';
 import { PRESETS } from '../../domain/cost/targets.ts';
-import { decisionOf, costVerdictOf, priceSoFarText } from '../../domain/cost/text.ts';
+import { BILL_LINE_LABELS } from '../../domain/cost/bill-items.ts';
+import { decisionOf, costVerdictOf } from '../../domain/cost/text.ts';
 import { verdictsOf } from '../../domain/risks/verdicts.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { buildWorld } from '../../engine/build.ts';
@@ -218,6 +219,9 @@ describe('what was invented is not owned', () => {
     expect(named.recommended!.bill).toEqual(unnamed.recommended!.bill);
     expect(orderIn(named)).toEqual([
       expect.stringMatching(/^Buy: 2 hosts/),
+      'Buy: 8 drives of 0.96 TB',
+      'Buy: 1 additional switch, 6 ports',
+      expect.stringMatching(/^Buy: Windows Server Datacenter/),
       'Build: 2 clustered hosts on mirrored drives',
     ]);
     expect(costVerdictOf(named).headline).toMatch(
@@ -303,6 +307,8 @@ describe('one standard and one builder', () => {
     expect(
       designs.slice(0, 2).map(({ bills }) => bills.owned.lines.find(({ key }) => key === 'upgrade')?.now),
     ).toEqual([undefined, 2 * 4 * 65]);
+    const { label } = designs[1].bills.owned.lines.find(({ key }) => key === 'upgrade')!;
+    expect(`${BILL_LINE_LABELS.upgrade} ${label}`).not.toContain('Windows');
   });
 
   it('given a machine that is wider than the other hosts, then the order lists its change in words', async () => {
@@ -410,12 +416,11 @@ it.each([
   },
 );
 
-it('given answers that lead to a cheaper design, then their price is not given as that of the design that leads now', async () => {
+it('given open questions, then the price in the headline is that of the design that it names', async () => {
   const result = await withQuestions(await imported(machineRows(6, 2), hostRows(2), {}));
-  const best = result.recommended!;
-  const own = { low: best.bill.total, high: best.bill.total + 1_000 };
-  const textWith = (range: typeof own) =>
-    priceSoFarText(best, { ...result, inquiry: { ...result.inquiry!, range, ranges: { [best.key]: own } } });
-  expect(textWith(own)).toMatch(/^: \$/);
-  expect(textWith({ ...own, low: own.low - 1 })).toMatch(/^\. Expect \$/);
+  const { key, bill } = result.recommended!;
+  expect(result.inquiry!.ranges[key]!.high).toBeGreaterThan(bill.total);
+  expect(costVerdictOf(result).headline.match(/\$[\d,]+/g)).toEqual([
+    `$${bill.total.toLocaleString('en-US')}`,
+  ]);
 });

@@ -56,27 +56,11 @@ export function DesignResult({ cell, ...button }: ResultProps) {
  * columns.
  */
 export function DesignPrice({ column, decision }: { column: DesignColumn; decision: Recommendation }) {
-  const { currency, columns, inquiry } = decision;
-  const { low, high } = inquiry?.ranges[column.key] ?? { low: column.bill.total, high: column.bill.total };
-  const hasRanges = Object.values(inquiry?.ranges ?? {}).some((range) => range.low < range.high);
+  const { currency, columns } = decision;
   const highest = Math.max(...columns.map(({ bill }) => bill.total));
   return (
-    <div
-      className="design-price"
-      data-long={amountText(highest, currency).length > 10 || undefined}
-      data-range={hasRanges || undefined}
-    >
-      <b>
-        {amountText(low, currency)}
-        {high > low && (
-          <>
-            {' '}
-            <span>
-              <small>to</small> {amountText(high, currency)}
-            </span>
-          </>
-        )}
-      </b>{' '}
+    <div className="design-price" data-long={amountText(highest, currency).length > 10 || undefined}>
+      <b>{amountText(column.bill.total, currency)}</b>{' '}
       <span data-missed={column.missed.length > 0 || undefined}>{columnStatusText(column, decision)}</span>
     </div>
   );

@@ -34,7 +34,7 @@ export const BILL_LINE_LABELS: Record<BillLine['key'], string> = {
   storage: 'Shared storage',
   network: 'Network and domain controllers',
   licenses: 'Licenses',
-  upgrade: 'Upgrade of Windows Server',
+  upgrade: 'Upgrade to a supported version',
   setup: 'Setup and migration',
   retiring: 'Retiring hardware and sites',
   subscription: 'Subscriptions',

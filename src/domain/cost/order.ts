@@ -57,7 +57,7 @@ export const orderSteps = (
     bill.lines.flatMap(({ key, label }) => (keys.includes(key) ? label : []));
   return [
     { verb: 'Keep', items: alreadyOwned ? steps.keeps : [] },
-    { verb: 'Buy', items: labelsOf('hosts') },
+    { verb: 'Buy', items: labelsOf('hosts', 'storage', 'network', 'licenses') },
     { verb: 'Build', items: steps.builds },
     { verb: 'Change', items: steps.changes },
     { verb: 'Pay for', items: labelsOf('upgrade', 'planned') },

@@ -88,7 +88,10 @@ const lostFailover = ({ design }: DesignColumn, yours: DesignColumn): string[] =
   return isHidden && names.length > 0 ? [`no failover in ${listed(names, 3)}`] : [];
 };
 
-/** Describes the largest loss of work that grows. The loss of a site without a copy is listed among the accepted risks. */
+/**
+ * Describes the largest loss of work that grows, with its failure, since another may lose far more today. The loss of a
+ * site without a copy is listed among the accepted risks.
+ */
 const lossText = (chosen: DesignColumn, yours: DesignColumn): string[] =>
   FAILURES.map((kind) => [chosen, yours].map(({ design }) => design.outcomes[kind]!))
     .filter(
@@ -104,7 +107,7 @@ const lossText = (chosen: DesignColumn, yours: DesignColumn): string[] =>
     .slice(0, 1)
     .map(
       ([after, { lostWorkMs }]) =>
-        `lost work (${roundedTimeText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? roundedTimeText(lostWorkMs) : 'none'})`,
+        `lost work after ${FAILURE_PHRASES[after.kind]} (${roundedTimeText(after.lostWorkMs)}, now ${lostWorkMs > 0 ? roundedTimeText(lostWorkMs) : 'none'})`,
     );
 
 /**

@@ -2,7 +2,6 @@
 
 import { sentences } from '../diagnosis/wording.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
-import { priceRangeText } from '../facts/text.ts';
 import { amountText, roughText } from '../money/amount-text.ts';
 import { termText } from '../money/plan-text.ts';
 import { listed } from '../text/listed.ts';
@@ -214,17 +213,9 @@ const certainIn = ({ all, isListed, machines }: Recommendation): DesignColumn | 
   return best?.missed.length === 0 && playedIn(best).length === TARGET_ROWS.length ? best : null;
 };
 
-/**
- * Ends the sentence that a design costs least so far. The range is that of the order, so it is not given as the design's
- * if other answers lead to a design beyond the design's own range.
- */
-export const priceSoFarText = ({ key, bill }: DesignColumn, result: Recommendation): string => {
-  const { inquiry, currency } = result;
-  const range = inquiry?.range ?? { low: bill.total, high: bill.total };
-  const own = inquiry?.ranges[key] ?? range;
-  const price = `${priceRangeText(range, currency)} for ${termText(result)}`;
-  return own.low <= range.low && range.high <= own.high ? `: ${price}.` : `. Expect ${price}.`;
-};
+/** Ends the sentence that a design costs least so far, with the price in its column. */
+export const priceSoFarText = ({ bill }: DesignColumn, result: Recommendation): string =>
+  `: ${amountText(bill.total, result.currency)} for ${termText(result)}.`;
 
 /** The headline while answers can still change the order. */
 const soFarText = (best: DesignColumn, result: Recommendation): string => {

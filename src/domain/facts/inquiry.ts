@@ -51,9 +51,7 @@ export type Condition = { fact: OpenFact; text: string };
 export type Inquiry = {
   /** Those that can change the design come first. An answer can bring new questions, and end others. */
   questions: CostQuestion[];
-  /** Of the recommended design, whichever that is. Null if no answer leads to one. Without questions, `low` is `high`. */
-  range: PriceRange | null;
-  /** Of each column. */
+  /** Of each column. Without questions, `low` is `high`. */
   ranges: Partial<Record<ColumnKey, PriceRange>>;
   /** The assumed facts that are not asked. */
   conditions: Condition[];

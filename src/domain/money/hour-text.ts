@@ -61,6 +61,16 @@ export const HOUR_ORIGIN_LABELS: Record<HourOrigin, string> = {
   assumed: 'our assumption',
 };
 
+/** Says where the amount of a working hour comes from. It is "entered" only if the user typed this very amount. */
+export const hourOriginText = (
+  workingHour: number,
+  hourFrom: HourOrigin,
+  { costOfWorkingHour }: { costOfWorkingHour: number },
+) => {
+  if (hourFrom !== 'entered') return 'assumed';
+  return Math.abs(workingHour - costOfWorkingHour) < 1 ? 'entered' : 'calculated';
+};
+
 /** The working hour in use, with its calculation. */
 export const workingHourText = (plan: {
   workingHour: number;

@@ -62,7 +62,7 @@ export const readAmount = (
   const text = typed.replaceAll(/\s+/g, ' ').trim().toLowerCase();
   const example = figure.unit === 'amount' ? ', such as 1,200.50 or 48k' : '';
   if (/^\D*[-−–(].*\d|\d ?[-−–]$/.test(text))
-    return { problem: 'This number cannot be negative. Enter 0 or more.' };
+    return { problem: `This number cannot be negative. Enter ${typedText(figure.min)} or more.` };
   const parts = text.length > LONGEST ? undefined : PARTS.exec(text)?.groups;
   const plain = parts ? plainOf(parts.digits) : null;
   if (!parts || plain === null) return { problem: `Enter a number${example}.` };

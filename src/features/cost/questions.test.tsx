@@ -51,7 +51,6 @@ const QUOTE: CostQuestion = {
 
 const inquiryOf = (questions: CostQuestion[], facts: Fact[] = []): Inquiry => ({
   questions,
-  range: { low: 1_000, high: 1_500 },
   ranges: { yours: { low: 1_000, high: 1_500 } },
   conditions: [{ fact: questionAbout('fans'), text: 'There are two fans.' }],
   facts: [questionAbout('fans'), ...facts],
@@ -110,12 +109,15 @@ const opened = async (first: Inquiry, giveAnswers: GiveAnswers) => {
 
 const question = (name: string | RegExp) => within(screen.getByRole('group', { name }));
 
-it('given four questions, then three are asked with their effects, prices are ranges, and an answer that fails is asked again', async () => {
+it('given four questions, then three are asked with their effects, each design has one price, and an answer that fails is asked again', async () => {
   const give = vi.fn<GiveAnswers>().mockRejectedValue(new Error('The disk is full.'));
   await opened(inquiryOf(['paths', 'switches', 'sites', 'racks'].map(yesOrNo)), give);
   expect(within(screen.getByRole('region', { name: 'Questions' })).getAllByRole('group')).toHaveLength(3);
-  screen.getByRole('heading', { name: /^So far, .*: \$1,000 to \$1,500 for three years\.$/ });
-  expect(document.querySelector('.design-price b')!.textContent).toBe('$1,000 to $1,500');
+  const price = document.querySelector('[data-best] .design-price b')!.textContent;
+  expect(price).toMatch(/^\$[\d,]+$/);
+  expect(screen.getByRole('heading', { name: /^So far, / }).textContent).toContain(
+    `: ${price} for three years.`,
+  );
   expect(screen.queryByText(/^(Recommended|Use this design)$/)).toBeNull();
   const no = question(/switches/).getByRole('button', { name: 'No adds $500' });
   fireEvent.click(no);

@@ -22,11 +22,8 @@ export const verdictSoFar = (decision: Recommendation): CostVerdict => {
   const claim = `So far, ${subjectOf(best)} costs least${isUndercut ? withRetainedText(decision, 'your') : ''}`;
   if (!inquiry)
     return { headline: `${claim}.`, detail: 'Trying other answers to what your files leave open…' };
-  const estimates = inquiry.questions.some((it) => 'tipping' in it)
-    ? ' Prices hold only for our estimates (~).'
-    : '';
   return {
     headline: claim + priceSoFarText(best, decision),
-    detail: `Answer ${formatQuantity(inquiry.questions.length, 'question')} to settle the choice and the price.${estimates}${acceptedText(best)}`,
+    detail: `Answer ${formatQuantity(inquiry.questions.length, 'question')} to settle the choice and the price.${acceptedText(best)}`,
   };
 };

@@ -119,7 +119,7 @@ it('given that one host replaces an owned cluster, then the paper says why, what
     `Our present hardware meets our targets too, but costs ${amountText(today.total - chosen.bill.total, '$')} more`,
   );
   expect(setbacksOf(chosen, result).join()).toMatch(
-    /^a host failure \(9 h, now \d min\).*lost work \(24 h, now none\)/,
+    /^a host failure \(9 h, now \d min\).*lost work after a storage failure \(24 h, now none\)/,
   );
   // An administrator costs $96,800 and runs 45 servers, and is still paid with one host less.
   expect(paybackMonths(chosen, { ...result, years: 10 })).toBe(
@@ -162,6 +162,8 @@ it('given two owned sites and no target for their loss, then one is closed, and 
   );
   expect(orderIn(result)).toEqual([
     'Keep: 2 of our 4 hosts',
+    'Buy: 8 drives of 1.92 TB',
+    'Buy: 4 ports',
     'Build: 2 clustered hosts on mirrored drives',
     'Retire: 2 hosts, 2 arrays, 1 site',
   ]);

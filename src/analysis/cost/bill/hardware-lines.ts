@@ -147,7 +147,8 @@ export const storageLine = (input: BillInput): BillLine => {
     [sumOf(drives, (it) => it.quantity), `drive${size}`, `drives${size}`],
     [licenses.length, 'replication license'],
   );
-  return billLineOf('storage', label || 'Parts for the array', [
+  const hasParts = parts.some(({ unitPrice }) => unitPrice > 0);
+  return billLineOf('storage', [label, hasParts && 'parts for the array'].filter(Boolean).join(', '), [
     ...subtractItems([
       ...bought.map((it) => item(`Array for ${formatMB(it.capacityMB)}`, priceOf(it))),
       ...parts,

@@ -63,7 +63,7 @@ describe('given an export without the wiring', () => {
   it('when the page asks with its files, then each answer states its true price, and progress rises', async () => {
     const [{ scenario }, shares] = [await designOf(PAIR), [] as number[]];
     const sources = PAIR.map((text, i) => ({ name: `${i}.csv`, content: new Blob([text]) }));
-    const { questions, conditions, range, facts } = (await findQuestions(
+    const { questions, conditions, ranges, facts } = (await findQuestions(
       {
         job: { saved: savedAtStart(scenario) },
         requirements: { targets: PRESETS.standard.targets, alreadyOwned: true },
@@ -79,7 +79,8 @@ describe('given an export without the wiring', () => {
       ['Yes', 'adds nothing'],
       ['No', `adds $${(one - low).toLocaleString('en-US')}`],
     ]);
-    expect(range).toEqual({ low, high: await totalWith({ switches: 'one', paths: 'one' }) });
+    const { key } = (await proposalFor(scenario)).recommended!;
+    expect(ranges[key]).toEqual({ low, high: await totalWith({ switches: 'one', paths: 'one' }) });
     expect(conditions.map(({ fact }) => fact.key)).toEqual(expect.arrayContaining(['one-array', 'ha']));
     expect(facts).toContainEqual(expect.objectContaining({ key: 'memory', origin: 'read' }));
     expect([shares.length > 2, shares]).toEqual([true, shares.toSorted((a, b) => a - b)]);

@@ -147,17 +147,13 @@ const rangesOf = (
   const ofAnswers = questions
     .flatMap((it) => ('answers' in it ? effectsOf(it) : []))
     .flatMap((it) => it.recommended ?? []);
-  const priced = (of: (result: Recommendation) => Recommendation['columns']) => [
-    ...results.flatMap(of).map(({ key, bill }) => ({ key, total: bill.total })),
+  const all = [
+    ...results.flatMap(({ columns }) => columns).map(({ key, bill }) => ({ key, total: bill.total })),
     ...ofAnswers,
   ];
-  const [best, all] = [priced((it) => (it.recommended ? [it.recommended] : [])), priced((it) => it.columns)];
-  return {
-    range: best.length > 0 ? rangeOf(best.map(({ total }) => total)) : null,
-    ranges: Object.fromEntries(
-      now.columns.map(({ key }) => [key, rangeOf(all.flatMap((it) => (it.key === key ? it.total : [])))]),
-    ),
-  };
+  return Object.fromEntries(
+    now.columns.map(({ key }) => [key, rangeOf(all.flatMap((it) => (it.key === key ? it.total : [])))]),
+  );
 };
 
 const isOption = (open: OpenFact): open is OptionFact => 'options' in open;
@@ -189,7 +185,7 @@ const inquiryIn = async (context: Context): Promise<Inquiry> => {
     questions: [...questions, ...(question ? [question] : [])].sort(
       (a, b) => weightOf(b, now) - weightOf(a, now),
     ),
-    ...rangesOf(
+    ranges: rangesOf(
       now,
       extremes.filter((it) => it !== null),
       questions,
@@ -223,7 +219,7 @@ export const inquire = async (
   let count = 0;
   const imported = new AnsweredImport(history, origin);
   if (!requirements.targets)
-    return { questions: [], range: null, ranges: {}, conditions: [], facts: imported.factsWith() };
+    return { questions: [], ranges: {}, conditions: [], facts: imported.factsWith() };
   const trials = new Trials(imported, requirements, () =>
     onProgress(++count / Math.max(DEFAULT_TRIALS, count + 2)),
   );

@@ -4,7 +4,7 @@ import type { Recommendation } from '../../../domain/cost/recommend.ts';
 import { PRESETS } from '../../../domain/cost/targets.ts';
 import { decisionOf } from '../../../domain/cost/text.ts';
 import { RENEWAL } from '../../../domain/facts/fact.ts';
-import type { PriceRange } from '../../../domain/facts/inquiry.ts';
+import type { Inquiry } from '../../../domain/facts/inquiry.ts';
 import { MAX_MEMORY_SHARE } from '../../../domain/hosts/proposed-memory.ts';
 import { MAX_BUSY_SHARE } from '../../../domain/load/profiles.ts';
 import { keyedRandomSequence } from '../../../engine/kernel/random.ts';
@@ -102,11 +102,11 @@ it.each(cases)(
       return withQuestions(scenario, wishes, origin);
     };
     const answers: Row = {};
-    let ranges: PriceRange[] = [];
+    let ranges: Inquiry['ranges'][] = [];
     let result = await askWith(answers);
     while (result.inquiry!.questions.length > 0) {
-      const { questions, range } = result.inquiry!;
-      if (range) ranges.push(range);
+      const { questions } = result.inquiry!;
+      ranges.push(result.inquiry!.ranges);
       for (const { fact } of questions.slice(0, 3)) {
         expect(answers).not.toHaveProperty([fact.key]);
         answers[fact.key] =
@@ -133,7 +133,9 @@ it.each(cases)(
         ? decisionOf(result)!.findOut.length > 0
         : closest!.missed.every((row) => closest!.cells[row]!.status !== 'missed'),
       exceeded: recommended ? exceededIn(result) : [],
-      missedRanges: ranges.flatMap((it) => (total < it.low || total > it.high ? { ...it, total } : [])),
+      missedRanges: ranges
+        .flatMap((it) => (recommended && it[recommended.key]) ?? [])
+        .flatMap((it) => (total < it.low || total > it.high ? { ...it, total } : [])),
       hasTriedOthers: unasked.length > 0,
       otherOrders,
     }).toEqual({

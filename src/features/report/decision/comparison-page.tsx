@@ -5,6 +5,7 @@ import type { Designs } from '../../../api/client/use-designs.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';
 import { amountText } from '../../../domain/money/amount-text.ts';
 import { FIGURE_NAMES, FIGURES } from '../../../domain/money/figures.ts';
+import { hourOriginText } from '../../../domain/money/hour-text.ts';
 import type { FigureName, Money } from '../../../domain/money/money.ts';
 
 import { assumedIn, conditionsOf } from '../../../domain/cost/assumed.ts';
@@ -89,7 +90,7 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       </p>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
-        {hourFrom === 'entered' ? 'entered' : 'assumed'}), and less if some still run. {exampleText(decision)}{' '}
+        {hourOriginText(workingHour, hourFrom, money)}), and less if some still run. {exampleText(decision)}{' '}
         This does not affect the choice.
       </p>
       <p>

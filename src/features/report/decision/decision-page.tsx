@@ -64,13 +64,14 @@ function TargetsMet({ decision, column: { cells } }: Chosen) {
   );
 }
 
-const BRIEF: Partial<Record<BillLine['key'], string>> = {
-  network: 'Network',
-  licenses: 'Microsoft licenses',
-};
-
 /** Short labels for the lines whose details are in the order at the top of the page. */
-const IN_ORDER: typeof BRIEF = { hosts: 'Host hardware', retiring: 'Retirement' };
+const IN_ORDER: Partial<Record<BillLine['key'], string>> = {
+  hosts: 'Host hardware',
+  storage: 'Storage',
+  network: 'Network',
+  licenses: 'Licenses',
+  retiring: 'Retirement',
+};
 
 const PAYMENTS = ['now', 'perYear'] as const;
 
@@ -81,14 +82,12 @@ function Purchase({
 }: Chosen & { isBudget: boolean }) {
   // The rows of several clusters use up the page's words, so labels are short. The next page has the details.
   const isBrief = (design.clusters?.length ?? 0) > 1;
-  const labelOf = (line: BillLine) => {
-    const ordered = IN_ORDER[line.key];
-    if (ordered) return ordered;
-    return isBrief
-      ? ((line.key === 'licenses' || line.items.length > 1) && BRIEF[line.key]) || line.label
-      : line.label +
-          (line.key === 'running' ? ` (${amountText(staffTimeIn([line]), currency)} staff time)` : '');
-  };
+  const labelOf = (line: BillLine) =>
+    IN_ORDER[line.key] ??
+    line.label +
+      (line.key === 'running' && !isBrief
+        ? ` (${amountText(staffTimeIn([line]), currency)} staff time)`
+        : '');
   const row = (label: string, amount: number, isSum = false) => ({
     label,
     cells: [amountText(amount, currency)],

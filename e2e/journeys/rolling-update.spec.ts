@@ -18,6 +18,7 @@ test('given a cluster, when it is updated, then the forecast comes true and all 
 
   await test.step('the dialog leads to a change plan of two pages', async () => {
     await showUpdates();
+    await expect(oldest).toContainText('Not approved');
     await page.getByRole('button', { name: 'Update HVCLUSTER01…' }).click();
     await page.getByRole('button', { name: 'Change plan…' }).click();
     await readyReport(page);
@@ -29,9 +30,7 @@ test('given a cluster, when it is updated, then the forecast comes true and all 
     await page.keyboard.press('Escape');
   });
 
-  await test.step('the dialog says how long it takes and what users notice', async () => {
-    await expect(oldest).toContainText('Not approved');
-    await page.getByRole('button', { name: 'Update HVCLUSTER01…' }).click();
+  await test.step('the dialog is back, and says how long it takes and what users notice', async () => {
     const dialog = page.getByRole('dialog', { name: 'Update HVCLUSTER01' });
     await expect(dialog.getByText(/will be updated after about 1\sh\s.* 24 moves/)).toBeVisible();
     await expect(dialog.getByRole('row', { name: /^VM-EX01 2 / })).toBeVisible();

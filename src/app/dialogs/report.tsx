@@ -6,6 +6,7 @@ import { readPresentStatus } from '../../features/overview/present.ts';
 import { ReportDialog, type DrawSection } from '../../features/report/report-dialog.tsx';
 import type { ReportSection } from '../../features/report/sections.ts';
 import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { requestForm } from '../../store/window/requested-form.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
@@ -45,5 +46,9 @@ export function ConsoleReport({ files, goTo, onCompare, change, ...props }: Repo
     linkTo: link,
     neutralLinkTo: withoutNames,
   };
-  return <ReportDialog {...props} tools={tools} draw={draw} />;
+  // A change plan returns to the dialog that opened it, which starts the job.
+  const close = change
+    ? () => requestForm({ command: `${change.job}Cluster`, on: change.cluster })
+    : props.onClose;
+  return <ReportDialog {...props} onClose={close} tools={tools} draw={draw} />;
 }

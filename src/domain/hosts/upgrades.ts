@@ -5,15 +5,12 @@ import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
 import type { ClusterOs } from '../versions/cluster-os.ts';
 import type { JobCourse, JobImpact } from './job-figures.ts';
-import type { UpdateSettings } from './updates.ts';
 
 /** Without `to`, the upgrade goes to the next version. */
 export type UpgradeChoice = { cluster: ClusterId; to?: ClusterOs | undefined; installMinutes: number };
 
-/** The job that a change plan is about, with its settings. */
-export type PlannedChange =
-  | ({ job: 'update'; cluster: ClusterId } & UpdateSettings)
-  | ({ job: 'upgrade' } & UpgradeChoice);
+/** The job that a change plan is about. */
+export type PlannedChange = { job: 'update' | 'upgrade'; cluster: ClusterId };
 
 /** One job that upgrades the nodes, followed by the update of the functional level and of the pool. */
 export type UpgradeRound = JobCourse & {

@@ -9,6 +9,7 @@ import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { DialogPart, Part } from '../../ui/loading/part.tsx';
 import { News, useNews, type NewsProps } from './news.tsx';
 import { FirstButton } from './overview-band.tsx';
+import { UpgradeStep } from './upgrade-step.tsx';
 
 const StepButton = lazyComponent(async () => (await import('./step-button.tsx')).StepButton);
 const Sheet = lazyComponent(async () => (await import('../../ui/layout/sheet.tsx')).Sheet);
@@ -33,6 +34,7 @@ export function Foot(props: NewsProps) {
           <StepButton isQuiet={isBuilding} />
         </Part>
       )}
+      {title === null && <UpgradeStep />}
       {title !== null && <Button onClick={({ detail }) => detail < 2 && setOpen(true)}>{title}</Button>}
       {title === null && hasHistory && <Button onClick={() => props.onTab('time')}>Details</Button>}
       {isOpen && title !== null && (

@@ -16,6 +16,7 @@ import type { NextStepsProps } from './next-steps.tsx';
 import type { OverviewCallbacks } from './overview-view.tsx';
 import { useProblems } from './problems.ts';
 import { Section } from './section.tsx';
+import { UpgradeStep, useWaitingUpgrade } from './upgrade-step.tsx';
 
 const NextSteps = lazyComponent(async () => (await import('./next-steps.tsx')).NextSteps);
 const BuildList = lazyComponent(async () => (await import('./build/build-list.tsx')).BuildList);
@@ -58,7 +59,8 @@ export type NewsProps = Pick<ViewProps, 'goTo' | 'onTab'> &
 export function News(props: NewsProps) {
   const { goTo, onTab, onFaults, onResume } = props;
   const { mayHaveStep, isResult, hasHistory, isBuilding } = useNews();
-  if (!mayHaveStep && !isBuilding) return null;
+  const isUpgrading = useWaitingUpgrade() !== undefined;
+  if (!mayHaveStep && !isBuilding && !isUpgrading) return null;
   return (
     <div className="overview-news">
       {isBuilding && (
@@ -70,6 +72,11 @@ export function News(props: NewsProps) {
         <Part name="What to do" look="line" loading={null}>
           <WhatToDo {...{ goTo, onFaults, onResume }} isQuiet={isBuilding} />
         </Part>
+      )}
+      {isUpgrading && (
+        <Section title="Upgrade">
+          <UpgradeStep />
+        </Section>
       )}
       {isResult && (
         <Part name="What to try next" look="line" loading={null}>

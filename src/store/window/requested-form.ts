@@ -7,7 +7,8 @@ import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
 
 export type RequestedForm =
   | { command: 'configureHeartbeat'; on: ClusterId }
-  | { command: 'upgradeCluster'; on: ClusterId; to: ClusterOs }
+  | { command: 'updateCluster'; on: ClusterId }
+  | { command: 'upgradeCluster'; on: ClusterId; to?: ClusterOs }
   | { command: 'configureGroup'; on: VmId }
   | { command: 'failOverSite'; on: SiteId }
   | { command: 'resyncReplication'; on: ArrayId }

@@ -1,4 +1,4 @@
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import { useUpdateForecast } from '../../../api/client/forecasts.ts';
 import { useRunAction } from '../../../api/client/run-action.tsx';
 import { ViewScript } from '../../../api/client/view-script.tsx';
@@ -13,13 +13,13 @@ import {
   AFTER_UPDATE_LABELS,
   FAILBACK_LABELS,
   UPDATE_LABELS,
-  DEFAULT_UPDATE,
   type UpdateForecast,
 } from '../../../domain/hosts/updates.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import { formatDuration, formatQuantity } from '../../../lib/format/format.ts';
 import { HIDDEN } from '../../../domain/terms/hidden.ts';
 import { useEntity, useNameOf, useDatacenter } from '../../../store/hooks.tsx';
+import { useChangeChoices } from '../../../store/window/change-choices.ts';
 import { ActionDialog } from '../../../components/action-dialog.tsx';
 import { EmptyState } from '../../../ui/controls/empty-state.tsx';
 import { ForecastSentence } from '../../../ui/controls/forecast-sentence.tsx';
@@ -43,8 +43,7 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
   const isRedacted = useDatacenter(({ veiled }) => veiled);
   const name = useNameOf()(cluster);
   const isAware = can(useEntity('clusters', cluster)?.os, 'clusterAwareUpdating');
-  const [updates, setUpdates] = useState(earlier?.updates ?? DEFAULT_UPDATE.updates);
-  const [afterward, setAfterward] = useState(earlier?.afterward ?? DEFAULT_UPDATE.afterward);
+  const [{ updates, afterward }, choose] = useChangeChoices(cluster, earlier);
   const args = { cluster, updates, afterward };
   const updateForecast = useUpdateForecast(args, 'true');
   const refused = updateForecast?.refusal ? reasonAndNext(refusalText(updateForecast.refusal)) : undefined;
@@ -69,15 +68,20 @@ export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
       label={`Update ${name}`}
       blocked={refused}
       onConfirm={start}
-      otherButtons={<PlanButtons change={{ job: 'update', ...args }} onClose={onClose} />}
+      otherButtons={<PlanButtons change={{ job: 'update', cluster }} onClose={onClose} />}
     >
       <div className="hosts-halves">
-        <Choice legend="Install" words={UPDATE_LABELS} chosen={updates} onChoose={setUpdates} />
+        <Choice
+          legend="Install"
+          words={UPDATE_LABELS}
+          chosen={updates}
+          onChoose={(it) => choose({ updates: it })}
+        />
         <Choice
           legend="Afterward"
           words={isAware ? FAILBACK_LABELS : AFTER_UPDATE_LABELS}
           chosen={afterward}
-          onChoose={setAfterward}
+          onChoose={(it) => choose({ afterward: it })}
         />
       </div>
       {updateForecast === undefined && <EmptyState title="Calculating the forecast…" />}

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { useUpgradeForecast } from '../../../api/client/forecasts.ts';
 import { useRunAction } from '../../../api/client/run-action.tsx';
 import { ViewScript, type ScriptAction } from '../../../api/client/view-script.tsx';
@@ -8,8 +7,9 @@ import { refusalText } from '../../../domain/refusals.ts';
 import { reasonAndNext } from '../../../domain/refusals/refusal-info.ts';
 import { HIDDEN } from '../../../domain/terms/hidden.ts';
 import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import { INSTALL_MINUTES, laterVersions } from '../../../domain/versions/rolling-upgrade.ts';
+import { laterVersions } from '../../../domain/versions/rolling-upgrade.ts';
 import { useDatacenter, useEntity } from '../../../store/hooks.tsx';
+import { useChangeChoices } from '../../../store/window/change-choices.ts';
 import { EmptyState } from '../../../ui/controls/empty-state.tsx';
 import { ActionDialog } from '../../../components/action-dialog.tsx';
 import { SetupChoiceRow } from '../setup/setup-fields.tsx';
@@ -43,7 +43,7 @@ const MINUTES = [15, 30, 45, 60, 90, 120, 180];
 
 type UpgradeDialogProps = {
   cluster: ClusterId;
-  /** The version that is chosen at first; by default the next one. */
+  /** The version that is chosen at first; by default the one that was chosen last, or else the next one. */
   goal?: ClusterOs | undefined;
   onClose: () => void;
 };
@@ -54,8 +54,7 @@ export function UpgradeDialog({ cluster, goal, onClose }: UpgradeDialogProps) {
   const isRedacted = useDatacenter(({ veiled }) => veiled);
   const record = useEntity('clusters', cluster);
   const later = record ? laterVersions(record.os) : [];
-  const [chosen, choose] = useState(goal);
-  const [installMinutes, setMinutes] = useState<number>(INSTALL_MINUTES.defaultValue);
+  const [{ to: chosen, installMinutes }, choose] = useChangeChoices(cluster, goal && { to: goal });
   const to = later.find((os) => os === chosen) ?? later.at(0);
   const forecast = useUpgradeForecast({ cluster, to, installMinutes });
   const preparations = useForecast('upgradePreparations', { params: { cluster }, query: {} });
@@ -84,9 +83,7 @@ export function UpgradeDialog({ cluster, goal, onClose }: UpgradeDialogProps) {
       label={STEPS[next].button}
       blocked={refused}
       onConfirm={start}
-      otherButtons={
-        to && <PlanButtons change={{ job: 'upgrade', cluster, to, installMinutes }} onClose={onClose} />
-      }
+      otherButtons={to && <PlanButtons change={{ job: 'upgrade', cluster }} onClose={onClose} />}
     >
       {to && (
         <div className="hosts-halves">
@@ -94,13 +91,13 @@ export function UpgradeDialog({ cluster, goal, onClose }: UpgradeDialogProps) {
             label="Rehearse up to"
             value={to}
             options={later.map((os) => [os, OS_NAMES[os]])}
-            onChange={choose}
+            onChange={(os) => choose({ to: os })}
           />
           <SetupChoiceRow
             label="Time for Setup"
             value={`${installMinutes}`}
             options={MINUTES.map((minutes) => [`${minutes}`, `${minutes} minutes a node`])}
-            onChange={(minutes) => setMinutes(Number(minutes))}
+            onChange={(minutes) => choose({ installMinutes: Number(minutes) })}
           />
         </div>
       )}

@@ -3,20 +3,21 @@ import { useEffect, useState } from 'react';
 import { useUpdateForecast, useUpgradeForecast } from '../../../api/client/forecasts.ts';
 import { useForecast } from '../../../api/client/use-current.ts';
 import { supportEndOf } from '../../../domain/cost/upgrade.ts';
-import { DEFAULT_UPDATE } from '../../../domain/hosts/updates.ts';
-import type { PlannedChange } from '../../../domain/hosts/upgrades.ts';
+import type { UpdateSettings } from '../../../domain/hosts/updates.ts';
+import type { PlannedChange, UpgradeChoice } from '../../../domain/hosts/upgrades.ts';
 import type { ClusterId } from '../../../domain/ids.ts';
 import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import { INSTALL_MINUTES, laterVersions } from '../../../domain/versions/rolling-upgrade.ts';
+import { laterVersions } from '../../../domain/versions/rolling-upgrade.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import { useAll, useNameOf } from '../../../store/hooks.tsx';
+import { useChangeChoices } from '../../../store/window/change-choices.ts';
 import { EmptyState } from '../../../ui/controls/empty-state.tsx';
 import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { ChangePlanPages } from './pages.tsx';
 import { updatePlanOf, upgradePlanOf, type PlanResult, type PlanSubject } from './plan.ts';
 
 type OnReady = (isReady: boolean) => void;
-type JobProps<J> = { change: Extract<PlannedChange, { job: J }>; subject: PlanSubject; onReady: OnReady };
+type JobProps<Change> = { change: Change; subject: PlanSubject; onReady: OnReady };
 
 /** `result` is undefined while the rehearsal runs, and null if it failed. */
 function Result({ result, onReady }: { result: PlanResult | null | undefined; onReady: OnReady }) {
@@ -34,13 +35,13 @@ function Result({ result, onReady }: { result: PlanResult | null | undefined; on
   return <ChangePlanPages plan={result} />;
 }
 
-function Update({ change, subject, onReady }: JobProps<'update'>) {
+function Update({ change, subject, onReady }: JobProps<UpdateSettings & { cluster: ClusterId }>) {
   const forecast = useUpdateForecast(change, 'true');
   const settings = { drains: can(subject.os, 'clusterAwareUpdating'), afterward: change.afterward };
   return <Result result={forecast && updatePlanOf(subject, forecast, settings)} onReady={onReady} />;
 }
 
-function Upgrade({ change, subject, onReady }: JobProps<'upgrade'>) {
+function Upgrade({ change, subject, onReady }: JobProps<UpgradeChoice>) {
   const { cluster, installMinutes } = change;
   const forecast = useUpgradeForecast(change);
   const checked = useForecast('upgradePreparations', { params: { cluster }, query: {} });
@@ -61,13 +62,21 @@ export function ChangePlanSection({
 }) {
   const [clusters, arrays, nameOf] = [useAll('clusters'), useAll('arrays'), useNameOf()];
   const [id, setId] = useState(initial?.cluster);
-  const [chosen, choose] = useState<Goal | undefined>(initial?.job === 'upgrade' ? initial.to : initial?.job);
+  const [kind, setKind] = useState(initial?.job);
   const record = clusters.find((it) => it.id === id) ?? clusters.at(0);
+  const [{ to, installMinutes, updates, afterward }, choose] = useChangeChoices(record?.id);
   if (!record) return <EmptyState icon="print" title="There is no cluster to update or upgrade" />;
   const { id: cluster, name, os, updateRun } = record;
-  const goals: Goal[] = [UPDATE, ...laterVersions(os)];
+  const later = laterVersions(os);
+  const goals: Goal[] = [UPDATE, ...later];
+  const version = later.find((it) => it === to) ?? later.at(kind ? 0 : -1);
   // Where support ends soon, the upgrade is the change that needs a board.
-  const goal = goals.find((it) => it === chosen) ?? (supportEndOf(os) ? goals.at(-1)! : UPDATE);
+  const isUpgrade = kind ? kind === 'upgrade' : supportEndOf(os) !== null || to !== undefined;
+  const goal = (isUpgrade && version) || UPDATE;
+  const chooseGoal = (next: Goal) => {
+    setKind(next === UPDATE ? 'update' : 'upgrade');
+    if (next !== UPDATE) choose({ to: next });
+  };
   const job = {
     subject: { name, os, nameOf, hasPool: arrays.some(({ pool }) => pool?.cluster === cluster) },
     onReady,
@@ -87,7 +96,7 @@ export function ChangePlanSection({
         </label>
         <label>
           Change{' '}
-          <select value={goal} onChange={({ target }) => choose(target.value as Goal)}>
+          <select value={goal} onChange={({ target }) => chooseGoal(target.value as Goal)}>
             {goals.map((it) => (
               <option key={it} value={it}>
                 {it === UPDATE ? 'Install updates' : `Upgrade to ${OS_NAMES[it]}`}
@@ -99,18 +108,9 @@ export function ChangePlanSection({
       {updateRun ? (
         <Result result={{ blocker: `Wait until the job on ${name} has ended.` }} onReady={onReady} />
       ) : goal === UPDATE ? (
-        <Update {...job} change={{ ...DEFAULT_UPDATE, ...initial, job: 'update', cluster }} />
+        <Update {...job} change={{ cluster, updates, afterward }} />
       ) : (
-        <Upgrade
-          {...job}
-          change={{
-            installMinutes: INSTALL_MINUTES.defaultValue,
-            ...initial,
-            job: 'upgrade',
-            cluster,
-            to: goal,
-          }}
-        />
+        <Upgrade {...job} change={{ cluster, to: goal, installMinutes }} />
       )}
     </>
   );

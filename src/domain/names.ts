@@ -18,6 +18,16 @@ export const NAME_PATTERN = new RegExp(`${PLAIN}|${WITH_MARKS}`, 'u');
 export const NAME_RULE =
   '1 to 63 letters, digits, spaces or any of . _ - ( ) &, beginning with a letter or digit';
 
+export const CLUSTER_NAME_RULE =
+  '1 to 15 letters, digits or hyphens, with a letter, and no hyphen at either end';
+
+/**
+ * Whether Windows takes a name for a new cluster, which becomes a computer's name in NetBIOS and DNS. Files and
+ * histories keep the wider rule of all names.
+ */
+export const isClusterName = (name: string): boolean =>
+  /^(?!-)(?=.*\p{L})[\p{L}\p{M}\p{N}-]{1,15}(?<!-)$/u.test(name);
+
 /**
  * Free text, such as the title of a datacenter: anything that fits on a line. Only characters that would break the line
  * or change the text direction are excluded. The name patterns come first, so that the published pattern only gets

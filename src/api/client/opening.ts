@@ -2,7 +2,7 @@
  * Opens another datacenter after storing the open one. If the browser cannot store it, the user decides whether to
  * continue.
  */
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useReplacement } from './commands.ts';
 
 /** `keep`: store the open datacenter first. Rejects without any change if the browser cannot store it. */
@@ -19,8 +19,13 @@ export const useOpening = <Input>(open: OpenOther<Input>, onOpened: () => void) 
   const [problem, setProblem] = useState<string | null>(null);
   const isLost = problem === NOT_SAVED_NOTICE;
   const opening = useReplacement(({ given, keep }: { given: Input; keep: boolean }) => open(given, keep));
+  // `isPending` shows only with the next render, which a double click does not wait for.
+  const isOpening = useRef(false);
   const start = async (input: Input) => {
+    if (isOpening.current) return;
+    isOpening.current = true;
     const opened = await opening.mutateAsync({ given: input, keep: !isLost }).catch(() => null);
+    isOpening.current = false;
     if (opened?.ok) onOpened();
     else setProblem(opened?.message ?? NOT_SAVED_NOTICE);
   };

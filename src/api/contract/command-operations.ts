@@ -59,7 +59,9 @@ const operationOf = (name: CommandName): Operation => {
   const { on, path, summary, tag, fields = {}, ifMatch = null } = actionOf(name);
   const [collection, defaultTag] =
     on === null && path !== null ? ['', 'Datacenter'] : OBJECT_PATHS[on ?? 'fault'];
-  const sent = Object.entries(fields).filter(([, { inRequest }]) => inRequest !== false);
+  const sent = Object.entries(fields).flatMap(([key, field]) =>
+    field.inRequest === false ? [] : [[key, { ...field, ...field.inRequest }] as const],
+  );
   const regular = operation({
     method: 'POST',
     path: collection + (on === null ? '' : `/{${on}}`) + (path === null ? '' : `/${path}`),

@@ -5,6 +5,8 @@ import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../domain/money/figures.ts';
 import {
   cleanLine,
   cleanName,
+  CLUSTER_NAME_RULE,
+  isClusterName,
   isNameButInvisible,
   isReadable,
   isVisible,
@@ -66,6 +68,11 @@ export const TEXTS: Record<TextRule, (limits: FieldLimits) => z.ZodString> = {
   name: () =>
     z.string(NAME_ERROR).overwrite(cleanName).regex(NAME_PATTERN, NAME_ERROR).refine(isVisible, NAME_ERROR),
   newName: ({ max = LONGEST_NAME }) => newName(max).regex(NAME_PATTERN, NAME_ERROR),
+  newClusterName: (limits) =>
+    TEXTS.newName(limits).refine(
+      (name) => !NAME_PATTERN.test(name) || !isVisible(name) || isClusterName(name),
+      { error: `a name: ${CLUSTER_NAME_RULE}` },
+    ),
   newItemName: () =>
     newName(LONGEST_NAME).refine((name) => name === '' || NAME_PATTERN.test(name), NAME_ERROR),
   fileName: () =>

@@ -32,6 +32,7 @@ export type TextRule =
   | 'label'
   | 'name'
   | 'newName'
+  | 'newClusterName'
   | 'newItemName'
   | 'fileName'
   | 'share'
@@ -82,8 +83,8 @@ type Options = {
   empty?: string;
   /** The generic form has no control for the field. */
   inForm?: false;
-  /** Only the journal has the field. */
-  inRequest?: false;
+  /** False: only the journal has the field. Otherwise a stricter rule than that for stored actions. */
+  inRequest?: false | { rule: TextRule };
   /** Overrides for files; null if a file cannot have the field. */
   inFile?: (FieldLimits & { rule?: TextRule; description?: string; defaultValue?: unknown }) | null;
 };

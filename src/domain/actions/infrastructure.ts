@@ -134,6 +134,7 @@ export const INFRASTRUCTURE_ACTIONS = {
     fields: {
       name: text('newName', {
         creates: 'cluster',
+        inRequest: { rule: 'newClusterName' },
         description: 'Name of the cluster; no host or other cluster may have it',
       }),
       nodes: list(id('host'), [1, LARGEST.nodes], {
@@ -166,6 +167,7 @@ export const INFRASTRUCTURE_ACTIONS = {
     fields: {
       name: text('newName', {
         creates: 'guestCluster',
+        inRequest: { rule: 'newClusterName' },
         description: 'The name under which clients reach the application',
       }),
       kind: labeled(

@@ -14,8 +14,10 @@ type Growth = Pick<Lun, 'growth'> | undefined;
 export const fileMB = ({ usedMB, rateMBh, sizeMB }: VmDisk, lun: Growth, now: SimMs): number =>
   rateMBh > 0 && lun?.growth ? Math.min(sizeMB, usedMB + (rateMBh * (now - lun.growth.at)) / HOUR) : usedMB;
 
+type VmFiles = { disks: readonly VmDisk[]; checkpoints: readonly { files: readonly number[] }[] };
+
 /** Returns the size of all files of the disk at `index`, including those of checkpoints. */
-export const allFilesMB = (vm: Vm, index: number, lun: Growth, now: SimMs): number =>
+export const allFilesMB = (vm: VmFiles, index: number, lun: Growth, now: SimMs): number =>
   vm.checkpoints.reduce((sum, { files }) => sum + (files[index] ?? 0), fileMB(vm.disks[index], lun, now));
 
 /**

@@ -62,3 +62,15 @@ it('given a size in GB, then the limits that its problem names are accepted, and
   const sizes = ['0.06', '0.0625', '65536', '4500000', '1e3'].map((text) => gigabytesAsMB(text, LUN_SIZES));
   expect(sizes).toEqual([null, 64, 67_108_864, null, null]);
 });
+
+it('given a field in MB, then the limits in its hint are short, and are accepted as they are written', () => {
+  const limitsOf = ({ field }: (typeof FIELDS)[number]) =>
+    field.shape.is === 'number' && field.shape.unit === 'MB'
+      ? (/From (.+?) to (.+?)\./.exec(hintOf(field))?.slice(1) ?? [])
+      : [];
+  expect(refusedOf(limitsOf)).toEqual([]);
+  expect(FIELDS.flatMap(limitsOf).filter((limit) => !/^\d{1,4} [MGT]B$/.test(limit))).toEqual([]);
+  const memory = FIELDS.find(({ place }) => place === 'configureMemory body.ramMB')!;
+  expect(limitsOf(memory)).toEqual(['32 MB', '240 TB']);
+  expect(memory.problemWith('241tb')?.reason).toBe('Memory is 241 TB, which is out of range.');
+});

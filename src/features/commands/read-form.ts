@@ -23,9 +23,27 @@ type Read = { value: unknown } | { problem: FieldProblem };
 
 const refused = (reason: string, next: string): Read => ({ problem: { reason, next } });
 
+const MB_IN = { TB: 1_048_576, GB: 1_024, MB: 1 };
+
+/** Uses the largest unit that gives a whole number, so that a limit is exact and can be typed as it is written. */
+const sizeText = (megabytes: number): string => {
+  const [unit, size] = Object.entries(MB_IN).find(([, it]) => megabytes >= it && megabytes % it === 0) ?? [
+    'MB',
+    1,
+  ];
+  return `${megabytes / size} ${unit}`;
+};
+
+/** Returns megabytes, which is also the unit of a bare number. */
+const parseSize = (text: string): number => {
+  const [, amount = text, unit = 'MB'] = /^(.*\d)\s*([MGT]B)$/.exec(text.trim().toUpperCase()) ?? [];
+  return Number(amount) * MB_IN[unit as keyof typeof MB_IN];
+};
+
 export const numberFieldText = (amount: number, { unit }: NumberShape): string => {
   if (unit === 'duration') return durationText(amount);
   if (unit === 'time') return formatMinute(amount);
+  if (unit === 'MB') return sizeText(amount);
   return unit === null ? String(amount) : `${amount} ${unit}`;
 };
 
@@ -51,7 +69,7 @@ export const durationExamples = (shape: NumberShape): string =>
 
 const readNumber = (label: string, text: string, shape: NumberShape): Read => {
   const { unit, whole, min, max } = shape;
-  const value = unit === 'duration' ? parseTypedDuration(text) : Number(text.trim());
+  const value = unit === 'duration' ? parseTypedDuration(text) : (unit === 'MB' ? parseSize : Number)(text);
   if (value === null)
     return refused(
       `"${text}" is not a duration.`,

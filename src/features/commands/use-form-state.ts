@@ -65,7 +65,7 @@ export const useFormState = (options: FormOptions) => {
   const [outdated, setOutdated] = useState<CurrentSettings | null>(null);
   /** Number of refused requests. */
   const [refusals, setRefusals] = useState(0);
-  const { form, values, settings, error, isReady } = useForm(options, edits);
+  const { form, values, settings, lock, error, isReady } = useForm(options, edits);
   const fields = form.fields.filter(
     (field) => (isReady || field.part === 'params') && isApplicable(field, form.fields, values),
   );
@@ -141,7 +141,7 @@ export const useFormState = (options: FormOptions) => {
     refusals,
     label: Object.keys(lost).length > 0 ? form.title : formActionText(tables, form, values),
     refusedIn,
-    obstacle,
+    obstacle: obstacle ?? lock,
     change,
     submit,
     read,

@@ -8,6 +8,7 @@ import type { FormProblems } from './read-form.ts';
 import { initialValues, fieldKeyOf, withSettings, type FormValues } from './start-values.ts';
 import { isChoiceLost, knownField, knownNames, withKnownNames } from './known-names.ts';
 import { useBackupChoice } from './backup-choice.ts';
+import { useMemoryLimits } from './memory-limits.ts';
 
 export type FormStart = {
   form: ActionForm;
@@ -69,13 +70,15 @@ export const useForm = ({ form: bare, chosen }: FormStart, edits: FormValues) =>
   const settings = present.data;
   const set = settings ? withSettings(bare, settings.value) : bare;
   const names = useNames(set, { ...initialValues(set, chosen), ...edits });
-  const form = useBackupChoice(withKnownNames(set, names), address['params.vm']);
+  const named = useBackupChoice(withKnownNames(set, names), address['params.vm']);
+  const { form, lock } = useMemoryLimits(named, address['params.vm']);
   const proposed = useProposedName(form, { ...initialValues(form, chosen), ...edits });
   const values = { ...initialValues(form, chosen), ...proposed, ...edits };
   return {
     form,
     values,
     settings,
+    lock,
     error: present.error,
     isReady: bare.present === null || settings !== undefined,
   };

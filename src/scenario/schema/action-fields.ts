@@ -38,6 +38,7 @@ export const TEXTS: Record<TextRule, (limits: FieldLimits) => z.ZodString> = {
   name: () => name,
   newName: ({ max }) =>
     max ? name.max(max, { error: `a name of at most ${max} characters is needed` }) : name,
+  newClusterName: () => name,
   newItemName: () => name,
   fileName: () => name,
   share: () => witnessShare,

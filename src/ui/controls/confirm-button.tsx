@@ -6,12 +6,20 @@ type ConfirmButtonProps = {
   /** The reason why the button is disabled, or undefined if it is enabled. */
   disabled: string | undefined;
   look?: ComponentProps<typeof Button>['look'];
+  /** Each click of a quick series counts. */
+  repeats?: boolean;
   onClick: () => void;
   children: ReactNode;
 };
 
 /** The button that confirms a dialog. While it is disabled, the reason is shown beside it. */
-export function ConfirmButton({ disabled, look = 'primary', onClick, children }: ConfirmButtonProps) {
+export function ConfirmButton({
+  disabled,
+  look = 'primary',
+  repeats,
+  onClick,
+  children,
+}: ConfirmButtonProps) {
   const id = useId();
   const isDisabled = disabled !== undefined;
   return (
@@ -23,6 +31,7 @@ export function ConfirmButton({ disabled, look = 'primary', onClick, children }:
       )}
       <Button
         look={look}
+        data-repeats={repeats || undefined}
         // The `disabled` attribute would make the button unfocusable, and its reason unreachable with it.
         aria-disabled={isDisabled}
         aria-describedby={isDisabled ? id : undefined}

@@ -5,6 +5,7 @@ import {
   useState,
   type CSSProperties,
   type FormEventHandler,
+  type MouseEvent,
   type ReactNode,
 } from 'react';
 import type { ExplainedWord } from '../text/explained.tsx';
@@ -78,6 +79,16 @@ type ContentProps = Omit<DialogProps, 'open' | 'onClose' | 'hasDraft'> & {
   onChange: FormEventHandler;
 };
 
+/**
+ * Drops the second click of a double click on a dialog's button, which arrives before the button can show that it is
+ * busy. A button that sends nothing, such as a wizard's Next, opts out with `data-repeats`.
+ */
+const dropRepeatedClick = (event: MouseEvent) => {
+  if (event.detail < 2 || (event.target as Element).closest('[data-repeats]')) return;
+  event.preventDefault();
+  event.stopPropagation();
+};
+
 function Content(props: ContentProps) {
   const { title, description, children, buttons, wide, height, word, topic, question, onChange } = props;
   const page = manualPageOf(topic ?? title);
@@ -103,7 +114,11 @@ function Content(props: ContentProps) {
         {children}
       </div>
       {buttons !== undefined && (
-        <div className="ui-dialog-buttons" style={question ? { display: 'none' } : undefined}>
+        <div
+          className="ui-dialog-buttons"
+          onClickCapture={dropRepeatedClick}
+          style={question ? { display: 'none' } : undefined}
+        >
           {buttons}
         </div>
       )}

@@ -17,6 +17,7 @@ import {
   checkMaximumIsFixed,
   checkMemoryIsFixed,
 } from './memory.ts';
+import { allFilesMB } from '../../../domain/storage/file-sizes.ts';
 import type { CheckResult } from '../../checks/command-rule.ts';
 import {
   checkAdaptersAreFixed,
@@ -86,11 +87,11 @@ const deletionOf = (world: ReadWorld, asked: readonly VmId[]): Deletion => {
       hasSavedState: phase.kind === 'saved',
     })),
     disks: going.flatMap((vm) =>
-      vm.disks.map((disk) => ({
+      vm.disks.map((disk, index) => ({
         vm: vm.id,
         name: diskName(vm, disk),
         lun: disk.lun,
-        usedMB: Math.round(disk.usedMB),
+        usedMB: Math.round(allFilesMB(vm, index, world.luns[disk.lun], world.now)),
       })),
     ),
     luns: lunsGoingWith(

@@ -2,10 +2,10 @@
 import { useAnswer } from '../../../api/client/use-current.ts';
 import { powerLabel } from '../../../domain/terms/console-status.ts';
 import { useState } from 'react';
-import { nameMistake } from '../../../api/client/field-text.ts';
 import { NETWORK_ROLES } from '../../../domain/clusters/cluster-networks.ts';
 import type { HostId } from '../../../domain/ids.ts';
 import { nameAfter } from '../../../domain/hosts/new-host.ts';
+import { cleanName, CLUSTER_NAME_RULE, isClusterName } from '../../../domain/names.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import { newestVersionOf, VERSIONS } from '../../../domain/versions/versions.ts';
 import { formatMB } from '../../../lib/format/format.ts';
@@ -35,7 +35,8 @@ const FIELDS = ['name', 'nodes', 'lun', 'share'] as const;
 
 const firstName = ({ clusters, hosts }: Tables): string => {
   const names = [...hosts.values(), ...clusters.values()].map(({ name }) => name);
-  return nameAfter([...clusters.values()].at(-1)?.name ?? 'HVCLUSTER00', names);
+  const next = nameAfter([...clusters.values()].at(-1)?.name ?? 'HVCLUSTER00', names);
+  return isClusterName(next) ? next : nameAfter('HVCLUSTER00', names);
 };
 
 /**
@@ -107,7 +108,9 @@ export function CreateClusterDialog({ onClose }: { onClose: () => void }) {
             value={name}
             onChange={setName}
             longest={63}
-            problem={nameMistake(name) ?? problemAt('name')}
+            problem={
+              isClusterName(cleanName(name)) ? problemAt('name') : `Enter a name of ${CLUSTER_NAME_RULE}.`
+            }
           />
           <Nodes
             hosts={hosts.filter(({ id, cluster, esx }) => (cluster === null && !esx) || nodes.includes(id))}

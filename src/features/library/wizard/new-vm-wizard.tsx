@@ -64,8 +64,12 @@ export function NewVmWizard({ item, earlier, onDone, onClose }: WizardProps) {
       buttons={
         <>
           <Button onClick={onClose}>Cancel</Button>
-          {page > 0 && <Button onClick={() => setPage(page - 1)}>Previous</Button>}
-          <ConfirmButton disabled={stop} onClick={advance}>
+          {page > 0 && (
+            <Button data-repeats onClick={() => setPage(page - 1)}>
+              Previous
+            </Button>
+          )}
+          <ConfirmButton disabled={stop} repeats={page < LAST} onClick={advance}>
             {page === LAST ? `Create ${draft.name}` : 'Next'}
           </ConfirmButton>
         </>

@@ -129,3 +129,15 @@ describe('rows of virtual machines', () => {
     expect(mark(120_000)).toBe('cold boot, memory lost');
   });
 });
+
+it.each(['turnOffVm', 'saveVm'] as const)(
+  'given a machine after %s, then its row still names its host',
+  (action) => {
+    const lab = opened();
+    const vm = vmNamed(lab.engine, 'VM03');
+    const { name } = lab.engine.world.hosts[lab.engine.world.vms[vm].lastHost];
+    accepted(lab.engine, action, { vm });
+    lab.engine.runUntil(300_000);
+    expect(lab.show().find(({ id }) => id === vm)).toMatchObject({ host: null, hostName: name });
+  },
+);

@@ -27,11 +27,12 @@ export type VmRow = {
   jobStatus: string;
   /** The host whose memory it uses. */
   host: HostId | null;
-  hostName: string;
   /** The node that owns its group. */
   ownerName: string;
   /** The host where it runs, or would start. */
   place: HostId;
+  /** The name of `place`. */
+  hostName: string;
   cluster: ClusterId | null;
   activity: string;
   /** The progress of the activity in percent. */
@@ -121,6 +122,7 @@ const createRow = (input: RowInput, parts: Parts): CachedRow => {
   const { vm, group, job, guests } = input;
   const { tables, nameOf } = parts;
   const host = vmHost(vm.phase);
+  const place = host ?? owningHostOf(group, tables) ?? vm.lastHost;
   const owner = group?.owner ? tables.nodes.get(group.owner) : undefined;
   const { status, activity, progress, mark, moves } = timeDependentCells(input, parts);
   const row: VmRow = {
@@ -130,9 +132,9 @@ const createRow = (input: RowInput, parts: Parts): CachedRow => {
     serving: isServing(vm),
     jobStatus: jobText(job),
     host,
-    hostName: host === null ? '' : nameOf(host),
+    hostName: nameOf(place),
     ownerName: owner?.name ?? '',
-    place: host ?? owningHostOf(group, tables) ?? vm.lastHost,
+    place,
     cluster: group?.cluster ?? null,
     activity,
     progress,

@@ -1,16 +1,18 @@
 /** Reads a table of physical servers and assesses them. */
-import { consolidationPriceOf } from '../../analysis/cost/bill/consolidation.ts';
+import { consolidationPriceOf, hostsTotalOf } from '../../analysis/cost/bill/consolidation.ts';
 import { assess } from '../../domain/assessment/assessment.ts';
 import { NO_NAMES } from '../../domain/import/names-in-files.ts';
 import type { ProposedCluster, HostChoice } from '../../domain/assessment/clusters.ts';
 import { datacenterFileOf } from '../../domain/assessment/datacenter-file.ts';
 import { basisOf, figureNamesOf } from '../../domain/money/figures.ts';
 import type { Figures } from '../../domain/money/money.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { LIMITS } from '../../scenario/limits.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { readBook } from '../tables/read-book.ts';
 import { readRecords } from '../tables/records.ts';
+import { cheapestHosts } from './cheapest-hosts.ts';
 import type { AssessmentAnswer, AssessmentFindings, AssessmentQuestion, TruncatedList } from './question.ts';
 import { SAMPLE_TABLE } from './sample.ts';
 import { SERVER_FIELDS } from './server-fields.ts';
@@ -22,7 +24,7 @@ const truncated = <T>(all: readonly T[]): TruncatedList<T> => ({
   count: all.length,
 });
 
-const refused = (reason: string) => ({ datacenter: reason, price: null });
+const refused = (reason: string) => ({ datacenter: reason, scenario: null });
 
 /** Leaves out the figures of the other price list: one of 2008 would put a later datacenter on that list. */
 const figuresFor = ({ os }: HostChoice, entered: Partial<Figures> = {}): Partial<Figures> =>
@@ -38,7 +40,7 @@ const datacenterOf = (
   choice: HostChoice,
   realNames: boolean,
   figures: AssessmentQuestion['figures'],
-): Pick<AssessmentFindings, 'datacenter' | 'price'> => {
+): Pick<AssessmentFindings, 'datacenter'> & { scenario: Scenario | null } => {
   const [hosts, vms] = [clusters.flat().length, clusters.flat(2).length];
   if (vms === 0) return refused('There are no candidates.');
   if (hosts > LIMITS.hosts || clusters.length > LIMITS.clusters || vms > LIMITS.vms)
@@ -56,7 +58,7 @@ const datacenterOf = (
   });
   const parsed = parseScenarioText(text);
   // Creating the datacenter reports the problems of its file.
-  return { datacenter: new Blob([text]), price: parsed.ok ? consolidationPriceOf(parsed.scenario) : null };
+  return { datacenter: new Blob([text]), scenario: parsed.ok ? parsed.scenario : null };
 };
 
 const isSample = async (source: Blob): Promise<boolean> =>
@@ -78,11 +80,12 @@ export const answer = async (question: AssessmentQuestion): Promise<AssessmentAn
     empty,
   };
   if (servers.length === 0 || (problems.length > 0 && !question.leaveOut))
-    return { ...findings, assessment: null, ...refused('The table has not been assessed.') };
-  const { clusters, ...assessment } = assess(servers, question.hosts);
-  return {
-    ...findings,
-    assessment,
-    ...datacenterOf(clusters, assessment.choice, findings.isOwn, question.figures),
-  };
+    return { ...findings, assessment: null, datacenter: 'The table has not been assessed.', price: null };
+  const choice = cheapestHosts(servers, question.hosts, (...hosts) => {
+    const { scenario } = datacenterOf(...hosts, false, question.figures);
+    return scenario && hostsTotalOf(scenario);
+  });
+  const { clusters, ...assessment } = assess(servers, choice);
+  const { datacenter, scenario } = datacenterOf(clusters, choice, findings.isOwn, question.figures);
+  return { ...findings, assessment, datacenter, price: scenario && consolidationPriceOf(scenario) };
 };

@@ -147,6 +147,8 @@ export type StorageObstacle =
   | { kind: 'fileSharing'; network: NetworkId }
   | { kind: 'notPresented'; lun: LunId }
   | { kind: 'otherSite'; lun: LunId; site: SiteId }
+  /** The I/O waits while the host changes to another path. */
+  | { kind: 'pathSwitch' }
   | { kind: 'noPath'; networks: NetworkId[] };
 
 /**
@@ -331,12 +333,12 @@ export type BlockedVms = {
   remedy: (typeof REMEDIES)[number] | null;
 };
 
-/** Virtual machines that still count as available while their I/O is paused. At `until` the first of them loses its disk, or a takeover ends. */
+/** Virtual machines that still count as available while their I/O is paused. At `until` the first of them loses its disk, or a takeover or path switch ends. */
 export type StalledVms = {
   vms: VmId[];
   blocker: ObstacleBlocker;
   until: SimMs;
-  /** Their shared volume can be reached through another node instead, or their LUN through another controller, so they need not go down. */
+  /** Their shared volume can be reached through another node instead, or their LUN through another controller or path, so they need not go down. */
   mayRedirect: boolean;
   /** At `until`, the machines are paused instead of going down. */
   pauses?: true;

@@ -9,6 +9,7 @@ const OBSTACLE_LABELS: Record<Obstacle['kind'], string> = {
   fileSharing: 'File sharing is off',
   otherSite: 'No disk',
   noPath: 'No storage',
+  pathSwitch: 'No storage',
   clusterService: 'No cluster',
   managementService: 'No VMMS',
   configuration: 'Corrupt file',

@@ -453,6 +453,10 @@ export const explainMachines = (
   };
 };
 
+/** The I/O continues automatically, over the other controller or path. */
+const isSwitchover = (obstacle: StalledVms['blocker']['obstacle']): boolean =>
+  obstacle.kind === 'pathSwitch' || (obstacle.kind === 'array' && obstacle.why === 'takeover');
+
 /**
  * Explains why the I/O of virtual machines is paused, and what will happen to them. `isPart`: the previous sentence
  * covers other machines too.
@@ -463,7 +467,7 @@ export const explainStall = (
   isPart = false,
 ): Explanation => {
   const { reason, next: step } = explainObstacle(vms, blocker, textContext);
-  if (blocker.obstacle.kind === 'array' && blocker.obstacle.why === 'takeover') return { reason, next: step };
+  if (isSwitchover(blocker.obstacle)) return { reason, next: step };
   if (mayRedirect) return { reason, next: 'The cluster will try to redirect the I/O through another node.' };
   const left = until - textContext.now;
   const who = isPart || vms.length === 1 ? machinesText(vms, textContext) : 'the virtual machines';

@@ -89,6 +89,8 @@ const ofStorage = (obstacle: StorageObstacle & MergedObstacleFields, subjects: S
   if (obstacle.kind === 'pool') return explainPool(obstacle, subjects.words);
   if (obstacle.kind === 'noPath') return ofPaths(obstacle, subjects);
   const { needed, where, one, words } = subjects;
+  if (obstacle.kind === 'pathSwitch')
+    return { reason: `${where} ${subjects.h.is} switching to another storage path.`, next: '' };
   if (obstacle.kind === 'fileSharing')
     return {
       reason: `${where} ${subjects.h.cannot} use Cluster Shared Volumes, because file and printer sharing ${one.is} off on ${networkPhrase(words.nameOf(obstacle.network))}.`,

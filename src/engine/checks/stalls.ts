@@ -66,6 +66,35 @@ const inTakeover = (world: ReadWorld, seen: Set<VmId>): StalledVms[] =>
     return [{ vms, blocker, until: array.stallUntil, mayRedirect: true }];
   });
 
+/** Returns the host whose change of path a virtual machine waits for: its own, or the one that its I/O is redirected through. */
+export const switchingHostOf = ({ hosts, luns }: ReadWorld, vm: Machine): HostId | undefined =>
+  vm.luns
+    .flatMap((id) => {
+      const { access, mountedOn } = luns[id];
+      const isRedirected = access.some(({ host, how }) => host === vm.lastHost && how === 'redirected');
+      return (isRedirected ? mountedOn : vm.lastHost) ?? [];
+    })
+    .find((host) => hosts[host].pathStallUntil !== null);
+
+/** Returns the virtual machines that wait only for a host to change to another path (F-16). */
+const inPathSwitch = (world: ReadWorld, seen: Set<VmId>): StalledVms[] => {
+  if (readAll(world.hosts).every(({ pathStallUntil }) => pathStallUntil === null)) return [];
+  const waits = readAll(world.vms).flatMap((vm) => {
+    const host = isServing(vm) && !seen.has(vm.id) ? switchingHostOf(world, vm) : undefined;
+    return host ? { vm: vm.id, host } : [];
+  });
+  if (waits.length === 0) return [];
+  const hosts = [...new Set(waits.map(({ host }) => host))];
+  return [
+    {
+      vms: waits.map(({ vm }) => vm),
+      blocker: { kind: 'obstacle', obstacle: { kind: 'pathSwitch' }, hosts, others: 0 },
+      until: Math.min(...hosts.map((id) => world.hosts[id].pathStallUntil!)),
+      mayRedirect: true,
+    },
+  ];
+};
+
 export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): StalledVms[] => {
   const groups = new Map<string, StalledVms>();
   const seen = new Set<VmId>();
@@ -93,7 +122,7 @@ export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): StalledVms[
       group.until = Math.min(group.until, until);
       if (!group.blocker.hosts.includes(vm.lastHost)) group.blocker.hosts.push(vm.lastHost);
     }
-  return [...groups.values(), ...inTakeover(world, seen)];
+  return [...groups.values(), ...inTakeover(world, seen), ...inPathSwitch(world, seen)];
 };
 
 export const frozenIn = (world: ReadWorld): Set<VmId> => {

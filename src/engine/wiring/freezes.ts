@@ -6,7 +6,9 @@ import type { SimEventName } from '../../domain/events.ts';
 import type { SimEventId, VmId } from '../../domain/ids.ts';
 import { NO_FREEZES } from '../../domain/outages/freezes.ts';
 import type { Freeze } from '../../domain/records/outages.ts';
-import { frozenIn, takeoverOf } from '../checks/stalls.ts';
+import { switchMs } from '../../domain/storage/fabrics.ts';
+import { frozenIn, isInTakeover, switchingHostOf, takeoverOf } from '../checks/stalls.ts';
+import { eventOf } from '../kernel/history.ts';
 import type { FreezeWatch } from '../kernel/kernel.ts';
 import { OUTAGES_LISTED, reasonEventsOf } from '../kernel/outages.ts';
 import type { World } from '../kernel/world.ts';
@@ -22,8 +24,22 @@ const holdOf = ({ vms, luns }: World, vm: VmId): SimEventId | undefined =>
     })
     .at(0);
 
+/** The event with which a controller or a path began to hand over the I/O of a virtual machine. */
+const switchoverOf = (world: World, id: VmId): SimEventId | undefined => {
+  const vm = world.vms[id];
+  if (vm.luns.some((lun) => isInTakeover(world, world.luns[lun]))) return takeoverOf(world, vm.luns);
+  const host = switchingHostOf(world, vm);
+  if (!host) return undefined;
+  const lostAt = world.hosts[host].pathStallUntil! - switchMs(world.hosts[host]);
+  for (let next = world.nextFact - 1; ; next -= 1) {
+    const event = eventOf(world.history, next);
+    if (!event || event.at < lostAt) return undefined;
+    if (event.kind === 'storagePathLost' && event.ids.host === host) return next;
+  }
+};
+
 const openFreeze = (world: World, vm: VmId, lastEventId: SimEventId): Freeze => {
-  const because = holdOf(world, vm) ?? takeoverOf(world, world.vms[vm].luns) ?? lastEventId;
+  const because = holdOf(world, vm) ?? switchoverOf(world, vm) ?? lastEventId;
   const reasons = reasonEventsOf(world.history, because);
   return { vm, from: world.now, to: null, planned: false, because, endedBy: null, reasons };
 };
@@ -63,6 +79,9 @@ export const freezeWatch: FreezeWatch = {
     'controllerFailedOver',
     'controllerReturned',
     'arrayGoesOn',
+    'storagePathLost',
+    'storagePathSwitched',
+    'storagePathBack',
     'poolVolumeDetached',
     'poolVolumeLost',
     'volumeWaits',

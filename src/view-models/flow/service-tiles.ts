@@ -59,6 +59,7 @@ const LACKS: Partial<Record<Blocker['kind'] | Obstacle['kind'], string>> = {
   pool: 'storage',
   lun: 'storage',
   noPath: 'storage',
+  pathSwitch: 'storage',
   lunFull: 'storage',
   memory: 'memory',
   clusterStopped: 'cluster',

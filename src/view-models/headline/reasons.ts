@@ -49,6 +49,7 @@ export const obstacleReason = (
   const briefly = ({ who, its }: Subject) => {
     if (obstacle.kind === 'memory') return `no host has enough free memory for ${who}`;
     if (obstacle.kind === 'pool' && obstacle.why !== 'dataLost') return `the volumes of ${who} are offline`;
+    if (obstacle.kind === 'pathSwitch') return 'the I/O is switching to another storage path';
     if (obstacle.kind === 'noPath' || obstacle.kind === 'lun') return `${who} cannot reach ${its} disks`;
     return `${who} cannot start`;
   };

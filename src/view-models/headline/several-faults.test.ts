@@ -3,14 +3,17 @@ import { MINUTE, SECOND } from '../../domain/units.ts';
 import { briefPausesIn } from '../../store/selectors/storage/disk-waits.ts';
 import { openDatacenter } from '../testing/datacenter.ts';
 
-it('given a host that switches its storage path, then the paused I/O of its machines is counted while it lasts', () => {
+it('given a host that switches its storage path, then its machines are frozen while it lasts', () => {
   const lab = openDatacenter('three-nodes');
   lab.inject({ kind: 'storagePathLoss', host: 'host:2', path: 'active' });
   lab.after(1);
   const { length } = lab.engine.world.hosts['host:2'].vms;
-  expect(briefPausesIn(lab.state())).toBe(length);
+  expect(lab.headline()).toMatchObject({
+    sentence: `The I/O of ${length} machines is frozen.`,
+    detail: `${lab.engine.world.hosts['host:2'].name} is switching to another storage path.`,
+  });
   lab.after(2 * MINUTE);
-  expect(briefPausesIn(lab.state())).toBe(0);
+  expect(lab.state().diagnosis.stalled).toEqual([]);
 });
 
 it('given the loss of a node beside paused I/O, then the headline does not say that no machine was affected', () => {

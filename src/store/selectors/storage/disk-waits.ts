@@ -1,6 +1,6 @@
 /**
- * Detects I/O pauses that the diagnosis omits: while a volume changes its coordinator or a host its storage path, and
- * all pauses in a drill.
+ * Detects I/O pauses that the diagnosis omits: while a volume changes its coordinator, and all
+ * pauses in a drill.
  */
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -12,8 +12,6 @@ export const waitsForDisk = ({ luns, lastHost }: Vm, tables: Tables): boolean =>
   luns.some((id) => {
     const lun = tables.luns.get(id);
     const access = lun?.access.find(({ host }) => host === lastHost);
-    const through = access?.how === 'direct' ? lastHost : lun?.mountedOn;
-    if (through && typeof tables.hosts.get(through)?.pathStallUntil === 'number') return true;
     return access ? access.how === 'waiting' : lun?.mountedOn === lastHost && lun.frozen !== null;
   });
 
@@ -22,15 +20,9 @@ const waitingLuns = recordsWhere(
   ({ access, frozen }) => frozen !== null || access.some(({ how }) => how === 'waiting'),
 );
 
-const switchingHosts = recordsWhere('hosts', ({ pathStallUntil }) => pathStallUntil !== null);
-
-/** Other hosts may redirect their I/O through one that is switching paths. */
-const suspectLuns = (state: DatacenterState) =>
-  switchingHosts(state).length > 0 ? [...state.tables.luns.values()] : waitingLuns(state);
-
 /** How many virtual machines count as available although their I/O waits. */
 export const briefPausesIn = (state: DatacenterState): number =>
-  [...new Set(suspectLuns(state).flatMap(({ vms }) => vms))].filter((id) => {
+  [...new Set(waitingLuns(state).flatMap(({ vms }) => vms))].filter((id) => {
     const vm = state.tables.vms.get(id);
     return vm && isServing(vm) && !isFrozenIn(state, id) && waitsForDisk(vm, state.tables);
   }).length;

@@ -161,12 +161,9 @@ const VM_DIFFERENCES: readonly Difference[] = [
     of: ['available'],
     when: ({ vm: { luns, lastHost }, world }) =>
       luns.some((id) => {
-        const { access, frozen, kind, mountedOn } = world.luns[id];
+        const { access, frozen, kind } = world.luns[id];
         const waits = access.some(({ host, how }) => host === lastHost && how === 'waiting');
-        const isDirect = access.some(({ host, how }) => host === lastHost && how === 'direct');
-        const through = isDirect ? lastHost : mountedOn;
-        const switches = through !== null && world.hosts[through].pathStallUntil !== null;
-        return waits || switches || (kind === 'plain' && frozen !== null);
+        return waits || (kind === 'plain' && frozen !== null);
       }),
   },
 ];

@@ -12,7 +12,7 @@ tour('sites: a lost site and its failover', async ({ page, lab, look }) => {
   await page.getByRole('button', { name: 'Fail over…' }).waitFor();
   await look('sites-lost');
   await page.getByRole('button', { name: 'Fail over…' }).click();
-  await page.getByText(/Users will work again/).waitFor();
+  await page.getByText(/after the failover begins/).waitFor();
   await look('sites-failover-dialog');
   await page.getByRole('button', { name: 'Cancel' }).click();
   await lab.runFile(withOrders(sample('two-sites'), lost, forced), 1_200_000);

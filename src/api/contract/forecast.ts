@@ -178,3 +178,7 @@ export const shownForecast = z
 export const precision = z.enum(['full', 'rough']).optional().meta({
   description: 'With rough, a power loss may be played 19 times instead of up to 120. The default is full',
 });
+
+export const failoverWait = z.int().nullable().optional().meta({
+  description: 'How long people wait from the start of the failover; null if some keep waiting',
+});

@@ -9,7 +9,7 @@ import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { onVm, time } from './replicas.ts';
 import { z } from './schema.ts';
-import { warnings } from './forecast.ts';
+import { failoverWait, warnings } from './forecast.ts';
 
 const forecast = z.object({
   vm: vmId,
@@ -47,7 +47,10 @@ export const replicaForecast = operation({
       .meta({ description: 'The network adapters of the replicas are connected first' }),
     with: others,
   }),
-  answer: { status: 200, schema: z.object({ at: simMs, machines: z.array(forecast), warnings }) },
+  answer: {
+    status: 200,
+    schema: z.object({ at: simMs, machines: z.array(forecast), waitMs: failoverWait, warnings }),
+  },
 });
 
 export const replicaSetup = operation({

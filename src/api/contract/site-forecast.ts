@@ -6,7 +6,7 @@ import { arrayId, simMs, siteId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 import { outcomeSchema } from './sites.ts';
-import { warnings } from './forecast.ts';
+import { failoverWait, warnings } from './forecast.ts';
 
 const flag = (defaultValue: 'true' | 'false') => z.enum(['true', 'false']).default(defaultValue);
 
@@ -24,6 +24,7 @@ export const siteFailoverForecast = operation({
       refusal: refusalSchema.nullable().meta({ description: 'Why the failover would be refused now' }),
       warnings,
       outcome: outcomeSchema.nullable(),
+      waitMs: failoverWait,
     }) satisfies z.ZodType<FailoverForecast>,
   },
 });

@@ -1,5 +1,6 @@
 /** What a move means for people. It is longer than the downtime of a machine, because they must reconnect. */
 import { formatDuration } from '../../lib/format/format.ts';
+import { aboutText } from '../diagnosis/way-back-text.ts';
 import { amountText } from '../money/amount-text.ts';
 import type { SimMs } from '../units.ts';
 
@@ -13,6 +14,13 @@ export type MovePrice = {
 
 /** The price is calculated only on request, because that plays the datacenter twice more. */
 export type WithPrice = { price?: MovePrice | undefined };
+
+/** How long people wait from the start of a failover; null if some keep waiting. It is calculated only for dialogs. */
+export type WithWait = { waitMs?: SimMs | null | undefined };
+
+/** Rounds as the button of the failover does. Empty without a wait that ends. */
+export const remainingWaitText = ({ waitMs }: WithWait): string =>
+  waitMs ? `Everyone works again ${aboutText(waitMs)} after the failover begins.` : '';
 
 export const priceText = ({ waitMs, cost, currency }: MovePrice, isMinimum = false): string => {
   if (waitMs === 0) return 'The users of services do not have to wait.';

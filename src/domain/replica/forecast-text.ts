@@ -1,5 +1,6 @@
 /** The texts of the forecast for a failover to replicas. */
 import { approximateTimeText, machinesText, sentences, type TextContext } from '../diagnosis/wording.ts';
+import { remainingWaitText, type WithWait } from '../forecasts/move-price.ts';
 import { refusalText } from '../refusals.ts';
 import { reasonAndNext } from '../refusals/refusal-info.ts';
 import { joinedLoss, copyLossText } from '../replication/loss.ts';
@@ -7,11 +8,12 @@ import type { ReplicaFailoverChoice, ReplicaVmForecast } from './replica.ts';
 
 type Names = Pick<TextContext, 'nameOf'>;
 
-/** Summarizes the forecast for the `machines` that would be failed over. */
+/** Summarizes the forecast for the `machines` that would be failed over. Their own time is told only if the people's is not known. */
 export const forecastText = (
   kind: ReplicaFailoverChoice['kind'],
   machines: readonly ReplicaVmForecast[],
   textContext: Names,
+  wait: WithWait,
 ): string => {
   const ready = machines.filter(({ readyInMs }) => readyInMs !== null);
   const ms = Math.max(0, ...ready.map(({ readyInMs }) => readyInMs!));
@@ -30,7 +32,8 @@ export const forecastText = (
   return sentences(
     paused.length > 0 &&
       `${machinesText(paused, textContext)} would be turned off first, which loses all data in memory.`,
-    ready.length > 0 && `${who} would be available again within ${approximateTimeText(ms)}.`,
+    remainingWaitText(wait) ||
+      (ready.length > 0 && `${who} would be available again within ${approximateTimeText(ms)}.`),
     `The failover loses ${copyLossText(loss, machines.length)}.`,
   );
 };

@@ -14,6 +14,7 @@ import type { Backlog } from '../replication/replication.ts';
 import type { Scenario } from '../scenario.ts';
 import { type SimMs, DAY } from '../units.ts';
 import type { WithWarnings } from '../forecasts/forecast.ts';
+import type { WithWait } from '../forecasts/move-price.ts';
 
 export const FREQUENCIES = [30, 300, 900] as const;
 export const MAX_RECOVERY_POINTS = 24;
@@ -429,4 +430,4 @@ export type ReplicaVmForecast = Pick<CopyLoss, 'missingDisks'> & {
 /** Why each virtual machine could not be replicated even after both ends are prepared; null: it could. */
 export type ReplicaSetup = WithWarnings & { machines: { vm: VmId; refusal: Refusal | null }[] };
 
-export type ReplicaForecast = WithWarnings & { at: SimMs; machines: ReplicaVmForecast[] };
+export type ReplicaForecast = WithWarnings & WithWait & { at: SimMs; machines: ReplicaVmForecast[] };

@@ -3,6 +3,7 @@ import type { ArrayId, GroupId, JobId, ResourceId, SiteId, VmId } from '../ids.t
 import type { Refusal } from '../refusals.ts';
 import type { SimMs } from '../units.ts';
 import type { WithWarnings } from '../forecasts/forecast.ts';
+import type { WithWait } from '../forecasts/move-price.ts';
 
 /** The start order: each tier starts before those that need it (R-1147). */
 export const TIERS = ['volumes', 'directory', 'databases', 'mail', 'applications', 'web'] as const;
@@ -57,7 +58,8 @@ export type SiteFailover = FailoverOutcome & {
 };
 
 /** With a refusal, nothing else is predicted. An outcome without an end takes longer than a forecast looks ahead. */
-export type FailoverForecast = WithWarnings & { refusal: Refusal | null; outcome: FailoverOutcome | null };
+export type FailoverForecast = WithWarnings &
+  WithWait & { refusal: Refusal | null; outcome: FailoverOutcome | null };
 
 /**
  * Whether the virtual machines were already running in the target site when the failover began, as the second set of a

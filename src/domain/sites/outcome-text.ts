@@ -1,4 +1,4 @@
-/** The outcome of a site failover in words: the work that was lost, and the time until users worked again. */
+/** The outcome of a site failover in words: the work that was lost, and the time until its machines were available. */
 import { formatDuration } from '../../lib/format/format.ts';
 import {
   approximateTimeText,
@@ -40,14 +40,14 @@ export const outcomeText = (outcome: FailoverOutcome, textContext: Names, isFore
   const { workLostMs, leftOff, unreached, twoTruths, failure, to } = outcome;
   const ms = failoverRecoveryMs(outcome);
   const off = verbsFor(leftOff.length, { isPast: true });
-  const users = leftOff.length + unreached.length > 0 ? 'Some users' : 'Users';
+  const vms = leftOff.length + unreached.length > 0 ? 'Some machines' : 'The machines';
   return sentences(
     failure !== null && `The failover ${isForecast ? 'will stop' : 'stopped'} because ${failure}.`,
     workLostMs !== null && workLostText({ ...outcome, workLostMs }, isForecast),
     ms !== null &&
       (isForecast
-        ? `${users} will work again after about ${approximateTimeText(ms)} of downtime.`
-        : `${users} could work again after ${wholeSeconds(ms)}.`),
+        ? `${vms} will be available after about ${approximateTimeText(ms)} of downtime.`
+        : `${vms} were available after ${wholeSeconds(ms)}.`),
     unreached.length > 0 &&
       `Users ${isForecast ? 'will' : 'could'} not reach ${machinesText(unreached, textContext)} in ${textContext.nameOf(to)}.`,
     leftOff.length > 0 &&

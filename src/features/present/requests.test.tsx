@@ -171,7 +171,7 @@ describe('given a lost site', () => {
     const { failover } = lost();
     pick(/^Site A/);
     choose('Fail over site');
-    await screen.findByText(/will be lost\. Users will work again/);
+    await screen.findByText(/will be lost\. Everyone works again/);
     expect(failover()).toBeNull();
     choose('Force the failover of Site A');
     await waitFor(() => expect(failover()).toMatchObject({ forced: true }));

@@ -73,7 +73,7 @@ it('given a story file with its own amounts, then they are all that counts, what
   expect(opened).toMatchObject({ takes: 'amounts' });
   const { beats } = (opened as OpenStoryResult).story;
   expect(beats[1]).toMatchObject({ from: 0, playsFrom: 3_000, to: 11_000 });
-  expect(beats[3].result).toBe('All four are available again after 1 min 37 s.');
+  expect(beats[3].result).toBe('Everyone works again after 2 min 37 s.');
   expect(beats[4].screen).toBe('The cluster cut the cost from $37,200 to $237.');
   expect(beats[4].figures[1].amount).toBe(
     Math.round((4_800 * 96.9 + 2_400 * 93.9 + 1_200 * 74.1 + 900 * 83.1) / 3_600),

@@ -1,4 +1,6 @@
 /** The forecast texts for a site failover, shown in its dialog and on the stage. */
+import { sentences } from '../../domain/diagnosis/wording.ts';
+import { remainingWaitText } from '../../domain/forecasts/move-price.ts';
 import type { NameOf } from '../../domain/outages/event-text.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
@@ -20,7 +22,9 @@ export const failoverForecastText = (forecast: Awaited, nameOf: NameOf): string 
   if (!forecast) return forecast === null ? 'The forecast could not be loaded.' : 'Calculating the forecast…';
   const { outcome } = forecast;
   if (outcome === null) return whyRefused(forecast)!;
-  return outcome.endedAt === null && outcome.failure === null
-    ? 'The link needs more than a week for the backlog, and the virtual machines will be offline all that time.'
-    : outcomeText(outcome, { nameOf }, true);
+  if (outcome.endedAt === null && outcome.failure === null)
+    return 'The link needs more than a week for the backlog, and the virtual machines will be offline all that time.';
+  // The time of the machines is told only if the people's is not known.
+  const wait = remainingWaitText(forecast);
+  return sentences(outcomeText(wait ? { ...outcome, availableAt: null } : outcome, { nameOf }, true), wait);
 };

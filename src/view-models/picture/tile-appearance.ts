@@ -5,6 +5,7 @@ import { blockerLabel } from '../../domain/diagnosis/labels.ts';
 import type { AppKey } from '../../domain/machines/guests.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { hasColdBootMark, isActive, vmStatus } from '../../domain/machines/vm-status.ts';
+import { MINUTE } from '../../domain/units.ts';
 import { blockedIn, clusterDiagnosisIn } from '../../store/selectors/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { waitsForDisk } from '../../store/selectors/storage/disk-waits.ts';
@@ -30,7 +31,7 @@ export type TileAppearance = {
   more?: string;
   /** The time until the machine is available, if known. */
   left?: string;
-  /** The same as minutes and seconds, for a narrow tile. */
+  /** The same in whole minutes, for a narrow tile. */
   briefLeft?: string;
   fraction?: number;
   /** The machine's data are encrypted, which no restart mends. It gets a lock in place of the cross. */
@@ -160,12 +161,8 @@ const availableAppearance = (vm: Vm, { tables, at }: DatacenterState): TileAppea
   return { ...plain('ok', APP_LABELS[vm.app], 'Running'), more: hasColdBootMark(vm, at) ? COLD_BOOT : size };
 };
 
-/** Formats a remaining time between a minute and an hour as 2:44. */
-const briefTimeText = (ms: number): string => {
-  const seconds = Math.ceil(ms / 1_000);
-  if (seconds < 60 || seconds >= 3_600) return timeLeftText(ms);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-};
+const briefTimeText = (ms: number): string =>
+  timeLeftText(ms < MINUTE ? ms : Math.round(ms / MINUTE) * MINUTE);
 
 /** Returns null unless the machine is recovering or moving. */
 const recoveryAppearance = (vm: Vm, state: DatacenterState): TileAppearance | null => {

@@ -48,6 +48,18 @@ function* measured(start: World, clusters: Clusters, from: SimMs, to: SimMs) {
   };
 }
 
+/**
+ * Returns how long people wait from now on, in a play of a failover that ends in `after`. Unlike a price, it includes
+ * the wait that is in progress. Returns null if some keep waiting, or if too much happens.
+ */
+export function* remainingWaitOf(world: World, after: World): Sliced<SimMs | null> {
+  const clusters = Object.values(world.clusters).map(({ id }) => id);
+  const played = yield* measured(after, clusters, world.now, after.now + aftermathMs(world));
+  return played?.incidents.every(({ isOpen }) => !isOpen)
+    ? sumOf(played.incidents, (it) => affectedMs(it))
+    : null;
+}
+
 /** Identifies a hindrance in both plays, although it may be split differently in each. */
 const keyOf = ({ interval, outage }: Disruption): string =>
   interval

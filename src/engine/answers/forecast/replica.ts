@@ -28,6 +28,7 @@ import { diagnoseAmong } from '../diagnosis/diagnose.ts';
 import { clustersWithProblems } from '../diagnosis/clusters.ts';
 import { textContextIn } from '../diagnosis/text-context.ts';
 import { MAX_WORK, playTypical, type PlayFunction } from './play.ts';
+import { remainingWaitOf } from './price.ts';
 
 /** A lagging replica may need days to receive its logs. */
 const LIMITS = { ms: 7 * DAY, work: 16 * MAX_WORK };
@@ -181,6 +182,7 @@ export function* forecastReplicas(
   world: World,
   choice: ReplicaFailoverChoice,
   play: PlayFunction = playTypical,
+  hasWait = false,
 ): Sliced<ReplicaForecast | Refusal> {
   const unknown = choice.vms.find((vm) => !Object.hasOwn(world.vms, vm));
   if (unknown) return refuse('unknown-vm', 'vm', { id: unknown });
@@ -197,5 +199,6 @@ export function* forecastReplicas(
       ? forecastOf(world, played!.world, it, choice.kind)
       : { ...NOTHING, vm: vms[i], refusal: it, cautions: [] },
   );
-  return { at: world.now, machines, warnings: played!.warnings };
+  const wait = hasWait && choice.kind !== 'test' && { waitMs: yield* remainingWaitOf(world, played!.world) };
+  return { at: world.now, machines, warnings: played!.warnings, ...wait };
 }

@@ -6,6 +6,7 @@ import type { FailoverForecast } from '../../../domain/sites/failover.ts';
 import { DAY } from '../../../domain/units.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { MAX_WORK, playTypical, type PlayFunction } from './play.ts';
+import { remainingWaitOf } from './price.ts';
 import { copy } from '../../kernel/copy.ts';
 import type { World } from '../../kernel/world.ts';
 
@@ -16,6 +17,7 @@ export function* forecastFailover(
   world: World,
   args: ActionArgs['failOverSite'],
   play: PlayFunction = playTypical,
+  hasWait = false,
 ): Sliced<FailoverForecast> {
   let refusal: Refusal | null = null;
   const played = yield* play(world, {
@@ -36,6 +38,7 @@ export function* forecastFailover(
   return {
     refusal,
     warnings: played.warnings,
+    ...(hasWait && { waitMs: yield* remainingWaitOf(world, played.world) }),
     outcome: copy({
       ...course,
       ...joinedFlaws([rest]),

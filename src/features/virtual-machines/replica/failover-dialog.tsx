@@ -185,7 +185,9 @@ function Forecast({ kind, forecast }: { kind: Kind; forecast: ReplicaForecast })
   const played = machines.filter(({ pointAt }) => pointAt !== null);
   return (
     <>
-      {played.length > 0 && <ForecastSentence>{forecastText(kind, played, { nameOf })}</ForecastSentence>}
+      {played.length > 0 && (
+        <ForecastSentence>{forecastText(kind, played, { nameOf }, forecast)}</ForecastSentence>
+      )}
       <ForecastWarnings of={forecast} />
       {forecastRemarks(machines, { nameOf }).map((text) => (
         <p key={text}>

@@ -38,7 +38,7 @@ import type { Downtime, ExplainedOutage, ListedOutage } from '../domain/records/
 import type { ListedIncident, DescribedIncident } from '../domain/outages/outage-groups.ts';
 import type { Film } from '../domain/film/film.ts';
 import type { RecoveryStep, DescribedPlan } from '../domain/outages/recovery-plan.ts';
-import type { WayBack } from '../domain/outages/way-back.ts';
+import type { WaysAhead } from '../domain/outages/unattended.ts';
 import type { Refusal } from '../domain/refusals.ts';
 import type { Scenario, TimedAction } from '../domain/scenario.ts';
 import type { BranchInfo, TimelineOutline } from '../domain/replay/timeline.ts';
@@ -220,8 +220,11 @@ type BasicQueries = {
     /** `downtime` is the total of all outages so far. */
     answer: { outages: ListedOutage[]; downtime: Downtime };
   };
-  /** Lists only the machines or services with at least `least` outages on the time axis. */
-  recentDowntime: { args: { of: 'machines' | 'services'; least: number }; answer: RecentDowntime[] };
+  /** Lists only the machines or services with at least `least` outages on the time axis, or since the start. */
+  recentDowntime: {
+    args: { of: 'machines' | 'services'; least: number; period?: 'hour' | 'all' };
+    answer: RecentDowntime[];
+  };
   /** For one object, or the whole datacenter; null if there is no such object. */
   recentFailures: { args: { of?: LoadSubject }; answer: RecentFailures | null };
   /** The newest first. */
@@ -265,7 +268,7 @@ type BasicQueries = {
   recoveryPlan: { args: Record<string, never>; answer: DescribedPlan };
   /** The worker adds `since`, the start of the last gesture, and the steps of a plan that are still to come. */
   film: { args: { since?: SimMs; planned?: readonly RecoveryStep[] }; answer: Film | null };
-  wayBack: { args: Record<string, never>; answer: WayBack };
+  wayBack: { args: Record<string, never>; answer: WaysAhead };
   /** If the action were started now. */
   actionForecast: {
     args: PlannedAction & ForecastPrecision & { isPriced?: boolean };

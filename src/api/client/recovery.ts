@@ -1,7 +1,7 @@
 /** Requests for the recovery plan. */
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { DescribedPlan } from '../../domain/outages/recovery-plan.ts';
-import type { WayBack } from '../../domain/outages/way-back.ts';
+import type { WaysAhead } from '../../domain/outages/unattended.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { call, type CallOptions } from './call.ts';
@@ -13,7 +13,7 @@ import { useAnswer, type CurrentAnswer } from './use-current.ts';
 export const useRecoveryPlan = (enabled = true): CurrentAnswer<DescribedPlan> =>
   useAnswer('recoveryPlan', { enabled, isCostly: true });
 
-export const useWayBack = (enabled: boolean): CurrentAnswer<WayBack> =>
+export const useWayBack = (enabled: boolean): CurrentAnswer<WaysAhead> =>
   useAnswer('wayBack', { enabled, isCostly: true });
 
 /** Runs or stops the plan. A refusal is shown to the user. */

@@ -4,7 +4,7 @@
  */
 import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
 import type { RecoveryStep, DescribedPlan } from '../../domain/outages/recovery-plan.ts';
-import type { WayBack } from '../../domain/outages/way-back.ts';
+import type { WaysAhead } from '../../domain/outages/unattended.ts';
 import { copyStep, missingDisks } from './copy-loss.ts';
 import { clusterId, guestClusterId, hostId, nodeId, siteId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
@@ -280,10 +280,21 @@ const wayBack = z
       faults: described(z.int(), 'The number of active faults that none of these warnings names'),
       isHindered: described(z.boolean(), 'People still wait, or work slowly'),
     }),
+    unattended: described(
+      z
+        .object({
+          waitEndsAt: time('The end of the incident in progress').nullable(),
+          keepsWaiting: described(z.boolean(), 'People do not stop waiting'),
+          down: described(z.array(vmId), 'The virtual machines that stay unavailable unintentionally'),
+          ended: described(z.array(z.string()), 'The ids of the faults and warnings that end'),
+        })
+        .nullable(),
+      'What happens if nobody acts; null if nothing is down or slow, or too much for a trial',
+    ),
     summary: described(z.string(), 'What the steps do'),
     text: described(z.string(), 'The summary with its figures, and what remains; empty without steps'),
   })
-  .meta({ id: 'WayBack' }) satisfies z.ZodType<WayBack>;
+  .meta({ id: 'WayBack' }) satisfies z.ZodType<WaysAhead>;
 
 export const recoveryOperations = {
   diagnosis: operation({

@@ -59,6 +59,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   worstLoss: (WorkLoss & { name: string }) | null;
   /** The number of machines whose downtime has no price. */
   unpriced: number;
+  /** The numbers of services, each by the worst that happened to it. */
+  services: { down: number; slow: number };
   /** The rows of the page, which are also the lanes of the machines. */
   rows: ReportRow[];
   /** A row for each cause of slow services, the longest first. */
@@ -80,14 +82,16 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   isFaithful: boolean;
 };
 
-/** `reason` can be empty. */
-export type ReportLine = { text: string; reason: string };
+/** `reason` can be empty. `isEssential`: a fault, a serious problem or a risk to data, which the page does not cut. */
+export type ReportLine = { text: string; reason: string; isEssential: boolean };
 
 /** The Overview's status at the end of a report. */
 export type PresentStatus = {
   problems: (ReportLine & { severity: Severity })[];
   /** The figure *Cluster can lose*, unless it is not known. */
   spare: { label: string; value: string } | null;
+  /** What happens if nobody acts. Can be empty. */
+  prospect: string;
   steps: ReportLine[];
   /** The forecast for the steps. Can be empty. */
   outlook: string;

@@ -48,7 +48,7 @@ import { forecastJobEnd } from './forecast/job-end.ts';
 import { forecastDeployment } from './forecast/deployment.ts';
 import { recentDowntime, recentFailures } from './recent.ts';
 import { diagnosisInSlices, describePlan } from './recovery/describe.ts';
-import { describeWayBack } from './recovery/way-back.ts';
+import { describeWaysAhead } from './recovery/unattended.ts';
 import { clusterUpdates, forecastUpdate } from './forecast/update.ts';
 import { tipsInSlices } from '../manage/pro/tips.ts';
 import { validate } from '../manage/validation/report.ts';
@@ -120,7 +120,7 @@ function* packedEntities(world: World, args: QueryArgs<'packedEntities'>): Slice
 
 /** Queries that play copies, or read all machines or a long history. They can take seconds in a large datacenter. */
 const slow = {
-  replicaForecast: (world, choice) => forecastReplicas(world, choice, playDiagnosed),
+  replicaForecast: (world, choice) => forecastReplicas(world, choice, playDiagnosed, true),
   replicaSetup: tryReplicaSetup,
   copies: listCopies,
   packedEntities,
@@ -135,11 +135,11 @@ const slow = {
   diagnosis: diagnosisInSlices,
   recoveryPlan: describePlan,
   film: filmOf,
-  wayBack: describeWayBack,
+  wayBack: describeWaysAhead,
   departures: (world, { host, machines, isPriced }) => departures(world, host, machines, isPriced),
   migrationForecast: (world, { way, moves, isPriced }) => forecastMigrations(world, way, moves, isPriced),
   actionForecast: forecastAction,
-  siteFailoverForecast: (world, args) => forecastFailover(world, args, playDiagnosed),
+  siteFailoverForecast: (world, args) => forecastFailover(world, args, playDiagnosed, true),
   siteCopies: forecastSiteCopies,
   moveForecast: forecastMove,
   deploymentForecast: forecastDeployment,

@@ -156,7 +156,7 @@ describe('a failover', () => {
     const { killNode, runUntil } = opened();
     killNode('NODE2');
     runUntil(20_000);
-    await pane().findByText('No action is needed.');
+    await pane().findByText(/^Without action, the wait ends in about .+s\.$/);
     expect(problems()).toEqual(['NODE2 has no power']);
     expect(
       pane()

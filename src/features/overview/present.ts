@@ -5,8 +5,9 @@ import { timeLeftText } from '../../domain/diagnosis/wording.ts';
 import type { PresentStatus } from '../../domain/outages/report.ts';
 import { weakestOf } from '../../view-models/headline/headline.ts';
 import { stageDueText } from '../../view-models/problems/plan-offer.ts';
+import type { DatacenterProblem } from '../../view-models/problems/problem.ts';
 import { currentProblems } from '../../view-models/problems/problems.ts';
-import { needsWayBack, wayBackForecastOf } from '../../view-models/problems/to-do.ts';
+import { needsWayBack, toDoOf, wayBackForecastOf } from '../../view-models/problems/to-do.ts';
 import { clusterHealthIn } from '../../store/selectors/clusters/cluster-health.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { nameLookupOf } from '../../store/hooks.tsx';
@@ -30,28 +31,29 @@ const spareIn = async ({ store, apiFetch, view }: Source): Promise<PresentStatus
 };
 
 /** The steps are those of Return to normal. */
-const stepsIn = async ({
-  store,
-  apiFetch,
-  view,
-}: Source): Promise<Pick<PresentStatus, 'steps' | 'outlook'>> => {
+const stepsIn = async (
+  { store, apiFetch, view }: Source,
+  problems: readonly DatacenterProblem[],
+): Promise<Pick<PresentStatus, 'prospect' | 'steps' | 'outlook'>> => {
   const state = store.getState();
   const { planned, at } = state;
   if (planned.length > 0) {
     const steps = stagesOf(planned, { nameOf: nameLookupOf(store) }).map(({ text, steps: [first] }) => ({
       text: `${text} (in ${timeLeftText(first.at - at)})`,
       reason: '',
+      isEssential: false,
     }));
-    return { steps, outlook: 'The plan is being carried out.' };
+    return { prospect: '', steps, outlook: 'The plan is being carried out.' };
   }
   const { troubled } = await call(apiFetch, 'serviceTroubles', { view });
-  if (!needsWayBack(state, troubled.length > 0)) return { steps: [], outlook: '' };
+  if (!needsWayBack(state, troubled.length > 0)) return { prospect: '', steps: [], outlook: '' };
   const way = await call(apiFetch, 'wayBack', { view });
   const steps = way.stages.map((stage) => {
     const when = stageDueText(stage, { at, stages: way.stages });
-    return { text: when ? `${stage.text} (${when})` : stage.text, reason: stage.risk ?? '' };
+    const { text, risk } = stage;
+    return { text: when ? `${text} (${when})` : text, reason: risk ?? '', isEssential: risk !== null };
   });
-  return { steps, outlook: wayBackForecastOf(way) };
+  return { prospect: toDoOf(state, problems, way).prospect, steps, outlook: wayBackForecastOf(way) };
 };
 
 /** Reads the store before it awaits any answer, because a running simulation keeps changing. */
@@ -62,12 +64,13 @@ export const readPresentStatus = async (
   const state = store.getState();
   const source = { store, apiFetch, view: { branch: state.branch, asOf: state.at } };
   const problems = currentProblems(store).filter(isListed);
-  const [spare, toDo] = await Promise.all([spareIn(source), stepsIn(source)]);
+  const [spare, toDo] = await Promise.all([spareIn(source), stepsIn(source, problems)]);
   return {
-    problems: problems.map(({ name, text, reason = '', severity }) => ({
+    problems: problems.map(({ name, text, reason = '', severity, remedy, isGrave, isPinned }) => ({
       text: `${name} ${text}`,
       reason,
       severity,
+      isEssential: severity === 'serious' || remedy?.name === 'healFault' || Boolean(isGrave ?? isPinned),
     })),
     spare,
     ...toDo,

@@ -27,8 +27,6 @@ const usePhase = (way: WayBack | undefined, ways: readonly Way[]) => {
     isStop: film?.outcome === 'waitsForYou' && isOver && ways.length > 0,
     /** A film is playing, which only a way that shortens its wait may interrupt. */
     isHeld: isPlaying && !(isRecovering && ways.some(({ isMain }) => isMain)),
-    /** The wait in progress ends without an administrator. */
-    copes: isRecovering || (way !== undefined && way.wait !== null && !way.shortensWait),
   };
 };
 
@@ -51,6 +49,8 @@ export const useToDo = () => {
   return {
     ...usePhase(way, ways),
     ...toDo,
+    // An answer from before the last action knows nothing of its problems.
+    prospect: answer.isOutdated ? '' : toDo.prospect,
     problems,
     way,
     answer,

@@ -49,7 +49,9 @@ it('given a lost array, then Return to normal is the one way out, and blue', asy
 
 it('given the wait for a silent host, then the pane explains it while it lasts and afterward', async () => {
   const { runUntil } = after('cloud-witness', { kind: 'nodePowerLoss', host: 'host:2' }, MINUTE);
-  await screen.findByText(/^No action is needed\. The cluster gives silent hosts 4\smin to return\.$/);
+  await screen.findByText(
+    /^Without action, the wait ends in about .+\. The cluster gives silent hosts 4\smin to return\.$/,
+  );
   expect(textsOf('.ui-primary')).toEqual([]);
   runUntil(10 * MINUTE);
   await screen.findByText(/^The cluster waited 4\smin for HVNODE02 to return\.$/);

@@ -21,7 +21,7 @@ import { useToDo } from './use-to-do.ts';
 type WhatToDoProps = Pick<ViewProps, 'goTo'> & Resuming & { onFaults: () => void; isQuiet: boolean };
 
 export function WhatToDo({ goTo, onResume, onFaults, isQuiet }: WhatToDoProps) {
-  const { ways, heading, line, problems, isPending, answer, isStop, isHeld, copes } = useToDo();
+  const { ways, heading, prospect, line, problems, isPending, answer, isStop, isHeld } = useToDo();
   const [showsAll, setShowsAll] = useState(false);
   const faults = useDatacenter(({ tables }) => tables.faults.size);
   const isRunning = useDatacenter(({ planned }) => planned.length > 0);
@@ -41,7 +41,7 @@ export function WhatToDo({ goTo, onResume, onFaults, isQuiet }: WhatToDoProps) {
       link={isCounted && { label: formatQuantity(faults, 'active fault'), run: onFaults }}
     >
       <ProblemList problems={shown} hasRemedies={showsAll || !hasSteps || isLesson} {...{ goTo, onResume }} />
-      <Advice copes={copes || (!hasSteps && shown.length === 0 && line === '')} />
+      <Prospect text={prospect} />
       {!isStop &&
         !isHeld &&
         ways.map((way) => <WayButton key={way.key} isOutdated={answer.isOutdated} {...{ way, isQuiet }} />)}
@@ -75,13 +75,13 @@ function Fold({ problems, areMore, isOpen, onToggle }: FoldProps) {
   );
 }
 
-/** Says that the cluster copes by itself, and why it waits. */
-function Advice({ copes }: { copes: boolean }) {
+/** Says what happens if nobody acts, and why the cluster waits. */
+function Prospect({ text }: { text: string }) {
   const advice = useDerived(isolationAdvice);
   return (
-    (copes || advice) && (
+    (text || advice) && (
       <p className="overview-reason">
-        <span>{sentences(copes && 'No action is needed.', advice?.text)}</span>{' '}
+        <span>{sentences(text, advice?.text)}</span>{' '}
         {advice && <LinkButton onClick={() => requestForm(advice.form)}>Shorten this wait…</LinkButton>}
       </p>
     )

@@ -58,7 +58,7 @@ const open = (name: RegExp) => {
 
 /** Returns the number of lines that were compared. */
 const checkBoxes = async (look: Observation, where: string): Promise<number> => {
-  const { problems, steps, outlook } = await readPresentStatus(look.store, apiFetchOf(look));
+  const { problems, prospect, steps, outlook } = await readPresentStatus(look.store, apiFetchOf(look));
   drawNews(look);
   await waitFor(
     () => {
@@ -67,6 +67,7 @@ const checkBoxes = async (look: Observation, where: string): Promise<number> => 
       expect(textsOf('li.overview-problem > .overview-text').toSorted(), `in ${where}`).toEqual(
         problems.map(({ text, reason }) => text + reason).toSorted(),
       );
+      expect(document.body.textContent, `in ${where}`).toContain(prospect);
       open(/^Show the steps…$/);
       const listed = steps.map(({ text }) => text);
       expect(stepsShown(), `in ${where}`).toEqual(listed);
@@ -78,7 +79,7 @@ const checkBoxes = async (look: Observation, where: string): Promise<number> => 
   return problems.length + steps.length;
 };
 
-it('given random histories, then the report lists the problems and the steps of the Overview', async () => {
+it('given random histories, then the report lists the problems, the prospect and the steps of the Overview', async () => {
   let lines = 0;
   for (let number = 0; number < sampleSize(6, 200); number += 1) {
     const seed = `report-boxes-${number}`;

@@ -3,13 +3,21 @@ import type { StoppedCluster } from '../../domain/diagnosis.ts';
 import type { BlockedClaim } from '../../domain/diagnosis/machine-text.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { Cause } from '../../domain/outages/causes.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isWaiting } from '../../domain/services/business-impact.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { same } from '../../lib/same.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { availableCountIn } from '../../store/selectors/vms/never-started.ts';
-import { claimsOf, firstStallIn, isStuck, reportedBlockersIn, stoppedClustersIn } from '../outages/down.ts';
+import {
+  claimsOf,
+  firstStallIn,
+  isLasting,
+  isStuck,
+  reportedBlockersIn,
+  stoppedClustersIn,
+} from '../outages/down.ts';
 import { OF_STORAGE } from '../outages/outage-causes.ts';
 import type { CurrentOutage } from '../outages/outage.ts';
 import { causeForms, namesOnly } from './causes-text.ts';
@@ -18,7 +26,7 @@ import { countForms } from './problem-rows.ts';
 import { lacksCapacity, machineProgressOf } from './progress.ts';
 import { clusterReason, imminentReason, obstacleReason, headlineReasonOf, type Reason } from './reasons.ts';
 import type { Account, HeadlineRule, HeadlineContext } from './situation.ts';
-import { causesAt, repairedText, triggersOf } from './trigger.ts';
+import { causesAt, lastCauses, repairedText, triggersOf } from './trigger.ts';
 
 /** A failure for which nobody waits is only a risk. Machines that belong to no service may have users, too. */
 const toneOf = ({ impact, state }: HeadlineContext): Account['tone'] =>
@@ -38,11 +46,20 @@ const causesOf = (isMeant: (fault: Fault) => boolean, state: DatacenterState): C
     state,
   );
 
+const ownCausesOf = (of: NonNullable<Reason['of']>, state: DatacenterState): Cause[] =>
+  causesOf((fault) => fault.kind === of.fault && Object.values(fault).includes(of.id), state);
+
+/** Returns when the failure began that a reason tells of: the fault of its object, or what last hit these machines. */
+const startOf = ({ of }: Reason, vms: readonly Vm[], state: DatacenterState) => {
+  const own = of ? ownCausesOf(of, state) : [];
+  return (own.length > 0 ? own : causesAt(lastCauses(vms, state.facts), state)).at(0)?.at;
+};
+
 /** Puts a cause before a reason, which reads as `after` there. If both do not fit, the reason stays. */
 const explained = (cause: Forms, { forms, of }: Reason, { state }: HeadlineContext, after = forms): Forms => {
   if (!of) return [...joinedForms(cause, after), ...forms];
   const name = nameOfIn(state.tables)(of.id);
-  const own = causesOf((fault) => fault.kind === of.fault && Object.values(fault).includes(of.id), state);
+  const own = ownCausesOf(of, state);
   return joinedForms([...causeForms(own), `${name} ${of.its}`, `${of.noun} ${of.its}`], forms);
 };
 
@@ -95,9 +112,13 @@ export const blocked: HeadlineRule = (situation) => {
   };
   const imminent = imminentReason(state);
   if (imminent) return { ...account, why: explained(openingOf(situation).opening, imminent, situation) };
-  return claim
-    ? { ...account, claim, why: whyBlocked(claim, situation) }
-    : { ...account, why: whyStopped(cluster!, situation) };
+  if (!claim) {
+    const since = startOf(clusterReason(cluster!, state), down, state);
+    return { ...account, since, why: whyStopped(cluster!, situation) };
+  }
+  const vms = claim.vms.flatMap((id) => state.tables.vms.get(id) ?? []);
+  const since = startOf(headlineReasonOf(claim, state), vms, state);
+  return { ...account, claim, since, why: whyBlocked(claim, situation) };
 };
 
 /**
@@ -142,7 +163,27 @@ const undecided = (situation: HeadlineContext, { causes, hit }: CurrentOutage): 
   };
 };
 
-export const machinesDown: HeadlineRule = (situation) => {
+/**
+ * The first sentence tells when the wait ends. If the machine that people wait for is simply failing over, this leaves
+ * out the machines that something else keeps down, whose reason would seem to end at that time.
+ */
+const ofAwaited = (situation: HeadlineContext): HeadlineContext => {
+  const { state, film, outage } = situation;
+  const awaited = film?.outcome === 'worksAgain' ? film.ending?.machine?.vm : undefined;
+  const stuck = new Set(state.diagnosis.machines.filter(isLasting).flatMap(({ vms }) => vms));
+  const down = situation.down.filter(({ id }) => !stuck.has(id));
+  if (!outage || stuck.size === 0 || !down.some(({ id }) => id === awaited)) return situation;
+  const machines = state.diagnosis.machines.filter((it) => !isLasting(it));
+  return {
+    ...situation,
+    state: { ...state, diagnosis: { ...state.diagnosis, machines } },
+    outage: { ...outage, causes: causesAt(lastCauses(down, state.facts), state) },
+    down,
+  };
+};
+
+export const machinesDown: HeadlineRule = (whole) => {
+  const situation = ofAwaited(whole);
   const [{ state, down }, outage] = [situation, openIn(situation)];
   const { vms, serving } = availableCountIn(state);
   const account = blocked(situation);

@@ -53,6 +53,8 @@ export type Headline = {
 
 /** What a rule has to say. */
 export type Account = Pick<Headline, 'tone' | 'claim'> & {
+  /** When the failure that `why` tells of began. People may have been waiting for something else before. */
+  since?: SimMs | undefined;
   /** The first sentence if there is no time to tell. */
   state: Forms;
   /** What is being done, if `state` does not say so. It stands before a loss of saved work. */

@@ -1,10 +1,11 @@
 /** What to do: the engine's way back to normal, under the problem that its first step solves. */
+import { isProblem } from '../../domain/diagnosis.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { awayText } from '../../domain/diagnosis/way-back-text.ts';
 import { sentences, timeLeftText } from '../../domain/diagnosis/wording.ts';
 import { displacedIn } from '../../domain/machines/moved-away.ts';
 import { isNeverStarted } from '../../domain/machines/vm-status.ts';
-import type { WayBack } from '../../domain/outages/way-back.ts';
+import { unattendedText, type WaysAhead } from '../../domain/outages/unattended.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { recordsWhere } from '../../store/memo/records-where.ts';
 import { nameOfIn } from '../../store/name-of.ts';
@@ -13,8 +14,10 @@ import { downIn, hasPlan } from '../outages/down.ts';
 import { headingOf } from './heading.ts';
 import type { DatacenterProblem } from './problem.ts';
 
-/** `line` says what the way back does, or what happens without one. */
-export type ToDo = { heading: DatacenterProblem | undefined; line: string };
+/** `prospect` says what happens if nobody acts, and `line` what the way back does. */
+export type ToDo = { heading: DatacenterProblem | undefined; prospect: string; line: string };
+
+export const NO_ACTION = 'No action is needed.';
 
 const hasStopped = ({ diagnosis, tables }: DatacenterState): boolean =>
   diagnosis.machines.some(
@@ -46,14 +49,20 @@ export const needsWayBack = (state: DatacenterState, isTroubled: boolean): boole
     hasStopped(state) ||
     displacedIn(state).length > 0);
 
+/** What a plan without steps finds. It has the time of the machines, so it gives way to the people's wait. */
+const effectOf = ({ plan, unattended }: WaysAhead): string =>
+  unattended?.waitEndsAt && unattended.down.length === 0 ? '' : plan.effect;
+
 /** Returns the forecast to print beside the steps. Without steps, it says what happens anyway. */
-export const wayBackForecastOf = ({ text, plan }: WayBack): string =>
-  sentences(
-    text || plan.effect,
-    plan.failover?.text,
-    plan.replicaFailover?.text,
-    ...(plan.quickerCopies ?? []).map((it) => it.text),
+export const wayBackForecastOf = (way: WaysAhead): string => {
+  const { failover, replicaFailover, quickerCopies = [] } = way.plan;
+  return sentences(
+    way.text || effectOf(way),
+    failover?.text,
+    replicaFailover?.text,
+    ...quickerCopies.map((it) => it.text),
   );
+};
 
 /** Describes the next step of the running plan, or returns null if none is running. */
 export const nextStepText = ({ planned, tables, at }: DatacenterState): string | null => {
@@ -62,19 +71,38 @@ export const nextStepText = ({ planned, tables, at }: DatacenterState): string |
   return `The plan is being carried out. Next step, in ${timeLeftText(planned[0].at - at)}: ${text}.`;
 };
 
+/** Whether the copy in which nobody acts has shown that every problem ends, and that the steps are no quicker. */
+const endsUnaided = (problems: readonly DatacenterProblem[], { unattended, shortensWait }: WaysAhead) =>
+  unattended !== null &&
+  unattended.waitEndsAt !== null &&
+  unattended.down.length === 0 &&
+  !shortensWait &&
+  problems.every(
+    ({ id, claim, isAside }) => isAside ?? (claim ? isProblem(claim) : unattended.ended.includes(id)),
+  );
+
+const prospectOf = (state: DatacenterState, problems: readonly DatacenterProblem[], way?: WaysAhead) => {
+  if (!way?.unattended) return '';
+  return endsUnaided(problems, way)
+    ? NO_ACTION
+    : unattendedText(way.unattended, { now: state.at, nameOf: nameOfIn(state.tables) });
+};
+
 /** `way` is undefined if none is needed, or while it is being played. Without steps, the worst problem leads. */
 export const toDoOf = (
   state: DatacenterState,
   problems: readonly DatacenterProblem[],
-  way: WayBack | undefined,
+  way: WaysAhead | undefined,
 ): ToDo => {
   const running = nextStepText(state);
   const steps = running === null ? (way?.stages.flatMap((stage) => stage.steps) ?? []) : state.planned;
+  const prospect = prospectOf(state, problems, way);
   // Whatever else remains has its row among the problems.
   const idle = () =>
-    sentences(way?.plan.effect, awayText(way?.remains.away ?? [], { nameOf: nameOfIn(state.tables) }));
+    sentences(way && effectOf(way), awayText(way?.remains.away ?? [], { nameOf: nameOfIn(state.tables) }));
   return {
     heading: steps.length > 0 ? headingOf(steps, problems, state) : problems.find(({ isAside }) => !isAside),
+    prospect,
     line: running ?? (way?.text || idle()),
   };
 };

@@ -3,6 +3,8 @@ import type { SimEvent } from '../../../domain/events.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
 import { NOT_TESTED } from '../../../domain/outages/contributors.ts';
+import { LONGEST_PAUSE_MS } from '../../../domain/outages/outage-chart.ts';
+import type { DownSpan, RecentDowntime } from '../../../domain/outages/recent.ts';
 import type { MachineDowntime, Report, ReportRow, VmNames } from '../../../domain/outages/report.ts';
 import { countedUnder, isUnpriced } from '../../../domain/services/counted-under.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
@@ -126,6 +128,19 @@ const pricesIn = (world: World): ((vm: VmId) => boolean) => {
   return (vm) => priced.has(vm) || priced.has(world.vms[vm]?.guestCluster ?? vm);
 };
 
+/** The pause of a live migration is no downtime. */
+const isDowntime = ({ kind, from, to }: DownSpan): boolean =>
+  kind === 'failure' || (kind === 'planned' && (to ?? Infinity) - from > LONGEST_PAUSE_MS);
+
+const serviceCountsOf = (
+  all: readonly RecentDowntime[],
+  slowness: Report['slowness'],
+): Report['services'] => {
+  const down = new Set(all.flatMap(({ of, spans }) => (spans.some(isDowntime) ? of : [])));
+  const slow = new Set(slowness.flatMap(({ names }) => names).filter((name) => !down.has(name)));
+  return { down: down.size, slow: slow.size };
+};
+
 /** The lanes that fit the page. Hosts that were out of service get those that are left. */
 const MAX_LANES = 13;
 
@@ -141,6 +156,7 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
   const deleted = machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm));
   const hasPrice = pricesIn(world);
   const services = runToCompletion(serviceDowntime(world));
+  const slowness = runToCompletion(slownessRows(world));
   const chart = runToCompletion(outageChart(world, { facts, groups: few }));
   const rowFor = (group: RowOutages): ReportRow => ({
     ...outageRowOf(world, group),
@@ -159,7 +175,8 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
     worstLoss: worstLossOf(world, run.losses),
     unpriced: machines.filter(({ vm }) => !hasPrice(vm)).length,
     rows: few.map(rowFor),
-    slowness: runToCompletion(slownessRows(world)),
+    services: serviceCountsOf(services, slowness),
+    slowness,
     applications: runToCompletion(applicationRows(world)),
     chronicle: { ...chart, away: chart.away.slice(0, Math.max(0, MAX_LANES - chart.lanes.length)) },
     uncut: {

@@ -46,7 +46,7 @@ function Maintenance({ host, onClose, onEvacuate }: MaintenanceProps & { onEvacu
       height={39}
       wide
       onClose={onClose}
-      description={`Virtual machines running on ${host.name} are migrated or saved. Until you stop maintenance mode, only a failover can bring virtual machines to the host.`}
+      description={`Virtual machines running on ${host.name} are migrated or saved. Until you stop maintenance mode, you cannot migrate virtual machines to the host.`}
       label={title}
       blocked={refused}
       onConfirm={() => runAction('startMaintenanceMode', { host: host.id, machines, forecast })}

@@ -13,6 +13,7 @@ import {
   NO_LINK,
   otherCauseTexts,
   ROW_COLUMNS,
+  STEPS_TITLE,
   withOtherRows,
 } from './text.ts';
 import type { IncidentPage } from './use-report.ts';
@@ -61,7 +62,12 @@ export const markdownOf = (
       table(['Service', 'Longest'], lanesOf('Services')),
     ]),
     'What is wrong now': list(present.problems.map(lineText)),
-    'What to do': paragraphs([list(present.steps.map(lineText), '1.'), safe(present.outlook)]),
+    'What to do': paragraphs([
+      safe(present.prospect),
+      present.steps.length > 0 && STEPS_TITLE,
+      list(present.steps.map(lineText), '1.'),
+      safe(present.outlook),
+    ]),
   };
   return `${paragraphs([
     `# Incident report: ${safe(report.name)}`,

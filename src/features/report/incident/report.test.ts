@@ -3,6 +3,7 @@ import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import type { JournalEntry } from '../../../protocol/commands.ts';
 import { reportCsvOf, markdownOf } from './files.ts';
 import { fault, pageOf, POWER_LOSS, REPAIR } from './testing/pages.ts';
+import { shownLinesOf } from './text.ts';
 
 const onVm = (at: number, name: 'turnOffVm' | 'startVm' | 'saveVm', vm: number): JournalEntry => ({
   at,
@@ -16,7 +17,7 @@ it('given a lost host and later a crashed application, then each cause has its r
     [POWER_LOSS, fault(HOUR, { kind: 'appCrash', vm: 'vm:1' })],
     61 * MINUTE,
   );
-  expect(text.headline).toBe('5 of 8 machines had downtime. 1 is unavailable now.');
+  expect(text.headline).toBe('5 of 8 machines had downtime. 1 is unavailable now. 2 services had downtime.');
   expect(report.rows).toMatchObject([
     { cause: expect.stringMatching(/^HVNODE02 lost power/), names: { length: 4 }, from: MINUTE },
     { cause: expect.stringMatching(/application/), from: HOUR, to: null, longestMs: MINUTE },
@@ -41,7 +42,9 @@ it('given a machine that was stopped before the power was cut, then that failure
 
 it('given a repaired host, then all are available, and its lane lasts until it has booted', () => {
   const { text, report } = pageOf('reference', [POWER_LOSS, REPAIR], HOUR);
-  expect(text.headline).toBe('4 of 16 machines had downtime. All are available now.');
+  expect(text.headline).toBe(
+    '4 of 16 machines had downtime. All are available now. 3 services had downtime.',
+  );
   expect(report.chronicle.marks.at(-1)!.text).toBe('Node power loss: HVNODE02, repaired');
   expect(report.chronicle.lanes[0].bars[0].to).toBeGreaterThan(REPAIR.at);
 });
@@ -49,7 +52,7 @@ it('given a repaired host, then all are available, and its lane lasts until it h
 it('given a machine that was stopped and deleted, then the headline does not call it available', () => {
   const removal: JournalEntry = { at: 2 * MINUTE, name: 'deleteVm', args: { vm: 'vm:16', keepLuns: false } };
   expect(pageOf('reference', [onVm(MINUTE, 'turnOffVm', 16), removal], HOUR).text.headline).toBe(
-    '1 of 16 machines had downtime.',
+    '1 of 16 machines had downtime. 1 service had downtime.',
   );
 });
 
@@ -120,7 +123,7 @@ it('given five failovers of which the last loses three hours, then the figure ha
     [PAUSE, fault(3 * HOUR + 2 * MINUTE, { kind: 'siteLoss', site: 'site:1' }), ...failovers],
     4 * HOUR,
   );
-  expect(page.text.headline).toMatch(/ 5 lost saved work\.$/);
+  expect(page.text.headline).toMatch(/ 5 lost saved work\. /);
   expect(page.text.figures[1].value).toBe('3 h 2 min');
   expect(reportCsvOf(page.report).match(/"3 h 2 min of work"/g)).toHaveLength(1);
 });
@@ -162,4 +165,26 @@ it('given a slow array, then the report has its slowness in the headline, in a r
   expect(report.slowness).toMatchObject([{ from: MINUTE, to: null, longestMs: 20 * MINUTE }]);
   expect(text.status.map(({ label }) => label)).toContain('Services slow now');
   expect(text.status[0].value).toBe(`20 min, ${text.figures[2].value}`);
+});
+
+it('given services that were slow and then down, then each counts once, as down', () => {
+  const slow = fault(MINUTE, { kind: 'arraySlow', array: 'array:1', percent: 10 });
+  const lost = fault(20 * MINUTE, { kind: 'arrayDown', array: 'array:1' });
+  const { report, text } = pageOf('reference', [slow, lost], 30 * MINUTE);
+  const { length } = report.uncut.lanes.filter(({ group }) => group === 'Services');
+  expect(report.slowness).not.toEqual([]);
+  expect(text.headline).toMatch(new RegExp(` ${length} services had downtime\\.$`));
+});
+
+it('given any order of lines in a box, then only those after the last essential one are cut', () => {
+  for (let bits = 0; bits < 2 ** 8; bits += 1) {
+    const lines = Array.from({ length: 8 }, (_, i) => ({
+      text: '',
+      reason: '',
+      isEssential: (bits >> i) % 2 > 0,
+    }));
+    const { length } = shownLinesOf(lines);
+    expect(lines.slice(length).some(({ isEssential }) => isEssential)).toBe(false);
+    expect(length === 4 || lines[length - 1].isEssential).toBe(true);
+  }
 });

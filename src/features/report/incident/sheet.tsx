@@ -18,6 +18,8 @@ import {
   NO_LINK,
   otherCauseTexts,
   ROW_COLUMNS,
+  shownLinesOf,
+  STEPS_TITLE,
   withOtherRows,
 } from './text.ts';
 import { useOnePage } from '../use-one-page.ts';
@@ -25,8 +27,6 @@ import type { IncidentPage } from './use-report.ts';
 import '../../../ui/print.css';
 import './sheet.css';
 
-/** The maximum number of lines in each box. */
-const MAX_LINES = 4;
 /** The page has room for the longest causes of slowness and of applications only. */
 const MAX_OTHER_ROWS = 2;
 const MAX_OTHER_CAUSES = 3;
@@ -140,8 +140,9 @@ function OtherCauses({ texts }: { texts: readonly string[] }) {
   );
 }
 
-function Boxes({ problems, steps, outlook }: PresentStatus) {
-  if (problems.length + steps.length + outlook.length === 0) return null;
+function Boxes({ problems, prospect, steps, outlook }: PresentStatus) {
+  const hasAdvice = prospect.length + steps.length + outlook.length > 0;
+  if (problems.length === 0 && !hasAdvice) return null;
   return (
     <div className="report-boxes">
       {problems.length > 0 && (
@@ -150,9 +151,15 @@ function Boxes({ problems, steps, outlook }: PresentStatus) {
           <Lines lines={problems} markOf={({ severity }) => <StatusShape {...SEVERITY_SHAPES[severity]} />} />
         </section>
       )}
-      {steps.length + outlook.length > 0 && (
+      {hasAdvice && (
         <section aria-label="What to do">
           <h4>What to do</h4>
+          {prospect && (
+            <p>
+              <Unbroken>{prospect}</Unbroken>
+            </p>
+          )}
+          {steps.length > 0 && <p>{STEPS_TITLE}</p>}
           <Lines lines={steps} markOf={(_, place) => <span className="ui-muted">{place + 1}.</span>} />
           {outlook && (
             <p className="ui-muted">
@@ -168,9 +175,10 @@ function Boxes({ problems, steps, outlook }: PresentStatus) {
 type LinesProps<L> = { lines: readonly L[]; markOf: (line: L, place: number) => ReactNode };
 
 function Lines<L extends ReportLine>({ lines, markOf }: LinesProps<L>) {
+  const shown = shownLinesOf(lines);
   return (
     <ul>
-      {lines.slice(0, MAX_LINES).map((line, place) => (
+      {shown.map((line, place) => (
         <li key={place}>
           {markOf(line, place)}
           <span>
@@ -183,8 +191,8 @@ function Lines<L extends ReportLine>({ lines, markOf }: LinesProps<L>) {
           </span>
         </li>
       ))}
-      {lines.length > MAX_LINES && (
-        <li className="ui-muted">and {formatCount(lines.length - MAX_LINES)} more</li>
+      {lines.length > shown.length && (
+        <li className="ui-muted">and {formatCount(lines.length - shown.length)} more</li>
       )}
     </ul>
   );

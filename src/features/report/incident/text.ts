@@ -6,7 +6,14 @@ import { amountText, countedText } from '../../../domain/money/amount-text.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import { ALSO_A_CAUSE } from '../../../domain/outages/contributors.ts';
 import { machinesOfRow, type OutageRow } from '../../../domain/outages/outage-chart.ts';
-import type { NoLink, PresentStatus, Report, ReportRow, WorkLoss } from '../../../domain/outages/report.ts';
+import type {
+  NoLink,
+  PresentStatus,
+  Report,
+  ReportLine,
+  ReportRow,
+  WorkLoss,
+} from '../../../domain/outages/report.ts';
 import {
   isWaiting,
   type BusinessImpact,
@@ -57,9 +64,10 @@ const applicationsText = ({ applications }: Report): string => {
   return ` ${down.length > 0 ? `${formatQuantity(size, 'guest cluster is', 'guest clusters are')} unavailable now` : `${formatQuantity(size, 'guest cluster')} had downtime`}.`;
 };
 
-const slownessText = ({ slowness }: Report): string => {
-  const { size } = new Set(slowness.flatMap(({ names }) => names));
-  return size === 0 ? '' : ` ${formatQuantity(size, 'service was', 'services were')} slow.`;
+const servicesText = ({ services: { down, slow } }: Report): string => {
+  if (down === 0) return slow === 0 ? '' : ` ${formatQuantity(slow, 'service was', 'services were')} slow.`;
+  const others = slow === 0 ? '' : `, and ${formatQuantity(slow, 'other was', 'others were')} slow`;
+  return ` ${formatQuantity(down, 'service')} had downtime${others}.`;
 };
 
 const namesText = (names: readonly string[]): string =>
@@ -143,7 +151,7 @@ export const reportText = (
   const [from, to] = [0, report.to].map((at) => reportClockOf(report)(at).slice(0, -':00'.length));
   return {
     period: `${DATE.format(new Date(`${report.startsAt}Z`))}, ${from} to ${to}`,
-    headline: downtimeText(report) + applicationsText(report) + slownessText(report),
+    headline: downtimeText(report) + applicationsText(report) + servicesText(report),
     status: statusOf(report, present, impact),
     figures: [outageFigure(report), lossFigure(report), costFigure(report, cost)],
   };
@@ -162,6 +170,15 @@ export const withOtherRows = (
     },
     [...rows],
   );
+
+export const STEPS_TITLE = 'Return to normal:';
+
+/** The usual number of lines in a box of the page. */
+const BOX_LINES = 4;
+
+/** Returns the first lines of a box, as far as its last essential one. Problems come worst first. */
+export const shownLinesOf = <L extends ReportLine>(lines: readonly L[]): L[] =>
+  lines.slice(0, Math.max(BOX_LINES, lines.findLastIndex(({ isEssential }) => isEssential) + 1));
 
 export const ROW_COLUMNS = ['Down', 'From', 'Until', 'Longest'];
 

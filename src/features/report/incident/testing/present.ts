@@ -4,6 +4,7 @@ import type { PresentStatus } from '../../../../domain/outages/report.ts';
 export const NOTHING_PRESENT: PresentStatus = {
   problems: [],
   spare: null,
+  prospect: '',
   steps: [],
   outlook: '',
 };

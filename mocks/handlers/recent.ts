@@ -4,8 +4,8 @@ import { unknownObject } from './answers.ts';
 
 export const recent = {
   chronicle: async ({ ask }) => ({ body: await ask('chronicle', {}) }),
-  recentDowntime: async ({ ask, query: { of, least = 1 } }) => ({
-    body: { items: await ask('recentDowntime', { of, least }) },
+  recentDowntime: async ({ ask, query: { of, least = 1, period } }) => ({
+    body: { items: await ask('recentDowntime', { of, least, period }) },
   }),
   recentFailures: async ({ ask, query: { of } }) => {
     const found = await ask('recentFailures', { of });

@@ -9,8 +9,10 @@ const byName = (items: readonly RecentDowntime[] = []): ReadonlyMap<string, read
 
 /** Frames carry the last few outages of each virtual machine, so this fetches only the machines that may have more. */
 export const useOlderOutages = () => {
-  const items = useAnswer('recentDowntime', { query: { least: MAX_PAST_OUTAGES }, isCostly: true }).data
-    ?.items;
+  const items = useAnswer('recentDowntime', {
+    query: { least: MAX_PAST_OUTAGES, period: 'all' },
+    isCostly: true,
+  }).data?.items;
   const some = items?.length ? items : undefined;
   return useMemo(() => byName(some), [some]);
 };

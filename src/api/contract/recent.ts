@@ -66,6 +66,10 @@ export const recentOperations = {
     query: z.strictObject({
       of: z.enum(['machines', 'services']).default('machines'),
       least: queryNumber(1, 1_000).optional().meta({ description: 'Only those with at least so many spans' }),
+      period: z
+        .enum(['hour', 'all'])
+        .default('hour')
+        .meta({ description: '`all` reaches back to the start' }),
     }),
     answer: {
       status: 200,

@@ -60,17 +60,18 @@ export function* serviceDowntime(world: World): Sliced<RecentDowntime[]> {
 
 const ofMachines = (world: World): RecentDowntime[] =>
   Array.from(
-    Map.groupBy(outagesOnAxis(world), ({ vm }) => vm),
+    Map.groupBy([...world.outages.past, ...openOutages(world)], ({ vm }) => vm),
     ([of, own]) => ({ of, spans: own.map(downSpanOf) }),
   );
 
 export function* recentDowntime(
   world: World,
-  { of, least }: QueryArgs<'recentDowntime'>,
+  { of, least, period }: QueryArgs<'recentDowntime'>,
 ): Sliced<RecentDowntime[]> {
   const all = of === 'services' ? downtimeByService(world, yield* intervalsSoFar(world)) : ofMachines(world);
+  const axis = period === 'all' ? { from: -1, to: world.now } : axisAt(world.now);
   return all
-    .map((it) => ({ ...it, spans: it.spans.filter((span) => isOnAxis(span, axisAt(world.now))) }))
+    .map((it) => ({ ...it, spans: it.spans.filter((span) => isOnAxis(span, axis)) }))
     .filter(({ spans }) => spans.length >= least);
 }
 

@@ -25,9 +25,11 @@ const timeText = (ms: number, lasts: boolean): string => {
   return ms === 0 ? 'None' : formatDuration(ms);
 };
 
+export const serviceDowntimeText = ({ unavailableMs, state }: ShownService): string =>
+  timeText(unavailableMs, state === 'Unavailable');
+
 const costText = (service: ShownService, currency: string): string => {
-  const { countedUnder, inIncident } = service;
-  const { cost, isComplete } = inIncident;
+  const { countedUnder, cost, isComplete } = service;
   if (!hasOwnCost(service)) return countedUnder.length > 0 ? 'In others' : 'No price';
   if (!isComplete && cost === 0) return 'None known';
   return `${isComplete ? '' : '≥ '}${amountText(cost, currency)}`;
@@ -122,8 +124,8 @@ export const serviceColumns = ({
     title: 'Cost',
     width: 84,
     narrow: 84,
-    hint: 'Its part of the cost of the current or last incident. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
-    value: ({ inIncident }) => inIncident.cost,
+    hint: 'What its outages have cost since the start. A service such as a database counts in those that need it. With ≥, older trouble is no longer known.',
+    value: ({ cost }) => cost,
     text: (service) => costText(service, currency),
     render: (service) =>
       !hasOwnCost(service) && service.countedUnder.length > 0 ? (
@@ -135,13 +137,12 @@ export const serviceColumns = ({
   },
   {
     id: 'downtime',
-    title: 'Time Unavailable',
-    short: 'Downtime',
+    title: 'Downtime',
     width: 108,
     optional: 1,
-    hint: 'How long it was Unavailable in the current or last incident',
-    value: ({ inIncident }) => inIncident.unavailableMs,
-    text: ({ inIncident, state }) => timeText(inIncident.unavailableMs, state === 'Unavailable'),
+    hint: 'How long it has been Unavailable since the start',
+    value: ({ unavailableMs }) => unavailableMs,
+    text: serviceDowntimeText,
     ...figure,
   },
   {
@@ -149,7 +150,7 @@ export const serviceColumns = ({
     title: 'Total Degraded',
     width: 124,
     optional: 3,
-    hint: 'How long it has been Degraded in total, even if users noticed nothing',
+    hint: 'How long it has been Degraded since the start, even if users noticed nothing',
     value: ({ degradedMs }) => degradedMs,
     text: ({ degradedMs, state }) => timeText(degradedMs, state === 'Degraded'),
     ...figure,

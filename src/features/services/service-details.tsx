@@ -20,6 +20,7 @@ import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.t
 import { Tabs } from '../../ui/controls/tabs.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { DependencyGraph } from './dependency-graph.tsx';
+import { serviceDowntimeText } from './service-columns.tsx';
 import { hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
 import { isUnpriced } from '../../domain/services/counted-under.ts';
 
@@ -67,7 +68,7 @@ const redundancyText = ({ machines, split }: ServiceStatus): string => {
 const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency: string) => {
   const { name, stakePerHour, cost, countedUnder, isComplete } = service;
   if (isUnpriced(service))
-    return [{ name: 'Total cost', value: 'no price: the service is set to lose no work and no sales' }];
+    return [{ name: 'Cost', value: 'no price: the service is set to lose no work and no sales' }];
   const total = !isComplete && cost === 0 ? 'none known' : countedText(cost, currency, isComplete);
   const stopsOthers = all.some(({ needs }) => needs.some((it) => it.service === name && it.holdsMs < HOUR));
   return [
@@ -76,7 +77,7 @@ const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency
       value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', with its dependents' : ''}`,
     },
     {
-      name: 'Total cost',
+      name: 'Cost',
       value:
         countedUnder.length > 0
           ? `counted under ${listed(countedUnder)}`
@@ -120,6 +121,7 @@ function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
                 ? 'those of the services that need it'
                 : `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
             },
+            { name: 'Downtime', value: serviceDowntimeText(service) },
             ...costsOf(service, all, currency),
           ]}
         />

@@ -40,7 +40,7 @@ export const useDowntimeColumn = (older: OlderOutages): GridColumn<VmRow> => {
       grow: 0,
       numeric: true,
       unsearchable: true,
-      hint: 'The sum of the outages in the strip, planned ones included',
+      hint: 'Since the start, planned outages included',
       value: (row) => downMs(spansOf(row), store.getState().at) || null,
       text: (row) => downText(spansOf(row), store.getState().at),
       render: ({ id }) => <DowntimeText vm={id} />,

@@ -15,26 +15,24 @@ export type VmSpan = DownSpan & { vm: VmId };
 
 type State = Pick<DatacenterState, 'tables' | 'at' | 'freezes'>;
 
-/** Returns the outages of a virtual machine on the time axis, oldest first. */
-export const vmSpans = (id: VmId, { tables, at, freezes }: State, older: OlderOutages): VmSpan[] => {
+/** Returns the outages of a virtual machine since the start, oldest first. Its downtime is their sum in every view. */
+export const vmSpans = (id: VmId, { tables, freezes }: State, older: OlderOutages): VmSpan[] => {
   const vm = tables.vms.get(id);
   if (!vm) return [];
   const { outage, pastOutages } = shownOutagesOf(vm, freezes);
   if (!outage && pastOutages.length === 0) return [];
   const own = [...pastOutages.toReversed(), ...(outage ? [outage] : [])].map(downSpanOf);
   const before = older.get(id)?.filter(({ from, to }) => to !== null && from < own[0].from) ?? [];
-  const axis = axisAt(at);
-  return [...before, ...own]
-    .filter((span) => span.to !== span.from && isOnAxis(span, axis))
-    .map((span) => ({ ...span, vm: id }));
+  return [...before, ...own].filter((span) => span.to !== span.from).map((span) => ({ ...span, vm: id }));
 };
 
 /**
- * Returns the spans in which at least one of these virtual machines was down. Each span names the machine that went
+ * Returns the spans on the time axis in which at least one of these virtual machines was down. Each span names the machine that went
  * down first.
  */
 export const stripSpans = (vms: readonly VmId[], state: State, older: OlderOutages): VmSpan[] => {
-  const all = vms.flatMap((id) => vmSpans(id, state, older));
+  const axis = axisAt(state.at);
+  const all = vms.flatMap((id) => vmSpans(id, state, older)).filter((span) => isOnAxis(span, axis));
   if (vms.length === 1) return all;
   return joinedSpans(all).map((span) => ({
     ...span,
@@ -42,7 +40,7 @@ export const stripSpans = (vms: readonly VmId[], state: State, older: OlderOutag
   }));
 };
 
-/** Returns the total downtime. An outage counts in full, even if it began before the axis. */
+/** Returns the total downtime. */
 export const downMs = (spans: readonly DownSpan[], now: SimMs): number =>
   sumOf(spans, ({ from, to }) => (to ?? now) - from);
 

@@ -1,15 +1,19 @@
+import { useMemo } from 'react';
+import { useOlderOutages } from '../../../api/client/recent.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { useClockText, type ClockText } from '../../../store/clock.ts';
 import { useDatacenter, useNow } from '../../../store/hooks.tsx';
+import { stableValue } from '../../../store/memo/stable-rows.ts';
+import { useDerived } from '../../../store/selectors/rows.ts';
 import { useShownOutages } from '../../../store/selectors/vms/shown-outages.ts';
 import { vmCondition, type VmCondition } from '../../../store/selectors/vms/vm-condition.ts';
-import { formatDuration, formatPercent, formatQuantity } from '../../../lib/format/format.ts';
+import { formatPercent, formatQuantity } from '../../../lib/format/format.ts';
 import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { PropertyList, type Property } from '../../../ui/controls/property-list.tsx';
 import { StatusBadge, type Status } from '../../../ui/controls/status-badge.tsx';
 import type { ViewProps } from '../../../ui/layout/view-props.ts';
-import { availability } from './availability.ts';
+import { downMs, downText, vmSpans } from '../../../view-models/dashboard/strips.ts';
 
 const TONES: Record<VmCondition, Status> = {
   available: 'ok',
@@ -43,8 +47,13 @@ export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
   const condition = useDatacenter((state) => vmCondition(vm, state));
   const { outage, pastOutages } = useShownOutages(vm);
   const shown = { ...vm, outage, pastOutages };
-  const found = isServing(vm) || outage ? availability(shown, now) : null;
-  const outages = formatQuantity(pastOutages.length + (outage ? 1 : 0), 'outage');
+  const older = useOlderOutages();
+  const spans = useDerived(
+    useMemo(() => stableValue((state) => vmSpans(vm.id, state, older)), [vm.id, older]),
+  );
+  const ms = downMs(spans, now);
+  const hasRun = now > 0 && (isServing(vm) || outage !== null);
+  const outages = formatQuantity(spans.length, 'outage');
   return (
     <PropertyList
       title="Service"
@@ -52,21 +61,20 @@ export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
         stateOf(shown, condition, clock),
         {
           name: 'Availability',
-          value: found
-            ? `${formatPercent(found.share, found.downMs === 0 ? 0 : 3)} since ${clock(found.since)}`
-            : '–',
+          value: hasRun ? `${formatPercent(1 - ms / now, ms === 0 ? 0 : 3)} since ${clock(0)}` : '–',
         },
         {
           name: 'Downtime',
           word: 'downtime',
-          value: found?.downMs ? (
-            <>
-              {formatDuration(found.downMs)} in{' '}
-              <LinkButton onClick={() => goTo('outages', null, null, vm.id)}>{outages}</LinkButton>
-            </>
-          ) : (
-            'None'
-          ),
+          value:
+            ms > 0 ? (
+              <>
+                {downText(spans, now)} in{' '}
+                <LinkButton onClick={() => goTo('outages', null, null, vm.id)}>{outages}</LinkButton>
+              </>
+            ) : (
+              'None'
+            ),
         },
       ]}
     />

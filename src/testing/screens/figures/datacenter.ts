@@ -55,22 +55,21 @@ export const DATACENTER_SCREENS: Record<string, Screen> = {
       const own = costliest(given);
       const priced = items.slice(0, IN_SIGHT).filter(({ cost, sessions }) => cost > 0 && sessions > 0);
       return {
-        costs: priced.map((it) => `${it.name}|*|${money(it.inIncident.cost)}|*|${money(it.stakePerHour)}|`),
+        costs: priced.map((it) => `${it.name}|*|${money(it.cost)}|*|${money(it.stakePerHour)}|`),
         users: priced.map(
           ({ name, state, sessions }) =>
             state === 'Available' && `${name}|Available|${formatCount(sessions)}|`,
         ),
         times: priced.map(
           (it) =>
-            it.state === 'Available' &&
-            `${it.name}|*|${time(it.inIncident.unavailableMs)}|${time(it.degradedMs)}|`,
+            it.state === 'Available' && `${it.name}|*|${time(it.unavailableMs)}|${time(it.degradedMs)}|`,
         ),
         details: own &&
           own.cost > 0 &&
           own.sessions > 0 && [
             `Users|${formatCount(own.sessions)} now, ${formatCount(own.users)} at the peak`,
             `An hour down|${money(own.stakePerHour)} at this time`,
-            `Total cost|${money(own.cost)}`,
+            `Cost|${money(own.cost)}`,
           ],
       };
     },

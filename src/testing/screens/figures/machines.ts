@@ -34,10 +34,11 @@ export const MACHINE_SCREENS: Record<string, Screen> = {
     address,
     says: ({ ask, vm, name, world }) => {
       const { outages } = ask('outages', { vm, since: world.now - HOUR + 1 });
+      const { outages: all } = ask('outages', { vm });
       const isOver =
         outages.length > 0 && outages.every(({ to }) => to !== null) && world.vms[vm].migration === null;
       return {
-        downtime: isOver && `${name(vm)}|*|${formatDuration(sumOf(outages, ({ ms }) => ms))}|`,
+        downtime: isOver && `${name(vm)}|*|${formatDuration(sumOf(all, ({ ms }) => ms))}|`,
         'last outage': isOver && `${formatDuration(outages[0].ms)} down`,
         cause: isOver && !outages[0].planned && outages[0].cause,
       };

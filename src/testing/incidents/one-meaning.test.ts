@@ -30,7 +30,7 @@ it('given any sample, when a host changes its storage path, then the pause is do
     const vms = host.vms.toSorted();
     lab.after(10 * MINUTE);
     const { freezes = [] } = world.outages;
-    expect(freezes.map(({ vm }) => vm).toSorted(), sample.name).toEqual(vms);
+    expect(freezes.map(({ vm }) => vm).toSorted(), `in ${sample.name}`).toEqual(vms);
     for (const { vm, because } of freezes) {
       expect(downMs(vmSpans(vm, lab.state(), new Map()), world.now)).toBe(switchMs(host));
       expect(eventOf(world.history, because)?.kind).toBe('storagePathLost');

@@ -16,7 +16,7 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
   const stage = await Stage.open(page);
   await stage.choose('A dead node');
   for (let beat = 0; beat < 3; beat += 1) await stage.skip();
-  await expect(stage.sentence).toHaveText(/available again after 1\smin\s37\ss/);
+  await expect(stage.sentence).toHaveText(/Everyone works again after 2\smin\s37\ss/);
   await settled(page);
   const picture = await stage.picture();
   // A picture follows the size of its window a frame later.

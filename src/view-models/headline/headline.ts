@@ -114,7 +114,7 @@ const toneOf = (
 };
 
 const written = (account: Account, situation: HeadlineContext): Headline => {
-  const time = timeOf(situation);
+  const time = timeOf(situation, account.since);
   const { state, why, below, claim } = fromSeat(account, situation.state);
   const sentence = fitting(state, MAX_SENTENCE_LENGTH);
   const others = (below ?? why!).filter((form) => fitting([form], Infinity) !== sentence);

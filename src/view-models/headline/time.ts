@@ -1,7 +1,7 @@
 /** The first sentence of the headline: how long people wait or have waited, if nobody acts. */
 import { timeLeftText } from '../../domain/diagnosis/wording.ts';
 import { isWaiting, type IncidentPart, type IncidentPeriod } from '../../domain/services/business-impact.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatDuration, formatElapsed } from '../../lib/format/format.ts';
 import { incidentIn } from './period.ts';
 import type { Ending, Headline, HeadlineContext } from './situation.ts';
@@ -12,11 +12,15 @@ const worksAgain = (isSlow: boolean): string => `Everyone works ${isSlow ? 'at f
 
 const endsSlow = (parts: readonly IncidentPart[]): boolean => parts.at(-1)?.kind === 'slow';
 
+/** The failure that the second sentence names comes first, if people were already waiting well before it. */
+const lengthText = (ms: SimMs, ownMs: SimMs): string =>
+  ms - ownMs < MINUTE ? formatElapsed(ms) : `${formatElapsed(ownMs)} (${formatElapsed(ms)} in all)`;
+
 /** Returns the time while people wait or work slowly. Only the film knows that nothing will end their wait. */
-const whileHindered = ({ state, impact, film }: HeadlineContext): Time => {
+const whileHindered = ({ state, impact, film }: HeadlineContext, since: SimMs): Time => {
   const { hindered, incident, worksAgainAt } = impact!;
   const isSlow = hindered.length > 0 && !hindered.some(isWaiting);
-  const soFar = `${isSlow ? 'Slow' : 'Down'} for ${formatElapsed(incident!.ms)}`;
+  const soFar = `${isSlow ? 'Slow' : 'Down'} for ${lengthText(incident!.ms, state.at - since)}`;
   const returnAt = film?.returnsAt.find((it) => it > state.at);
   // A film stops before a wait that is very long but ends, such as that for the next attempt of the cluster.
   if (!returnAt && film?.outcome === 'waitsForYou' && (worksAgainAt ?? 0) <= film.to)
@@ -65,10 +69,10 @@ const ofIncident = ({ ending, ms, cost, from, to }: IncidentPeriod): Time | null
   ending && afterWait({ parts: ending.parts, machine: ending.machine, ms, cost }, to! - from);
 
 /** Returns null if there is no time to tell. */
-export const timeOf = (situation: HeadlineContext): Time | null => {
+export const timeOf = (situation: HeadlineContext, since: SimMs = 0): Time | null => {
   const { state, impact } = situation;
   if (!impact || state.veiled) return null;
-  if (isHindered(situation)) return whileHindered(situation);
+  if (isHindered(situation)) return whileHindered(situation, since);
   const incident = incidentIn(situation);
   return (
     ofFilm(situation, incident) ?? (incident && impact.hindered.length === 0 ? ofIncident(incident) : null)

@@ -35,6 +35,23 @@ export const laterCmdlet = (name: string): string => {
   return MERGED[name] ?? `${VERBS[verb] ?? verb}-SC${NOUNS[noun] ?? noun}`;
 };
 
+/** The cmdlets that the prompt extends. With parameters that Microsoft does not document, a script uses their Lab name. */
+// prettier-ignore
+export const WITH_LAB_NAME: ReadonlySet<string> = new Set([
+  'New-VM', 'Set-VM', 'Move-VM', 'Remove-VM', 'New-V2V', 'New-Template', 'New-GuestOSProfile', 'Expand-VirtualDiskDrive',
+  'New-VirtualNetworkAdapter', 'Set-VirtualNetworkAdapter', 'Add-VMHost', 'Add-VirtualizationManager', 'Set-VMMServer',
+  'Set-VMHostCluster',
+]);
+
+export const labCmdlet = (name: string): string => name.replace('-', '-Lab');
+
+/** The simulation has one library, whose server and share have no records. */
+export const LIBRARY = { server: 'LIBRARY', share: 'MSSCVMMLibrary' };
+
+/** The name of a replica's recovery point in Hyper-V. `date` is its local time, in ms since 1970. */
+export const recoveryPointName = (vm: string, date: number): string =>
+  `${vm} - Standard Replica - (${new Date(date).toISOString().slice(0, 19).replace('T', ' ')})`;
+
 /** -Size is missing, because its later name depends on the cmdlet. */
 export const LATER_PARAMETERS: Partial<Record<string, string>> = {
   Template: 'VMTemplate',
@@ -81,7 +98,7 @@ export const GOAL_VALUES: Record<PlacementGoal, string> = {
   resourceMaximization: 'Consolidate',
 };
 
-/** These values and their parameter, -PROAutomationLevel, are not checked against the cmdlet reference. */
+/** The values of -PROAutomationLevel, which only Failover Lab has. */
 export const PRO_LEVELS: Record<ProAutomation, string> = {
   off: 'Off',
   critical: 'CriticalOnly',

@@ -8,9 +8,12 @@ import { pathsOf } from '../../domain/storage/fabrics.ts';
 import { portalAddress } from '../../domain/storage/iscsi.ts';
 import { can } from '../../domain/versions/versions.ts';
 import { virtualNetworkName } from '../../domain/terms/vmm-names.ts';
+import { exactlyOne, fillIn, whereIs } from '../../domain/text/powershell.ts';
+import { invented } from './invented-names.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import {
   noScriptForRemoved,
+  STOP,
   type ScriptContext,
   type NoScript,
   type ScriptPart,
@@ -18,7 +21,7 @@ import {
 } from './script.ts';
 
 const START = ['Set-Service -Name MSiSCSI -StartupType Automatic', 'Start-Service -Name MSiSCSI'];
-const CLAIM = 'Enable-MSDSMAutomaticClaim -BusType iSCSI';
+const CLAIM = `Enable-MSDSMAutomaticClaim -BusType iSCSI ${STOP}`;
 
 const onHost = (
   { tables }: ScriptContext,
@@ -44,10 +47,15 @@ const connectIscsi: ScriptWriter<'connectIscsi'> = (context, { host: id, network
       .filter((it) =>
         host.nics.some((nic) => nic.network === it.id && (persistent ? nic.session : nic.session === 'none')),
       )
-      .map((it) => `-TargetPortalAddress ${portalAddress(it)}`)
+      .map((it) => `-TargetPortalAddress ${portalAddress(it)}${invented(context, 'the iSCSI target')}`)
       .flatMap((portal) => [
-        `New-IscsiTargetPortal ${portal}`,
-        `Get-IscsiTarget | Connect-IscsiTarget ${portal} -IsMultipathEnabled $true -IsPersistent $${persistent}`,
+        `$Portal = New-IscsiTargetPortal ${portal} ${STOP}`,
+        ...exactlyOne(
+          '$Target',
+          `Get-IscsiTarget -IscsiTargetPortal $Portal ${STOP}`,
+          'target at this portal',
+        ),
+        `Connect-IscsiTarget -NodeAddress $Target.NodeAddress ${portal} -IsMultipathEnabled $true -IsPersistent $${persistent} ${STOP}`,
       ]),
   ]);
 
@@ -58,15 +66,32 @@ const prepareDisk: ScriptWriter<'prepareDisk'> = (context, { lun: id, stage, let
     (it) => !it.esx && it.power.kind === 'on' && pathsOf(it).up > 0,
   );
   if (!host) return { none: `No host sees ${lun.name} yet.` };
-  const { diskNumber } = lun;
+  const disk = exactlyOne(
+    '$Disk',
+    `Get-Disk ${STOP} | ${whereIs(lun.name, 'FriendlyName')}`,
+    `disk ${lun.name}`,
+  );
+  // A GPT disk also has a reserved partition of up to 128 MB.
+  const partition = exactlyOne(
+    '$Partition',
+    `Get-Partition -DiskNumber $Disk.Number ${STOP} | where { $_.Size -gt 128MB }`,
+    'partition',
+  );
   const lines = {
-    online: `Set-Disk -Number ${diskNumber} -IsOffline $false`,
-    initialized: `Initialize-Disk -Number ${diskNumber} -PartitionStyle GPT`,
-    partitioned: `$Partition = New-Partition -DiskNumber ${diskNumber} -UseMaximumSize${letter ? ` -DriveLetter ${letter}` : ''}`,
-    formatted: `${lun.blank === 'partitioned' ? `Get-Partition -DiskNumber ${diskNumber} | Select-Object -Last 1` : '$Partition'} | Format-Volume -FileSystem NTFS`,
+    online: [`Set-Disk -Number $Disk.Number -IsOffline $false ${STOP}`],
+    initialized: [`Initialize-Disk -Number $Disk.Number -PartitionStyle GPT ${STOP}`],
+    partitioned: [
+      `$Partition = New-Partition -DiskNumber $Disk.Number -UseMaximumSize${letter ? ` -DriveLetter ${letter}` : ''} ${STOP}`,
+    ],
+    formatted: [
+      ...(lun.blank === 'partitioned' ? partition : []),
+      `$Partition | Format-Volume -FileSystem NTFS ${STOP}`,
+    ],
   };
   const steps = DISK_STEPS.slice(0, DISK_STEPS.indexOf(stage) + 1).filter((step) => !hasReached(lun, step));
-  return onHost(context, host.id, () => steps.map((step) => lines[step]));
+  return onHost(context, host.id, () =>
+    steps.length > 0 ? [...disk, ...steps.flatMap((step) => lines[step])] : [],
+  );
 };
 
 export const BARE_SCRIPTS: { [N in SetupJob]: ScriptWriter<N> } = {
@@ -82,7 +107,10 @@ export const BARE_SCRIPTS: { [N in SetupJob]: ScriptWriter<N> } = {
     onHost(context, host, ({ nics }) => {
       const ports = nics.flatMap((nic) => (nic.purpose === 'guest' ? quoted(nic.name) : [])).join(', ');
       const named = quoted(name ?? virtualNetworkName(context.tables.networks.values()));
-      return [`New-VMSwitch -Name ${named} -NetAdapterName ${ports || 'Ethernet'} -AllowManagementOS $false`];
+      return [
+        ...(ports ? [] : [fillIn('$Adapter', 'Name of the network adapter for virtual machines')]),
+        `New-VMSwitch -Name ${named} -NetAdapterName ${ports || '$Adapter'}${invented(context, 'the network adapters')} -AllowManagementOS $false`,
+      ];
     }),
   startIscsiService: (context, { host }) => onHost(context, host, () => START),
   claimIscsiDisks: (context, { host }) => onHost(context, host, () => [CLAIM]),

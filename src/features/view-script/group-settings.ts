@@ -1,6 +1,5 @@
 /** Scripts for the settings of groups and resources. Sources: TechNet, their common properties; "Cluster resource". */
 import type { ScriptArgs } from '../../api/client/view-script.tsx';
-import { windowsName } from '../../domain/clusters/resource-names.ts';
 import type { HostId } from '../../domain/ids.ts';
 import { policiesOf, type ResourcePolicies } from '../../domain/clusters/policies.ts';
 import type { Group } from '../../domain/records/groups.ts';
@@ -10,7 +9,8 @@ import { can } from '../../domain/versions/versions.ts';
 import { inCluster } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { criticalErrorLines } from './resiliency.ts';
-import { isReachable, roleLines, roleReasons } from './roles.ts';
+import { resourceName } from './resource-names.ts';
+import { isReachable, noScriptForRole, roleLines, roleReasons } from './roles.ts';
 import {
   noScriptForRemoved,
   nameOrId,
@@ -97,12 +97,14 @@ export const configureGroup: ScriptWriter<'configureGroup'> = (context, args) =>
   const { tables } = context;
   const group = tables.groups.get(args.group);
   if (!group) return noScriptForRemoved('service or application');
+  const unsafe = noScriptForRole(group, args);
+  if (unsafe) return unsafe;
   const { antiAffinity, offlineAction, moveType } = args;
   const { first, last } = groupProperties(group, args);
   const owners = args.preferredOwners?.map((host) => nameOrId(tables.hosts, host));
   const machines = group.resources.flatMap((id) => {
     const resource = tables.resources.get(id);
-    return resource?.type === 'Virtual Machine' ? [windowsName(resource)] : [];
+    return resource?.type === 'Virtual Machine' ? [resourceName(context, resource)] : [];
   });
   const ofMachines = definedProperties({
     OfflineAction: offlineAction && OFFLINE[offlineAction],
@@ -168,7 +170,10 @@ export const configureResource: ScriptWriter<'configureResource'> = (context, ar
   const before = resource.possibleOwners?.map((id) => nameOrId(tables.nodes, id)) ?? nodes;
   const chosen = args.possibleOwners?.map((host: HostId) => nameOrId(tables.hosts, host)) ?? nodes;
   const after = args.possibleOwners === undefined ? before : chosen;
-  const [object, name] = [`res ${atPrompt(windowsName(resource))}`, quoted(windowsName(resource))];
+  const [object, name] = [
+    `res ${atPrompt(resourceName(context, resource))}`,
+    quoted(resourceName(context, resource)),
+  ];
   const parts = inCluster(context, cluster, {
     exe: [
       ...propLines(object, properties),

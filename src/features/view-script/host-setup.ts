@@ -3,13 +3,20 @@ import type { CommandName } from '../../api/client/run-action.tsx';
 import type { ScriptArgs } from '../../api/client/view-script.tsx';
 import { hostGroupPath } from '../../domain/hosts/host-groups.ts';
 import type { HostGroupId } from '../../domain/ids.ts';
-import { hostLine, inVmm } from './machines.ts';
+import { exactlyOne, whereIs } from '../../domain/text/powershell.ts';
+import { clusterLines, hostLines, inVmm } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { nameOrId, type ScriptContext, type ScriptWriter } from './script.ts';
 import { parameters, quotedIfAny } from './vmm-parameters.ts';
 
-export const groupLine = ({ tables }: ScriptContext, group: HostGroupId | null): string =>
-  `$HostGroup = Get-VMHostGroup -VMMServer $VMMServer | where { $_.Path -eq ${quoted(hostGroupPath(tables.hostGroups, group))} }`;
+export const groupLines = ({ tables }: ScriptContext, group: HostGroupId | null): string[] => {
+  const path = hostGroupPath(tables.hostGroups, group);
+  return exactlyOne(
+    '$HostGroup',
+    `Get-VMHostGroup -VMMServer $VMMServer | ${whereIs(path, 'Path')}`,
+    `host group ${path}`,
+  );
+};
 
 /** Prompts for the account with which VMM installs or removes its agent. */
 export const CREDENTIAL = '$Credential = Get-Credential';
@@ -35,7 +42,7 @@ export const HOST_SETUP_SCRIPTS = {
       context,
       '# A real server must already be installed and be a member of the domain.',
       CREDENTIAL,
-      groupLine(context, args.hostGroup),
+      groupLines(context, args.hostGroup),
       `Add-VMHost -VMMServer $VMMServer -ComputerName ${quoted(args.name)} -VMHostGroup $HostGroup -Credential $Credential${hardware(context, args)} -RunAsynchronously`,
     ),
   removeHost: (context, { host }) =>
@@ -43,36 +50,36 @@ export const HOST_SETUP_SCRIPTS = {
       ? inVmm(
           context,
           CREDENTIAL,
-          hostLine(context, host),
+          hostLines(context, host),
           'Remove-VMHost -VMHost $VMHost -Credential $Credential',
         )
-      : inVmm(context, hostLine(context, host), 'Remove-VMHost -VMHost $VMHost -Force'),
+      : inVmm(context, hostLines(context, host), 'Remove-VMHost -VMHost $VMHost -Force'),
   createHostGroup: (context, { name, parent }) =>
     inVmm(
       context,
-      groupLine(context, parent),
+      groupLines(context, parent),
       `New-VMHostGroup -Name ${quoted(name)} -ParentHostGroup $HostGroup`,
     ),
   renameHostGroup: (context, { hostGroup, name }) =>
     inVmm(
       context,
-      groupLine(context, hostGroup),
+      groupLines(context, hostGroup),
       `Set-VMHostGroup -VMHostGroup $HostGroup -Name ${quoted(name)}`,
     ),
   deleteHostGroup: (context, { hostGroup }) =>
-    inVmm(context, groupLine(context, hostGroup), 'Remove-VMHostGroup -VMHostGroup $HostGroup'),
+    inVmm(context, groupLines(context, hostGroup), 'Remove-VMHostGroup -VMHostGroup $HostGroup'),
   moveHost: (context, { host, to }) =>
     inVmm(
       context,
-      hostLine(context, host),
-      groupLine(context, to),
+      hostLines(context, host),
+      groupLines(context, to),
       'Move-VMHost -VMHost $VMHost -ParentHostGroup $HostGroup',
     ),
   moveCluster: (context, { cluster, to }) =>
     inVmm(
       context,
-      `$Cluster = Get-VMHostCluster -VMMServer $VMMServer -Name ${quoted(nameOrId(context.tables.clusters, cluster))}`,
-      groupLine(context, to),
+      clusterLines(context, cluster),
+      groupLines(context, to),
       'Move-VMHostCluster -VMHostCluster $Cluster -ParentHostGroup $HostGroup',
     ),
 } satisfies { [N in CommandName]?: ScriptWriter<N> };

@@ -10,7 +10,7 @@ import { DEFAULT_OS } from '../../domain/versions/cluster-os.ts';
 import { witnessKind } from '../../domain/clusters/quorum.ts';
 import type { Cluster, QuorumModel } from '../../domain/records/failover-cluster.ts';
 import { can } from '../../domain/versions/versions.ts';
-import { CREDENTIAL, groupLine, HOST_SETUP_SCRIPTS } from './host-setup.ts';
+import { CREDENTIAL, groupLines, HOST_SETUP_SCRIPTS } from './host-setup.ts';
 import { inCluster, MODULE } from './in-cluster.ts';
 import { inVmm } from './machines.ts';
 import { changeQuorum } from './quorum.ts';
@@ -97,7 +97,7 @@ const createCluster: ScriptWriter<'createCluster'> = (context, args) => {
   const lacksDisk = witnessKind(model) === 'disk' && args.lun === null;
   const quorum = model === 'NM' || lacksDisk ? [] : quorumParts(context, args, model, os);
   const manage = `Add-VMHostCluster -VMMServer $VMMServer -Name ${quoted(args.name)} -VMHostGroup $HostGroup -Credential $Credential`;
-  const group = groupLine(context, hosts.get(args.nodes[0])?.hostGroup ?? null);
+  const group = groupLines(context, hosts.get(args.nodes[0])?.hostGroup ?? null);
   const reasons = [
     'none' in quorum && quorum.none,
     lacksDisk && 'No command creates the witness disk. For a script, choose a LUN that exists.',

@@ -6,13 +6,10 @@ import type { IntegrationService } from '../../domain/machines/integration.ts';
 import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
 import { matchAdapters } from '../../domain/machines/match-adapters.ts';
 import type { AdapterSettings, DvdSettings, VmAdapter } from '../../domain/machines/vm-devices.ts';
-import {
-  SERVICE_PARAMETERS,
-  START_VALUES,
-  STOP_VALUES,
-  virtualNetworkName,
-} from '../../domain/terms/vmm-names.ts';
-import { inVmm, JOB_GROUP_LINE, memoryParameters, vmLine } from './machines.ts';
+import { SERVICE_PARAMETERS, START_VALUES, STOP_VALUES } from '../../domain/terms/vmm-names.ts';
+import { exactlyOne, whereIs } from '../../domain/text/powershell.ts';
+import { invented } from './invented-names.ts';
+import { inVmm, JOB_GROUP_LINE, memoryParameters, onHyperV, vmLines } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import {
   noScriptForRemoved,
@@ -21,21 +18,21 @@ import {
   type ScriptPart,
   type ScriptWriter,
 } from './script.ts';
-import { parameters, quotedIfAny, switches } from './vmm-parameters.ts';
+import { parameters, quotedIfAny, switches, switchOf } from './vmm-parameters.ts';
 
 const setVm = (context: ScriptContext, vm: VmId, settings: string): ScriptPart[] =>
-  inVmm(context, vmLine(context, vm), `Set-VM -VM $VM${settings} -RunAsynchronously`);
+  inVmm(context, vmLines(context, vm), `Set-VM -VM $VM${settings} -RunAsynchronously`);
 
 const SERVICES = Object.keys(SERVICE_PARAMETERS) as IntegrationService[];
 
-const settingsOf = (args: ScriptArgs<'configureVm'>): string =>
+const settingsOf = (context: ScriptContext, args: ScriptArgs<'configureVm'>): string =>
   parameters({
     Name: quotedIfAny(args.name),
     CPUCount: args.vcpus,
     LimitCPUForMigration: args.cpuCompatibility,
     LabLiveMigration: args.liveMigration,
   }) +
-  memoryParameters(args) +
+  memoryParameters(context, args) +
   parameters({
     InstallVirtualizationGuestServices: args.integrationServices,
     ...Object.fromEntries(
@@ -47,11 +44,16 @@ const settingsOf = (args: ScriptArgs<'configureVm'>): string =>
   }) +
   switches({ LabForceShutdown: args.offlineAction === 'shutDownForced' });
 
-const ADAPTERS_LINE = '$Adapters = @(Get-VirtualNetworkAdapter -VM $VM)';
 const IN_GROUP = ' -JobGroup $JobGroup';
 
-const networkOf = ({ tables }: ScriptContext): string =>
-  ` -VirtualNetwork ${quoted(virtualNetworkName(tables.networks.values()))}`;
+const networkOf = (context: ScriptContext): string => ` -VirtualNetwork ${switchOf(context)}`;
+
+/** The adapters of a virtual machine all have its name, so one is known by its MAC address. */
+const oneAdapter = (context: ScriptContext, variable: string, { mac }: VmAdapter): string[] => {
+  const address = mac.replaceAll('-', ':');
+  const test = whereIs(address + invented(context, 'this network adapter'), 'PhysicalAddress');
+  return exactlyOne(variable, `Get-VirtualNetworkAdapter -VM $VM | ${test}`, `network adapter ${address}`);
+};
 
 /** Returns the parameters that differ from the current adapter, or all of them for a new one. */
 const adapterChanges = (
@@ -78,7 +80,8 @@ const adapterLines = (context: ScriptContext, { vm: id, adapters }: ScriptArgs<'
   if (adapters === undefined || !vm) return [];
   const present = adaptersOf(vm);
   const meant = matchAdapters(adapters, present);
-  const of = (old: VmAdapter) => `-VirtualNetworkAdapter $Adapters[${present.indexOf(old)}]`;
+  const variableOf = (old: VmAdapter) => `$Adapter${present.indexOf(old) + 1}`;
+  const of = (old: VmAdapter) => `-VirtualNetworkAdapter ${variableOf(old)}`;
   const lines = [
     ...present.flatMap((old) => (meant.includes(old) ? [] : `Remove-VirtualNetworkAdapter ${of(old)}`)),
     ...adapters.flatMap((next, i) => {
@@ -87,38 +90,48 @@ const adapterLines = (context: ScriptContext, { vm: id, adapters }: ScriptArgs<'
       return changes === '' ? [] : `Set-VirtualNetworkAdapter ${of(old)}${changes}`;
     }),
   ];
-  return lines.length === 0 ? [] : [ADAPTERS_LINE, ...lines.map((line) => line + IN_GROUP)];
+  const isKept = (old: VmAdapter) =>
+    meant.some((it, i) => it === old && adapterChanges(context, adapters[i], old) === '');
+  return [
+    ...present.flatMap((old) => (isKept(old) ? [] : oneAdapter(context, variableOf(old), old))),
+    ...lines.map((line) => line + IN_GROUP),
+  ];
 };
 
 /** Without -Link, VMM copies the image to the host. */
-const dvdLines = (dvd: DvdSettings | null | undefined, last: string): string[] => {
+const dvdLines = (context: ScriptContext, dvd: DvdSettings | null | undefined, last: string): string[] => {
   if (dvd === undefined) return [];
-  const drive = 'Set-VirtualDVDDrive -VirtualDVDDrive @(Get-VirtualDVDDrive -VM $VM)[0]';
-  if (dvd === null) return [`${drive} -NoMedia${last}`];
+  const drive = exactlyOne('$Drive', 'Get-VirtualDVDDrive -VM $VM', 'DVD drive');
+  const set = 'Set-VirtualDVDDrive -VirtualDVDDrive $Drive';
+  if (dvd === null) return [...drive, `${set} -NoMedia${last}`];
+  const named = whereIs(dvd.iso + invented(context, `the image ${dvd.iso}`));
   return [
-    `$ISO = Get-ISO -VMMServer $VMMServer | where { $_.Name -eq ${quoted(dvd.iso)} }`,
-    `${drive} -ISO $ISO${switches({ Link: dvd.source === 'library' })}${last}`,
+    ...drive,
+    ...exactlyOne('$ISO', `Get-ISO -VMMServer $VMMServer | ${named}`, `image ${dvd.iso}`),
+    `${set} -ISO $ISO${switches({ Link: dvd.source === 'library' })}${last}`,
   ];
 };
 
 export const LIFECYCLE_SCRIPTS: { [N in LifecycleJob]: ScriptWriter<N> } = {
   configureVm: (context, args) => {
-    const devices = [...adapterLines(context, args), ...dvdLines(args.dvd, IN_GROUP)];
-    if (devices.length === 0) return setVm(context, args.vm, settingsOf(args));
-    const last = `Set-VM -VM $VM${settingsOf(args)}${IN_GROUP} -RunAsynchronously`;
-    return inVmm(context, vmLine(context, args.vm), JOB_GROUP_LINE, ...devices, last);
+    const devices = [...adapterLines(context, args), ...dvdLines(context, args.dvd, IN_GROUP)];
+    if (devices.length === 0) return setVm(context, args.vm, settingsOf(context, args));
+    const last = `Set-VM -VM $VM${settingsOf(context, args)}${IN_GROUP} -RunAsynchronously`;
+    return inVmm(context, vmLines(context, args.vm), JOB_GROUP_LINE, ...devices, last);
   },
-  ejectDvd: (context, { vm }) => inVmm(context, vmLine(context, vm), ...dvdLines(null, '')),
-  reconnectVm: (context, { vm }) => {
-    const connected = context.tables.vms.get(vm)?.adapters?.findIndex((adapter) => adapter.connected) ?? 0;
-    const adapter = `$Adapters[${Math.max(0, connected)}]`;
+  ejectDvd: (context, { vm }) => inVmm(context, vmLines(context, vm), ...dvdLines(context, null, '')),
+  reconnectVm: (context, { vm: id }) => {
+    const vm = context.tables.vms.get(id);
+    if (!vm) return noScriptForRemoved('virtual machine');
+    const adapter = adaptersOf(vm).find(({ connected }) => connected) ?? adaptersOf(vm).at(0);
+    if (!adapter) return { none: `${vm.name} has no network adapter.` };
     return inVmm(
       context,
-      vmLine(context, vm),
-      ADAPTERS_LINE,
-      `Set-VirtualNetworkAdapter -VirtualNetworkAdapter ${adapter}${networkOf(context)} -LabUpdateGuest`,
+      vmLines(context, id),
+      oneAdapter(context, '$Adapter', adapter),
+      `Set-VirtualNetworkAdapter -VirtualNetworkAdapter $Adapter${networkOf(context)} -LabUpdateGuest`,
       '# In a real guest, enter this MAC address in the network settings or in the DHCP reservation:',
-      `${adapter}.PhysicalAddress`,
+      '$Adapter.PhysicalAddress',
     );
   },
   updateVmVersion: (context, { vm: id }) => {
@@ -126,15 +139,15 @@ export const LIFECYCLE_SCRIPTS: { [N in LifecycleJob]: ScriptWriter<N> } = {
     if (!vm) return noScriptForRemoved('virtual machine');
     const owner = vm.group && context.tables.groups.get(vm.group)!.owner;
     const host = nameOrId(context.tables.hosts, owner ? context.tables.nodes.get(owner)!.host : vm.lastHost);
-    const line = `Update-VMVersion -Name ${quoted(vm.name)} -ComputerName ${quoted(host)} -Force`;
-    return [{ shell: 'powerShell', on: null, lines: [line] }];
+    const lines = [...onHyperV('$VM', vm.name, quoted(host)), 'Update-VMVersion -VM $VM -Force'];
+    return [{ shell: 'powerShell', on: null, lines }];
   },
   makeHighlyAvailable: (context, { vm }) => setVm(context, vm, ' -HighlyAvailable $true'),
   removeHighAvailability: (context, { vm }) => setVm(context, vm, ' -HighlyAvailable $false'),
   deleteVm: (context, { vm, keepLuns }) =>
     inVmm(
       context,
-      vmLine(context, vm),
+      vmLines(context, vm),
       `Remove-VM -VM $VM${switches({ LabDeleteLuns: !keepLuns })} -RunAsynchronously`,
     ),
 };

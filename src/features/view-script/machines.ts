@@ -6,10 +6,12 @@ import type { CommandName } from '../../api/client/run-action.tsx';
 import type { ScriptArgs } from '../../api/client/view-script.tsx';
 import { diskNamed, nextDiskSlot, diskSlotOf } from '../../domain/machines/disk-slots.ts';
 import { guidOf } from '../../domain/text/guid.ts';
-import type { HostId, VmId } from '../../domain/ids.ts';
+import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions/versions.ts';
 import { DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
 import { owningHostIn } from '../../store/selectors/vms/owning-host.ts';
+import { exactlyOne, whereIs } from '../../domain/text/powershell.ts';
+import { invented, withoutMarks } from './invented-names.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import {
   clusterOfHost,
@@ -19,46 +21,71 @@ import {
   type WriteScript,
   type ScriptWriter,
 } from './script.ts';
-import { chosenLines, parameters, pathOn, switches } from './vmm-parameters.ts';
+import { inLab, parameters, pathOn, switches } from './vmm-parameters.ts';
 
-/** Returns the name of the VMM server: one of the virtual machines, or else `localhost`. */
-const server = ({ tables }: ScriptContext): string =>
-  quoted([...tables.vms.values()].find(({ app }) => app === 'scvmm')?.name ?? 'localhost');
+/** Returns the name of the VMM server: one of the virtual machines, or else `localhost`. An import only guesses roles. */
+const server = ({ tables, namesInFiles }: ScriptContext): string =>
+  quoted([...tables.vms.values()].find(({ app }) => app === 'scvmm' && !namesInFiles)?.name ?? 'localhost');
 
-const LAB_REMARK =
-  '# Parameters that begin with Lab exist only in Failover Lab. They stand for work that VMM does not do.';
+const needsLabCmdlet = (line: string): boolean =>
+  /^\w+-(?!Lab).* -Lab[A-Z]/.test(line.replaceAll(/'[^']*'/g, ''));
 
-const hasLabParameter = (line: string): boolean => / -Lab[A-Z]/.test(line.replaceAll(/'[^']*'/g, ''));
-
-export const inVmm = (context: ScriptContext, ...lines: string[]): ScriptPart[] => {
-  const first = lines.findIndex(hasLabParameter);
-  const explained = first === -1 ? lines : lines.toSpliced(first, 0, LAB_REMARK);
-  return [
-    {
-      shell: 'vmm',
-      on: null,
-      lines: [`$VMMServer = Get-VMMServer -ComputerName ${server(context)}`, ...explained],
-    },
-  ];
-};
+export const inVmm = (context: ScriptContext, ...lines: (string | readonly string[])[]): ScriptPart[] => [
+  {
+    shell: 'vmm',
+    on: null,
+    lines: [
+      `$VMMServer = Get-VMMServer -ComputerName ${server(context)}`,
+      ...lines
+        .flat()
+        .flatMap((line) =>
+          needsLabCmdlet(line)
+            ? inLab(line, 'Its Lab parameters stand for work that VMM does not do.')
+            : line,
+        ),
+    ],
+  },
+];
 
 export const JOB_GROUP_LINE = '$JobGroup = [guid]::NewGuid()';
 
 /** Get-VM also lists the library, where a stored virtual machine may have the same name. */
-export const vmLine = ({ tables }: ScriptContext, vm: VmId): string => {
+export const vmLines = ({ tables }: ScriptContext, vm: VmId): string[] => {
   const name = nameOrId(tables.vms, vm);
-  const isStoredToo = [...tables.library.values()].some(
-    (item) => item.kind === 'storedVm' && item.name.toLowerCase() === name.toLowerCase(),
-  );
-  return `$VM = Get-VM -VMMServer $VMMServer | where { $_.Name -eq ${quoted(name)}${isStoredToo ? " -and $_.Status -ne 'Stored'" : ''} }`;
+  const test = `$_.Name -eq ${quoted(name)} -and $_.Status -ne 'Stored'`;
+  return exactlyOne('$VM', `Get-VM -VMMServer $VMMServer | where { ${test} }`, `virtual machine ${name}`);
 };
-export const hostLine = ({ tables }: ScriptContext, host: HostId): string =>
-  `$VMHost = Get-VMHost -VMMServer $VMMServer -ComputerName ${quoted(nameOrId(tables.hosts, host))}`;
+
+/** Selects a virtual machine in Hyper-V, which allows namesakes even on one host. */
+export const onHyperV = (variable: string, name: string, computers: string): string[] =>
+  exactlyOne(
+    variable,
+    `Hyper-V\\Get-VM -ComputerName ${computers} | ${whereIs(name)}`,
+    `virtual machine ${name}`,
+  );
+
+export const hostLines = ({ tables }: ScriptContext, host: HostId): string[] => {
+  const name = nameOrId(tables.hosts, host);
+  return exactlyOne(
+    '$VMHost',
+    `Get-VMHost -VMMServer $VMMServer -ComputerName ${quoted(name)}`,
+    `host ${name}`,
+  );
+};
+
+export const clusterLines = ({ tables }: ScriptContext, cluster: ClusterId): string[] => {
+  const name = nameOrId(tables.clusters, cluster);
+  return exactlyOne(
+    '$Cluster',
+    `Get-VMHostCluster -VMMServer $VMMServer -Name ${quoted(name)}`,
+    `cluster ${name}`,
+  );
+};
 
 const onVm =
   (cmdlet: string): WriteScript<{ vm: VmId }> =>
   (context, { vm }) =>
-    inVmm(context, vmLine(context, vm), `${cmdlet} -VM $VM -RunAsynchronously`);
+    inVmm(context, vmLines(context, vm), `${cmdlet} -VM $VM -RunAsynchronously`);
 
 const migratesLive = (context: ScriptContext, host: HostId): boolean => {
   const cluster = clusterOfHost(context, host);
@@ -74,8 +101,8 @@ const migrate =
     const way = isQuick && migratesLive(context, to) ? ' -UseCluster' : '';
     return inVmm(
       context,
-      vmLine(context, vm),
-      hostLine(context, to),
+      vmLines(context, vm),
+      hostLines(context, to),
       `Move-VM -VM $VM -VMHost $VMHost${way} -RunAsynchronously`,
     );
   };
@@ -85,12 +112,15 @@ const onCheckpoint =
   (context, { vm, checkpoint }) =>
     inVmm(
       context,
-      vmLine(context, vm),
-      `$Checkpoint = Get-VMCheckpoint -VM $VM | where { $_.Name -eq ${quoted(checkpoint)} }`,
+      vmLines(context, vm),
+      exactlyOne(
+        '$Checkpoint',
+        `Get-VMCheckpoint -VM $VM | ${whereIs(checkpoint)}`,
+        `checkpoint ${checkpoint}`,
+      ),
       `${cmdlet} -VMCheckpoint $Checkpoint -RunAsynchronously`,
     );
 
-/** Selects the disk by its position in the list, from 0. */
 const onDisk = (
   context: ScriptContext,
   { vm: id, disk: name }: { vm: VmId; disk: string },
@@ -98,12 +128,13 @@ const onDisk = (
   more = '',
 ) => {
   const vm = context.tables.vms.get(id);
-  const disk = vm && diskNamed(vm, name);
-  if (!disk) return { none: 'This disk no longer exists.' };
+  if (!vm || !diskNamed({ ...vm, name: withoutMarks(vm.name) }, name))
+    return { none: 'This disk no longer exists.' };
+  const named = whereIs(name + invented(context, `the disk ${name}`), 'VirtualHardDisk.Name');
   return inVmm(
     context,
-    vmLine(context, id),
-    `$Disk = @(Get-VirtualDiskDrive -VM $VM)[${vm.disks.indexOf(disk)}]`,
+    vmLines(context, id),
+    exactlyOne('$Disk', `Get-VirtualDiskDrive -VM $VM | ${named}`, `disk ${name}`),
     `${cmdlet} -VirtualDiskDrive $Disk${more} -RunAsynchronously`,
   );
 };
@@ -127,12 +158,12 @@ const moveVm: ScriptWriter<'moveVm'> = (context, { vm: id, to, transfer, lun, ne
     (vm.group !== null && clusterOfHost(context, host) === clusterOfHost(context, from));
   const copies = transfer === 'network' || lun !== null || newLunMB !== null || sharesStorage;
   const Path = pathOn(context, host, copies ? lun : vm.luns[0]);
+  const line = `Move-VM -VM $VM -VMHost $VMHost${parameters({ Path, LabNewLunMB: newLunMB })}${switches({ UseLAN: copies })} -RunAsynchronously`;
   return inVmm(
     context,
-    vmLine(context, id),
-    hostLine(context, host),
-    ...chosenLines({ VMHost: false, Path: Path === null }),
-    `Move-VM -VM $VM -VMHost $VMHost${parameters({ Path, LabNewLunMB: newLunMB })}${switches({ UseLAN: copies })} -RunAsynchronously`,
+    vmLines(context, id),
+    hostLines(context, host),
+    Path === null ? inLab(line, 'For a real server, choose a volume that exists.') : line,
   );
 };
 
@@ -141,20 +172,36 @@ const MB_PER_GB = 1_024;
 const onHost =
   (cmdlet: string): WriteScript<{ host: HostId }> =>
   (context, { host }) =>
-    inVmm(context, hostLine(context, host), `${cmdlet} -VMHost $VMHost -RunAsynchronously`);
+    inVmm(context, hostLines(context, host), `${cmdlet} -VMHost $VMHost -RunAsynchronously`);
 
 const cancelJob: ScriptWriter<'cancelJob'> = (context, { job }) =>
   context.tables.jobs.has(job)
-    ? inVmm(context, `$Job = Get-Job -VMMServer $VMMServer -ID ${quoted(guidOf(job))}`, 'Stop-Job -Job $Job')
+    ? inVmm(
+        context,
+        exactlyOne(
+          '$Job',
+          `Get-Job -VMMServer $VMMServer -ID ${quoted(guidOf(job) + invented(context, 'this job'))}`,
+          'job with this ID',
+        ),
+        'Stop-Job -Job $Job',
+      )
     : { none: 'This job no longer exists.' };
 
 /** Returns the memory parameters. Settings that do not change are omitted. */
-export const memoryParameters = ({ ramMB, dynamicMemory }: ScriptArgs<'configureMemory'>): string => {
-  const ram = ramMB === undefined ? '' : ` -MemoryMB ${ramMB}`;
-  if (dynamicMemory === undefined) return ram;
-  if (dynamicMemory === null) return `${ram} -DynamicMemoryEnabled $false`;
-  const { maximumMB, bufferPercent, weight } = dynamicMemory;
-  return `${ram} -DynamicMemoryEnabled $true -DynamicMemoryMaximumMB ${maximumMB} -DynamicMemoryBufferPercentage ${bufferPercent} -MemoryWeight ${weight}`;
+export const memoryParameters = (
+  { tables }: ScriptContext,
+  { vm, ramMB, dynamicMemory: wanted }: ScriptArgs<'configureMemory'>,
+): string => {
+  const present = tables.vms.get(vm)?.dynamicMemory;
+  const changed = (field: keyof NonNullable<typeof wanted>) =>
+    wanted?.[field] === present?.[field] ? null : wanted?.[field];
+  return parameters({
+    MemoryMB: ramMB,
+    DynamicMemoryEnabled: wanted === undefined ? null : wanted !== null,
+    DynamicMemoryMaximumMB: changed('maximumMB'),
+    DynamicMemoryBufferPercentage: changed('bufferPercent'),
+    MemoryWeight: changed('weight'),
+  });
 };
 
 export const MACHINE_SCRIPTS = {
@@ -174,7 +221,7 @@ export const MACHINE_SCRIPTS = {
     const what = description === '' ? '' : ` -Description ${quoted(description)}`;
     return inVmm(
       context,
-      vmLine(context, vm),
+      vmLines(context, vm),
       `New-VMCheckpoint -VM $VM -Name ${quoted(checkpoint)}${what} -RunAsynchronously`,
     );
   },
@@ -191,7 +238,7 @@ export const MACHINE_SCRIPTS = {
     const where = `${diskLocationParameters(context, vm, place)} -${DISK_TYPES[type]} -Size ${sizeMB}`;
     return inVmm(
       context,
-      vmLine(context, vm),
+      vmLines(context, vm),
       `New-VirtualDiskDrive -VM $VM ${where} -Filename ${quoted(`${disk}.${format}`)}${parameters({ Path: pathOn(context, host, lun) })} -RunAsynchronously`,
     );
   },
@@ -207,7 +254,11 @@ export const MACHINE_SCRIPTS = {
       parameters(sizeMB % MB_PER_GB === 0 ? { Size: sizeMB / MB_PER_GB } : { LabSizeMB: sizeMB }),
     ),
   configureMemory: (context, args) =>
-    inVmm(context, vmLine(context, args.vm), `Set-VM -VM $VM${memoryParameters(args)} -RunAsynchronously`),
+    inVmm(
+      context,
+      vmLines(context, args.vm),
+      `Set-VM -VM $VM${memoryParameters(context, args)} -RunAsynchronously`,
+    ),
   startMaintenanceMode: (context, { host, machines }) =>
     onHost(machines === 'migrate' ? 'Disable-VMHost -MoveWithinCluster' : 'Disable-VMHost')(context, {
       host,

@@ -13,6 +13,8 @@ describe('a script for a later Virtual Machine Manager', () => {
     ['New-VM -Template $Template', 'New-SCVirtualMachine -VMTemplate $Template'],
     ['New-V2V -VM $VM', 'New-SCV2V -VM $VM'],
     ['Associate-VMHost -VMHost $VMHost', 'Register-SCVMHost -VMHost $VMHost'],
+    ['Suspend-ClusterNode -Name $Node | Out-Null', 'Suspend-ClusterNode -Name $Node | Out-Null'],
+    ['Remove-LabVM -VM $VM', 'Remove-LabVM -VM $VM'],
     ['$Credential = Get-Credential', '$Credential = Get-Credential'],
   ])('given %s, then it has the later names outside of quotes', (line, later) => {
     expect(forNewerVmm({ shell: 'vmm', on: null, lines: [line] }).lines).toEqual([later]);

@@ -5,11 +5,13 @@
 import { LATER_PARAMETERS, laterCmdlet } from '../../domain/terms/vmm-names.ts';
 import type { ScriptPart } from './script.ts';
 
+/** The cmdlets of VMM, by their nouns. The script of a rolling update has those of other modules between them. */
+const OF_VMM =
+  /\b[A-Z][A-Za-z]+-(VM|Virtual|Library|Template|HardwareProfile|GuestOSProfile|OperatingSystem|ISO|Job|PROTip|V2V|Certificate)\w*/g;
+
 const renamed = (code: string, sizeParameter: string): string =>
   code
-    .replaceAll(/\b[A-Z][A-Za-z]+-[A-Z]\w+/g, (name) =>
-      name === 'Get-Credential' ? name : laterCmdlet(name),
-    )
+    .replaceAll(OF_VMM, (name) => laterCmdlet(name))
     .replaceAll(
       / -([A-Z]\w+)/g,
       (_, name: string) => ` -${name === 'Size' ? sizeParameter : (LATER_PARAMETERS[name] ?? name)}`,

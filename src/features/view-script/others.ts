@@ -2,11 +2,14 @@
 import type { CommandName } from '../../api/client/run-action.tsx';
 import { CLUSTERED_GUESTS, GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import { volumePath } from '../../domain/storage/drive-letters.ts';
+import { fillIn } from '../../domain/text/powershell.ts';
+import { invented } from './invented-names.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
-import { nameOrId, type ScriptPart, type ScriptWriter } from './script.ts';
+import { nameOrId, type ScriptWriter } from './script.ts';
 
 /** Runs on the node that owns the disk. `diskpart` finds a volume by its letter or by the folder where it is mounted. */
-const changeDriveLetter: ScriptWriter<'changeDriveLetter'> = ({ tables }, { lun: id, letter }) => {
+const changeDriveLetter: ScriptWriter<'changeDriveLetter'> = (context, { lun: id, letter }) => {
+  const { tables } = context;
   const lun = tables.luns.get(id);
   if (!lun) return { none: 'This LUN no longer exists.' };
   if (lun.letter === null)
@@ -19,7 +22,12 @@ const changeDriveLetter: ScriptWriter<'changeDriveLetter'> = ({ tables }, { lun:
     {
       shell: 'prompt',
       on: host === null ? null : nameOrId(tables.hosts, host),
-      lines: ['diskpart', `select volume ${volumePath(lun, null).replace(':', '')}`, change, 'exit'],
+      lines: [
+        'diskpart',
+        `select volume ${volumePath(lun, null).replace(':', '')}${invented(context, `the volume ${lun.name}`)}`,
+        change,
+        'exit',
+      ],
     },
   ];
 };
@@ -51,21 +59,18 @@ const createGuestCluster: ScriptWriter<'createGuestCluster'> = ({ tables }, { na
   const none = `A guest cluster is set up inside its guests, and the prompt does not simulate that. ${sharedStorage ? 'Connect the shared disk with the iSCSI initiator of each guest, create' : 'Create'} the cluster, then ${setup}.`;
   const guest = tables.vms.get(members[0])?.guest;
   if (guest === undefined || (CLUSTERED_GUESTS[guest] ?? 'unsupported') === 'unsupported') return { none };
-  // The application has the name that clients use, so the cluster needs another one.
-  const cluster = `${name}-CL`;
-  const part: ScriptPart = ['windows-2008-full', 'windows-2008-core'].includes(guest)
-    ? {
-        shell: 'prompt',
-        on: nodes[0],
-        lines: [`cluster /cluster:${atPrompt(cluster)} /create /nodes:${atPrompt(nodes.join(' '))}`],
-      }
-    : {
-        shell: 'failoverClusters',
-        on: nodes[0],
-        lines: [`New-Cluster -Name ${quoted(cluster)} -Node ${nodes.map(quoted).join(', ')}`],
-      };
-  return { none, byHand: [part] };
+  // Windows Server 2008 has no cmdlet for this.
+  if (['windows-2008-full', 'windows-2008-core'].includes(guest)) return { none };
+  const lines = [
+    fillIn('$Name', `Name of the cluster. Clients use ${name} for the application`),
+    `New-Cluster -Name $Name -Node ${nodes.map(quoted).join(', ')}`,
+  ];
+  return { none, byHand: [{ shell: 'failoverClusters', on: nodes[0], lines }] };
 };
+
+/** Until it is formatted, a disk has only a number, which differs from host to host. */
+export const NEW_DISK =
+  'Use the management software of the array vendor. Windows knows a new disk only by its number, so format it in Disk Management.';
 
 const ONLY_HERE = 'These services exist only in Failover Lab.';
 
@@ -89,6 +94,7 @@ export const NO_SCRIPTS = {
   changeCustomers: 'The number of customers exists only in Failover Lab.',
   configureMoney: 'These figures exist only in Failover Lab.',
   setTargets: 'Targets exist only in Failover Lab.',
+  createLun: NEW_DISK,
   addDrive: 'No command is needed. Storage Spaces Direct adds a new drive to its pool automatically.',
   rebalanceLuns: 'Windows has no command for this. Use the management software of the array vendor.',
   configureReplication: 'Windows has no command for this. Use the management software of the array vendor.',

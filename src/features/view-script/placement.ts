@@ -1,10 +1,9 @@
 /** Scripts for the settings of placement, with the cmdlets of VMM. */
 import type { CommandName } from '../../api/client/run-action.tsx';
 import { GOAL_VALUES } from '../../domain/terms/vmm-names.ts';
-import { hostLine, inVmm } from './machines.ts';
-import { inPowerShell as quoted } from './quoting.ts';
-import { nameOrId, type NoScript, type ScriptWriter } from './script.ts';
-import { parameters } from './vmm-parameters.ts';
+import { clusterLines, hostLines, inVmm } from './machines.ts';
+import type { NoScript, ScriptWriter } from './script.ts';
+import { inLab, NO_PARAMETERS, parameters } from './vmm-parameters.ts';
 
 const UNCHANGED: NoScript = { none: 'There is nothing to change.' };
 
@@ -17,7 +16,9 @@ export const PLACEMENT_SCRIPTS = {
       DiskIOPriority: settings.diskWeight,
       NetworkPriority: settings.networkWeight,
     });
-    return set === '' ? UNCHANGED : inVmm(context, `Set-VMMServer -VMMServer $VMMServer${set}`);
+    return set === ''
+      ? UNCHANGED
+      : inVmm(context, inLab(`Set-VMMServer -VMMServer $VMMServer${set}`, NO_PARAMETERS));
   },
   configureHostReserves: (context, { host, ...reserves }) => {
     const set = parameters({
@@ -28,12 +29,12 @@ export const PLACEMENT_SCRIPTS = {
       NetworkPercentageReserve: reserves.networkPercent,
     });
     const line = `Set-VMHost -VMHost $VMHost -OverrideHostGroupReserves $true${set}`;
-    return set === '' ? UNCHANGED : inVmm(context, hostLine(context, host), line);
+    return set === '' ? UNCHANGED : inVmm(context, hostLines(context, host), line);
   },
   configureClusterReserve: (context, { cluster, nodes }) =>
     inVmm(
       context,
-      `$Cluster = Get-VMHostCluster -VMMServer $VMMServer -Name ${quoted(nameOrId(context.tables.clusters, cluster))}`,
+      clusterLines(context, cluster),
       `Set-VMHostCluster -VMHostCluster $Cluster -ClusterReserve ${nodes}`,
     ),
 } satisfies { [N in CommandName]?: ScriptWriter<N> };

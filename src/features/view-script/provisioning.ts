@@ -5,37 +5,59 @@ import { GUESTS, type GuestKey } from '../../domain/machines/guests.ts';
 import type { LibraryItemId } from '../../domain/ids.ts';
 import { DEFAULT_DISK_MB } from '../../domain/machines/library.ts';
 import { DISK_TYPES } from '../../domain/machines/virtual-disks.ts';
-import { LIBRARY_NOUNS } from '../../domain/terms/vmm-names.ts';
-import { hostLine, inVmm, JOB_GROUP_LINE, vmLine } from './machines.ts';
+import { LIBRARY, LIBRARY_NOUNS } from '../../domain/terms/vmm-names.ts';
+import { exactlyOne, whereIs } from '../../domain/text/powershell.ts';
+import { invented } from './invented-names.ts';
+import { hostLines, inVmm, JOB_GROUP_LINE, vmLines } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';
-import { nameOrId, type ScriptContext, type ScriptWriter } from './script.ts';
-import { chosenLines, parameters, pathOn, quotedIfAny, switches } from './vmm-parameters.ts';
+import { clusterOfHost, nameOrId, type ScriptContext, type ScriptWriter } from './script.ts';
+import { inLab, parameters, pathOn, quotedIfAny, switches } from './vmm-parameters.ts';
 
 /** Returns the cmdlet noun for a library item, which also names its parameter and its variable. */
 const nounOf = ({ tables }: ScriptContext, id: LibraryItemId): string =>
   LIBRARY_NOUNS[tables.library.get(id)?.kind ?? 'template'];
 
-const itemLine = (context: ScriptContext, id: LibraryItemId): string => {
-  const noun = nounOf(context, id);
-  const stored = noun === 'VM' ? " -and $_.Status -eq 'Stored'" : '';
-  return `$${noun} = Get-${noun} -VMMServer $VMMServer | where { $_.Name -eq ${quoted(nameOrId(context.tables.library, id))}${stored} }`;
+const itemLines = (context: ScriptContext, id: LibraryItemId): string[] => {
+  const [noun, name] = [nounOf(context, id), nameOrId(context.tables.library, id)];
+  const test = `$_.Name -eq ${quoted(name)}${noun === 'VM' ? " -and $_.Status -eq 'Stored'" : ''}`;
+  return exactlyOne(
+    `$${noun}`,
+    `Get-${noun} -VMMServer $VMMServer | where { ${test} }`,
+    `library item ${name}`,
+  );
 };
 const itemParameter = (context: ScriptContext, id: LibraryItemId): string =>
   ` -${nounOf(context, id)} $${nounOf(context, id)}`;
 
-const guestLine = (guest: GuestKey): string =>
-  `$OperatingSystem = Get-OperatingSystem -VMMServer $VMMServer | where { $_.Name -eq ${quoted(GUESTS[guest].label)} }`;
+/** Selects one of the objects that VMM lists under a noun. */
+const namedLines = (variable: string, noun: string, what: string, name: string): string[] =>
+  exactlyOne(variable, `Get-${noun} -VMMServer $VMMServer | ${whereIs(name)}`, `${what} ${name}`);
 
-const LIBRARY_LINES = [
-  '$LibraryServer = @(Get-LibraryServer -VMMServer $VMMServer)[0]',
-  '$Share = @(Get-LibraryShare -VMMServer $VMMServer)[0]',
+const guestLines = (guest: GuestKey): string[] =>
+  namedLines('$OperatingSystem', 'OperatingSystem', 'operating system', GUESTS[guest].label);
+
+const libraryLines = (context: ScriptContext): string[] => [
+  ...namedLines(
+    '$LibraryServer',
+    'LibraryServer',
+    'library server',
+    LIBRARY.server + invented(context, 'the library'),
+  ),
+  ...namedLines('$Share', 'LibraryShare', 'library share', LIBRARY.share),
 ];
 const IN_LIBRARY = '-LibraryServer $LibraryServer -SharePath $Share.Path';
 
-const destinationLines = (context: ScriptContext, { host, lun }: Destination): string[] => [
-  ...(host === null ? [] : [hostLine(context, host)]),
-  ...chosenLines({ VMHost: host === null, Path: lun === null }),
-];
+/** Returns the lines that put a virtual machine on a host. `unlikeVmm` says why no parameter set of VMM allows `line`. */
+const placingLines = (
+  context: ScriptContext,
+  { host, lun }: Destination,
+  line: string,
+  unlikeVmm: string | null = null,
+): string[] => {
+  const why =
+    unlikeVmm ?? (host && lun ? null : 'For a real server, choose a host and a volume that exists.');
+  return [...(host ? hostLines(context, host) : []), ...(why ? inLab(line, why) : [line])];
+};
 
 const destination = (
   context: ScriptContext,
@@ -60,9 +82,39 @@ const blankDiskLines = (
   if (!passThrough) return [JOB_GROUP_LINE, `${drive} ${file} -JobGroup $JobGroup`];
   return [
     JOB_GROUP_LINE,
-    `$HostDisk = Get-VMHostDisk -VMMServer $VMMServer | where { $_.Name -eq ${quoted(nameOrId(tables.luns, passThrough))} }`,
+    ...namedLines('$HostDisk', 'VMHostDisk', 'disk', nameOrId(tables.luns, passThrough)),
     `${drive} -HostDisk $HostDisk -JobGroup $JobGroup`,
   ];
+};
+
+const unlikeVmmIn = (
+  context: ScriptContext,
+  { source, guestProfile, generation }: CreateVm,
+): string | null => {
+  if (source && nounOf(context, source) === 'Template')
+    return generation ? 'VMM takes the generation from the template.' : null;
+  return guestProfile ? 'VMM takes a guest profile only with a template.' : null;
+};
+
+/** A clone in VMM is highly available if its source is. */
+const cloneVm: ScriptWriter<'cloneVm'> = (context, args) => {
+  const isAsSource =
+    (args.highlyAvailable ?? null) === null ||
+    args.highlyAvailable ===
+      Boolean(context.tables.vms.get(args.vm)?.group && args.host && clusterOfHost(context, args.host));
+  const where = destination(context, isAsSource && args.host ? { ...args, highlyAvailable: null } : args);
+  const line = `New-VM -Name ${quoted(args.name)} -VM $VM${where}${switches({ StartVM: args.start })} -RunAsynchronously`;
+  return inVmm(
+    context,
+    vmLines(context, args.vm),
+    '# A real server may clone only a virtual machine that is stopped.',
+    placingLines(
+      context,
+      args,
+      line,
+      isAsSource ? null : 'VMM gives a clone the availability of its source.',
+    ),
+  );
 };
 
 const createVm: ScriptWriter<'createVm'> = (context, args) => {
@@ -83,48 +135,40 @@ const createVm: ScriptWriter<'createVm'> = (context, args) => {
     JobGroup: source ? null : '$JobGroup',
   });
   const sources = items.map((id) => itemParameter(context, id)).join('');
+  const line = `New-VM -Name ${quoted(args.name)}${sources}${destination(context, args)}${settings}${switches({ StartVM: args.start })} -RunAsynchronously`;
   return inVmm(
     context,
-    ...items.map((id) => itemLine(context, id)),
-    ...(guest ? [guestLine(guest)] : []),
+    ...items.map((id) => itemLines(context, id)),
+    guest ? guestLines(guest) : [],
     ...(source ? [] : blankDiskLines(context, args)),
-    ...destinationLines(context, args),
-    `New-VM -Name ${quoted(args.name)}${sources}${destination(context, args)}${settings}${switches({ StartVM: args.start })} -RunAsynchronously`,
+    placingLines(context, args, line, unlikeVmmIn(context, args)),
   );
 };
 
 export const PROVISIONING_SCRIPTS: { [N in ProvisioningJob]: ScriptWriter<N> } = {
   createVm,
-  cloneVm: (context, args) =>
-    inVmm(
-      context,
-      vmLine(context, args.vm),
-      ...destinationLines(context, args),
-      '# A real server may clone only a virtual machine that is stopped.',
-      `New-VM -Name ${quoted(args.name)} -VM $VM${destination(context, args)}${switches({ StartVM: args.start })} -RunAsynchronously`,
-    ),
+  cloneVm,
   deployVm: (context, args) => {
     const name = args.name === nameOrId(context.tables.library, args.libraryItem) ? null : args.name;
     const more = parameters({ LabName: quotedIfAny(name) }) + switches({ StartVMOnTarget: args.start });
     return inVmm(
       context,
-      itemLine(context, args.libraryItem),
-      ...destinationLines(context, args),
-      `Move-VM -VM $VM${destination(context, args)}${more} -RunAsynchronously`,
+      itemLines(context, args.libraryItem),
+      placingLines(context, args, `Move-VM -VM $VM${destination(context, args)}${more} -RunAsynchronously`),
     );
   },
   storeVm: (context, { vm }) =>
     inVmm(
       context,
-      vmLine(context, vm),
-      ...LIBRARY_LINES,
+      vmLines(context, vm),
+      libraryLines(context),
       `Store-VM -VM $VM ${IN_LIBRARY} -RunAsynchronously`,
     ),
   createTemplate: (context, { vm, name }) =>
     inVmm(
       context,
-      vmLine(context, vm),
-      ...LIBRARY_LINES,
+      vmLines(context, vm),
+      libraryLines(context),
       '# A real server deletes the source of a template. There, use a clone.',
       `New-Template -Name ${quoted(name)} -VM $VM ${IN_LIBRARY} -LabKeepSource -RunAsynchronously`,
     ),
@@ -136,9 +180,9 @@ export const PROVISIONING_SCRIPTS: { [N in ProvisioningJob]: ScriptWriter<N> } =
   createGuestProfile: (context, { name, guest, app }) =>
     inVmm(
       context,
-      guestLine(guest),
+      guestLines(guest),
       `New-GuestOSProfile -VMMServer $VMMServer -Name ${quoted(name)} -OperatingSystem $OperatingSystem${parameters({ LabApplication: app === 'none' ? null : quotedIfAny(app) })}`,
     ),
   removeLibraryItem: (context, { libraryItem: id }) =>
-    inVmm(context, itemLine(context, id), `Remove-${nounOf(context, id)}${itemParameter(context, id)}`),
+    inVmm(context, itemLines(context, id), `Remove-${nounOf(context, id)}${itemParameter(context, id)}`),
 };

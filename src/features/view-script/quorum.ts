@@ -2,15 +2,29 @@
 import type { LunId, ResourceId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions/versions.ts';
 import { shareServerOf, sharePath } from '../../domain/clusters/witness-share.ts';
+import type { ScriptArgs } from '../../api/client/view-script.tsx';
+import { addingDisk, diskResourceName } from './resource-names.ts';
 import { inCluster, type ClusterCommandLines } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';
 import { nameOrId, type ScriptContext, type ScriptWriter } from './script.ts';
 import { voteLines, witnessLines } from './votes.ts';
-import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
-const diskName = ({ tables }: ScriptContext, lun: LunId): string => {
+const diskName = (context: ScriptContext, lun: LunId): string => {
+  const { tables } = context;
   const disk = [...tables.resources.values()].find((it) => it.type === 'Physical Disk' && it.lun === lun);
-  return disk?.name ?? clusterDiskName(tables.luns.get(lun) ?? { name: lun });
+  return disk?.name ?? diskResourceName(context, tables.luns.get(lun) ?? { name: lun });
+};
+
+/** Whether the cluster has this witness already. The form sends it even if only the votes change. */
+const hasWitness = (
+  { tables }: ScriptContext,
+  { cluster: id, model, lun, share }: ScriptArgs<'changeQuorum'>,
+): boolean => {
+  const cluster = tables.clusters.get(id);
+  if (cluster?.quorumModel !== model) return false;
+  if (model === 'NFSM') return share === cluster.share?.name;
+  const witness = cluster.witness && tables.resources.get(cluster.witness);
+  return witness?.type !== 'Physical Disk' || witness.lun === lun;
 };
 
 const SHARE = 'File Share Witness';
@@ -24,10 +38,7 @@ const clusterObject = (computer: string): string[] => [
   `$Cluster = Get-WmiObject -ComputerName ${quoted(computer)} -Authentication PacketPrivacy -Namespace root\\MSCluster -Class MSCluster_Cluster`,
 ];
 
-export const changeQuorum: ScriptWriter<'changeQuorum'> = (
-  context,
-  { cluster, model, lun, share, ...votes },
-) => {
+const quorumScript: ScriptWriter<'changeQuorum'> = (context, { cluster, model, lun, share, ...votes }) => {
   const { tables } = context;
   const path = share === null || shareServerOf(share) === null ? null : sharePath(share);
   if (model === 'NFSM' && path === null)
@@ -36,10 +47,7 @@ export const changeQuorum: ScriptWriter<'changeQuorum'> = (
     };
   const disk = lun === null ? '' : diskName(context, lun);
   // Adds the disk to the cluster first, because Windows accepts only a cluster disk as the witness.
-  const adding = (at: string) =>
-    lun && tables.luns.get(lun)?.cluster === null
-      ? [`Get-ClusterAvailableDisk ${at} | where { $_.Name -eq ${quoted(disk)} } | Add-ClusterDisk`]
-      : [];
+  const adding = (at: string) => (lun && tables.luns.get(lun)?.cluster === null ? addingDisk(disk, at) : []);
   if (model === 'NCM' || can(tables.clusters.get(cluster)?.os, 'dynamicQuorum'))
     return inCluster(context, cluster, {
       exe: [],
@@ -80,6 +88,16 @@ export const changeQuorum: ScriptWriter<'changeQuorum'> = (
     ...(model === 'NFSM' ? inCluster(context, cluster, witness) : []),
     { shell: 'powerShell', on: null, lines: [...clusterObject(computer), `$Cluster.${method}`] },
   ];
+};
+
+/** The witness of an import may be assumed, so a script never sets it again. */
+export const changeQuorum: ScriptWriter<'changeQuorum'> = (context, args) => {
+  if (!hasWitness(context, args)) return quorumScript(context, args);
+  const votes = inCluster(context, args.cluster, {
+    exe: [],
+    cmdlets: (at) => Object.values(voteLines(context, args.cluster, args, at)).flat(),
+  });
+  return votes.length > 0 || context.namesInFiles ? votes : quorumScript(context, args);
 };
 
 export const bringWitnessOnline: ScriptWriter<'bringWitnessOnline'> = (context, { cluster }) => {

@@ -1,10 +1,6 @@
 /** Quotes names and values for each command line. */
 
-/**
- * Quotes text for PowerShell. In single quotes, nothing is treated as a variable. Single quotes in the text are
- * doubled, including typographic ones, which PowerShell treats the same.
- */
-export const inPowerShell = (text: string): string => `'${text.replaceAll(/['\u2018-\u201b]/g, '$&$&')}'`;
+export { inPowerShell } from '../../domain/text/powershell.ts';
 
 /** Text that needs no quotes at the command prompt. */
 const PLAIN = /^(?!-)[\w.:\\-]+$/;

@@ -1,7 +1,7 @@
 /** Scripts for Hyper-V Replica. Each line names the host of the copy that it acts on. */
 import type { ReplicaSettingsInput, ReplicaJob } from '../../domain/actions/replicas.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
-import { diskNamed, diskSlotOf } from '../../domain/machines/disk-slots.ts';
+import { diskName, diskNamed, diskSlotOf } from '../../domain/machines/disk-slots.ts';
 import type { Cluster } from '../../domain/records/failover-cluster.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -15,8 +15,10 @@ import {
   ownEnd,
   defaultEnd,
 } from '../../domain/replica/replica.ts';
-import { pathToVolume } from '../../domain/storage/volume-paths.ts';
-import { virtualNetworkName } from '../../domain/terms/vmm-names.ts';
+import { exactlyOne, fillIn, whereIs } from '../../domain/text/powershell.ts';
+import { invented } from './invented-names.ts';
+import { onHyperV } from './machines.ts';
+import { parameters, pathOn, switchOf } from './vmm-parameters.ts';
 import { inCluster } from './in-cluster.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import {
@@ -64,11 +66,20 @@ const onCopies =
     const [own, other] = [on(host), on(vm.replica?.host ?? host)];
     const [primary, replica] = vm.replica?.mode === 'Replica' ? [other, own] : [own, other];
     const copies = { own, other, primary, replica };
-    return scriptUnless(reasons(args, context), part(lines(copies, args, context)));
+    const written = lines(copies, args, context).filter((it) => it !== false);
+    // A name is used only after a check that it means one virtual machine on that host.
+    const checks = [...new Set([host, vm.replica?.host ?? host])]
+      .filter((id) => written.some((it) => it.includes(on(id)) || it.includes(byName(on(id)))))
+      .flatMap((id) => onHyperV('$Copy', vm.name, quoted(nameOrId(hosts, id))));
+    return scriptUnless(reasons(args, context), written.length > 0 ? part([...checks, ...written]) : []);
   };
 
 const line = (text: (copies: Copies) => string) => onCopies((copies) => [text(copies)]);
-const MEDIA = String.raw`'E:\Replica'`;
+/** The cmdlets for a virtual machine itself call the parameter -Name. */
+const byName = (copy: string): string => copy.replace('-VMName', '-Name');
+const MEDIA = fillIn('$Media', 'Folder on the external media');
+const thumbprintOf = (variable: string, server: string) =>
+  fillIn(variable, `Thumbprint of the certificate of the ${server} server`);
 const NO_QUESTION = ' -Confirm:$false';
 
 const enabledEnds = ({ vm }: { vm: VmId }, { tables }: ScriptContext) =>
@@ -86,7 +97,7 @@ const removedAt = (end: ReplicaEnd, args: { vm: VmId }, context: ScriptContext):
 
 const deletionLines = (copies: Copies, args: { vm: VmId }, context: ScriptContext): Lines => [
   ...enabledEnds(args, context).map((end) => `Remove-VMReplication ${copies[end]}`),
-  `Remove-VM ${copies.other} -Force`,
+  `Remove-VM ${byName(copies.other)} -Force`,
 ];
 
 const timeOfDay = (minute: number | undefined) =>
@@ -116,13 +127,11 @@ const networkLines = (
   on: string,
   { connected, failoverAddress: address }: ReplicaSettingsInput,
   present: Pick<ReplicaSettings, 'connected' | 'failoverAddress'>,
-  { tables }: ScriptContext,
+  context: ScriptContext,
 ): string[] => {
   const lines: string[] = [];
   if (connected === true && !present.connected)
-    lines.push(
-      `Connect-VMNetworkAdapter ${on} -SwitchName ${quoted(virtualNetworkName(tables.networks.values()))}`,
-    );
+    lines.push(`Connect-VMNetworkAdapter ${on} -SwitchName ${switchOf(context)}`);
   if (connected === false && present.connected) lines.push(`Disconnect-VMNetworkAdapter ${on}`);
   if (address !== undefined && address !== present.failoverAddress)
     lines.push(
@@ -131,13 +140,50 @@ const networkLines = (
   return lines;
 };
 
-const failoverLines = (other: string, point: number | undefined, options: string): string[] =>
-  point
+type ToPoint = { vm: VmId; point?: number | undefined };
+
+const pointNameOf = ({ recoveryPoints }: ScriptContext, { vm, point = 0 }: ToPoint): string | undefined =>
+  recoveryPoints?.vm === vm ? recoveryPoints.names[point] : undefined;
+
+/** Without the name of an earlier point, none of the lines is shown, because the others depend on the failover. */
+const withKnownPoint =
+  <A extends ToPoint>(write: WriteScript<A>): WriteScript<A> =>
+  (context, args) =>
+    args.point && pointNameOf(context, args) === undefined
+      ? { none: 'This recovery point is not known. For a script, choose another one.' }
+      : write(context, args);
+
+const failoverLines = (context: ScriptContext, other: string, args: ToPoint, options: string): string[] => {
+  if (!args.point) return [`Start-VMFailover ${other}${options}`];
+  const named = whereIs(pointNameOf(context, args)! + invented(context, 'this recovery point'));
+  return [
+    ...exactlyOne(
+      '$Point',
+      `Get-VMSnapshot ${other} -SnapshotType Replica | ${named}`,
+      'recovery point with this name',
+    ),
+    `Start-VMFailover -VMRecoverySnapshot $Point${options}`,
+  ];
+};
+
+/** Returns the lines with which the copy at `on` begins to send to the `receiver`. */
+const reversingLines = (
+  context: ScriptContext,
+  id: VmId,
+  on: string,
+  receiver: 'own' | 'other',
+): string[] => {
+  const { vms, hosts, clusters } = context.tables;
+  const vm = vms.get(id)!;
+  const host = hosts.get((receiver === 'other' && vm.replica?.host) || ownHost(vm, context));
+  const server = (host?.cluster ? clusters.get(host.cluster) : host)?.replicaServer;
+  return server?.authentication === 'certificate'
     ? [
-        `$Points = Get-VMSnapshot ${other} -SnapshotType Replica | Sort-Object CreationTime -Descending`,
-        `Start-VMFailover -VMRecoverySnapshot $Points[${point}]${options}`,
+        thumbprintOf('$Thumbprint', 'new primary'),
+        `Set-VMReplication ${on} -Reverse -CertificateThumbprint $Thumbprint`,
       ]
-    : [`Start-VMFailover ${other}${options}`];
+    : [`Set-VMReplication ${on} -Reverse`];
+};
 
 /** Returns the name of a cluster's replica broker, which an earlier part of the same script may add. */
 const brokerOf = ({ id, name, replicaBroker }: Cluster, { tables, orders = [] }: ScriptContext): string => {
@@ -157,9 +203,52 @@ const outgrownDisks = ({ vm }: { vm: VmId }, { tables }: ScriptContext) => {
   );
 };
 
-const driveOf = (on: string, disk: Parameters<typeof diskSlotOf>[0]): string => {
-  const [bus, channel, position] = diskSlotOf(disk).split(/[ :]/);
-  return `Get-VMHardDiskDrive ${on} -ControllerType ${bus} -ControllerNumber ${channel} -ControllerLocation ${position}`;
+/** Selects a disk by the name of its file. After a checkpoint, the name ends with a GUID. */
+const driveLines = (context: ScriptContext, variable: string, on: string, name: string): string[] => {
+  const file = name.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&') + invented(context, `the disk ${name}`);
+  const pattern = quoted(String.raw`\\${file}(_[-0-9A-F]{36})?\.a?vhdx?$`);
+  return exactlyOne(
+    variable,
+    `Get-VMHardDiskDrive ${on} | where { $_.Path -match ${pattern} }`,
+    `disk ${name}`,
+  );
+};
+
+/**
+ * The simulation has one folder for all primary servers. Windows has that only on a server that accepts every other, so
+ * the script authorizes one primary server, in a trust group of its own.
+ */
+const configureReplicaServer: ScriptWriter<'configureReplicaServer'> = (context, args) => {
+  const { hosts, clusters } = context.tables;
+  const { host, enabled, lun, authentication, port } = args;
+  // The nodes of a cluster share these settings.
+  const named = hosts.get(host);
+  const present = (named?.cluster ? clusters.get(named.cluster) : named)?.replicaServer;
+  const peers = [...hosts.values()].filter(({ cluster }) => cluster && cluster === named?.cluster);
+  const on = `-ComputerName ${quoted(nameOrId(hosts, [named, ...peers].find(responds)?.id ?? host))}`;
+  const type = (authentication ?? present?.authentication) === 'certificate' ? 'Certificate' : 'Kerberos';
+  const needsThumbprint = enabled && authentication === 'certificate';
+  const settings = parameters({
+    ReplicationEnabled: enabled,
+    AllowedAuthenticationType: authentication && type,
+    [`${type}AuthenticationPort`]: port,
+    CertificateThumbprint: needsThumbprint ? '$ServerThumbprint' : null,
+  });
+  const folder = enabled ? pathOn(context, host, lun) : null;
+  return part([
+    needsThumbprint && thumbprintOf('$ServerThumbprint', 'replica'),
+    `Set-VMReplicationServer ${on}${settings}`,
+    ...(folder === null
+      ? []
+      : [
+          fillIn('$Primary', 'Full name of the primary server, or of its Replica Broker'),
+          `New-VMReplicationAuthorizationEntry ${on} -AllowedPrimaryServer $Primary -ReplicaStorageLocation ${folder} -TrustGroup $Primary`,
+        ]),
+    enabled &&
+      !present &&
+      folder === null &&
+      '# A real server accepts only the primary servers that New-VMReplicationAuthorizationEntry has named.',
+  ]);
 };
 
 const BROKER = 'Virtual Machine Replication Broker';
@@ -176,21 +265,7 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: ScriptWriter<N> } = {
     ];
     return inCluster(context, cluster, { exe: [], cmdlets });
   },
-  configureReplicaServer: ({ tables }, { host, enabled, lun, authentication, port }) => {
-    const isCertificate = authentication === 'certificate';
-    const how = `${authentication ? ` -AllowedAuthenticationType ${isCertificate ? 'Certificate' : 'Kerberos'}` : ''}${port ? ` -${isCertificate ? 'Certificate' : 'Kerberos'}AuthenticationPort ${port}` : ''}`;
-    const volume = lun && tables.luns.get(lun);
-    const where = volume
-      ? ` -ReplicationAllowedFromAnyServer $true -DefaultStorageLocation ${quoted(pathToVolume(volume, tables.luns, tables.hosts.get(host) ?? null))}`
-      : '';
-    // The nodes of a cluster share these settings.
-    const named = tables.hosts.get(host);
-    const peers = [...tables.hosts.values()].filter(({ cluster }) => cluster && cluster === named?.cluster);
-    const asked = [named, ...peers].find(responds)?.id ?? host;
-    return part([
-      `Set-VMReplicationServer -ComputerName ${quoted(nameOrId(tables.hosts, asked))} -ReplicationEnabled $${enabled}${how}${where}`,
-    ]);
-  },
+  configureReplicaServer,
   enableReplication: onCopies(
     ({ own }, { vm, to, start, excludedDisks, ...settings }, context) => {
       const { tables } = context;
@@ -199,21 +274,30 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: ScriptWriter<N> } = {
       const cluster = host.cluster && tables.clusters.get(host.cluster);
       const { authentication = 'kerberos', port = DEFAULT_PORTS.kerberos } =
         (cluster ?? host).replicaServer ?? {};
+      const isCertificate = authentication === 'certificate';
       const server = cluster ? brokerOf(cluster, context) : host.name;
-      const name = quoted(nameOrId(tables.vms, vm));
-      const on = `-VMName ${name} -ComputerName ${cluster ? '$Replica.ComputerName' : quoted(host.name)}`;
+      const machine = tables.vms.get(vm)!;
+      const on = `-VMName ${quoted(machine.name)} -ComputerName $Replica.ComputerName`;
       const network = networkLines(on, settings, DEFAULT_REPLICA, context);
       // The broker chooses the node of the replica.
-      if (cluster && network.length > 0)
-        network.unshift(
-          `$Nodes = Get-ClusterNode -Cluster ${quoted(cluster.name)} | Where-Object State -in Up, Paused`,
-          `$Replica = Get-VM -ComputerName $Nodes.Name | Where-Object Name -eq ${name}`,
-        );
-      const excluded = excludedDisks.flatMap((disk) => diskNamed(tables.vms.get(vm)!, disk) ?? []);
+      const nodes =
+        cluster &&
+        `$Nodes = Get-ClusterNode -Cluster ${quoted(cluster.name)} | Where-Object State -in Up, Paused`;
+      const replica: Lines = [
+        nodes ?? false,
+        ...onHyperV('$Replica', machine.name, nodes ? '$Nodes.Name' : quoted(host.name)),
+      ];
+      const excluded = excludedDisks.filter((disk) => diskNamed(machine, disk));
+      const drives = excluded.map((_, i) => `$Excluded${i + 1}`);
+      const more = parameters({
+        CertificateThumbprint: isCertificate ? '$Thumbprint' : null,
+        ExcludedVhd: drives.join(', ') || null,
+      });
       return [
-        excluded.length > 0 && `$Excluded = ${excluded.map((disk) => `(${driveOf(own, disk)})`).join(', ')}`,
-        `Enable-VMReplication ${own} -ReplicaServerName ${quoted(server)} -ReplicaServerPort ${port} -AuthenticationType ${authentication === 'kerberos' ? 'Kerberos' : 'Certificate'}${settingsText(settings)}${excluded.length > 0 ? ' -ExcludedVhd $Excluded' : ''}`,
-        ...network,
+        isCertificate && thumbprintOf('$Thumbprint', 'primary'),
+        ...excluded.flatMap((disk, i) => driveLines(context, drives[i], own, disk)),
+        `Enable-VMReplication ${own} -ReplicaServerName ${quoted(server)} -ReplicaServerPort ${port} -AuthenticationType ${isCertificate ? 'Certificate' : 'Kerberos'}${settingsText(settings)}${more}`,
+        ...(network.length > 0 ? [...replica, ...network] : []),
         start && `Start-VMInitialReplication ${own}`,
       ];
     },
@@ -225,9 +309,10 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: ScriptWriter<N> } = {
     ],
   ),
   startInitialReplication: onCopies(({ own }, { delayMs, onMedia }) => [
-    `Start-VMInitialReplication ${own}${onMedia ? ` -DestinationPath ${MEDIA}` : ''}${delayMs ? ` -InitialReplicationStartTime (Get-Date).AddSeconds(${delayMs / 1_000})` : ''}`,
+    Boolean(onMedia) && MEDIA,
+    `Start-VMInitialReplication ${own}${onMedia ? ' -DestinationPath $Media' : ''}${delayMs ? ` -InitialReplicationStartTime (Get-Date).AddSeconds(${delayMs / 1_000})` : ''}`,
   ]),
-  importInitialReplica: line(({ other }) => `Import-VMInitialReplication ${other} -Path ${MEDIA}`),
+  importInitialReplica: onCopies(({ other }) => [MEDIA, `Import-VMInitialReplication ${other} -Path $Media`]),
   configureVmReplication: onCopies(
     ({ own, other }, args, context) => [
       settingsText(args) !== '' && `Set-VMReplication ${own}${settingsText(args)}`,
@@ -242,14 +327,14 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: ScriptWriter<N> } = {
   expandReplica: onCopies(
     ({ other }, args, context) =>
       outgrownDisks(args, context).flatMap((disk) => [
-        `$Disk = ${driveOf(other, disk)}`,
+        ...driveLines(context, '$Disk', other, diskName(context.tables.vms.get(args.vm)!, disk)),
         `Resize-VHD -Path $Disk.Path -SizeBytes ${disk.sizeMB}MB -ComputerName $Disk.ComputerName`,
       ]),
     (args, context) =>
       outgrownDisks(args, context).length > 0 ? [] : ['The disks of the replica are large enough.'],
   ),
-  startReplica: line(({ other }) => `Start-VM ${other}`),
-  turnOffReplica: line(({ other }) => `Stop-VM ${other} -TurnOff`),
+  startReplica: line(({ other }) => `Start-VM ${byName(other)}`),
+  turnOffReplica: line(({ other }) => `Stop-VM ${byName(other)} -TurnOff`),
   suspendVmReplication: onCopies((copies, { vm, end }, { tables }) => [
     `Suspend-VMReplication ${copies[end ?? defaultEnd(tables.vms.get(vm)!.replica ?? {})]}`,
   ]),
@@ -270,33 +355,37 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: ScriptWriter<N> } = {
       respondingEnds(args, context).length > 0 ? [] : ['No end of this replication responds.'],
   ),
   resyncVmReplication: line(({ own }) => `Resume-VMReplication ${own} -Resynchronize`),
-  startTestFailover: onCopies<ScriptArgs<'startTestFailover'>>(({ other }, { point }) =>
-    failoverLines(other, point, ` -AsTest${NO_QUESTION}`),
+  startTestFailover: withKnownPoint(
+    onCopies<ScriptArgs<'startTestFailover'>>(({ other }, args, context) =>
+      failoverLines(context, other, args, ` -AsTest${NO_QUESTION}`),
+    ),
   ),
   stopTestFailover: line(({ other }) => `Stop-VMFailover ${other}`),
   prepareFailover: line(({ own }) => `Start-VMFailover ${own} -Prepare${NO_QUESTION}`),
-  plannedFailover: onCopies(({ own, other }, { shutDown, reverse, start }) => [
-    shutDown === true && `Stop-VM ${own}`,
+  plannedFailover: onCopies(({ own, other }, { vm, shutDown, reverse, start }, context) => [
+    shutDown === true && `Stop-VM ${byName(own)}`,
     `Start-VMFailover ${own} -Prepare${NO_QUESTION}`,
     `Start-VMFailover ${other}${NO_QUESTION}`,
-    reverse && `Set-VMReplication ${other} -Reverse`,
-    start && `Start-VM ${other}`,
+    ...(reverse ? reversingLines(context, vm, other, 'own') : []),
+    start && `Start-VM ${byName(other)}`,
   ]),
-  failOverVm: onCopies<ScriptArgs<'failOverVm'>>(
-    ({ other }, { vm, point, start = true }, context) => [
-      ...(context.tables.vms.get(vm)!.replica?.former
-        ? [enabledEnds({ vm }, context).includes('primary') && `Remove-VMReplication ${other}`]
-        : enabledEnds({ vm }, context).includes('replica')
-          ? failoverLines(other, point, NO_QUESTION)
-          : []),
-      start && `Start-VM ${other}`,
-    ],
-    (args, context) =>
-      args.start !== false
-        ? []
-        : context.tables.vms.get(args.vm)!.replica?.former
-          ? ['A former primary takes over only when it is started.']
-          : removedAt('replica', args, context),
+  failOverVm: withKnownPoint(
+    onCopies<ScriptArgs<'failOverVm'>>(
+      ({ other }, { vm, point, start = true }, context) => [
+        ...(context.tables.vms.get(vm)!.replica?.former
+          ? [enabledEnds({ vm }, context).includes('primary') && `Remove-VMReplication ${other}`]
+          : enabledEnds({ vm }, context).includes('replica')
+            ? failoverLines(context, other, { vm, point }, NO_QUESTION)
+            : []),
+        start && `Start-VM ${byName(other)}`,
+      ],
+      (args, context) =>
+        args.start !== false
+          ? []
+          : context.tables.vms.get(args.vm)!.replica?.former
+            ? ['A former primary takes over only when it is started.']
+            : removedAt('replica', args, context),
+    ),
   ),
   cancelFailover: onCopies(({ own, other }, { vm, pause }, { tables }) => [
     `Stop-VMFailover ${own}`,
@@ -304,10 +393,10 @@ export const REPLICA_SCRIPTS: { [N in ReplicaJob]: ScriptWriter<N> } = {
   ]),
   completeFailover: line(({ own }) => `Complete-VMFailover ${own}${NO_QUESTION}`),
   markAsReplica: line(({ other }) => `Set-VMReplication ${other} -AsReplica`),
-  reverseVmReplication: onCopies(({ own }, { vm, start }, { tables }) => [
-    `Set-VMReplication ${own} -Reverse`,
+  reverseVmReplication: onCopies(({ own }, { vm, start }, context) => [
+    ...reversingLines(context, vm, own, 'other'),
     start &&
-      tables.vms.get(vm)!.replica?.lastFailover?.isPlanned === false &&
+      context.tables.vms.get(vm)!.replica?.lastFailover?.isPlanned === false &&
       `Start-VMInitialReplication ${own}`,
   ]),
 };

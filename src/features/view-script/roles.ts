@@ -13,9 +13,10 @@ import {
 import type { Group } from '../../domain/records/groups.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { can } from '../../domain/versions/versions.ts';
+import { invented } from './invented-names.ts';
 import { inCluster } from './in-cluster.ts';
 import { inPowerShell as quoted } from './quoting.ts';
-import { nameOrId, type ScriptContext, type ScriptWriter } from './script.ts';
+import { nameOrId, STOP, type NoScript, type ScriptContext, type ScriptWriter } from './script.ts';
 
 const line = <T>(value: T | undefined, write: (value: T) => string | string[]): string[] =>
   value === undefined ? [] : [write(value)].flat();
@@ -79,6 +80,26 @@ const changesRule = (before: ReadRole, after: ReadRole): boolean =>
 const isSameRule = (a: AffinityRule | null, b: AffinityRule | null): boolean =>
   a?.name === b?.name && a?.type === b?.type && a?.hard === b?.hard;
 
+/** Returns the sets and rules that the lines for a change name. */
+const namesUsed = (before: ReadRole, after: ReadRole): string[] =>
+  [before, after].flatMap(({ inSet, needsSets, affinityRule }) => [
+    ...(changesSet(before, after) ? [inSet ?? [], needsSets].flat() : []),
+    ...(changesRule(before, after) && affinityRule ? [affinityRule.name] : []),
+  ]);
+
+/** Returns why not even a part of the change is shown: its lines would do something else on a real cluster. */
+export const noScriptForRole = (group: Group, input: OptionalSettings<Role>): NoScript | null => {
+  const [before, after] = [roleOf(group), roleAfter(group, input)];
+  const pattern = namesUsed(before, after).find((name) => /[*?[\]`]/.test(name));
+  if (pattern !== undefined)
+    return {
+      none: `Windows would read the name ${pattern} as a pattern, which can match other sets or rules.`,
+    };
+  return changesRule(before, after) && after.affinityRule?.hard === false
+    ? { none: 'Microsoft documents no parameter that makes a rule soft.' }
+    : null;
+};
+
 /**
  * Returns why a change has no script. The dialog has these settings per role, but Windows has them once per set or
  * rule.
@@ -102,9 +123,6 @@ export const roleReasons = (
     rule &&
       rest.some(({ affinityRule: other }) => other?.name === rule.name && !isSameRule(other, rule)) &&
       `Windows keeps the settings of ${rule.name} for all of its roles together.`,
-    rule?.hard === false &&
-      rule.type.startsWith('same') &&
-      'Windows can soften only a rule that keeps roles apart.',
   ].filter((reason) => typeof reason === 'string');
 };
 
@@ -165,13 +183,9 @@ const ruleLines = (
   if (rule === null) return leaving;
   const name = `-Name ${quoted(rule.name)}`;
   const type = rule.type.charAt(0).toUpperCase() + rule.type.slice(1);
-  const soft =
-    rule.hard || rule.type.startsWith('same')
-      ? []
-      : [`Set-ClusterAffinityRule ${name} -SoftAntiAffinity 1 ${at}`];
   return [
     ...leaving,
-    ...(hasOthers(rule) ? [] : [`New-ClusterAffinityRule ${name} -RuleType ${type} ${at}`, ...soft]),
+    ...(hasOthers(rule) ? [] : [`New-ClusterAffinityRule ${name} -RuleType ${type} ${at}`]),
     `Add-ClusterGroupToAffinityRule ${name} ${member}`,
   ];
 };
@@ -184,7 +198,10 @@ export const roleLines = (
   at: string,
 ): string[] => {
   const [before, after, rest] = [roleOf(group), roleAfter(group, input), others(context, group)];
-  const session = `-CimSession ${quoted(nameOrId(context.tables.clusters, group.cluster))}`;
+  const session = `-CimSession ${quoted(nameOrId(context.tables.clusters, group.cluster))} ${STOP}`;
+  // The rule of an import may be one of VMware, or have members that the files lack.
+  const ofRule =
+    session + (before.affinityRule ? invented(context, `the rule ${before.affinityRule.name}`) : '');
   return [
     ...line(
       input.priority,
@@ -197,6 +214,6 @@ export const roleLines = (
         `Get-ClusterGroup -Name ${quoted(group.name)} ${at} | Get-VM | Set-VMNetworkAdapter -NotMonitoredInCluster $${!it}`,
     ),
     ...(changesSet(before, after) ? setLines(rest, group, after, session) : []),
-    ...(changesRule(before, after) ? ruleLines(rest, group, after.affinityRule, session) : []),
+    ...(changesRule(before, after) ? ruleLines(rest, group, after.affinityRule, ofRule) : []),
   ];
 };

@@ -15,10 +15,11 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { BUILDS } from '../../domain/versions/builds.ts';
 import { OS_NAMES } from '../../domain/versions/cluster-os.ts';
 import { can, isFirstWith } from '../../domain/versions/versions.ts';
+import { exactlyOne } from '../../domain/text/powershell.ts';
 import { MODULE } from './in-cluster.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { block } from './script-text.ts';
-import { nameOrId, type ScriptContext } from './script.ts';
+import { nameOrId, STOP, type ScriptContext } from './script.ts';
 
 export type RollingScript = RollingPlan & {
   context: ScriptContext;
@@ -30,8 +31,7 @@ export type RollingScript = RollingPlan & {
 
 const POLL_SECONDS = 5;
 const AT = '-Cluster $Cluster';
-/** The functions of the Storage module do not see the `$ErrorActionPreference` of a script. */
-const IN_POOL = '-CimSession $Cluster -ErrorAction Stop';
+const IN_POOL = `-CimSession $Cluster ${STOP}`;
 const UNHEALTHY = `Get-VirtualDisk ${IN_POOL} | Where-Object HealthStatus -ne Healthy`;
 const ALL_VMS = `Hyper-V\\Get-VM -ComputerName $Nodes`;
 
@@ -185,7 +185,7 @@ const startLocalVms = (it: RollingScript): string[] => {
   if (localVms(it).length === 0) return [];
   return it.drains
     ? [
-        'foreach ($VM in $Local) { Hyper-V\\Get-VM -Name $VM.Name -ComputerName $Node | Where-Object State -in Off, Saved | Hyper-V\\Start-VM }',
+        'foreach ($VM in $Local) { Hyper-V\\Get-VM -ComputerName $Node | Where-Object Id -eq $VM.Id | Where-Object State -in Off, Saved | Hyper-V\\Start-VM }',
       ]
     : [
         `Wait-Until { ${responds('$Node')} } "$Node did not start."`,
@@ -194,7 +194,12 @@ const startLocalVms = (it: RollingScript): string[] => {
 };
 
 const storageMaintenance = (verb: string) => () => [
-  `Get-StorageFaultDomain -Type StorageScaleUnit ${IN_POOL} | Where-Object FriendlyName -eq $Node | ${verb}-StorageMaintenanceMode ${IN_POOL}`,
+  ...exactlyOne(
+    '$Server',
+    `Get-StorageFaultDomain -Type StorageScaleUnit ${IN_POOL} | Where-Object FriendlyName -eq $Node`,
+    'server of the pool',
+  ),
+  `$Server | ${verb}-StorageMaintenanceMode ${IN_POOL}`,
 ];
 
 /** Returns the condition that a node runs the new version. */

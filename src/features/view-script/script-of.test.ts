@@ -4,6 +4,7 @@ import { OPERATIONS, type OperationName } from '../../api/contract/operations.ts
 import type { CommandName } from '../../api/client/run-action.tsx';
 import type { ScriptAction } from '../../api/client/view-script.tsx';
 import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
+import { TIP_NAMES } from '../../domain/load/pro.ts';
 import { guidOf } from '../../domain/text/guid.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
@@ -44,13 +45,26 @@ const written = (
 
 describe('what Virtual Machine Manager does', () => {
   const SERVER = `$VMMServer = Get-VMMServer -ComputerName 'SCVMM'`;
-  const VM1 = `$VM = Get-VM -VMMServer $VMMServer | where { $_.Name -eq 'VM01' }`;
-  const NODE2 = `$VMHost = Get-VMHost -VMMServer $VMMServer -ComputerName 'NODE2'`;
+  const one = (variable: string, what: string) =>
+    `if (-not ${variable} -or @(${variable}).Count -gt 1) { throw 'Expected exactly one ${what}.' }`;
+  const machine = (name: string) => [
+    `$VM = Get-VM -VMMServer $VMMServer | where { $_.Name -eq '${name}' -and $_.Status -ne 'Stored' }`,
+    one('$VM', `virtual machine ${name}`),
+  ];
+  const VM1 = machine('VM01');
+  const NODE2 = [
+    `$VMHost = Get-VMHost -VMMServer $VMMServer -ComputerName 'NODE2'`,
+    one('$VMHost', 'host NODE2'),
+  ];
+  const DISK = [
+    `$Disk = Get-VirtualDiskDrive -VM $VM | where { $_.VirtualHardDisk.Name -eq 'VM01' }`,
+    one('$Disk', 'disk VM01'),
+  ];
 
   it('given a quick migration, then the machine and the host are looked up; on R2 the script rules out a live migration', () => {
     const action: ScriptAction = { name: 'quickMigrate', args: { vm: 'vm:1', to: 'host:2' } };
     const move = 'Move-VM -VM $VM -VMHost $VMHost';
-    expect(written('2008', action)).toEqual(['vmm', SERVER, VM1, NODE2, `${move} -RunAsynchronously`]);
+    expect(written('2008', action)).toEqual(['vmm', SERVER, ...VM1, ...NODE2, `${move} -RunAsynchronously`]);
     expect(written('2008R2', action).at(-1)).toBe(`${move} -UseCluster -RunAsynchronously`);
     expect(written('2008R2', { ...action, name: 'liveMigrate' }).at(-1)).toBe(`${move} -RunAsynchronously`);
   });
@@ -67,6 +81,7 @@ describe('what Virtual Machine Manager does', () => {
         lines: [
           expect.anything(),
           `$Job = Get-Job -VMMServer $VMMServer -ID '${guidOf('job:1')}'`,
+          one('$Job', 'job with this ID'),
           'Stop-Job -Job $Job',
         ],
       },
@@ -79,7 +94,7 @@ describe('what Virtual Machine Manager does', () => {
       { name: 'startVm', args: { vm: 'vm:2' } },
     ]);
     const start = 'Start-VM -VM $VM -RunAsynchronously';
-    expect(lines).toEqual(['vmm', SERVER, VM1, start, VM1.replace('VM01', `Bob''s File server`), start]);
+    expect(lines).toEqual(['vmm', SERVER, ...VM1, start, ...machine(`Bob''s File server`), start]);
   });
 
   it('given a checkpoint, then its name and what it is for are in quotes', () => {
@@ -89,18 +104,17 @@ describe('what Virtual Machine Manager does', () => {
     );
   });
 
-  it('given a disk, then it is found by its place, and its size given in gigabytes', () => {
+  it('given a disk, then it is found by its name, and its size given in gigabytes', () => {
     const expanded = (sizeMB: number) =>
-      written('2008', { name: 'expandDisk', args: { vm: 'vm:1', disk: 'VM01', sizeMB } }).slice(3);
-    const [disk, expand] = [
-      '$Disk = @(Get-VirtualDiskDrive -VM $VM)[0]',
-      'Expand-VirtualDiskDrive -VirtualDiskDrive $Disk',
-    ];
-    expect(expanded(61_440)).toEqual([disk, `${expand} -Size 60 -RunAsynchronously`]);
+      written('2008', { name: 'expandDisk', args: { vm: 'vm:1', disk: 'VM01', sizeMB } }).slice(4);
+    expect(expanded(61_440)).toEqual([
+      ...DISK,
+      'Expand-VirtualDiskDrive -VirtualDiskDrive $Disk -Size 60 -RunAsynchronously',
+    ]);
     expect(expanded(61_441)).toEqual([
-      disk,
-      expect.stringMatching(/^# Parameters that begin with Lab exist only in Failover Lab/),
-      `${expand} -LabSizeMB 61441 -RunAsynchronously`,
+      ...DISK,
+      expect.stringMatching(/^# Expand-LabVirtualDiskDrive exists only in Failover Lab/),
+      'Expand-LabVirtualDiskDrive -VirtualDiskDrive $Disk -LabSizeMB 61441 -RunAsynchronously',
     ]);
   });
 
@@ -108,7 +122,7 @@ describe('what Virtual Machine Manager does', () => {
     const args = { vm: 'vm:1', disk: 'Data', type: 'fixed', sizeMB: 1_024, place: null, lun: null } as const;
     const added = (more: object) =>
       written('2008', { name: 'addDisk', args: { ...args, ...more } })
-        .slice(3)
+        .slice(4)
         .join(' ');
     expect(added({})).toBe(
       `New-VirtualDiskDrive -VM $VM -SCSI -Bus 0 -LUN 0 -Fixed -Size 1024 -Filename 'Data.vhd' -RunAsynchronously`,
@@ -119,8 +133,8 @@ describe('what Virtual Machine Manager does', () => {
     );
     const [lun] = TABLES['2008'].vms.get('vm:1')!.luns;
     expect(added({ lun })).toContain(`-Path '\\\\?\\Volume{${guidOf(lun)}}\\'`);
-    expect(written('2008', { name: 'removeDisk', args: { vm: 'vm:1', disk: 'VM01' } }).slice(-2)).toEqual([
-      '$Disk = @(Get-VirtualDiskDrive -VM $VM)[0]',
+    expect(written('2008', { name: 'removeDisk', args: { vm: 'vm:1', disk: 'VM01' } }).slice(-3)).toEqual([
+      ...DISK,
       'Remove-VirtualDiskDrive -VirtualDiskDrive $Disk -RunAsynchronously',
     ]);
   });
@@ -332,6 +346,25 @@ describe('every action', () => {
         if (!('none' in script) || lines.length > 0) texts.push([name, lines.join('\n')]);
       }
     }
+    // Only a blank LUN of a bare array, and an open tip, have a script. Neither is drawn.
+    const bare = createEngine(partlyBare()).world;
+    const [lun] = Object.values(bare.luns).filter(({ diskNumber }) => diskNumber);
+    const cluster = Object.values(
+      createEngine(datacenter({ nodes: 2, vmsPerNode: 1, os: '2019' })).world.clusters,
+    )[0];
+    const tables = tablesOf({ ...bare, clusters: { [cluster.id]: cluster } });
+    const tip = { tip: Object.keys(TIP_NAMES)[0], vm: null, host: 'host:1', array: null };
+    for (const action of [
+      { name: 'presentLun', args: { lun: lun.id, cluster: cluster.id, host: null, kind: 'csv' } },
+      { name: 'implementTip', args: tip },
+      { name: 'dismissTip', args: tip },
+    ] as ScriptAction[])
+      texts.push([
+        action.name,
+        scriptPartsOf(scriptOf({ tables, destinations: null }, [action]))
+          .flatMap(({ lines }) => lines)
+          .join('\n'),
+      ]);
     expect(texts.filter(([, text]) => text === '' || HOLES.test(text))).toEqual([]);
     expect(reasons.filter(([, why]) => !/^[A-Z].*\.$/.test(why))).toEqual([]);
     const never = Object.keys(NO_SCRIPTS);

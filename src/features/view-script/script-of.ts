@@ -2,6 +2,9 @@
 import type { ScriptAction } from '../../api/client/view-script.tsx';
 import type { CommandName } from '../../api/client/run-action.tsx';
 import { can, newestVersionOf } from '../../domain/versions/versions.ts';
+import { withQuestionsFirst } from '../../domain/text/powershell.ts';
+import { isPreamble } from './script-text.ts';
+import { noScriptForInvented, withMarkedNames, withoutMarks } from './invented-names.ts';
 import { GROUP_SCRIPTS } from './groups.ts';
 import { INFRASTRUCTURE_SCRIPTS } from './infrastructure.ts';
 import { forNewerVmm } from './newer-vmm.ts';
@@ -53,7 +56,7 @@ const write = (context: ScriptContext, { name, args }: ScriptAction): readonly S
   // Each writer takes the arguments of its own command; the compiler cannot follow this through the name.
   (SCRIPTS[name] as ScriptWriter<CommandName>)(context, args as never);
 
-/** Joins parts for the same shell, without repeating their first line. */
+/** Joins parts for the same shell, without repeating their preamble. */
 const joined = (parts: readonly ScriptPart[]): ScriptPart[] => {
   const all: ScriptPart[] = [];
   for (const part of parts) {
@@ -62,10 +65,10 @@ const joined = (parts: readonly ScriptPart[]): ScriptPart[] => {
       all.push(part);
       continue;
     }
-    const lines = part.lines[0] === last.lines[0] ? part.lines.slice(1) : part.lines;
+    const lines = part.lines.filter((line) => !(isPreamble(line) && line === last.lines[0]));
     all[all.length - 1] = { ...last, lines: [...last.lines, ...lines] };
   }
-  return all;
+  return all.map((part) => ({ ...part, lines: withQuestionsFirst(part.lines) }));
 };
 
 const UNCHANGED = 'There is nothing to change.';
@@ -74,10 +77,14 @@ export const scriptOf = (
   context: ScriptContext,
   actions: readonly ScriptAction[],
 ): readonly ScriptPart[] | NoScript => {
-  const written = actions.map((action) => write({ ...context, orders: actions }, action));
+  const { namesInFiles } = context;
+  const tables = namesInFiles ? withMarkedNames(context.tables, namesInFiles) : context.tables;
+  const written = actions.map((action) => write({ ...context, tables, orders: actions }, action));
   const parts = written.flatMap(scriptPartsOf);
+  const withheld = namesInFiles && noScriptForInvented(parts, namesInFiles);
+  if (withheld) return withheld;
   const reasons = new Set(
-    written.flatMap((one) => ('none' in one && one.none !== UNCHANGED ? one.none : [])),
+    written.flatMap((one) => ('none' in one && one.none !== UNCHANGED ? withoutMarks(one.none) : [])),
   );
   if (parts.length + reasons.size === 0) return { none: UNCHANGED };
   // One VMM manages all hosts, and must be as new as the newest of them.

@@ -1,7 +1,11 @@
 /** The text of a script, to copy or to run. It stops at the first error, also where it is pasted into a console. */
+import { stoppingAtErrors } from '../../domain/text/powershell.ts';
 import { isRemark, MODULE } from './in-cluster.ts';
 import { argumentsAtPrompt, inPowerShell as quoted } from './quoting.ts';
 import type { ScriptPart } from './script.ts';
+
+/** Whether a line loads the module or connects to VMM, which a script does only once. */
+export const isPreamble = (line: string): boolean => line === MODULE || line.startsWith('$VMMServer =');
 
 const isCommand = (line: string): boolean => !isRemark(line) && !line.startsWith('#') && line !== MODULE;
 
@@ -15,10 +19,6 @@ export const block = (head: string, lines: readonly string[], tail = '}'): strin
 ];
 
 const hasSeveral = (lines: readonly string[]): boolean => lines.filter(isCommand).length > 1;
-
-/** A console runs each pasted line regardless of the one before, so the lines become one statement. */
-const guarded = (lines: readonly string[]): string[] =>
-  block('&', ["$ErrorActionPreference = 'Stop'", ...lines]);
 
 /** Converts a command-prompt line for PowerShell, which reads it the same way unless it has carets. */
 const converted = (line: string): string => {
@@ -44,13 +44,13 @@ export const asPowerShell = (part: ScriptPart, checksExit = true): readonly stri
 export const toPrompt = (parts: readonly ScriptPart[]): string => {
   const isLong = hasSeveral(parts.flatMap(({ lines }) => lines));
   const lines = parts.flatMap((part) => asPowerShell(part, isLong));
-  return (isLong ? guarded(lines) : lines).join('\n');
+  return (isLong ? stoppingAtErrors(lines) : lines).join('\n');
 };
 
 /** Returns a part as it is shown and copied, for its own shell. */
 export const textOfPart = (part: ScriptPart): string => {
   const { shell, lines } = part;
-  if (shell !== 'prompt') return (hasSeveral(lines) ? guarded(lines) : lines).join('\n');
+  if (shell !== 'prompt') return (hasSeveral(lines) ? stoppingAtErrors(lines) : lines).join('\n');
   const continues = (i: number) => hasPrograms(part) && lines.slice(i, i + 2).filter(isCommand).length === 2;
   return lines.map((line, i) => (continues(i) ? `${line} && ^` : line)).join('\n');
 };

@@ -5,7 +5,10 @@ import { useUpdateForecast } from '../../api/client/forecasts.ts';
 import { useAnswer } from '../../api/client/use-current.ts';
 import type { ScriptAction, ScriptProps } from '../../api/client/view-script.tsx';
 import type { ActionArgs } from '../../domain/actions.ts';
-import type { HostId } from '../../domain/ids.ts';
+import type { HostId, VmId } from '../../domain/ids.ts';
+import { recoveryPointName } from '../../domain/terms/vmm-names.ts';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { useEntity } from '../../store/hooks.tsx';
 import { useDerived } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -79,8 +82,36 @@ function Written({ orders }: { orders: readonly ScriptAction[] | null }) {
   const [first] = orders;
   if (first.name === 'evacuateNode') return <Evacuation orders={orders} host={first.args.host} />;
   if (first.name === 'updateCluster') return <Update orders={orders} args={first.args} />;
-  return <Lines orders={orders} destinations={null} />;
+  if (first.name === 'implementTip' || first.name === 'dismissTip') return <Tips orders={orders} />;
+  const vm = vmWithEarlierPoint(orders);
+  return vm ? <Failover orders={orders} vm={vm} /> : <Lines orders={orders} destinations={null} />;
 }
+
+function Tips({ orders }: { orders: readonly ScriptAction[] }) {
+  const { data, error } = useAnswer('proTips', { isCostly: true });
+  if (!data && !error) return <p>Loading the tips…</p>;
+  return <Lines orders={orders} destinations={null} tips={data?.items} />;
+}
+
+const vmWithEarlierPoint = (orders: readonly ScriptAction[]): VmId | undefined =>
+  orders
+    .flatMap(({ name, args }) =>
+      (name === 'failOverVm' || name === 'startTestFailover') && args.point ? args.vm : [],
+    )
+    .at(0);
+
+/** Loads the recovery points first, because the script selects one by its name. */
+function Failover({ orders, vm }: { orders: readonly ScriptAction[]; vm: VmId }) {
+  const { data, error } = useAnswer('replica', { params: { vm } });
+  const name = useEntity('vms', vm)?.name;
+  const startsAt = useDerived(startOf);
+  if (error) return <p>The script needs the recovery points. {error.detail}</p>;
+  if (!data || !name || !startsAt) return <p>Loading the recovery points…</p>;
+  const names = data.points.map(({ at }) => recoveryPointName(name, Date.parse(`${startsAt}Z`) + at));
+  return <Lines orders={orders} destinations={null} recoveryPoints={{ vm, names }} />;
+}
+
+const startOf = (store: DatacenterStore) => store.getState().datacenter?.startsAt;
 
 function Update({ orders, args }: { orders: readonly ScriptAction[]; args: ActionArgs['updateCluster'] }) {
   const update = useUpdateForecast(args);
@@ -104,12 +135,18 @@ function Evacuation({ orders, host }: { orders: readonly ScriptAction[]; host: H
 
 type LinesProps = Omit<ScriptContext, 'tables'> & { orders: readonly ScriptAction[] };
 
-function Lines({ orders, destinations, update }: LinesProps) {
+function Lines({ orders, destinations, update, recoveryPoints, tips }: LinesProps) {
   // The script is recomputed after each change, and re-rendered only if it differs.
   const script = useDerived(
     useMemo(
-      () => stableValue(({ tables }) => scriptOf({ tables, destinations, update }, orders)),
-      [destinations, update, orders],
+      () =>
+        stableValue(({ tables, datacenter }) =>
+          scriptOf(
+            { tables, destinations, update, recoveryPoints, tips, namesInFiles: datacenter?.namesInFiles },
+            orders,
+          ),
+        ),
+      [destinations, update, recoveryPoints, tips, orders],
     ),
   );
   if ('none' in script)

@@ -3,6 +3,8 @@ import type { ScriptArgs, ScriptAction } from '../../api/client/view-script.tsx'
 import type { CommandName } from '../../api/client/run-action.tsx';
 import type { ClusterId, HostId, VmId } from '../../domain/ids.ts';
 import type { UpdateForecast } from '../../domain/hosts/updates.ts';
+import type { ProTip } from '../../domain/load/pro.ts';
+import type { NamesInFiles } from '../../domain/import/names-in-files.ts';
 import type { Tables } from '../../store/datacenter-store.ts';
 
 /** The shells, which differ in commands and quoting. */
@@ -39,6 +41,12 @@ export type ScriptContext = {
   destinations: readonly EvacuationDestination[] | null;
   /** The node order and moves of a rolling update, as chosen by the simulation. */
   update?: Pick<UpdateForecast, 'nodes' | 'moves'> | null;
+  /** The names of the recovery points of one replica, the latest first. */
+  recoveryPoints?: { vm: VmId; names: readonly string[] } | undefined;
+  /** The PRO tips, for an action that leaves the choice among them to the simulation. */
+  tips?: readonly ProTip[] | undefined;
+  /** Set for an import. */
+  namesInFiles?: NamesInFiles | undefined;
   /** All actions of the script, for a part that needs what an earlier one creates. */
   orders?: readonly ScriptAction[];
 };
@@ -50,6 +58,9 @@ export type ScriptWriter<N extends CommandName> = WriteScript<ScriptArgs<N>>;
 /** The name of an object, or the id if it no longer exists. */
 export const nameOrId = (table: ReadonlyMap<string, { name: string }>, id: string): string =>
   table.get(id)?.name ?? id;
+
+/** Cmdlets that are functions of a module, as for storage or group sets, do not see the `$ErrorActionPreference` of a script. */
+export const STOP = '-ErrorAction Stop';
 
 export const clusterOfHost = ({ tables }: ScriptContext, host: HostId): ClusterId | null =>
   tables.hosts.get(host)?.cluster ?? null;

@@ -8,13 +8,13 @@ import type { UpdateMove } from '../../domain/hosts/updates.ts';
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { can } from '../../domain/versions/versions.ts';
 import { GROUP_SCRIPTS } from './groups.ts';
-import { inCluster, MODULE } from './in-cluster.ts';
-import { inVmm, vmLine } from './machines.ts';
+import { inCluster } from './in-cluster.ts';
+import { inVmm, vmLines } from './machines.ts';
 import { leaving } from './nodes.ts';
 import { OTHER_SCRIPTS } from './others.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { needsOtherController, preamble, responds, stageLines, type RollingScript } from './rolling-tasks.ts';
-import { asPowerShell } from './script-text.ts';
+import { asPowerShell, isPreamble } from './script-text.ts';
 import {
   nameOrId,
   scriptPartsOf,
@@ -26,7 +26,7 @@ import {
 
 /** The script begins with the module and the VMM server, so its moves do not repeat them. */
 const linesOf = (parts: readonly ScriptPart[]): string[] =>
-  parts.flatMap((part) => asPowerShell(part)).filter((it) => it !== MODULE && !it.startsWith('$VMMServer ='));
+  parts.flatMap((part) => asPowerShell(part)).filter((it) => !isPreamble(it));
 
 /** A member of a guest cluster is saved only while the others can do without it. */
 const guestLines = (context: ScriptContext, { vm, how, applicationTo: to }: UpdateMove): string[] => {
@@ -56,12 +56,12 @@ const moveLines = (context: ScriptContext, cluster: ClusterId, move: UpdateMove)
     ...guestLines(context, move),
     ...controllers.flatMap(({ id, name }) => [
       ...needsOtherController(context, name),
-      vmLine(context, id),
+      ...vmLines(context, id),
       'Shutdown-VM -VM $VM | Out-Null',
     ]),
     ...linesOf(scriptPartsOf(moving)),
     ...controllers.flatMap(({ id, name }) => [
-      vmLine(context, id),
+      ...vmLines(context, id),
       'Start-VM -VM $VM | Out-Null',
       `Wait-Until { ${responds(quoted(name))} } ${quoted(`${name} did not start.`)}`,
     ]),

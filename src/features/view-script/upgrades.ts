@@ -10,6 +10,7 @@ import {
 import type { ClusterId, HostId } from '../../domain/ids.ts';
 import { hostOs, isAhead, type ClusterOs } from '../../domain/versions/cluster-os.ts';
 import { nextVersion } from '../../domain/versions/rolling-upgrade.ts';
+import { exactlyOne, whereIs } from '../../domain/text/powershell.ts';
 import { inCluster, MODULE } from './in-cluster.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import {
@@ -29,6 +30,7 @@ import { block } from './script-text.ts';
 import {
   noScriptForRemoved,
   nameOrId,
+  STOP,
   type ScriptContext,
   type ScriptPart,
   type ScriptWriter,
@@ -53,10 +55,17 @@ const upgradeOf = (
   afterward: 'spread',
 });
 
-const FINAL_LINES = {
-  updateFunctionalLevel: (cluster: string) => `Update-ClusterFunctionalLevel -Cluster ${cluster} -Force`,
-  updateStoragePool: (cluster: string) =>
-    `Get-StoragePool -IsPrimordial $false -CimSession ${cluster} | Update-StoragePool -Confirm:$false`,
+const levelLine = (cluster: string): string =>
+  `Update-ClusterFunctionalLevel -Cluster ${quoted(cluster)} -Force`;
+
+const updateStoragePool: ScriptWriter<'updateStoragePool'> = ({ tables }, { cluster }) => {
+  const name = [...tables.arrays.values()].find(({ pool }) => pool?.cluster === cluster)?.name;
+  if (name === undefined) return { none: 'This cluster has no storage pool.' };
+  const pools = `Get-StoragePool -CimSession ${quoted(nameOrId(tables.clusters, cluster))} ${STOP}`;
+  return inPowerShell([
+    ...exactlyOne('$Pool', `${pools} | ${whereIs(name, 'FriendlyName')}`, `pool ${name}`),
+    `$Pool | Update-StoragePool -Confirm:$false ${STOP}`,
+  ]);
 };
 
 /** A node that is already upgraded is skipped, so the script can be run again after it has stopped. */
@@ -81,7 +90,11 @@ const upgradeCluster: ScriptWriter<'upgradeCluster'> = (context, { cluster: id, 
     ]),
     ...stageLines(it, closingStages(it, [])),
     '# You can still go back. What remains cannot be undone, so run it separately:',
-    ...finalActions(it).map((action) => `# ${FINAL_LINES[action](quoted(cluster.name))}`),
+    ...finalActions(it).map((action) =>
+      action === 'updateStoragePool'
+        ? '# Update-StoragePool, for the pool of this cluster'
+        : `# ${levelLine(cluster.name)}`,
+    ),
   ]);
 };
 
@@ -119,8 +132,7 @@ export const UPGRADE_SCRIPTS = {
   updateFunctionalLevel: (context, { cluster }) =>
     inCluster(context, cluster, {
       exe: ['rem This version has no functional level.'],
-      cmdlets: () => [FINAL_LINES.updateFunctionalLevel(quoted(nameOrId(context.tables.clusters, cluster)))],
+      cmdlets: () => [levelLine(nameOrId(context.tables.clusters, cluster))],
     }),
-  updateStoragePool: ({ tables }, { cluster }) =>
-    inPowerShell([FINAL_LINES.updateStoragePool(quoted(nameOrId(tables.clusters, cluster)))]),
+  updateStoragePool,
 } satisfies { [N in CommandName]?: ScriptWriter<N> };

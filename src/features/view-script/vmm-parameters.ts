@@ -1,6 +1,8 @@
 /** Writes the parameters of cmdlets of VMM. */
 import type { HostId, LunId } from '../../domain/ids.ts';
 import { pathToVolume } from '../../domain/storage/volume-paths.ts';
+import { labCmdlet, virtualNetworkName } from '../../domain/terms/vmm-names.ts';
+import { invented } from './invented-names.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import type { ScriptContext } from './script.ts';
 
@@ -28,23 +30,29 @@ export const quotedIfAny = (text: string | null | undefined): string | null =>
 
 /** Returns the path of a LUN on a host, in quotes. */
 export const pathOn = (
-  { tables }: ScriptContext,
+  context: ScriptContext,
   host: HostId | null,
   id: LunId | null | undefined,
 ): string | null => {
-  const lun = id ? tables.luns.get(id) : undefined;
-  return lun ? quoted(pathToVolume(lun, tables.luns, (host && tables.hosts.get(host)) ?? null)) : null;
+  const { luns, hosts } = context.tables;
+  const lun = id ? luns.get(id) : undefined;
+  if (!lun) return null;
+  return quoted(
+    invented(context, `the volume ${lun.name}`) + pathToVolume(lun, luns, (host && hosts.get(host)) ?? null),
+  );
 };
 
-/**
- * Returns a script comment that names the required parameters that are missing because the simulation chooses their
- * values.
- */
-export const chosenLines = (chosen: { VMHost: boolean; Path: boolean }): string[] => {
-  const missing = Object.entries(chosen)
-    .flatMap(([name, isChosen]) => (isChosen ? `-${name}` : []))
-    .join(' and ');
-  return missing === ''
-    ? []
-    : [`# A real server also needs ${missing}. Failover Lab chooses the place itself.`];
+/** Returns the name of the virtual switch for guests, in quotes. */
+export const switchOf = (context: ScriptContext): string =>
+  quoted(invented(context, 'the virtual switch') + virtualNetworkName(context.tables.networks.values()));
+
+export const NO_PARAMETERS = 'Microsoft documents no parameter for this setting.';
+
+/** Returns a line with the Lab cmdlet in place of VMM's, after a comment that says what VMM lacks. */
+export const inLab = (line: string, why: string): string[] => {
+  const [cmdlet] = line.split(' ', 1);
+  return [
+    `# ${labCmdlet(cmdlet)} exists only in Failover Lab. ${why}`,
+    line.replace(cmdlet, labCmdlet(cmdlet)),
+  ];
 };

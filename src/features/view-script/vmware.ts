@@ -1,19 +1,19 @@
 /** Scripts for VirtualCenter servers, ESX hosts and their virtual machines. Credentials are always asked for, never written. */
 import type { CommandName } from '../../api/client/run-action.tsx';
 import { DEFAULT_VIRTUAL_CENTER as USUAL, type NewVirtualCenter } from '../../domain/vmware/inventory.ts';
-import { hostLine, inVmm, vmLine } from './machines.ts';
+import { hostLines, inVmm, vmLines } from './machines.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { nameOrId, type ScriptWriter } from './script.ts';
-import { chosenLines, parameters, pathOn, switches } from './vmm-parameters.ts';
+import { inLab, parameters, pathOn, switches } from './vmm-parameters.ts';
 
 const convertVm: ScriptWriter<'convertVm'> = (context, { vm, to, lun, start }) => {
   const where = parameters({ VMHost: to && '$VMHost', Path: pathOn(context, to, lun) });
+  const line = `New-V2V -VM $VM${where} -Name ${quoted(nameOrId(context.tables.vms, vm))}${switches({ StartVM: start })} -RunAsynchronously`;
   return inVmm(
     context,
-    vmLine(context, vm),
-    ...(to ? [hostLine(context, to)] : []),
-    ...chosenLines({ VMHost: to === null, Path: lun === null }),
-    `New-V2V -VM $VM${where} -Name ${quoted(nameOrId(context.tables.vms, vm))}${switches({ StartVM: start })} -RunAsynchronously`,
+    vmLines(context, vm),
+    to ? hostLines(context, to) : [],
+    to && lun ? line : inLab(line, 'For a real server, choose a host and a volume.'),
   );
 };
 
@@ -36,7 +36,7 @@ export const VMWARE_SCRIPTS = {
   enterCredentials: (context, { host }) =>
     inVmm(
       context,
-      hostLine(context, host),
+      hostLines(context, host),
       '$Credential = Get-Credential',
       `$Certificate = Get-Certificate -ComputerName ${quoted(nameOrId(context.tables.hosts, host))}`,
       'Associate-VMHost -VMHost $VMHost -Credential $Credential -Certificate $Certificate -RunAsynchronously',
@@ -44,8 +44,8 @@ export const VMWARE_SCRIPTS = {
   vmotion: (context, { vm, to }) =>
     inVmm(
       context,
-      vmLine(context, vm),
-      hostLine(context, to),
+      vmLines(context, vm),
+      hostLines(context, to),
       'Move-VM -VM $VM -VMHost $VMHost -RunAsynchronously',
     ),
   convertVm,

@@ -2,6 +2,7 @@
 import type { ClusterId } from '../../domain/ids.ts';
 import type { Cluster, Node, QuorumModel } from '../../domain/records/failover-cluster.ts';
 import type { VotesInput } from '../../domain/clusters/votes.ts';
+import { fillIn } from '../../domain/text/powershell.ts';
 import { inPowerShell as quoted } from './quoting.ts';
 import { nameOrId, type ScriptContext } from './script.ts';
 
@@ -12,9 +13,10 @@ export const witnessLines = (model: QuorumModel, witness: string, at: string): s
     NDM: `-DiskWitness ${quoted(witness)}`,
     NFSM: `-FileShareWitness ${quoted(witness)}`,
     DO: `-DiskOnly ${quoted(witness)}`,
-    NCM: "-CloudWitness -AccountName (Read-Host 'Storage account') -AccessKey (Read-Host 'Access key')",
+    NCM: '-CloudWitness -AccountName $Account -AccessKey $AccessKey',
   }[model];
-  return [`Set-ClusterQuorum ${choice} ${at}`];
+  const questions = [fillIn('$Account', 'Storage account'), fillIn('$AccessKey', 'Access key')];
+  return [...(model === 'NCM' ? questions : []), `Set-ClusterQuorum ${choice} ${at}`];
 };
 
 /** Returns the nodes whose vote changes. Votes are given before others are taken away, so that enough remain in between. */

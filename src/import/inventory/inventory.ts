@@ -192,7 +192,7 @@ export type InventoryMachine = {
   /** The name of one of the clusters; that of its host, if it has one. A cluster can be without hosts. */
   cluster: string | null;
   /** The name of its clustered role. */
-  role?: string;
+  role?: string | null;
   /** Whether its cluster restarts it. */
   clustered: boolean | null;
   physical: boolean | null;

@@ -1,5 +1,5 @@
 /** Helpers that the VMM cmdlets share: the aliases from later VMM versions, and common parameters. */
-import { GOAL_VALUES, laterCmdlet } from '../../domain/terms/vmm-names.ts';
+import { GOAL_VALUES, labCmdlet, laterCmdlet, WITH_LAB_NAME } from '../../domain/terms/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import type { CommandInvocation, Cmdlet, CmdletDefinition, Parameters } from '../language/cmdlet.ts';
@@ -14,7 +14,11 @@ export const vmmCmdlet = <const P extends Parameters>(
 ): Cmdlet<Connection> => {
   const newerName = laterCmdlet(definition.name);
   const hasNewerName = !definition.name.includes('-SC') && !newerName.includes(' ');
-  return cmdlet<P>({ module: MODULE, aliases: hasNewerName ? [newerName] : [], ...definition });
+  const aliases = [
+    ...(hasNewerName ? [newerName] : []),
+    ...(WITH_LAB_NAME.has(definition.name) ? [labCmdlet(definition.name)] : []),
+  ];
+  return cmdlet<P>({ module: MODULE, aliases, ...definition });
 };
 
 export const VmmServer = objectType<string>({

@@ -1,7 +1,7 @@
 /** The library: templates, profiles, disks, ISO images and stored virtual machines. */
 import { GUESTS, type GuestKey } from '../../domain/machines/guests.ts';
 import type { LibraryKind } from '../../domain/records/library.ts';
-import { LATER_PARAMETERS, LIBRARY_NOUNS } from '../../domain/terms/vmm-names.ts';
+import { LATER_PARAMETERS, LIBRARY, LIBRARY_NOUNS } from '../../domain/terms/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Value } from '../language/values.ts';
 import { runVmmActions, cmdletAction, type ChangeOutcome } from './change.ts';
@@ -10,9 +10,6 @@ import { anItem, GUEST, guestOf, itemOf } from './deployment.ts';
 import { matchingNames, oneReading, type ObjectOrName } from './inventory.ts';
 import { eachVm, VMS } from './machines.ts';
 import { itemObject, Library, namedType, OperatingSystem } from './objects/library.ts';
-
-/** The simulation has one library, whose server and share have no records. */
-const LIBRARY = { server: 'LIBRARY', share: 'MSSCVMMLibrary' };
 
 const LibraryServer = namedType('LibraryServer');
 const LibraryShare = namedType('LibraryShare', { Path: (name) => `\\\\${LIBRARY.server}\\${name}` });

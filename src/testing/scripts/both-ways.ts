@@ -3,10 +3,11 @@
  * what may differ between the results.
  */
 import type { ScriptAction } from '../../api/client/view-script.tsx';
+import { recoveryPointName } from '../../domain/terms/vmm-names.ts';
 import { DAY, MINUTE } from '../../domain/units.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import { answer } from '../../engine/answers/queries.ts';
-import { scriptPartsOf } from '../../features/view-script/script.ts';
+import { scriptPartsOf, type ScriptContext } from '../../features/view-script/script.ts';
 import { scriptOf } from '../../features/view-script/script-of.ts';
 import { tablesOf } from '../../features/view-script/testing/tables-of.ts';
 import { toPrompt } from '../../features/view-script/script-text.ts';
@@ -15,21 +16,39 @@ import { openShell } from '../../powershell/testing/shell-lab.ts';
 import type { Case } from './cases.ts';
 import { comparedState, differences } from './compared.ts';
 import { lostReserves, watched } from './reserve.ts';
+import { faultsOf } from './safety.ts';
 
 /** Converts a case to a request, where a resource's policies are top-level fields. */
-const actionOf = ({ name, args }: Case): ScriptAction => {
+export const actionOf = ({ name, args }: Pick<Case, 'name' | 'args'>): ScriptAction => {
   const { policies, ...others } = args as { policies?: object };
   return { name, args: name === 'configureResource' ? { ...others, ...policies } : args } as ScriptAction;
 };
 
-/** Returns the script that Run sends, with the forecasts that View Script loads; null if there is none. */
-export const textOf = (engine: Engine, order: ScriptAction): string | null => {
+const recoveryPointsFor = (engine: Engine, { name, args }: ScriptAction) => {
+  if ((name !== 'failOverVm' && name !== 'startTestFailover') || !args.point) return undefined;
+  const { vms, datacenter } = engine.world;
+  const report = answer(engine, 'replica', { vm: args.vm });
+  const points = report && 'points' in report ? report.points : [];
+  const names = points.map(({ at }) =>
+    recoveryPointName(vms[args.vm].name, Date.parse(`${datacenter.startsAt}Z`) + at),
+  );
+  return { vm: args.vm, names };
+};
+
+/** Returns the context of a script, with the forecasts that View Script loads. */
+export const contextFor = (
+  engine: Engine,
+  order: ScriptAction,
+  tables = tablesOf(engine.world),
+): ScriptContext => {
   const departures =
     order.name === 'evacuateNode'
       ? answer(engine, 'departures', { host: order.args.host, machines: 'move' })
       : null;
-  const context = {
-    tables: tablesOf(engine.world),
+  return {
+    tables,
+    tips: order.name.endsWith('Tip') ? answer(engine, 'proTips', {}) : undefined,
+    recoveryPoints: recoveryPointsFor(engine, order),
     destinations:
       departures?.items.map(({ vm, to, why, how }) => ({
         vm,
@@ -39,7 +58,13 @@ export const textOf = (engine: Engine, order: ScriptAction): string | null => {
       })) ?? null,
     update: order.name === 'updateCluster' ? answer(engine, 'updateForecast', order.args) : null,
   };
-  const script = scriptOf(context, [order]);
+};
+
+/** Returns the script that Run sends; null if there is none. Throws if it would be unsafe on a real server. */
+export const textOf = (engine: Engine, order: ScriptAction): string | null => {
+  const script = scriptOf(contextFor(engine, order), [order]);
+  const faults = faultsOf(scriptPartsOf(script));
+  if (faults.length > 0) throw new Error(faults.join('\n'));
   // A rolling update without Cluster-Aware Updating has no Run, but asks for its manual steps.
   const parts = 'none' in script && order.name !== 'updateCluster' ? [] : scriptPartsOf(script);
   return parts.length === 0 ? null : toPrompt(parts);

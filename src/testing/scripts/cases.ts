@@ -17,13 +17,7 @@ import { parseScenarioText } from '../../scenario/parse.ts';
 export type Case = { title: string; engine: Engine; name: CommandName; args: object };
 
 /** These have a step on the array or inside guests, which has no command. View Script shows the rest without Run. */
-export const BY_HAND: readonly CommandName[] = [
-  'createLun',
-  'presentLun',
-  'extendLun',
-  'deleteLun',
-  'createGuestCluster',
-];
+export const BY_HAND: readonly CommandName[] = ['presentLun', 'extendLun', 'deleteLun', 'createGuestCluster'];
 
 export const SCRIPTED = ACTION_NAMES.filter((name) => !(name in NO_SCRIPTS) && !BY_HAND.includes(name));
 

@@ -54,7 +54,7 @@ const PREPARATIONS: typeof AFTER = {
 const DRAWS = 40;
 
 /** The generators expect something to pick from, which a sample without clusters or virtual machines lacks. */
-const drawn = (engine: Engine, name: CommandName, dice: Dice) => {
+export const drawn = (engine: Engine, name: CommandName, dice: Dice) => {
   try {
     return ACTION_GENERATORS[name](engine, dice);
   } catch (error) {

@@ -6,6 +6,7 @@ import { diskName, diskSlotOf } from '../../../domain/machines/disk-slots.ts';
 import { vmVersionOf } from '../../../domain/machines/vm-versions.ts';
 import { isRemovedAt, ownEnd } from '../../../domain/replica/replica.ts';
 import { guidOf } from '../../../domain/text/guid.ts';
+import { recoveryPointName } from '../../../domain/terms/vmm-names.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { gone } from '../../connection/errors.ts';
@@ -123,9 +124,6 @@ export const OtherHardDiskDrive = objectType<OtherDrive>({
 /** `date` is `at` in local time, as `Connection.date` returns it. */
 export type RecoveryPointData = { vm: VmRef; at: number; date: number; name: string };
 
-const pointName = (vm: string, date: number): string =>
-  `${vm} - Standard Replica - (${new Date(date).toISOString().slice(0, 19).replace('T', ' ')})`;
-
 export const RecoveryPoint = objectType<RecoveryPointData>({
   name: 'Microsoft.HyperV.PowerShell.VMSnapshot',
   module: HYPER_V,
@@ -146,7 +144,7 @@ export async function recoveryPointsOf(c: Connection, vm: ReplicatedVm): Promise
   return Promise.all(
     points.toReversed().map(async ({ at }) => {
       const date = await c.date(at);
-      return { vm: copy, at, date, name: pointName(vm.name, date) };
+      return { vm: copy, at, date, name: recoveryPointName(vm.name, date) };
     }),
   );
 }

@@ -16,7 +16,7 @@ import { changedClustersIn } from './changed-clusters.ts';
 import { namesToday, renamedIn } from './renamed.ts';
 
 export type Origins = Pick<Scenario, 'assumptions' | 'evidence'> &
-  Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts'>>;
+  Partial<Pick<Scenario, 'vms' | 'applied' | 'hosts' | 'namesInFiles'>>;
 
 const WITNESS_FAULTS: readonly string[] = ['witnessDiskFail', 'witnessShareDown', 'cloudKeyChanged'];
 
@@ -150,6 +150,7 @@ export const importedIn = (world: World, origins: Origins, isChanged = false): I
       isOn && !paused ? [] : { cluster, host, isOn },
     ),
     renamed: renamedIn(today),
+    namesInFiles: origins.namesInFiles,
     isChanged,
     changedClusters: changedClustersIn(world, origins),
   };

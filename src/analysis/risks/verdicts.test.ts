@@ -403,8 +403,12 @@ describe('remedies', () => {
     expect(downReasonsText(reasons)).toBe('mail is on iron, which elm does not reach.');
     expect(remedyText(remedy!)).toMatch(/^Tested: with iron presented to elm/);
     expect(fixScriptOf(remedy!.found!, analysis, 'Main')).toMatch(
-      /Not tested on a real cluster.*\n.*'mail' \| Move-VM/,
+      /Not tested on a real cluster[^]*-eq 'mail' \}\n.*exactly one virtual machine mail[^]*Move-VM -VM \$VM/,
     );
+    for (const namesInFiles of [undefined, { ...scenario.namesInFiles!, vms: [] }]) {
+      const withoutName = { ...analysis, imported: { ...analysis.imported!, namesInFiles } };
+      expect(fixScriptOf(remedy!.found!, withoutName, 'Main')).toBe('');
+    }
     const reported = validate(buildWorld(scenario, '1'), 'cluster:1')!.tests.filter(
       ({ result }) => result !== 'Not applicable',
     );

@@ -2,6 +2,7 @@
  * The types of the Risks analysis: which failures a datacenter survives, and which changes fix those that it does not.
  * See docs/weak-points.md.
  */
+import type { NamesInFiles } from '../import/names-in-files.ts';
 import type { Assumption, AssumptionTopic } from '../import/assumptions.ts';
 import type { ImportEvidence, EvidenceTopic } from '../import/evidence.ts';
 import type { Change } from '../replay/changes.ts';
@@ -147,6 +148,8 @@ export type ImportFindings = {
    * those in the files.
    */
   renamed: { name: string; inFiles: string }[];
+  /** The only names that such a script may use. */
+  namesInFiles?: NamesInFiles | undefined;
   /** Something was done in the simulation since the import, so a result need not hold for the real cluster. */
   isChanged: boolean;
   /** Like `isChanged`, for the individual clusters to which a change was applied. */

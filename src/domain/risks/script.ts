@@ -1,93 +1,158 @@
 /** Builds the PowerShell commands that would make a change on the real cluster. Hardware changes have none. */
 import type { ImportEvidence } from '../import/evidence.ts';
 import type { Change } from '../replay/changes.ts';
+import {
+  exactlyOne,
+  fillIn,
+  inPowerShell as quoted,
+  stoppingAtErrors,
+  whereIs,
+  withQuestionsFirst,
+} from '../text/powershell.ts';
 import type { Survey, FixCandidate } from './analysis.ts';
 import { evidenceOf } from './origins.ts';
 
 const UNTESTED = 'Not tested on a real cluster. Check names and paths before you run it.';
 
-/** Quotes a string. PowerShell also ends a string at a typographic quote, so those are doubled too. */
-const quoted = (text = ''): string => `'${text.replaceAll(/['‘’‚‛]/g, '$&$&')}'`;
+/** The lines of one fix. With `vms`, they run for each of these machines, which is then `$VM`. */
+type Step = { vms?: readonly string[] | undefined; lines: readonly string[] };
 
-/** Filters with `-In`, so that a name is never taken as a wildcard pattern. */
-const eachVm = ({ vms = [] }: ImportEvidence, get: string, action: string): string =>
-  `${get} | Where-Object Name -In ${vms.map((name) => quoted(name)).join(', ')} | ${action}`;
-
-const inPowerCli = (evidence: ImportEvidence): string[] => {
-  const cluster = `Get-Cluster -Name ${quoted(evidence.cluster)}`;
-  const machines = `${cluster} | Get-VM`;
-  const lines: Partial<Record<ImportEvidence['topic'], string>> = {
-    'ha-off': `${cluster} | Set-Cluster -HAEnabled:$true`,
-    'monitoring-off': `(${cluster}).ExtensionData.ReconfigureComputeResource((New-Object VMware.Vim.ClusterConfigSpecEx -Property @{ DasConfig = @{ HostMonitoring = 'enabled' } }), $true)`,
-    'admission-off': `${cluster} | Set-Cluster -HAAdmissionControlEnabled:$true`,
-    'local-iso': eachVm(evidence, machines, 'Get-CDDrive | Set-CDDrive -NoMedia'),
-    ...Object.fromEntries(
-      ['local-disk', 'local-only', 'reach'].map((topic) => [
-        topic,
-        eachVm(evidence, machines, "Move-VM -Datastore (Read-Host 'A datastore that all hosts reach')"),
-      ]),
-    ),
-  };
-  return [lines[evidence.topic] ?? []].flat();
-};
-
-const inHyperV = (evidence: ImportEvidence): string[] => {
-  const machines = `Get-VM -ComputerName ${quoted(evidence.host)}`;
-  const move = eachVm(
-    evidence,
-    machines,
-    `ForEach-Object { Move-VMStorage -VM $_ -DestinationStoragePath (Join-Path $volume $_.Name) }`,
-  );
-  const moved = ["$volume = Read-Host 'A folder on shared storage'", move];
-  const lines: Partial<Record<ImportEvidence['topic'], string[]>> = {
-    'witness-failed': [
-      '# First repair the share, disk or key of the witness.',
-      '(Get-ClusterQuorum).QuorumResource | Start-ClusterResource',
+const inPowerCli = ({ topic, vms }: ImportEvidence): Step[] => {
+  const moving = {
+    vms,
+    lines: [
+      fillIn('$Target', 'A datastore that all hosts reach'),
+      ...exactlyOne(
+        '$Datastore',
+        'Get-Datastore | where { $_.Name -eq $Target }',
+        'datastore with this name',
+      ),
+      'Move-VM -VM $VM -Datastore $Datastore',
     ],
-    'local-disk': moved,
-    'local-only': [
-      ...moved,
-      eachVm(evidence, machines, 'ForEach-Object { Add-ClusterVirtualMachineRole -VMId $_.VMId }'),
-    ],
-    'local-iso': [eachVm(evidence, machines, 'Get-VMDvdDrive | Set-VMDvdDrive -Path $null')],
   };
-  return lines[evidence.topic] ?? [];
+  const steps: Partial<Record<ImportEvidence['topic'], Step>> = {
+    'ha-off': { lines: ['$Cluster | Set-Cluster -HAEnabled:$true'] },
+    'monitoring-off': {
+      lines: [
+        "$Cluster.ExtensionData.ReconfigureComputeResource((New-Object VMware.Vim.ClusterConfigSpecEx -Property @{ DasConfig = @{ HostMonitoring = 'enabled' } }), $true)",
+      ],
+    },
+    'admission-off': { lines: ['$Cluster | Set-Cluster -HAAdmissionControlEnabled:$true'] },
+    'local-iso': {
+      vms,
+      lines: [
+        ...exactlyOne('$Drive', 'Get-CDDrive -VM $VM | where { $_.IsoPath }', 'drive with an image'),
+        '$Drive | Set-CDDrive -NoMedia',
+      ],
+    },
+    'local-disk': moving,
+    'local-only': moving,
+    reach: moving,
+  };
+  return [steps[topic] ?? []].flat();
 };
 
-const ofChange = ({ kind, name }: Change): string[] => {
-  const lines: Partial<Record<Change['kind'], string>> = {
-    witness: "Set-ClusterQuorum -NodeAndFileShareMajority (Read-Host 'A share outside of the cluster')",
-    highlyAvailable: `Add-ClusterVirtualMachineRole -VMName ${quoted(name)}`,
-    allOwners: `Get-ClusterGroup -Name ${quoted(name)} | Get-ClusterResource | Set-ClusterOwnerNode -Owners (Get-ClusterNode).Name`,
-    autoStart: `(Get-ClusterGroup -Name ${quoted(name)}).Priority = 2000`,
+const ADD_ROLE = 'Add-ClusterVirtualMachineRole -VMId $VM.VMId -Cluster $Cluster.Name';
+
+const inHyperV = ({ topic, vms }: ImportEvidence): Step[] => {
+  const move = [
+    fillIn('$Folder', 'A folder on shared storage'),
+    'Move-VMStorage -VM $VM -DestinationStoragePath (Join-Path $Folder $VM.Name)',
+  ];
+  const steps: Partial<Record<ImportEvidence['topic'], Step>> = {
+    'witness-failed': {
+      lines: [
+        '# First repair the share, disk or key of the witness.',
+        ...exactlyOne('$Witness', '(Get-ClusterQuorum -Cluster $Cluster.Name).QuorumResource', 'witness'),
+        '$Witness | Start-ClusterResource',
+      ],
+    },
+    'local-disk': { vms, lines: move },
+    'local-only': { vms, lines: [...move, ADD_ROLE] },
+    'local-iso': {
+      vms,
+      lines: [
+        ...exactlyOne('$Drive', 'Get-VMDvdDrive -VM $VM | where { $_.Path }', 'drive with an image'),
+        '$Drive | Set-VMDvdDrive -Path $null',
+      ],
+    },
   };
-  return [lines[kind] ?? []].flat();
+  return [steps[topic] ?? []].flat();
 };
 
-/** Returns the script that fixes a risk of an imported `cluster`; empty if there is no real cluster to run it on. */
+/** A role need not have the name of its virtual machine. */
+const ROLE = exactlyOne(
+  '$Group',
+  'Get-ClusterGroup -VMId $VM.VMId -Cluster $Cluster.Name',
+  'role of this machine',
+);
+
+const ofChange = ({ kind, name = '' }: Change): Step[] => {
+  const steps: Partial<Record<Change['kind'], Step>> = {
+    witness: {
+      lines: [
+        fillIn('$Share', 'A share outside of the cluster'),
+        'Set-ClusterQuorum -NodeAndFileShareMajority $Share -Cluster $Cluster.Name',
+      ],
+    },
+    highlyAvailable: { vms: [name], lines: [ADD_ROLE] },
+    allOwners: {
+      vms: [name],
+      lines: [
+        ...ROLE,
+        '$Group | Get-ClusterResource | Set-ClusterOwnerNode -Owners (Get-ClusterNode -Cluster $Cluster.Name).Name',
+      ],
+    },
+    autoStart: { vms: [name], lines: [...ROLE, '$Group.Priority = 2000'] },
+  };
+  return [steps[kind] ?? []].flat();
+};
+
+const PLATFORMS = {
+  vmware: {
+    title: 'For VMware PowerCLI.',
+    cluster: (name: string) => exactlyOne('$Cluster', `Get-Cluster | ${whereIs(name)}`, `cluster ${name}`),
+    machines: 'Get-VM -Location $Cluster',
+  },
+  hyperV: {
+    title: 'For a node of the cluster.',
+    cluster: (name: string) => exactlyOne('$Cluster', `Get-Cluster -Name ${quoted(name)}`, `cluster ${name}`),
+    machines:
+      'Hyper-V\\Get-VM -ComputerName (Get-ClusterNode -Cluster $Cluster.Name | Where-Object State -in Up, Paused).Name',
+  },
+};
+
+/**
+ * Returns the script that fixes a risk of an imported `cluster`. It is empty if there is no real cluster to run it on, or
+ * if the import invented one of its names.
+ */
 export const fixScriptOf = (
   { changes, fixes = [] }: FixCandidate,
   survey: Survey,
   cluster: string | null,
 ): string => {
   const today = evidenceOf(survey, cluster, 'vmware', 'other-platform').at(0)?.topic;
-  if (!survey.imported || today === 'other-platform') return '';
-  const inFiles = new Map(survey.imported.renamed.map((it) => [it.name, it.inFiles]));
-  const real = (name = '') => inFiles.get(name) ?? name;
-  const evidenceToFix = fixes.flatMap((fix) =>
-    fix.kind === 'mend' ? { ...fix.evidence, vms: fix.evidence.vms?.map(real) } : [],
-  );
-  const lines =
+  const { namesInFiles, renamed = [] } = survey.imported ?? {};
+  if (cluster === null || !namesInFiles?.clusters.includes(cluster) || today === 'other-platform') return '';
+  const evidence = fixes.flatMap((fix) => (fix.kind === 'mend' ? fix.evidence : []));
+  const steps =
     today === 'vmware'
-      ? evidenceToFix.flatMap(inPowerCli)
-      : [
-          ...evidenceToFix.flatMap(inHyperV),
-          ...changes.flatMap((it) => ofChange({ ...it, name: real(it.name) })),
-        ];
-  return lines.length === 0
-    ? ''
-    : [
-        `# ${today === 'vmware' ? 'For VMware PowerCLI.' : 'For a node of the cluster.'} ${UNTESTED}`,
-        ...new Set(lines),
-      ].join('\n');
+      ? evidence.flatMap(inPowerCli)
+      : [...evidence.flatMap(inHyperV), ...changes.flatMap(ofChange)];
+  const inFiles = new Map(renamed.map((it) => [it.name, it.inFiles]));
+  const real = (name: string) => inFiles.get(name) ?? name;
+  const known = new Set(namesInFiles.vms);
+  if (!steps.every(({ vms = [] }) => vms.every((name) => known.has(real(name))))) return '';
+  const platform = PLATFORMS[today === 'vmware' ? 'vmware' : 'hyperV'];
+  const machine = (name: string) =>
+    exactlyOne('$VM', `${platform.machines} | ${whereIs(name)}`, `virtual machine ${name}`);
+  const blocks = steps.flatMap(
+    ({ vms, lines }) => vms?.map((name) => [...machine(real(name)), ...lines]) ?? [lines],
+  );
+  const lines = [...new Map(blocks.map((block) => [block.join('\n'), block])).values()].flat();
+  if (lines.length === 0) return '';
+  return [
+    `# ${platform.title} ${UNTESTED}`,
+    ...stoppingAtErrors(withQuestionsFirst([...platform.cluster(cluster), ...lines])),
+  ].join('\n');
 };

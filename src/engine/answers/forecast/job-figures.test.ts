@@ -202,7 +202,7 @@ it('given any of them, when a node fails while the rehearsal has a spare one, th
     const { course } = answer(engine, 'updateForecast', update);
     const spared = course.filter((span) => !lacksSpare(span) && span.ms > MINUTE);
     if (spared.length === 0) return [];
-    const { from, ms, step, host: away } = dice.pick(spared);
+    const { from, ms, host: away } = dice.pick(spared);
     accepted(engine, 'updateCluster', update);
     engine.runUntil(from + Math.floor(ms / 2));
     const { world } = engine;
@@ -210,8 +210,6 @@ it('given any of them, when a node fails while the rehearsal has a spare one, th
       Object.values(world.hosts).filter((it) => it.cluster === cluster && it.id !== away),
     );
     accepted(engine, 'injectFault', { fault: { kind: 'nodePowerLoss', host } });
-    // As the plan advises: Cluster-Aware Updating would restart its node all the same.
-    if (step < 2) engine.order('cancelJob', { job: world.clusters[cluster].updateRun!.job });
     engine.runUntil(world.now + 2 * HOUR);
     const harm = [
       ...allEvents(world.history).flatMap((it) =>

@@ -52,6 +52,17 @@ describe('Cluster-Aware Updating', () => {
     expect(world.nodes['node:1'].paused).toBe(false);
   });
 
+  it('given a lost node whose machines have no room without the paused one, then the run stops and resumes it', () => {
+    const { engine, world, runFor } = updating({ nodes: 3, vmsPerNode: 2, hostRamMB: 12_800 });
+    runFor(4 * MINUTE);
+    kill(engine, 'NODE3');
+    runFor(HOUR);
+    expect(eventsOf(engine, 'updateStopped')[0].data!.reason).toMatch(
+      /^NODE3 is off, and VM\d+ has failed to start$/,
+    );
+    expect([world.nodes['node:1'].paused, world.hosts['host:1'].power.since]).toEqual([false, 0]);
+  });
+
   it('given a node that does not come back, then it is retried three times, and the others are updated', () => {
     const { engine, world, runFor, job } = updating({ nodes: 4, vmsPerNode: 1 });
     while (world.hosts['host:1'].power.kind !== 'booting') runFor(5_000);

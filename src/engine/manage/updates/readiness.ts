@@ -4,13 +4,15 @@ import { spareVotesOf } from '../../../domain/clusters/quorum.ts';
 import { hasAssignedVote, isDynamic } from '../../../domain/clusters/votes.ts';
 import { livingMembers, shownState } from '../../cluster/membership/component.ts';
 import { votesOf } from '../../cluster/quorum/quorum.ts';
-import { isActiveNode } from '../../cluster/resources/resource.ts';
+import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
 import { witnessVotes } from '../../cluster/quorum/witness.ts';
+import { poolOfCluster, serverIn } from '../../hardware/pools.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { allEvents } from '../../kernel/history.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import { refuse, type CheckResult } from '../../checks/command-rule.ts';
+import { whyUnhealthy } from '../pools/health.ts';
 
 /** `why` is a clause. `cause` is the event behind it, if one is recorded. */
 export type UpdateObstacle = { why: string; cause?: CauseId };
@@ -114,4 +116,29 @@ export const whyNotWhole = (
     if (obstacle !== null) return obstacle;
   }
   return whyTooManyFailed(world, id) ?? whyNoSpareVote(world, id);
+};
+
+/**
+ * Returns why a node that is out for its turn is needed after all, or null. Cluster-Aware Updating tolerates lost nodes,
+ * but not if the pool's data or the roles of those nodes now depend on its own (R-1394).
+ */
+export const whyNeeded = (world: ReadWorld, id: ClusterId, out: HostId): UpdateObstacle | null => {
+  const lost = hostsOf(world, id).filter((host) => host !== out && whyLost(world, host) !== null);
+  const pool = poolOfCluster(world, id)?.pool;
+  // A server that is shutting down, or whose cluster service hangs, still counts in the pool.
+  const unnoticed = pool && lost.find((host) => serverIn(pool, host).isPresent);
+  if (unnoticed) return whyLost(world, unnoticed);
+  const unhealthy = whyUnhealthy(world, id, out);
+  if (unhealthy !== null || lost.length === 0) return unhealthy;
+  const { pausedSince } = world.nodes[world.hosts[out].node!];
+  const stranded = world.clusters[id].groups
+    .flatMap((group) => vmsOf(world, group))
+    .map((vm) => world.vms[vm])
+    .find(
+      ({ resource, outage }) =>
+        world.resources[resource!].state === 'Failed' && outage !== null && outage.from >= (pausedSince ?? 0),
+    );
+  if (stranded === undefined) return null;
+  const { why, cause } = whyLost(world, lost[0])!;
+  return { why: `${why}, and ${stranded.name} has failed to start`, ...(cause && { cause }) };
 };

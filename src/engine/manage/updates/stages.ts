@@ -25,7 +25,15 @@ import {
   targetAt,
   drainTargetOf,
 } from './moves.ts';
-import { hostsOf, isPaused, whyNotOn, whyNotWhole, whyNotWorking, type UpdateObstacle } from './readiness.ts';
+import {
+  hostsOf,
+  isPaused,
+  whyNeeded,
+  whyNotOn,
+  whyNotWhole,
+  whyNotWorking,
+  type UpdateObstacle,
+} from './readiness.ts';
 import {
   beginInstalling,
   edit,
@@ -298,7 +306,9 @@ const whileWhole =
     const { host, restarts } = turnOf(it.run);
     const holdsNode = restarts && it.run.stage !== 'returning';
     if (skipsLostNode(it)) return;
-    const obstacle = whyNotWhole(world, it.cluster, holdsNode ? host : null);
+    const obstacle =
+      whyNotWhole(world, it.cluster, holdsNode ? host : null) ??
+      (holdsNode ? whyNeeded(world, it.cluster, host) : null);
     if (obstacle !== null) return stop(it, obstacle);
     if (holdsNode && !isPaused(world, host))
       return stop(it, { why: `${world.hosts[host].name} was resumed` });

@@ -178,11 +178,6 @@ export const wayBackOf = (plan: ChangePlan): string[] =>
       ]
     : [
         'The job has no point of no return. If you cancel it, a move or restart finishes, and an installation is rolled back. If it stops, remove the cause and start it again.',
-        ...(plan.rolling.drains
-          ? [
-              'If another node fails, cancel the job at once. Otherwise it may restart its own node too, which can stop volumes and virtual machines.',
-            ]
-          : []),
         'Nodes that are done keep their updates. Uninstall those on one node at a time; that was not rehearsed.',
       ];
 

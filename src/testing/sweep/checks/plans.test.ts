@@ -29,8 +29,8 @@ describe('the recovery plan', () => {
     });
   });
 
-  it('given an update that will cost a virtual machine anyway, then it cannot tell which warnings remain', () => {
-    expect(planFor('an-update-will-detach-a-volume').outlook).toContain('cannot tell which will remain.');
+  it('given a drive that fails during an update, then the update stops and protection is restored', () => {
+    expect(planFor('an-update-will-detach-a-volume').outlook).toContain('Protection will be restored');
   });
 
   it.each([

@@ -4,7 +4,7 @@ import { FAULT_CATALOGUE, type Fault, type FaultKind } from '../faults.ts';
 import type { AnyId, VmId } from '../ids.ts';
 import { lunOfVolume } from '../storage/lun-sharing.ts';
 import { linkPhrase, networkPhrase } from '../clusters/network-phrase.ts';
-import type { RecoveryStep, RecoveryStage } from '../outages/recovery-plan.ts';
+import { isMigration, type RecoveryStep, type RecoveryStage } from '../outages/recovery-plan.ts';
 import { same } from '../../lib/same.ts';
 import { type WarningAction } from './warnings.ts';
 import { machinesText, namesOf, type TextContext } from './wording.ts';
@@ -56,10 +56,13 @@ const MAX_NAMED = 4;
 const idsIn = (steps: readonly RecoveryStep[], field: 'vm' | 'group'): AnyId[] =>
   steps.map(({ args }) => (args as Record<string, AnyId>)[field]);
 
-/** Whether two steps are the same action at the same time, on different virtual machines, groups or drives. */
+/**
+ * Whether two steps are the same action at the same time, on different virtual machines, groups or drives. Migrations to
+ * one host may also follow each other.
+ */
 const isAlike = (a: RecoveryStep, b: RecoveryStep): boolean =>
   a.name === b.name &&
-  a.at === b.at &&
+  (a.at === b.at || isMigration(a)) &&
   a.name !== 'restoreCheckpoint' &&
   (('vm' in a.args && !('to' in a.args)) ||
     (a.fault?.kind === 'driveFailure' && same(a.fault, b.fault)) ||
@@ -120,6 +123,11 @@ const failoverText = (steps: readonly RecoveryStep[], isEarlier: boolean, textCo
 const restoreText = (steps: readonly RecoveryStep[], textContext: Names): string =>
   `Restore ${namesOf(idsIn(steps, 'vm'), textContext)} from ${textContext.copiesOf?.(steps) ?? 'backup'}`;
 
+const inTurnsText = (steps: readonly RecoveryStep[]): string => {
+  const turns = new Set(steps.map(({ at }) => at)).size;
+  return turns === 1 ? '' : `, ${turns === steps.length ? 'one' : 'a few'} at a time`;
+};
+
 /** `isAgain`: an earlier stage has the same action. */
 const textOf = (steps: readonly RecoveryStep[], textContext: Names, isAgain: boolean): string => {
   const [step] = steps;
@@ -176,7 +184,7 @@ const textOf = (steps: readonly RecoveryStep[], textContext: Names, isAgain: boo
     case 'quickMigrate':
     case 'liveMigrate':
     case 'vmotion':
-      return `${step.name === 'quickMigrate' ? 'Quick' : 'Live'} migrate ${machinesText(idsIn(steps, 'vm') as VmId[], textContext)} to ${nameOf(step.args.to)}`;
+      return `${step.name === 'quickMigrate' ? 'Quick' : 'Live'} migrate ${machinesText(idsIn(steps, 'vm') as VmId[], textContext)} to ${nameOf(step.args.to)}${inTurnsText(steps)}`;
     case 'changeCustomers':
       return `Return to ${formatCount(step.args.count)} customers`;
     case 'moveGroup':

@@ -6,8 +6,11 @@ import type { PricedWait, LeftUnrepaired, WayBack } from '../outages/way-back.ts
 import { listed } from '../text/listed.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
 import { remainingWarningsText } from './forecast-text.ts';
+import { stagesOf } from './plan-text.ts';
 import type { Warning } from './warnings.ts';
-import { lowered, machinesText, sentences, verbsFor, type TextContext } from './wording.ts';
+import { clauses, lowered, machinesText, sentences, verbsFor, type TextContext } from './wording.ts';
+
+type Names = Pick<TextContext, 'nameOf'>;
 
 export const isFailback = (step: RecoveryStep): boolean =>
   step.name === 'plannedFailover' || (step.name === 'failOverSite' && !step.args.forced);
@@ -30,26 +33,76 @@ export const aboutText = (ms: SimMs): string => {
 /** A step begins with a regular verb. */
 const asStatement = (step: string): string => lowered(step).replace(/^\w+/, '$&s');
 
-/** "Restores power to NODE2 and moves 4 machines back". Returns an empty string if there are no stages. */
-export const wayBackSummary = (stages: readonly RecoveryStage[]): string => {
+/** Counts the words with which all texts begin. Each keeps at least one. */
+const sharedWords = (all: readonly (readonly string[])[]): number =>
+  all[0].findIndex((word, i) => all.some((it) => it[i] !== word || it.length === i + 1));
+
+/** "Restore power to A" and "Restore power to B" become "Restore power to A and B". */
+const joinedSteps = (texts: readonly string[]): string => {
+  const all = [...new Set(texts)].map((text) => text.split(' '));
+  const from = sharedWords(all);
+  const tail = sharedWords(all.map((words) => words.slice(from).toReversed()));
+  const own = all.map((words) => words.slice(from, words.length - tail).join(' '));
+  return [...all[0].slice(0, from), listed(own), ...all[0].slice(all[0].length - tail)].join(' ');
+};
+
+/** Returns one text for stages of the same action. */
+const textOfKind = (stages: readonly RecoveryStage[], names: Names): string => {
+  const steps = stages.flatMap((stage) => stage.steps);
+  const byVm = new Map(steps.flatMap((it) => ('vm' in it.args ? [[it.args.vm, { ...it, at: 0 }]] : [])));
+  const merged = stages.length > 1 && byVm.size > 0 ? stagesOf([...byVm.values()], names) : stages;
+  return joinedSteps(merged.map(({ text }) => text));
+};
+
+/**
+ * "Restores power to NODE2 and moves 4 machines back". It names each step that machines need, that risks data, or that
+ * comes before the people's wait ends, and counts the others. Returns an empty string if there are no stages.
+ */
+export const wayBackSummary = (stages: readonly RecoveryStage[], waitEndsAt: SimMs, names: Names): string => {
   const steps = stages.flatMap((stage) => stage.steps);
   const failsBack = steps.some(isFailback);
   const moves = steps.filter(isMigration).length;
-  const [first, ...others] = stages.filter(
-    ({ steps: [step] }) =>
-      !isMigration(step) && !isFailback(step) && !(failsBack && OF_FAILBACK.has(step.name)),
-  );
-  const text = listed(
-    [
-      first && asStatement(first.text),
-      others.length > 1 ? `takes ${others.length} more steps` : others[0] && asStatement(others[0].text),
-      failsBack ? 'fails back' : moves > 0 && `moves ${formatQuantity(moves, 'machine')} back`,
-    ].flatMap((part) => part || []),
-  );
+  const isOfReturn = ({ steps: [step], isForProtection }: RecoveryStage) =>
+    isMigration(step) ||
+    isFailback(step) ||
+    (isForProtection && (step.name === 'failOverApplication' || (failsBack && OF_FAILBACK.has(step.name))));
+  const kinds = [
+    ...Map.groupBy(
+      stages.filter((it) => !isOfReturn(it)),
+      ({ steps: [{ name, fault }] }) => fault?.kind ?? name,
+    ).values(),
+  ];
+  const isNeeded = ({ isForProtection, risk, steps: [{ at }] }: RecoveryStage) =>
+    !isForProtection || risk !== null || at <= waitEndsAt;
+  const minor = kinds.slice(1).filter((kind) => !kind.some(isNeeded));
+  const counted = minor.length > 1 ? minor : [];
+  const parts = [
+    ...kinds.filter((kind) => !counted.includes(kind)).map((kind) => asStatement(textOfKind(kind, names))),
+    counted.length > 0 && `takes ${counted.flat().length} more steps`,
+    failsBack && 'fails back',
+    moves > 0 && `moves ${formatQuantity(moves, 'machine')} back`,
+  ].flatMap((part) => part || []);
+  const text = parts.some((it) => it.includes(' and ')) ? clauses(parts) : listed(parts, Infinity);
   return text.charAt(0).toUpperCase() + text.slice(1);
 };
 
-export const awayText = (vms: LeftUnrepaired['away'], textContext: Pick<TextContext, 'nameOf'>): string =>
+/** Says what the steps lose. Each of several losses begins with its step. */
+export const lossesText = (stages: readonly RecoveryStage[]): string => {
+  const failedOver = new Set(
+    stages.flatMap(({ steps }) => steps.flatMap((it) => (it.name === 'failOverVm' ? it.args.vm : []))),
+  );
+  // Giving up a former primary only makes the loss of its failover final.
+  const isTold = (it: RecoveryStep) => it.name === 'markAsReplica' && failedOver.has(it.args.vm);
+  const risky = stages.filter(({ risk, steps }) => risk !== null && !steps.every(isTold));
+  const losses = Map.groupBy(risky, ({ risk }) => risk!.split(/(?<=\.) (?=[A-Z])/)[0]);
+  return sentences(
+    ...Array.from(losses, ([loss, own]) =>
+      losses.size > 1 ? `${joinedSteps(own.map(({ text }) => text))}: ${lowered(loss)}` : loss,
+    ),
+  );
+};
+
+export const awayText = (vms: LeftUnrepaired['away'], textContext: Names): string =>
   vms.length > 0 ? `${machinesText(vms, textContext)} cannot move back.` : '';
 
 export const remainsText = (
@@ -83,7 +136,7 @@ export const wayBackText = (
   const priced = ({ ms, cost }: PricedWait, what = '') =>
     `${aboutText(ms)}${what}${cost === null ? '' : ` (${amountText(cost, currency)})`}`;
   const later = downtime && priced(downtime, ` of ${laterKind}`);
-  const risk = stages.some((it) => it.risk !== null) && 'This risks data.';
+  const risk = lossesText(stages);
   if (remains.isHindered) return sentences(`${summary}.`, risk);
   if (wait === null || change === 'same')
     return sentences(
@@ -92,10 +145,10 @@ export const wayBackText = (
     );
   return sentences(
     `${summary}.`,
+    risk,
     change === 'longer'
       ? `That prolongs the wait to ${priced(wait)}.`
       : `Everyone works again ${endsAtOnce(wait) ? 'at once' : `in ${priced(wait)}`}.`,
     later && `Later steps add ${later}.`,
-    risk,
   );
 };

@@ -1,9 +1,12 @@
-/** Finds the virtual machines that left a host because of a failure or maintenance, and have not returned. */
+/**
+ * Finds the virtual machines that left a host because of a failure or maintenance, and have not returned. No record says
+ * where a machine was before, so this is read from the events and migrations.
+ */
 import type { JobKind } from '../actions/job-labels.ts';
 import type { SimEvent } from '../events.ts';
-import type { SimEventId, HostId, VmId } from '../ids.ts';
+import type { GroupId, HostId, SimEventId, VmId } from '../ids.ts';
 import type { EntityOf } from '../records.ts';
-import type { Migration } from '../records/virtual-machines.ts';
+import type { Job } from '../records/management.ts';
 import type { SimMs } from '../units.ts';
 import { isActive } from './vm-status.ts';
 
@@ -17,22 +20,118 @@ type Tables = {
 /** The records and events of the page or of the engine. */
 type State = { tables: Tables; facts: readonly SimEvent[] };
 
-/** Virtual machines, each with the time at which it left. */
-type Departures = [VmId, SimMs][];
+/** `isForced`: the machine had to leave. `rolling` is the update or upgrade that moved it. */
+type Move = {
+  vm: VmId;
+  at: SimMs;
+  from: HostId;
+  to?: HostId | undefined;
+  isForced: boolean;
+  rolling?: Job | undefined;
+};
 
 /** The jobs that take a host out of service, and those that bring it back. */
 const OUT: readonly JobKind[] = ['pauseNode', 'evacuateNode', 'startMaintenanceMode'];
 const BACK: readonly JobKind[] = ['resumeNode', 'stopMaintenanceMode'];
 
-/** Returns the last interval in which jobs took the host out of service, or null if there is none. */
-const lastTimeOut = (host: HostId, { jobs }: Pick<Tables, 'jobs'>): [from: number, to: number] | null => {
-  let span: [number, number] | null = null;
-  for (const job of jobs.values()) {
-    if (job.host !== host) continue;
-    if (OUT.includes(job.kind) && (span === null || span[1] < Infinity)) span = [job.startedAt, Infinity];
-    else if (BACK.includes(job.kind) && span !== null) span[1] = Math.min(span[1], job.startedAt);
-  }
-  return span;
+export const isRolling = ({ kind }: Pick<Job, 'kind'>): boolean =>
+  kind === 'updateCluster' || kind === 'upgradeCluster';
+
+const DRAINS: readonly SimEvent['kind'][] = ['nodeDrainsFirst', 'quarantineDrains'];
+
+/**
+ * Returns a test of whether a machine had to leave its host: that was out of service, was shutting down or quarantined,
+ * or had lost the machine's network.
+ */
+const hadToLeaveIn = ({ tables: { jobs, nodes }, facts }: State) => {
+  const byJobs = [...jobs.values()].flatMap(({ kind, host, startedAt: at }) =>
+    OUT.includes(kind) || BACK.includes(kind) ? { host, at, isOut: OUT.includes(kind) } : [],
+  );
+  const byCluster = facts.flatMap(({ kind, ids, at }) =>
+    DRAINS.includes(kind) || kind === 'nodeJoined'
+      ? { host: ids.host ?? nodes.get(ids.node!)?.host, at, isOut: kind !== 'nodeJoined' }
+      : [],
+  );
+  const cutOff = facts.filter(({ kind }) => kind === 'protectedNetworkLost');
+  return ({ vm, from, job, startedAt }: EntityOf<'migrations'>): boolean =>
+    [byJobs, byCluster].some(
+      (all) => all.findLast(({ host, at }) => host === from && at <= startedAt)?.isOut,
+    ) ||
+    (job === null && cutOff.some(({ ids, at }) => ids.vm === vm && ids.host === from && at <= startedAt));
+};
+
+const vmsIn = (group: GroupId, { groups, resources }: Tables): VmId[] => [
+  ...new Set(groups.get(group)?.resources.flatMap((id) => resources.get(id)?.vm ?? [])),
+];
+
+/** A quick migration takes along all machines of its group. */
+const migrationsIn = (state: State): Move[] => {
+  const { jobs, migrations } = state.tables;
+  const hadToLeave = hadToLeaveIn(state);
+  return [...migrations.values()].flatMap((migration) => {
+    const { group, from, to, startedAt: at, phase, job } = migration;
+    if (phase.kind === 'failed') return [];
+    const rolling = [jobs.get(job ?? '')].find((it) => it && isRolling(it));
+    const how = { at, from, to, rolling, isForced: hadToLeave(migration) };
+    return Array.from(new Set([migration.vm, ...vmsIn(group, state.tables)]), (vm) => ({ vm, ...how }));
+  });
+};
+
+const GROUP_MOVES: readonly SimEvent['kind'][] = ['groupMoving', 'groupFailingBack', 'groupFailingOver'];
+
+/** Returns the failures of machines, and the moves of their groups. */
+const otherMovesIn = ({ tables, facts }: State): Move[] => {
+  const { jobs, nodes, hosts } = tables;
+  const rollingJobs = new Map([...jobs.values()].filter(isRolling).map((job) => [job.because, job]));
+  const hostsByName = new Map<unknown, HostId>([...hosts.values()].map(({ name, id }) => [name, id]));
+  const leaving = new Map<SimEventId, HostId | undefined>();
+  return facts.flatMap(({ id, kind, ids, cause, at, data }): Move[] => {
+    if (kind === 'nodeLeaving') leaving.set(id, ids.host);
+    if (kind === 'vmDied') return [{ vm: ids.vm!, at, from: ids.host!, isForced: true }];
+    const from =
+      kind === 'groupGoingOffline'
+        ? leaving.get(cause)
+        : GROUP_MOVES.includes(kind) && hostsByName.get(data?.from);
+    if (!from) return [];
+    const isForced = kind === 'groupFailingOver' || leaving.has(cause);
+    const how = { at, from, to: nodes.get(ids.node!)?.host, rolling: rollingJobs.get(cause), isForced };
+    return vmsIn(ids.group!, tables).map((vm) => ({ vm, ...how }));
+  });
+};
+
+/** Returns the departures before the machine left this host, or null if it has not left it. */
+const before = (departures: readonly Move[], host: HostId | undefined): Move[] | null => {
+  const index = departures.findIndex(({ from }) => from === host);
+  return index < 0 ? null : departures.slice(0, index);
+};
+
+/** Any move that was not forced gives the machine a new home, unless it leads to a host that the machine had to leave. */
+const afterMove = (departures: readonly Move[], move: Move): Move[] => {
+  const last = departures.at(-1);
+  if (last?.rolling && last.from === move.to) return departures.slice(0, -1);
+  const open = before(departures, move.from) ?? departures;
+  return move.isForced || move.rolling ? [...open, move] : (before(open, move.to) ?? []);
+};
+
+/** A completed update has left each machine where the administrator wanted it. */
+const openAt = (departures: readonly Move[], at: SimMs): Move[] =>
+  departures.filter(({ rolling }) => rolling?.state !== 'completed' || rolling.endedAt! >= at);
+
+/**
+ * Returns the hosts that each machine had to leave, in that order. A failover of a site places all machines anew, and a
+ * running update brings home those that only it has moved.
+ */
+const hostsLeftIn = (state: State): [VmId, HostId[]][] => {
+  const since = state.facts.findLast(({ kind }) => kind === 'siteFailedOver')?.at ?? -1;
+  const moves = [...migrationsIn(state), ...otherMovesIn(state)].filter(({ at }) => at > since);
+  const byVm = new Map<VmId, Move[]>();
+  for (const move of moves.sort((a, b) => a.at - b.at))
+    byVm.set(move.vm, afterMove(openAt(byVm.get(move.vm) ?? [], move.at), move));
+  return [...byVm].flatMap(([vm, all]) => {
+    const open = openAt(all, Infinity);
+    const isDisplaced = open.some(({ rolling }) => rolling?.state !== 'running');
+    return isDisplaced ? [[vm, open.map(({ from }) => from)]] : [];
+  });
 };
 
 const ownerOf = (vm: VmId, { groups, vms, nodes }: Tables): HostId | undefined => {
@@ -41,68 +140,18 @@ const ownerOf = (vm: VmId, { groups, vms, nodes }: Tables): HostId | undefined =
   return owner ? nodes.get(owner)?.host : undefined;
 };
 
-/** Only a machine's last migration counts: if it was moved again, it has a new home. */
-const migratedAway = (host: HostId, tables: Tables): Departures => {
-  const out = lastTimeOut(host, tables);
-  if (out === null) return [];
-  const last = new Map<VmId, Migration>();
-  for (const migration of tables.migrations.values()) last.set(migration.vm, migration);
-  return [...last.values()].flatMap(({ vm, from, to, startedAt, phase }): Departures => {
-    const isAway = from === host && phase.kind === 'completed' && ownerOf(vm, tables) === to;
-    return isAway && startedAt >= out[0] && startedAt <= out[1] ? [[vm, startedAt]] : [];
-  });
-};
-
-/**
- * The machines that went down on a host, or that the cluster moved because its node left or shut down, and that no
- * administrator has moved since. No record says where a machine was before, so this is read from the events.
- */
-const drivenAway = (host: HostId, { tables, facts }: State): Departures => {
-  const leftAt = new Map<VmId, SimMs>();
-  const leaving = new Map<SimEventId, HostId | undefined>();
-  let isDrained = false;
-  for (const { id, kind, ids, cause, at } of facts) {
-    if (kind === 'nodeDrainsFirst' && ids.host === host) isDrained = true;
-    if (kind === 'nodeJoined' && ids.node === tables.hosts.get(host)?.node) isDrained = false;
-    if (kind === 'liveMigrationStarted' && isDrained && tables.migrations.get(ids.migration!)?.from === host)
-      leftAt.set(ids.vm!, at);
-    if (kind === 'siteFailedOver') leftAt.clear();
-    if (kind === 'nodeLeaving') leaving.set(id, ids.host);
-    if (kind === 'vmDied' && ids.host === host) leftAt.set(ids.vm!, at);
-    if (kind !== 'groupMoving') continue;
-    for (const resource of tables.groups.get(ids.group!)?.resources ?? []) {
-      const vm = tables.resources.get(resource)?.vm;
-      if (vm && leaving.get(cause) === host) leftAt.set(vm, at);
-      else if (vm && !leaving.has(cause)) leftAt.delete(vm);
-    }
-  }
-  for (const { vm, startedAt, phase } of tables.migrations.values())
-    if (phase.kind !== 'failed' && startedAt > (leftAt.get(vm) ?? Infinity)) leftAt.delete(vm);
-  return [...leftAt];
-};
-
-const departuresFrom = (host: HostId, state: State): Departures => [
-  ...migratedAway(host, state.tables),
-  ...drivenAway(host, state),
-];
-
 const runsElsewhere = (vm: VmId, host: HostId, tables: Tables): boolean =>
   (ownerOf(vm, tables) ?? host) !== host && isActive(tables.vms.get(vm)!.phase);
 
 export const movedAway = (host: HostId, state: State): VmId[] =>
-  [...new Map(departuresFrom(host, state)).keys()].filter((vm) => runsElsewhere(vm, host, state.tables));
+  hostsLeftIn(state).flatMap(([vm, hosts]) => {
+    const hasReturnedEarlier = hosts.slice(0, hosts.indexOf(host)).includes(ownerOf(vm, state.tables)!);
+    return hosts.includes(host) && !hasReturnedEarlier && runsElsewhere(vm, host, state.tables) ? vm : [];
+  });
 
 /** Returns the host that each machine had to leave. Of several, it is the one that it left first. */
-export const homesIn = (state: State): Map<VmId, HostId> => {
-  const hosts = new Set([
-    ...state.facts.flatMap(({ kind, ids }) =>
-      kind === 'vmDied' || kind === 'nodeLeaving' || kind === 'nodeDrainsFirst' ? (ids.host ?? []) : [],
-    ),
-    ...[...state.tables.jobs.values()].flatMap(({ kind, host }) => (OUT.includes(kind) && host) || []),
-  ]);
-  const all = [...hosts].flatMap((host) => departuresFrom(host, state).map(([vm, at]) => ({ vm, at, host })));
-  return new Map(all.sort((a, b) => b.at - a.at).map(({ vm, host }) => [vm, host]));
-};
+export const homesIn = (state: State): Map<VmId, HostId> =>
+  new Map(hostsLeftIn(state).map(([vm, [host]]) => [vm, host]));
 
 /** Returns the machines that run on another host than the one that they had to leave. */
 export const displacedIn = (state: State): VmId[] =>

@@ -168,7 +168,7 @@ export const risksData = ({ name }: Pick<RecoveryStep, 'name'>): boolean =>
   name === 'failOverVm' ||
   name === 'markAsReplica';
 
-/** Steps that are shown, and taken, as one: the same action on several virtual machines at the same time. */
+/** Steps that are shown as one: the same action on several virtual machines. Only migrations can differ in their times. */
 export type RecoveryStage = {
   steps: RecoveryStep[];
   text: string;

@@ -1,12 +1,17 @@
 /** In every sample, Return to normal leads from any fault to a healthy datacenter, or says what remains. */
 import { expect, it } from 'vitest';
 import type { Fault } from '../../domain/faults.ts';
+import { DEFAULT_UPDATE } from '../../domain/hosts/updates.ts';
+import type { JobId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import { failoverArgs } from '../../domain/outages/failover-actions.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
+import { isMigration } from '../../domain/outages/recovery-plan.ts';
+import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
+import { nameIn } from '../../engine/checks/names.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
 import { accepted } from '../../engine/testing/run.ts';
+import { waysOutOf } from '../../view-models/problems/ways.ts';
 import { filmCasesOf, SAMPLE_NAMES } from '../picture/film-cases.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { checkedCounter } from '../checked-cases.ts';
@@ -77,7 +82,7 @@ it('given the first power cut, then the way back is announced with the wait of t
   expect(wrong).toEqual([]);
   expect(heading).toMatchObject({ name: 'HVNODE02', text: 'has no power' });
   expect(way.text.replaceAll(/\s/g, ' ')).toBe(
-    'Restores power to HVNODE02 and moves 4 machines back, with about 2 min 10 s of downtime ($23).',
+    'Restores power to HVNODE02 and moves 4 machines back, with about 1 min 10 s of downtime ($10).',
   );
 });
 
@@ -120,4 +125,106 @@ it('given encrypted data and then a host that is shut down, then the heading is 
   const { way, heading, wrong } = checkWayBack(engine);
   expect([wrong, heading?.name]).toEqual([[], 'VM-SQL01']);
   expect(way.stages.map(({ text }) => text)).toContain('Start HV-A2');
+});
+
+const idOf = ({ world }: Engine, name: string) => Object.values(world.vms).find((vm) => vm.name === name)!.id;
+
+const noteOf = (engine: Engine): string => {
+  const ways = waysOutOf(answer(engine, 'wayBack', {}), nameIn(engine.world));
+  return ways.find(({ key }) => key === 'return')!.note.replaceAll(/\s/g, ' ');
+};
+
+it('given a dead node and then a dead array, then the machines move home two at a time, and the controllers in turn', () => {
+  const engine = opened('reference');
+  const before = placesOf(engine);
+  accepted(engine, 'injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
+  engine.runUntil(5 * MINUTE);
+  accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+  engine.runUntil(10 * MINUTE);
+  expect(noteOf(engine)).toMatch(
+    / moves 16 machines back\. Moving back makes people wait again, for about 6 min\.$/,
+  );
+  const { way, wrong } = checkWayBack(engine);
+  const moves = way.stages.flatMap(({ steps }) => steps.filter(isMigration));
+  const turns = [...Map.groupBy(moves, ({ at }) => at).values()];
+  expect(Math.max(...turns.map(({ length }) => length))).toBe(2);
+  const [first, second] = ['VM-DC01', 'VM-DC02'].map(
+    (name) => engine.world.vms[idOf(engine, name)].pastOutages[0],
+  );
+  expect(first.to! < second.from || second.to! < first.from).toBe(true);
+  expect([wrong, placesOf(engine)]).toEqual([[], before]);
+});
+
+const cluster = 'cluster:1';
+
+it.each([
+  ['upgradeCluster', { cluster, installMinutes: 5 }],
+  ['updateCluster', { cluster, ...DEFAULT_UPDATE }],
+] as const)(
+  'given %s, then the way back leaves the machines to the job, or brings them home if it is canceled',
+  (name, args) => {
+    const engine = opened('windows-server-2016');
+    const before = placesOf(engine);
+    const { job } = accepted(engine, name, args as never) as { job: JobId };
+    const run = () => engine.world.clusters[cluster].updateRun!;
+    while (run().turn === 0 || run().stage === 'emptying') engine.runUntil(engine.nextAt()!);
+    expect(placesOf(engine)).not.toEqual(before);
+    expect(answer(engine, 'wayBack', {})).toMatchObject({
+      stages: [],
+      downtime: null,
+      remains: { away: [] },
+    });
+    accepted(engine, 'cancelJob', { job });
+    expect([checkWayBack(engine).wrong, placesOf(engine)]).toEqual([[], before]);
+  },
+);
+
+it('given encrypted data, then the note names the restore and the lost work', () => {
+  const engine = opened('replica');
+  engine.runUntil(3 * HOUR);
+  accepted(engine, 'injectFault', { fault: { kind: 'dataEncrypted', vm: idOf(engine, 'FS01') } });
+  engine.runUntil(engine.world.now + 10 * MINUTE);
+  expect(noteOf(engine)).toContain(
+    'fails over FS01 to the recovery point of 11:00:00 and fails back. This loses 1 h of work. Moving',
+  );
+});
+
+it('given a crashed application and then a dead array, then the note names every step that the wait needs', () => {
+  const engine = opened('three-nodes');
+  accepted(engine, 'injectFault', { fault: { kind: 'appCrash', vm: idOf(engine, 'VM-LNX01') } });
+  engine.runUntil(21 * MINUTE);
+  accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
+  engine.runUntil(28 * MINUTE);
+  expect(noteOf(engine)).toBe(
+    'Turns on FLASH01, brings the witness of HVCLUSTER01 online and starts the application on VM-LNX01.',
+  );
+});
+
+it('given an evacuated node and replicas that missed cycles, then the node is resumed at once', () => {
+  const engine = opened('replica');
+  const { hosts, arrays } = engine.world;
+  accepted(engine, 'evacuateNode', { host: Object.values(hosts).find(({ name }) => name === 'B2')!.id });
+  const { id: array } = Object.values(arrays).find(({ name }) => name === 'SAN-B')!;
+  accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array } });
+  engine.runUntil(21 * MINUTE);
+  const { way, wrong } = checkWayBack(engine);
+  const { steps } = way.stages.find(({ text }) => text === 'Resume B2')!;
+  expect([wrong, steps[0].at - way.plan.at < MINUTE, way.remains.warnings]).toEqual([[], true, []]);
+});
+
+it('given machines that run on their replicas, then those of one service fail back in turn', () => {
+  const engine = opened('replica');
+  for (const name of ['WEB01', 'WEB02'])
+    accepted(engine, 'plannedFailover', {
+      vm: idOf(engine, name),
+      shutDown: true,
+      reverse: true,
+      start: true,
+    });
+  engine.runUntil(HOUR);
+  const { way, wrong } = checkWayBack(engine);
+  expect([wrong, way.stages.map(({ text }) => text)]).toEqual([
+    [],
+    ['Shut down and fail back WEB01', 'Shut down and fail back WEB02'],
+  ]);
 });

@@ -4,6 +4,7 @@
  */
 import type { Engine } from '../../engine/engine.ts';
 import { checkInvariants } from '../../engine/invariants.ts';
+import { CAREFUL_KINDS, carelessReturn } from './checks/careful-return.ts';
 import { untrueGuests } from './checks/connect.ts';
 import { untrueDashboard } from './checks/dashboard.ts';
 import { checkDiagnosis } from './checks/diagnosis.ts';
@@ -101,6 +102,11 @@ export const CHECKS: Record<string, Check> = {
     when: 'end',
     untrue: (_engine, _dice, history) => checkWayBack(replayed(history)).wrong,
     kinds: WAY_BACK_KINDS,
+  },
+  'careful return': {
+    when: 'end',
+    untrue: (_engine, _dice, history) => carelessReturn(history),
+    kinds: CAREFUL_KINDS,
   },
   stage: { when: 'end', untrue: untrueStage },
   powerLoss: { when: 'end', untrue: untruePowerLoss },

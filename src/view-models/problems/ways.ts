@@ -1,7 +1,8 @@
 /** The buttons of What to do and of a stop: the failovers and copies that the engine offers, and Return to normal. */
-import { aboutText, endsAtOnce, wayBackSummary } from '../../domain/diagnosis/way-back-text.ts';
+import { aboutText, endsAtOnce, isFailback, lossesText } from '../../domain/diagnosis/way-back-text.ts';
 import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { NameOf } from '../../domain/outages/event-text.ts';
+import { isMigration } from '../../domain/outages/recovery-plan.ts';
 import type { PricedWait, WayBack } from '../../domain/outages/way-back.ts';
 import { otherCopiesName } from '../../domain/replica/diagnosis-text.ts';
 import { losesAnything, copyLossText, type CopyLoss } from '../../domain/replication/loss.ts';
@@ -64,9 +65,19 @@ const quickerCopyOf = ({ plan, failoverWaits }: WayBack): Way[] =>
     isMain: false,
   }));
 
+const returnNote = ({ summary, stages, downtime }: WayBack): string => {
+  const movesBack = stages.some(({ steps: [step] }) => isMigration(step) || isFailback(step));
+  return sentences(
+    `${summary}.`,
+    lossesText(stages),
+    downtime &&
+      `${movesBack ? 'Moving back makes' : 'Later steps make'} people wait again, for ${aboutText(downtime.ms)}.`,
+  );
+};
+
 /** A failover comes first and stands out. The way back stands out if it shortens a wait, or if all is calm. */
 export const waysOutOf = (way: WayBack, nameOf: NameOf): Way[] => {
-  const { plan, stages, wait, downtime, isHeldUp, shortensWait } = way;
+  const { plan, stages, wait, isHeldUp, shortensWait } = way;
   const failovers = failoversOf(way, nameOf).map((it, i) => ({ ...it, isMain: i === 0 }));
   if (stages.length === 0) return failovers;
   const { mayRiskData } = runPlanOffer(way);
@@ -77,11 +88,7 @@ export const waysOutOf = (way: WayBack, nameOf: NameOf): Way[] => {
       key: 'return',
       label: `Return to normal${mayRiskData ? '…' : ''}`,
       does: mayRiskData ? 'showSteps' : 'run',
-      note: sentences(
-        `${wayBackSummary(stages.filter(({ steps }) => steps[0].at === stages[0].steps[0].at))}.`,
-        downtime && `Later steps add ${aboutText(downtime.ms)}.`,
-        mayRiskData && 'This risks data.',
-      ),
+      note: returnNote(way),
       wait,
       isMain: isDue && failovers.length === 0,
     },

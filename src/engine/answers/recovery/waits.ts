@@ -1,5 +1,6 @@
 /** Runs a copy until it is calm, and measures how long its people wait, with the incidents and costs of the console. */
 import type { WaitKind } from '../../../domain/diagnosis/way-back-text.ts';
+import { isRolling } from '../../../domain/machines/moved-away.ts';
 import type { PricedWait } from '../../../domain/outages/way-back.ts';
 import { DAY, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
@@ -16,6 +17,7 @@ import { NOTICED_MS } from '../../business/services/slowness.ts';
 import { presentIntervals } from '../../business/services/states.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
+import { warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { TIMEOUT_MS, type Rehearsal } from './rehearsal.ts';
 
 const POLL_MS = 5 * SECOND;
@@ -25,10 +27,28 @@ export function* runInSlices(play: Rehearsal, end: SimMs): Sliced<void> {
     yield play.runUntil(Math.min(end, Math.max(play.world.now + MINUTE, play.nextAt() ?? end)));
 }
 
+/** Replicas can take hours to count as healthy again, although they are up to date. No step waits for that. */
+const awaitsOnlyReplicas = (world: World): boolean => {
+  const awaited = world.nextId.replica === undefined ? [] : warningsIn(world).filter((it) => !it.isIntended);
+  return awaited.length > 0 && awaited.every(({ kind }) => kind === 'replica');
+};
+
+/** Waits until the warnings about anything but replicas have ended, which a plan predicts for `mendedAt`. */
+export function* waitForProtection(play: Rehearsal, mendedAt: SimMs): Sliced<void> {
+  while (play.world.now < mendedAt && !awaitsOnlyReplicas(play.world))
+    yield* runInSlices(
+      play,
+      Math.min(mendedAt, Math.max(play.world.now + MINUTE, play.nextAt() ?? mendedAt)),
+    );
+}
+
+export const hasRunningJob = ({ jobs }: World): boolean =>
+  allOf(jobs).some(({ endedAt }) => endedAt === null);
+
 /** Waits until the jobs have ended and people have reconnected. */
 export function* waitForRest(play: Rehearsal): Sliced<void> {
   const { world } = play;
-  const isBusy = () => allOf(world.jobs).some(({ endedAt }) => endedAt === null) && play.nextAt() !== null;
+  const isBusy = () => hasRunningJob(world) && play.nextAt() !== null;
   for (const end = world.now + DAY; world.now < end && isBusy();)
     yield play.runUntil(Math.max(play.nextAt()!, world.now + POLL_MS));
   for (const end = world.now + TIMEOUT_MS; world.now < end; play.runUntil(world.now + 6 * POLL_MS)) {
@@ -59,8 +79,8 @@ export function* isHeldUpIn(world: World): Sliced<boolean> {
 
 /**
  * Measures the incidents of a copy. `rest` is that which was in progress at `from`, if people were held up then and it
- * has ended, and `later` are the others. Later slowness without an outage is only a busy hour, unless it
- * follows one of the `steps`.
+ * has ended, and `later` are the others. Unless they follow one of the `steps`, later slowness without an
+ * outage is only a busy hour, and outages during an update are that job's.
  */
 export function* waitsIn(
   played: World,
@@ -81,7 +101,12 @@ export function* waitsIn(
   // Slowness that a step ends before the next sample of the load is never shown.
   const followsStep = (it: FoundIncident) =>
     affectedMs(it) >= NOTICED_MS && steps.some(({ at }) => it.from >= at && it.from <= at + MINUTE);
-  const later = all.filter((it) => !present.includes(it) && (hasOutage(it) || followsStep(it)));
+  const updatedAt = Math.max(
+    ...allOf(world.jobs).flatMap((it) => (isRolling(it) ? (it.endedAt ?? Infinity) : [])),
+  );
+  const later = all.filter(
+    (it) => !present.includes(it) && ((hasOutage(it) && it.from >= updatedAt) || followsStep(it)),
+  );
   const ended = later.filter(({ isOpen }) => !isOpen);
   return {
     rest: wasHeldUp && !present[0]?.isOpen ? priced(present) : null,

@@ -1,5 +1,6 @@
 /**
- * Plays the way back to normal on one copy: the recovery plan until it is empty, then `last-steps.ts`.
+ * Plays the way back to normal on one copy: the recovery plan until it is empty, then `last-steps.ts` and
+ * `moves-home.ts`.
  *
  * The copy draws the same random numbers as the datacenter, so the result is one list of steps with fixed times, and
  * nothing is decided later. While it is carried out, the steps to come are `planned` of the worker's session
@@ -34,16 +35,10 @@ import { sortedIds } from '../diagnosis/suspects.ts';
 import { textContextIn } from '../diagnosis/text-context.ts';
 import { warningsIn } from '../diagnosis/warnings/warnings.ts';
 import { describePlan } from './describe.ts';
-import {
-  awayIn,
-  fewerCustomersIn,
-  homesOf,
-  quickestMigrationOf,
-  resumptionsIn,
-  type Homes,
-} from './last-steps.ts';
+import { fewerCustomersIn, lastRepairsIn, resumptionsIn } from './last-steps.ts';
+import { awayIn, homesOf, moveHome, type Homes } from './moves-home.ts';
 import { CALM_MS, Rehearsal } from './rehearsal.ts';
-import { isHeldUpIn, runInSlices, waitForRest, waitsIn } from './waits.ts';
+import { hasRunningJob, isHeldUpIn, runInSlices, waitForProtection, waitForRest, waitsIn } from './waits.ts';
 
 /** A lost site needs the most: repairs, a resynchronization, a failback and migrations, each followed by a wait. */
 const MAX_ROUNDS = 10;
@@ -55,28 +50,37 @@ const keyOf = ({ name, args }: RecoveryAction): string => name + JSON.stringify(
 class Returner {
   readonly play: Rehearsal;
   readonly stages: RecoveryStage[] = [];
-  homes: Homes;
+  #homes: Homes;
   readonly #from: SimMs;
   /** What has not helped once is not repeated. */
   readonly #taken = new Set<string>();
 
   constructor(world: World) {
     this.play = new Rehearsal(world, new Set());
-    this.homes = homesOf(world);
+    this.#homes = homesOf(world);
     this.#from = world.now;
   }
 
+  /** A machine that a job was moving at the start gets its home once that job has ended. */
+  get homes(): Homes {
+    return new Map([...homesOf(this.play.world), ...this.#homes]);
+  }
+
   *run(first: DescribedPlan): Sliced<void> {
-    const { world } = this.play;
+    const { play } = this;
+    const { world } = play;
+    const progress = () => [world.now, this.stages.length].join();
     for (let [round, plan] = [0, first]; plan.isTried && round < MAX_ROUNDS; round += 1) {
-      const before = [world.now, this.stages.length].join();
+      const before = progress();
       yield* this.#follow(plan);
-      yield* waitForRest(this.play);
-      if (before === [world.now, this.stages.length].join() && !(yield* this.#takeLastSteps())) return;
-      yield* waitForRest(this.play);
-      if (!this.#isFirst) yield this.play.runUntil(world.now + PAUSE_MS);
+      yield* waitForRest(play);
+      if (progress() === before) yield* this.#takeLastSteps();
+      if (progress() === before && plan.stages.length === 0) yield* runInSlices(play, plan.mendedAt);
+      if (progress() === before) return;
+      yield* waitForRest(play);
+      if (!this.#isFirst) yield play.runUntil(world.now + PAUSE_MS);
       // A failover of a site places the machines anew.
-      if (plan.stages.some(({ steps }) => steps[0].name === 'failOverSite')) this.homes = homesOf(world);
+      if (plan.stages.some(({ steps }) => steps[0].name === 'failOverSite')) this.#homes = homesOf(world);
       plan = yield* describePlan(world);
     }
   }
@@ -93,41 +97,52 @@ class Returner {
     }
     yield* runInSlices(
       play,
-      Math.max(back.length > 0 ? backAt : 0, mendedAt, ...applications.map((it) => it.backAt ?? 0)),
+      Math.max(back.length > 0 ? backAt : 0, ...applications.map((it) => it.backAt ?? 0)),
     );
+    // A job may need its host to stay out of service, but no warning is a reason to wait.
+    if (hasRunningJob(play.world) || !this.#takeAll(resumptionsIn(play.world)))
+      yield* waitForProtection(play, mendedAt);
   }
 
   get #isFirst(): boolean {
     return this.play.world.now === this.#from;
   }
 
-  /** Takes the first kind of last steps that has anything to do, and returns whether there was one. */
-  *#takeLastSteps(): Sliced<boolean> {
+  /** Takes the first kind of last steps that has anything to do. */
+  *#takeLastSteps(): Sliced<void> {
     const { world } = this.play;
-    if (this.#take(resumptionsIn(world)) || this.#take(yield* fewerCustomersIn(world))) return true;
-    const moves = awayIn(world, this.homes).flatMap(
-      (vm) => quickestMigrationOf(world, vm, this.homes.get(vm)!) ?? [],
-    );
-    return this.#take(moves);
+    if (this.#takeAll([...lastRepairsIn(world), ...resumptionsIn(world)])) return;
+    if (this.#takeAll(yield* fewerCustomersIn(world))) return;
+    const steps: RecoveryStep[] = [];
+    yield* moveHome(this.play, this.homes, (action) => this.#take(action, steps));
+    this.#addStages(steps);
   }
 
-  #take(actions: readonly RecoveryAction[]): boolean {
-    const { play } = this;
-    const { world } = play;
-    const steps = actions.flatMap((action): RecoveryStep[] => {
-      const fault = action.name === 'healFault' && copy(world.faults[action.args.fault]?.fault);
-      if (this.#taken.has(keyOf(action)) || !play.take(action)) return [];
-      this.#taken.add(keyOf(action));
-      // The cast is safe: only a repair has a fault.
-      return [{ ...action, at: world.now, ...(fault && { fault }) } as RecoveryStep];
-    });
-    for (const stage of stagesOf(steps, textContextIn(world)))
+  /** Returns whether the action was taken, and if so adds it to `steps`. */
+  #take(action: RecoveryAction, steps: RecoveryStep[]): boolean {
+    const { world } = this.play;
+    const fault = action.name === 'healFault' && copy(world.faults[action.args.fault]?.fault);
+    if (this.#taken.has(keyOf(action)) || !this.play.take(action)) return false;
+    this.#taken.add(keyOf(action));
+    // The cast is safe: only a repair has a fault.
+    steps.push({ ...action, at: world.now, ...(fault && { fault }) } as RecoveryStep);
+    return true;
+  }
+
+  #takeAll(actions: readonly RecoveryAction[]): boolean {
+    const steps: RecoveryStep[] = [];
+    for (const action of actions) this.#take(action, steps);
+    this.#addStages(steps);
+    return steps.length > 0;
+  }
+
+  #addStages(steps: readonly RecoveryStep[]): void {
+    for (const stage of stagesOf(steps, textContextIn(this.play.world)))
       this.stages.push({
         ...stage,
-        isReady: this.#isFirst && this.stages.length === 0,
+        isReady: this.stages.length === 0 && stage.steps.every(({ at }) => at === this.#from),
         isForProtection: true,
       });
-    return steps.length > 0;
   }
 }
 
@@ -193,7 +208,7 @@ export function* describeWayBack(world: World): Sliced<WayBack> {
     failoverWaits: yield* failoverWaitsIn(world, plan),
     downtime: later,
     remains,
-    summary: wayBackSummary(stages),
+    summary: wayBackSummary(stages, rest ? world.now + rest.ms : -1, textContextIn(end)),
   };
   const text =
     stages.length > 0

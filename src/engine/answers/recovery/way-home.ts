@@ -22,6 +22,7 @@ import { isReplicated } from '../../manage/replica/ends.ts';
 import { replicatedIn } from '../../manage/replica/record.ts';
 import { disksLeft } from '../../manage/replica/losses.ts';
 import { Rehearsal } from './rehearsal.ts';
+import { standInsIn } from './stand-ins.ts';
 import { isAwayFromHome } from '../../../domain/replication/replication.ts';
 import { copySiteOf, sourceArraysOf } from '../../manage/sites/scope.ts';
 import { siteWitnessWarnings } from '../diagnosis/warnings/sites.ts';
@@ -53,37 +54,52 @@ function* waitWhile(play: Rehearsal, from: SimMs, condition: () => boolean): Sli
     yield play.runUntil(play.world.now + MINUTE);
 }
 
-/**
- * Plays the failback, and returns it with the machines that get home. All fail back together, so that users are
- * interrupted only once.
- */
+/** Divides the machines into turns. Users are interrupted least if all go together, except those that replace each other. */
+const turnsOf = (world: World, ids: readonly VmId[]): VmId[][] => {
+  const standInsOf = standInsIn(world);
+  const turns: VmId[][] = [];
+  for (const vm of ids) {
+    const standIns = standInsOf(vm);
+    const turn = turns.find((others) => !others.some((other) => standIns.includes(other)));
+    if (turn) turn.push(vm);
+    else turns.push([vm]);
+  }
+  return turns;
+};
+
+/** Plays the failback, and returns it with the machines that get home. */
 function* playFailback(world: World, ids: readonly VmId[]): Sliced<WayHome> {
   const play = new Rehearsal(world, new Set());
   const steps: PlanStep[] = [];
-  const all = () => ids.map((id) => play.world.vms[id]);
+  const machines = (some = ids) => some.map((id) => play.world.vms[id]);
   const take = (action: PlanAction) => {
     const step = { ...action, at: play.world.now };
     if (play.take(step)) steps.push(step);
   };
-  const wait = () => waitWhile(play, world.now, () => all().some(isUnderWay));
+  const wait = (some = ids) => waitWhile(play, world.now, () => machines(some).some(isUnderWay));
   for (const stepFor of STEPS_BEFORE) for (const vm of ids) take(stepFor(vm));
   yield* wait();
-  const leftAt = play.world.now;
-  for (const { id: vm, replica, phase } of all())
-    if (replica!.isAway)
-      take({
-        name: 'plannedFailover',
-        args: { vm, shutDown: true, reverse: true, start: phase.kind === 'running' },
-      });
+  const leftAt = new Map<VmId, SimMs>();
+  for (const turn of turnsOf(world, ids)) {
+    for (const { id: vm, replica, phase } of machines(turn)) {
+      leftAt.set(vm, play.world.now);
+      if (replica!.isAway)
+        take({
+          name: 'plannedFailover',
+          args: { vm, shutDown: true, reverse: true, start: phase.kind === 'running' },
+        });
+    }
+    yield* wait(turn);
+  }
   yield* wait();
-  const home = all().filter(
+  const home = machines().filter(
     (vm) =>
       !vm.replica!.isAway &&
       vm.replica!.health === 'Normal' &&
       (isServing(vm) || !isActive(world.vms[vm.id].phase)),
   );
   const downtimeMs = home.reduce(
-    (longest, { pastOutages }) => Math.max(longest, (pastOutages.at(0)?.to ?? 0) - leftAt),
+    (longest, { id, pastOutages }) => Math.max(longest, (pastOutages.at(0)?.to ?? 0) - leftAt.get(id)!),
     0,
   );
   return {

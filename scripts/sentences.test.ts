@@ -42,7 +42,11 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     String.raw`/( on 20\d\d( R2)?| \((changed|\d+)\))+$/`,
   ],
   'features/view-script/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],
-  'features/view-script/updates.ts': ['the syntax of PowerShell', "'$VMMServer ='"],
+  'domain/text/powershell.ts': [
+    'the syntax of PowerShell',
+    String.raw`/^\$\w+ = (Read-Host '|Get-Credential$)/`,
+  ],
+  'features/view-script/script-text.ts': ['the syntax of PowerShell', "'$VMMServer ='"],
   'features/present/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
   'features/present/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],
   'import/inventory/convert/machines.ts': [

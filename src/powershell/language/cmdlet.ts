@@ -158,7 +158,6 @@ export type CmdletDefinition<P extends Parameters, Context> = Described & {
   lacking?: readonly LackingParameter[];
   /** Other versions may have parameters that `lacking` does not list, so an argument that nothing takes ends the script. */
   hasOtherVersions?: boolean;
-  notSimulated?: readonly string[] | undefined;
   /** Groups of parameters of which at most one may be given. */
   exclusive?: readonly (readonly string[])[];
   /**

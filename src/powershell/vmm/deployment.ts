@@ -128,17 +128,6 @@ export const newVm = vmmCmdlet({
   summary: 'Creates a virtual machine from a template, a virtual hard disk or a blank disk, or clones one.',
   example: "New-VM WEB02 -Template 'Windows Server 2008' -VMHost NODE1 -StartVM",
   parameters: NEW,
-  notSimulated: [
-    'Owner',
-    'Description',
-    'StartAction',
-    'DelayStart',
-    'StopAction',
-    'ProductKey',
-    'TimeZone',
-    'Cloud',
-    'VMConfiguration',
-  ],
   exclusive: [
     ['Template', 'VM', 'VirtualHardDisk'],
     ...['HardwareProfile', 'GuestOSProfile', 'OperatingSystem', 'LabApplication', 'MemoryMB', 'CPUCount'].map(

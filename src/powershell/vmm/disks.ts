@@ -180,7 +180,6 @@ export const DISK_CMDLETS = [
     summary: 'Creates a virtual hard disk, and attaches it to a virtual machine.',
     example: 'New-VirtualDiskDrive -VM WEB01 -SCSI -Bus 0 -LUN 0 -Dynamic -Size 1024 -FileName Data',
     parameters: NEW,
-    notSimulated: ['VirtualHardDisk', 'UseLocalVirtualHardDisk'],
     exclusive: [
       ['IDE', 'SCSI'],
       ['Fixed', 'Dynamic'],
@@ -199,7 +198,6 @@ export const DISK_CMDLETS = [
     summary: 'Detaches a disk, and deletes its file.',
     example: 'Get-VirtualDiskDrive -VM WEB01 | Where-Object Name -eq Data | Remove-VirtualDiskDrive',
     parameters: A_DRIVE,
-    notSimulated: ['SkipDeleteVHD'],
     changes: true,
     outputs: [],
     run: async (args, call) =>
@@ -210,7 +208,6 @@ export const DISK_CMDLETS = [
     summary: 'Converts a disk of a stopped virtual machine to fixed or dynamic.',
     example: 'Get-VirtualDiskDrive -VM WEB01 | Convert-VirtualDiskDrive -Dynamic',
     parameters: { ...A_DRIVE, ...TYPE },
-    notSimulated: ['VHDX', 'VHD'],
     exclusive: [['Fixed', 'Dynamic']],
     changes: true,
     outputs: [Vmm.drive],

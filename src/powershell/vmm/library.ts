@@ -126,14 +126,6 @@ export const LIBRARY_CMDLETS = [
       ...IN_LIBRARY,
       LabKeepSource: { type: 'switch', help: 'Leaves the virtual machine as it is.' },
     },
-    notSimulated: [
-      'Owner',
-      'Description',
-      'HardwareProfile',
-      'GuestOSProfile',
-      'VirtualHardDisk',
-      'NoCustomization',
-    ],
     changes: true,
     outputs: [Library.template],
     async run(args, call) {
@@ -158,7 +150,6 @@ export const LIBRARY_CMDLETS = [
       CPUCount: { type: 'integer' },
       HighlyAvailable: { type: 'boolean' },
     },
-    notSimulated: ['Owner', 'Description', 'CPUType', 'JobGroup'],
     changes: true,
     outputs: [Library.hardwareProfile],
     async run(args, call) {
@@ -181,7 +172,6 @@ export const LIBRARY_CMDLETS = [
     summary: 'Adds a guest OS profile to the library.',
     example: "New-GuestOSProfile Linux -OperatingSystem 'SUSE Linux Enterprise Server 10'",
     parameters: { ...NEW_NAME, ...GUEST, OperatingSystem: { ...GUEST.OperatingSystem, mandatory: true } },
-    notSimulated: ['Owner', 'Description', 'ComputerName', 'ProductKey', 'TimeZone', 'Domain'],
     changes: true,
     outputs: [Library.guestProfile],
     async run(args, call) {

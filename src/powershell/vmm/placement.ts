@@ -83,7 +83,6 @@ export const PLACEMENT_CMDLETS = [
     summary: 'Returns the VMM server. The prompt is always connected to it.',
     example: 'Get-VMMServer localhost',
     parameters: { ComputerName: { type: 'string', position: 0 }, SetAsDefault: { type: 'switch' } },
-    notSimulated: ['TCPPort', 'ConnectAs', 'UserRoleName'],
     outputs: [VmmServer],
     run: ({ ComputerName = 'localhost' }) => VmmServer.of(ComputerName),
   }),
@@ -121,14 +120,6 @@ export const PLACEMENT_CMDLETS = [
     example:
       'Get-VMHostRating -VM WEB01 -VMHost (Get-VMHost) | Format-Table Name, Rating, ZeroRatingReasonList',
     parameters: RATE,
-    notSimulated: [
-      'CPUPriority',
-      'MemoryPriority',
-      'DiskPriority',
-      'NetworkPriority',
-      'UseDefaultPath',
-      'Cloud',
-    ],
     exclusive: [
       ['VM', 'Template', 'HardwareProfile'],
       ['VMHost', 'VMHostGroup'],

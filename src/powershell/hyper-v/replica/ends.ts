@@ -173,12 +173,7 @@ export async function runActionsAt(
 }
 
 export const replicaCmdlet = <const P extends Parameters>(
-  {
-    name,
-    summary,
-    result,
-    notSimulated,
-  }: { name: string; summary: string; result?: PassthruResult; notSimulated?: string[] },
+  { name, summary, result }: { name: string; summary: string; result?: PassthruResult },
   own: P,
   actionsOf: (
     vm: ReplicatedVm,
@@ -191,7 +186,6 @@ export const replicaCmdlet = <const P extends Parameters>(
     summary,
     example: `${name} -VMName SQL01`,
     parameters: { ...BY, ...AS_JOB, ...own },
-    notSimulated,
     changes: true,
     run: (all, call) => {
       // TypeScript cannot split the argument type of merged parameter sets.

@@ -141,7 +141,6 @@ export const SETUP_CMDLETS = [
       ExcludedVhdPath: PATHS,
       ...AS_JOB,
     },
-    notSimulated: ['AsReplica', 'AllowedPrimaryServer'],
     changes: true,
     run: (args, call) =>
       eachTarget(call, args, async ({ id: vm, name }) => {
@@ -176,7 +175,6 @@ export const SETUP_CMDLETS = [
       name: 'Set-VMReplication',
       summary: 'Changes the settings of a replication, or reverses it after a failover.',
       result: replicationOn,
-      notSimulated: ['InitialReplicationStartTime', 'UseBackup'],
     },
     {
       ...CONNECTION,

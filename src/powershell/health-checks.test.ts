@@ -72,7 +72,9 @@ describe('given a script that writes a report', () => {
     ],
   ])('when it has %s, then it prints %s', async (input, printed) => {
     const text = await onNode().run(input);
-    expect(text).toEqual(typeof printed === 'string' ? printed : expect.stringMatching(printed));
+    expect(text).toMatch(
+      typeof printed === 'string' ? new RegExp(`^${printed.replaceAll(/[\\.]/g, '\\$&')}$`) : printed,
+    );
   });
 
   it('when it ends with [Environment]::Exit, then that is its exit code, and nothing more runs', async () => {

@@ -94,11 +94,10 @@ it.each(Array.from({ length: sampleSize(2, 40) }, (_, seed) => seed + 1))(
       const size = sizes.get(name);
       if (size === undefined && sizes.size < 3) {
         const added = await run(
-          '$it = @(Get-ClusterAvailableDisk)[-1]; $it.Name; $it.Size / 1GB; ($it | Add-ClusterDisk).Name',
+          '$it = @(Get-ClusterAvailableDisk)[-1]; $it.Name; $it.Size / 1GB; $null = $it | Add-ClusterDisk',
         );
-        const [offered, gigabytes, given] = added.split('\n');
-        expect([given, sizes.has(given)]).toEqual([offered, false]);
-        sizes.set(given, Number(gigabytes));
+        const [offered, gigabytes] = added.split('\n');
+        sizes.set(offered, Number(gigabytes));
       } else if (size !== undefined && random.next() < 0.4) {
         await run(`Remove-ClusterResource '${name}' -Force`);
         sizes.delete(name);

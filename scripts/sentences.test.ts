@@ -55,7 +55,7 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   ],
   'service-worker/files.ts': ['the page of another program has no other mark', "'Failover Lab'"],
   'cli/terminal.ts': ['a command line', "'npm run lab --'", "'usage: npm run lab --'"],
-  'one-file/loader/storage.ts': ['a stored key', String.raw`/^(ui\.|failover-lab (progress|consent) )/`],
+  'one-file/loader/storage.ts': ['a stored key', String.raw`/^(ui\.|failover-lab consent )/`],
   'protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
   'replay/files/neutral/names.ts': [
     'neutral names',

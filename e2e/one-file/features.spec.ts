@@ -70,6 +70,27 @@ test('given an import, then it gets its recommendation, and its names are stored
   await expect(lab.statusBar).not.toContainText('Real names stay in memory');
 });
 
+test('given a sample, when an amount is entered, then it is stored only with a consent that outlasts a crash', async ({
+  file: { page, lab },
+}) => {
+  await lab.show('Cost');
+  await page.getByLabel('Cost of a working hour').fill('987654');
+  await page.keyboard.press('Enter');
+  await expect(lab.statusBar).toContainText('as do your amounts');
+  await lab.openDatacenter('Two nodes on a shared SAS array');
+  expect(await everythingStored(page)).not.toContain('987654');
+
+  await page.getByRole('button', { name: 'Store real names and amounts' }).click();
+  await expect.poll(() => everythingStored(page)).toContain('987654');
+  // A crash loses what local storage has not written yet.
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await lab.show('Cost');
+  await page.getByLabel('Cost of a working hour').fill('876543');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => everythingStored(page)).toContain('876543');
+});
+
 test('given a drill, when it is solved, then it is passed', async ({ file: { page, lab } }) => {
   const panel = await openDrill(page, 'Users cannot reach SQL Server');
   const news = page.getByRole('status', { name: 'News of the drill' });

@@ -1,19 +1,28 @@
-/** Makes every export from a datacenter whose names are all markers, and looks into it. */
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+/** Makes every export from a datacenter whose names or amounts are all markers, and looks into it. */
+import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { strFromU8, unzipSync } from 'fflate';
+import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { ReactNode } from 'react';
-import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_HOSTS } from '../domain/assessment/clusters.ts';
 import { AGENDA_FORMAT } from '../domain/learn/agenda.ts';
 import { NEW_DRAFT } from '../domain/learn/draft.ts';
 import { resultsIn, type HandIn, type DrillResult } from '../domain/learn/result.ts';
+import { isPrivate } from '../domain/import/real-names.ts';
+import { basisOf } from '../domain/money/figures.ts';
+import { earlierMoney, loadMoney, saveMoney } from '../features/present/saved-amounts.ts';
+import { datacentersOf, fileOf } from '../learn/story/testing/files.ts';
+import { DATACENTERS } from './datacenters/datacenters.ts';
+import { found } from './datacenters/testing/browser.ts';
+import { loadStory } from './dialogs/story-files.ts';
 import { MINUTE } from '../domain/units.ts';
 import { ServerList } from '../features/assessment/server-list.tsx';
 import { EventsView } from '../features/events/events-view.tsx';
 import { solutionAttemptOf } from '../learn/drill/judge.ts';
 import { drillFrom } from '../learn/drill/testing/drills.ts';
 import { saveFile } from '../features/powershell/save-file.ts';
+import { ServicesView } from '../features/services/services-view.tsx';
 import { Script } from '../features/view-script/script-view.tsx';
 import { answer as assess } from '../import/assessment/answer.ts';
 import type { AssessmentFindings } from '../import/assessment/question.ts';
@@ -23,6 +32,8 @@ import { EXPORTS, type ExportKind } from '../ui/export/exports.ts';
 import { StepsToReproduce } from './errors/steps-to-reproduce.tsx';
 import { ShareDialog } from './datacenters/share-dialog.tsx';
 import { MARK, openMarkedConsole } from './datacenters/testing/marked-console.tsx';
+import { valueOrThrow } from './datacenters/my-datacenters.ts';
+import type { DecisionToPresent } from '../domain/cost/to-present.ts';
 import { HelpDialog } from './dialogs/help-dialog.tsx';
 import { LearnerAgenda } from './learn/agenda/agenda.tsx';
 import { drawNight, OWN_DATACENTER } from './learn/nights.ts';
@@ -45,8 +56,30 @@ let night: object;
 /** The name and content of everything that left the page. */
 let sent: (string | Blob)[];
 
-beforeAll(async () => {
-  lab = await openMarkedConsole();
+const AMOUNTS = {
+  salesPerDay: 7_654_321,
+  marginPercent: 43.21,
+  quote: 876_543,
+  host: 65_432,
+  employees: 13_579,
+};
+const [HOUR, PER_HOUR] = [987_654, 54_321];
+const MARKED_AMOUNT = /7,?654,?321|43\.21|876,?543|65,?432|13,?579|987,?654|54,?321|24,?680/;
+/** Any amount in the currency that was entered with them, and the share of a quote. */
+const DERIVED_AMOUNT = /¤\d|quote, at \d/;
+
+const enterAmounts = async () => {
+  for (const figures of [
+    { ...AMOUNTS, currency: '¤' },
+    { costOfWorkingHour: HOUR },
+    { vm: 'vm:2', perHour: PER_HOUR },
+  ] as const)
+    expect(await lab.link.send('configureMoney', figures)).toMatchObject({ ok: true });
+};
+
+const openConsole = async (secret: 'names' | 'amounts') => {
+  lab = await openMarkedConsole(secret === 'names' ? undefined : { money: { penaltyPerHour: 24_680 } });
+  if (secret === 'amounts') await enterAmounts();
   const workshop = createWorkshop(await lab.later());
   await lab.link.send('createCheckpoint', { vm: 'vm:1', checkpoint: 'zqx before', description: 'For zqx' });
   await lab.advance(MINUTE);
@@ -62,7 +95,7 @@ beforeAll(async () => {
     await drawNight(lab.files.exercises, { datacenter: OWN_DATACENTER, night: 1 }),
     'file',
   ) as object;
-});
+};
 
 beforeEach(() => {
   sent = [];
@@ -110,7 +143,7 @@ const press = async (name: string | RegExp, role = 'button') => {
 
 /** Answers the export dialog, and returns all that was sent, unpacked. */
 const confirmExport = async (kind: ExportKind, names: 'neutral' | 'real'): Promise<string> => {
-  const option = await screen.findByLabelText<HTMLInputElement>('Replace all names with neutral ones');
+  const option = await screen.findByLabelText<HTMLInputElement>(/^Replace all names with neutral ones/);
   const dialog = option.closest<HTMLElement>('[role=dialog]')!;
   expect([option.checked, sent]).toEqual([true, []]);
   expect(dialog.textContent).toContain(EXPORTS[kind].contains);
@@ -161,6 +194,13 @@ const list =
 
 const events = async () => <EventsView {...VIEW} {...CALLS} onKill={nothing} />;
 
+const copiedService: ExportSetup = async () => {
+  await show(<ServicesView {...VIEW} {...CALLS} />);
+  const grid = await screen.findByRole('grid', { name: 'Services' });
+  await within(grid).findAllByText(/¤\d/);
+  return async () => fireEvent.keyDown(grid, { key: 'c', ctrlKey: true });
+};
+
 const assessed = async () => {
   const source = new Blob(['Name,Cores,Memory (GB),CPU average (%)\nzqx-mail,2,4,10\nzqx-web,2,4,10\n']);
   const { assessment, isOwn } = (await assess({
@@ -209,16 +249,21 @@ const finishedAgenda: ExportSetup = async () => {
   return () => press('Hand in');
 };
 
+const showStage = (decision?: DecisionToPresent) => {
+  if (!document.getElementById('root'))
+    document.body.append(Object.assign(document.createElement('div'), { id: 'root' }));
+  return show(
+    <Present files={lab.later} decision={decision} selected={null} onOpen={nothing} onClose={nothing} />,
+  );
+};
+
 const talk =
   (entry: string): ExportSetup =>
   async () => {
-    const job = { saved: savedAtStart((await lab.saved()).scenario) };
+    const { figures } = valueOrThrow(await lab.link.ask('enteredMoney', {}));
+    const job = { saved: savedAtStart({ ...(await lab.saved()).scenario, money: figures }) };
     const { outline } = talkAbout(job, designTableOf(job)!, { targets: PRESETS.standard.targets });
-    if (!document.getElementById('root'))
-      document.body.append(Object.assign(document.createElement('div'), { id: 'root' }));
-    await show(
-      <Present files={lab.later} decision={outline} selected={null} onOpen={nothing} onClose={nothing} />,
-    );
+    await showStage(outline);
     return async () => {
       await press(/menu$/i);
       await press(entry);
@@ -297,33 +342,178 @@ const CASES = Object.entries(SETUPS).flatMap(([kind, ways]) =>
   Object.entries(ways).map(([from, way]) => ({ kind: kind as ExportKind, from, way })),
 );
 
-it.each(CASES)(
-  'given $kind from $from, then it asks first, and has a real name only if real names were chosen',
-  async ({ kind, way }) => {
+describe('real names', () => {
+  beforeAll(() => openConsole('names'));
+
+  it.each(CASES)(
+    'given $kind from $from, then it asks first, and has a real name only if real names were chosen',
+    async ({ kind, way }) => {
+      const start = await way();
+      await start();
+      const neutral = await confirmExport(kind, 'neutral');
+      expect(neutral).toMatch(/(HOST|VM|SERVER)0\d/);
+      expect(neutral.match(new RegExp(`.{0,40}(${MARK.source}).{0,20}`, 'gi'))).toBeNull();
+      await start();
+      expect(await confirmExport(kind, 'real')).toMatch(MARK);
+    },
+  );
+
+  it('given an agenda that is handed in with neutral names, then a trainer with the real drill can verify it', async () => {
+    await (
+      await finishedAgenda()
+    )();
+    const text = await confirmExport('result', 'neutral');
+    const results = resultsIn(JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as HandIn);
+    expect(await askTrainer('checkResults', results, [drill])).toMatchObject([{ outcome: 'verified' }]);
+  });
+
+  it('given a result with neutral names, then a trainer who has nothing else can verify it', async () => {
+    await show(<SaveResult files={lab.later} />);
+    fireEvent.change(await screen.findByLabelText('Your name, for a trainer'), { target: { value: 'Kim' } });
+    await press('Save result');
+    const text = await confirmExport('result', 'neutral');
+    const result = JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as DrillResult;
+    expect(await askTrainer('checkResults', [result], [])).toMatchObject([{ outcome: 'verified' }]);
+  });
+});
+
+/** These say nothing about money. Every other kind must show that the test would find its amounts. */
+const WITHOUT_AMOUNTS: readonly ExportKind[] = [
+  'reportCsv',
+  'listCsv',
+  'listCopy',
+  'script',
+  'shellFile',
+  'errorReport',
+  'result',
+];
+
+describe('entered money', () => {
+  beforeAll(() => openConsole('amounts'));
+
+  const expectPrivate = async (kind: ExportKind, way: ExportSetup): Promise<string> => {
     const start = await way();
     await start();
     const neutral = await confirmExport(kind, 'neutral');
-    expect(neutral).toMatch(/(HOST|VM|SERVER)0\d/);
-    expect(neutral.match(new RegExp(`.{0,40}(${MARK.source}).{0,20}`, 'gi'))).toBeNull();
+    expect(
+      neutral.match(new RegExp(`.{0,40}(${MARKED_AMOUNT.source}|${DERIVED_AMOUNT.source}).{0,20}`, 'g')),
+    ).toBeNull();
     await start();
-    expect(await confirmExport(kind, 'real')).toMatch(MARK);
-  },
-);
+    return confirmExport(kind, 'real');
+  };
+  const ANY_AMOUNT = new RegExp(`${MARKED_AMOUNT.source}|${DERIVED_AMOUNT.source}`);
 
-it('given an agenda that is handed in with neutral names, then a trainer with the real drill can verify it', async () => {
-  await (
-    await finishedAgenda()
-  )();
-  const text = await confirmExport('result', 'neutral');
-  const results = resultsIn(JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as HandIn);
-  expect(await askTrainer('checkResults', results, [drill])).toMatchObject([{ outcome: 'verified' }]);
+  it('given a list with amounts, then its neutral form has none', async () => {
+    expect(await expectPrivate('listCopy', copiedService)).toMatch(DERIVED_AMOUNT);
+  });
+
+  it('given a copy without the amounts, then it ends in the same state, and asks nothing', async () => {
+    const { warning, file } = await lab.files.withoutNames();
+    const { scenario, past } = await found(lab.files, { type: 'read', bytes: file });
+    expect([warning, isPrivate(scenario, past), past!.state]).toMatchObject([
+      undefined,
+      false,
+      { money: { currency: '¤' } },
+    ]);
+  });
+
+  it.each(CASES)(
+    'given $kind from $from, then it asks first, and has an amount only if that was confirmed',
+    async ({ kind, way }) => {
+      expect(ANY_AMOUNT.test(await expectPrivate(kind, way)) || WITHOUT_AMOUNTS.includes(kind)).toBe(true);
+    },
+  );
 });
 
-it('given a result with neutral names, then a trainer who has nothing else can verify it', async () => {
-  await show(<SaveResult files={lab.later} />);
-  fireEvent.change(await screen.findByLabelText('Your name, for a trainer'), { target: { value: 'Kim' } });
-  await press('Save result');
-  const text = await confirmExport('result', 'neutral');
-  const result = JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as DrillResult;
-  expect(await askTrainer('checkResults', [result], [])).toMatchObject([{ outcome: 'verified' }]);
+describe('a sample', () => {
+  beforeAll(async () => void (lab = await openMarkedConsole({})));
+
+  it.each(DATACENTERS)('given $file with only its own figures, then it is not private', async ({ file }) => {
+    const { scenario } = await found(lab.files, {
+      type: 'read',
+      bytes: new Blob([readFileSync(`public/datacenters/${file}`)]),
+    });
+    expect(isPrivate(scenario)).toBe(false);
+  });
+
+  it('given an amount that Undo took back, then the file still asks, because its branch has it', async () => {
+    await lab.link.send('configureMoney', { currency: '€', serverStopsPerYear: 2 });
+    await lab.advance(MINUTE);
+    expect(await lab.files.save()).toBe('sent');
+    await lab.link.send('configureMoney', { costOfWorkingHour: HOUR });
+    await lab.until(lab.link.timeline('undo', {}));
+    await lab.advance(MINUTE);
+    sent = [];
+    void lab.files.save();
+    expect(await confirmExport('datacenter', 'neutral')).not.toMatch(MARKED_AMOUNT);
+    void lab.files.save();
+    expect(await confirmExport('datacenter', 'real')).toMatch(MARKED_AMOUNT);
+  });
+});
+
+describe('the figures of a presenter', () => {
+  const TALK = 'ten-minutes-for-a-board';
+  beforeAll(async () => void (lab = await openMarkedConsole({})));
+  beforeEach(() => {
+    const { fetch } = globalThis;
+    vi.stubGlobal('fetch', async (url: URL | string) =>
+      String(url).startsWith('./stories/') ? new Response(readFileSync(`public/${String(url)}`)) : fetch(url),
+    );
+  });
+
+  const choose = async (entry: string) => {
+    await press(/menu$/i);
+    await press(entry);
+  };
+  const openTalk = async () => {
+    cleanup();
+    history.replaceState(null, '', `#/overview?story=${TALK}`);
+    await showStage();
+    await screen.findByRole('button', { name: 'The choice' });
+  };
+
+  it('given a talk with entered figures, then they leave only if confirmed, and reach the next visit only on request', async () => {
+    await openTalk();
+    await choose('Change all figures…');
+    const field = await screen.findByLabelText(/^Cost of a working hour/);
+    fireEvent.change(field, { target: { value: String(HOUR) } });
+    fireEvent.submit(field.closest('form')!);
+    await waitFor(() => expect(field.isConnected).toBe(false));
+    for (const [kind, entry] of [
+      ['storyPage', 'Share the story…'],
+      ['storyPrint', 'Print the handout…'],
+    ] as const) {
+      await choose(entry);
+      expect(await confirmExport(kind, 'neutral')).not.toMatch(/987,?654|988,000/);
+      await choose(entry);
+      expect(await confirmExport(kind, 'real')).toMatch(/987,?654|988,000/);
+    }
+
+    sessionStorage.clear();
+    await openTalk();
+    await choose('Share the story…');
+    await waitFor(() => expect(sent).not.toEqual([]));
+    expect((await Promise.all(sent.splice(0).map(unpacked))).join()).not.toMatch(MARKED_AMOUNT);
+    await choose('Use the figures from last time');
+    await waitFor(() =>
+      expect(screen.queryByRole('button', { name: 'Use the figures from last time' })).toBeNull(),
+    );
+    await choose('Share the story…');
+    expect(await confirmExport('storyPage', 'real')).toMatch(MARKED_AMOUNT);
+  });
+
+  it('given two stories with one title, then neither gets the figures of the other', async () => {
+    const open = async (audience: string) => {
+      const story = { ...fileOf(TALK, 'story'), audience, files: Object.fromEntries(datacenters) };
+      const { opening, checksum } = await loadStory([new File([JSON.stringify(story)], 'story.json')]);
+      return [opening, { place: `file ${checksum}` }] as const;
+    };
+    const datacenters = datacentersOf(TALK);
+    datacenters.delete('story.json');
+    const [first, second] = [await open('Contoso'), await open('Fabrikam')];
+    const entered = { figures: { currency: '$', ...AMOUNTS }, amounts: [], basis: basisOf() };
+    saveMoney(first[0], { entered }, first[1]);
+    expect(loadMoney(...(await open('Contoso')))).toEqual({ entered });
+    expect([loadMoney(...second), earlierMoney(...second)]).toEqual([{}, null]);
+  });
 });

@@ -74,7 +74,7 @@ export type DatacenterInfo = {
   startsAt: string;
   seed: string;
   timing: { profile: TimingProfileName; jitter: boolean };
-  /** Set only if the datacenter holds the user's own data. */
+  /** Set only if the datacenter has the names of real servers. */
   realNames?: true;
   /** Set only for an import. */
   namesInFiles?: NamesInFiles;
@@ -132,6 +132,8 @@ export type Frame = Partial<Viewpoint> & {
   exercise?: ShownExercise | null;
   /** If omitted: unchanged, or none in a full frame. */
   customers?: Customers;
+  /** Set while the datacenter or its history has money that the user entered. */
+  hasEnteredMoney?: true;
   /** The frame is redacted: an unfinished drill hides its faults and their traces. */
   veiled?: true;
   /** In full frames only. */

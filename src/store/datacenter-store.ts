@@ -49,6 +49,8 @@ export type DatacenterState = Viewpoint & {
   exercise: ShownExercise | null;
   /** Whether the state is redacted: an unfinished drill hides its faults and their traces. */
   veiled: boolean;
+  /** Whether the datacenter or its history has real names or entered money. */
+  isPrivate: boolean;
   /** The latest events, newest last. */
   facts: readonly SimEvent[];
   /** This object, each table and each record keep their identity until they change. */
@@ -94,6 +96,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     exercise: null,
     facts: [],
     veiled: false,
+    isPrivate: false,
     // `fromEntries` loses the type of each kind's table.
     tables: perKind(() => new Table()) as unknown as Tables,
     versions: perKind(() => 0) as Record<Kind, number>,

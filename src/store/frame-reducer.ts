@@ -119,6 +119,7 @@ const optionalPartsOf = (state: DatacenterState, frame: Frame) => {
  */
 export const reduceFrame = (state: DatacenterState, frame: Frame): DatacenterState | null => {
   if (!frame.full && frame.seq !== (state.seq ?? Number.NaN) + 1) return null;
+  const datacenter = frame.full ? frame.datacenter : state.datacenter;
   return {
     ...state,
     ...applyTables(state, frame),
@@ -129,9 +130,10 @@ export const reduceFrame = (state: DatacenterState, frame: Frame): DatacenterSta
     past: latest(state.past, frame.past ?? null),
     at: frame.at,
     transport: latest(state.transport, frame.transport),
-    datacenter: frame.full ? frame.datacenter : state.datacenter,
+    datacenter,
     facts: applyEvents(state.facts, frame),
     veiled: frame.veiled === true,
+    isPrivate: frame.hasEnteredMoney === true || datacenter?.realNames === true,
     seq: frame.seq,
   };
 };

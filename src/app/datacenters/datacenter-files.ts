@@ -14,6 +14,7 @@ import type { AppliedChange } from '../../domain/risks/analysis.ts';
 import type { Leg } from '../../domain/replay/leg.ts';
 import type { NoLink, ReportPeriod } from '../../domain/outages/report.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
+import { currenciesIn, hasEnteredMoney } from '../../domain/money/entered-money.ts';
 import type { ImportInput } from '../../import/inventory/review.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { FileQuestion } from '../../replay/files/answer.ts';
@@ -49,7 +50,7 @@ export type DatacenterFiles = {
   save: () => Promise<ExportOutcome>;
   /** A copy of the open datacenter with neutral names, as a file and as a link, which may replay a period. */
   withoutNames: (replay?: ReportPeriod) => Promise<NeutralCopy>;
-  /** Returns the names that the neutral copy replaces. */
+  /** Returns what a neutral text replaces. */
   nameTable: () => Promise<NameTable>;
   /** Returns the file that the open datacenter started from, renamed to distinguish a changed version from the original. */
   changedFile: () => Promise<object>;
@@ -133,7 +134,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
   const files: DatacenterFiles = {
     fileExportRequest: () => ({
       kind: 'datacenter',
-      isReal: store.getState().datacenter?.realNames === true,
+      isReal: store.getState().isPrivate,
       real: realFile,
       neutral: () => files.withoutNames(),
     }),
@@ -155,7 +156,11 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     },
     nameTable: async () => {
       const { scenario, past } = await savedOf({ withState: true });
-      return askFiles({ type: 'names', scenario, past });
+      const table = await askFiles({ type: 'names', scenario, past });
+      // The state can have figures whose actions were lost.
+      const { figures } = valueOrThrow(await link.ask('enteredMoney', {}));
+      const sources = [scenario, past.actions, { money: figures }];
+      return { ...table, currencies: hasEnteredMoney(sources) ? [...currenciesIn(sources)] : [] };
     },
     changedFile: async () => {
       const [scenario, kept] = await Promise.all([openScenario(), mine.list().catch(() => [])]);

@@ -48,7 +48,7 @@ export const lazyFiles = (link: Link, store: DatacenterStore, base: URL): LazyFi
     }
   };
   const getFiles = () => (files ??= load());
-  currentExportSource.isReal = () => store.getState().datacenter?.realNames === true;
+  currentExportSource.isReal = () => store.getState().isPrivate;
   currentExportSource.table = async () => (await getFiles()).nameTable();
   lastChange.undo = async () => {
     // The first frame of the changed datacenter can arrive after the change has ended.

@@ -11,7 +11,7 @@ import type { Exercise } from '../../domain/learn/exercise.ts';
 import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../domain/names.ts';
 import { versionAtStart } from '../../domain/versions/other-versions.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { hasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivate } from '../../domain/import/real-names.ts';
 import type { ImportInput } from '../../import/inventory/review.ts';
 import type { Link } from '../../worker/client/link.ts';
 import type { LinkError, OpenResult } from '../../protocol/messages.ts';
@@ -406,8 +406,8 @@ export class MyDatacenters {
     const all = await this.#shelf.list().catch(() => []);
     const { scenario, past, open } = valueOrThrow(await this.#link.ask('saved', { withState: true }));
     const { run, revision } = open;
-    // The frame that tells the page of these names may still be on its way.
-    if (hasRealNames(scenario)) globalThis.heldWrites?.holdAll();
+    // The frame that tells the page of private data may still be on its way.
+    if (globalThis.heldWrites && isPrivate(scenario, past)) globalThis.heldWrites.holdAll();
     // After data loss or an update, the state can contain work that the actions do not reproduce.
     const isRepeatable = past.exact || (await this.#isRepeatable());
     const work = { sum: isRepeatable ? open.sum : `${open.sum} ${past.at} ${past.shown}`, at: past.at };

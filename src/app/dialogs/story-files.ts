@@ -2,6 +2,8 @@
 import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import type { PlayedStory, PresenterMoney } from '../../domain/replay/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
+import { withHourCost } from '../../features/cost/compared.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { loadAdvice } from '../../lib/browser/load-advice.ts';
 import type { OpenedStory, StorySource, StoryWatch } from '../../features/present/use-story.ts';
@@ -92,10 +94,16 @@ const asFile = async (files: StoryFiles, own: PresenterMoney, isNeutral: boolean
   return { title: file.title, file: new Blob([storyText(file)], { type: 'application/json' }), money, names };
 };
 
+const checksumOf = ({ story, datacenter, others }: StoryFiles): string => {
+  const text = JSON.stringify([story, datacenter, ...others.values()]);
+  return `${mix(fold(text, FNV_START))}-${mix(fold(text, text.length))}`;
+};
+
 const ofFiles = async (files: StoryFiles, worker: StoryWorker): Promise<OpenedStory> => {
   const [preparation, runs] = await Promise.all([prepare(files, {}, worker), loadRuns()]);
   return {
     ...preparation,
+    checksum: checksumOf(files),
     createSeekableRun: (scenario, money) => runs.createSeekableRun(scenario, money, knownMarks.get(scenario)),
     withMoney: (money) => prepare(files, money),
     asFile: async (isNeutral) => {
@@ -139,8 +147,11 @@ const ofDecision = async (
   ]);
   const outline = outlineOf(request);
   const { today, chosen, job } = outline;
-  const staged = ({ column, outcome }: typeof today) =>
-    ask('stageDesign', job, column.design.source, outcome);
+  const staged = async ({ column, outcome }: typeof today) => {
+    const design = await ask('stageDesign', job, column.design.source, outcome);
+    // The job may be older than the cost of an hour. The texts have that cost, and the file must show that it was entered.
+    return { ...design, datacenter: withHourCost(design.datacenter as Scenario, request.money) };
+  };
   // A worker that was closed before its first question would start after all.
   watch?.signal.throwIfAborted();
   watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the failure…' });

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { hasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivate } from '../../domain/import/real-names.ts';
 import type { Crash } from '../../protocol/messages.ts';
 import { reproductionOf } from '../../protocol/saved.ts';
 import { Button } from '../../ui/controls/button.tsx';
@@ -22,7 +22,7 @@ export function StepsToReproduce({ crash: { reproduction, at } }: { crash: Crash
     );
   }, [reproduction, at]);
   if (!reproduction) return null;
-  const isReal = hasRealNames(reproduction.scenario);
+  const isReal = isPrivate(reproduction.scenario, reproduction.commands);
   const save = (steps: string) =>
     runExport({
       kind: 'stepsFile',

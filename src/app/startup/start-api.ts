@@ -22,14 +22,14 @@ const prepareInBackground = async (base: URL): Promise<void> => {
   if (await makeOfflineCopy(base)) (await import('../../analysis/cost/start.ts')).playDesigns.prepare();
 };
 
-const holdWorkWithRealNames = (store: DatacenterStore, writes: HeldWrites): void => {
-  const check = () => store.getState().datacenter?.realNames && writes.holdAll();
+const holdPrivateWork = (store: DatacenterStore, writes: HeldWrites): void => {
+  const check = () => store.getState().isPrivate && writes.holdAll();
   store.subscribe(check);
   check();
 };
 
 export const startApi = async (link: Link, { base, files, store }: ApiContext): Promise<StartedApi> => {
-  if (globalThis.heldWrites) holdWorkWithRealNames(store, globalThis.heldWrites);
+  if (globalThis.heldWrites) holdPrivateWork(store, globalThis.heldWrites);
   const startAgain: Link['startAgain'] = async () => {
     if (store.getState().status.kind !== 'crashed') return link.startAgain();
     return files()

@@ -16,11 +16,11 @@ export function StorageNotices() {
 }
 
 const WHY_HELD =
-  'Real names stay in memory, because other files on this computer could read them from the browser.';
+  'Real names stay in memory, as do your amounts, because other files on this computer could read them.';
 
 const HELD = {
   all: `${WHY_HELD} If you close or reload this page, you lose this work.`,
-  some: `${WHY_HELD} If you close or reload this page, you lose the table or drill that has them.`,
+  some: `${WHY_HELD} If you close or reload this page, you lose the table, drill or figures that have them.`,
 };
 
 const NOT_STORED = 'The browser could not store your work. Save it to a file before you close this page.';
@@ -33,7 +33,7 @@ function HeldNotice({ writes }: { writes: HeldWrites }) {
     <p className="app-notice" role="status">
       <StatusBadge status="warning" text={hasFailed ? NOT_STORED : HELD[held]} />
       <LinkButton onClick={() => void writes.agree().catch(() => setFailed(true))}>
-        {hasFailed ? 'Try again' : 'Store real names'}
+        {hasFailed ? 'Try again' : 'Store real names and amounts'}
       </LinkButton>
     </p>
   );

@@ -4,6 +4,7 @@
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { DEFAULT_HOSTS } from '../../domain/assessment/clusters.ts';
+import { hasEnteredMoney } from '../../domain/money/entered-money.ts';
 import { saveQuestion, loadQuestion, onHandedOver } from '../../import/assessment/saved-question.ts';
 import type {
   AssessmentAnswer,
@@ -51,7 +52,7 @@ export const useAssessment = (requestAssessment: RequestAssessment, divert: Dive
     if ('problem' in answer) setRefusal(`${question.title} was not read. ${problemText(answer.problem)}`);
     else {
       // From here on it is too late to cancel: the view must match what is stored.
-      setKept(await saveQuestion(question, answer.isOwn));
+      setKept(await saveQuestion(question, answer.isOwn || hasEnteredMoney({ money: question.figures })));
       setShown({ question, findings: answer });
     }
     if (!signal.aborted) setPending(null);

@@ -63,7 +63,7 @@ export function AmountsDialog({ story, amounts, onChange, onClose }: AmountsProp
   return (
     <Dialog
       title="Change the amounts"
-      description="This browser keeps the amounts for this story."
+      description="The amounts apply to this story until you close the tab."
       open
       wide
       onClose={onClose}

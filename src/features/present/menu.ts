@@ -58,6 +58,12 @@ const storyEntries = (show: PresentationState): StageMenuEntry[] => {
         about: 'Enter what an hour of downtime costs, and how long a repair takes.',
         run: () => show.setCover('amounts'),
       },
+      story.opened?.takes &&
+        story.earlierMoney && {
+          label: 'Use the figures from last time',
+          about: 'They were entered in an earlier visit, perhaps for another audience.',
+          run: () => attempt(() => story.setMoney(story.earlierMoney!)),
+        },
       !show.isReadOnly && {
         label: 'Continue in the console',
         about: 'Opens this moment in the console. The open datacenter is kept under File, Open.',

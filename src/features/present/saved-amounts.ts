@@ -1,14 +1,37 @@
-/** Saves the amounts or figures that a presenter entered for a story in this browser, under the story's title. */
+/**
+ * Saves the amounts or figures that a presenter entered for a story in this browser. One story is told to many
+ * customers, so they apply only in the tab in which they were entered. In any other, the presenter must ask for them.
+ */
 import { CURRENCY_PATTERN, FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../domain/money/figures.ts';
 import type { EnteredMoney } from '../../domain/money/money.ts';
 import type { PlayedStory, PresenterMoney, StoryAmounts } from '../../domain/replay/story.ts';
 import { readStored, writeStored } from '../../ui/stored.ts';
-import type { OpenedStory } from './use-story.ts';
 
 type SavedMoney = PresenterMoney & { for: string };
 
-const keyOf = ({ title }: PlayedStory, shared: OpenedStory['shared']): string =>
-  `story-amounts:${shared?.place ?? title}`;
+/** `place` identifies a story, which its title does not. `money` is what the sender of a shared file has put into it. */
+export type MoneyOwner = { place: string; money?: PresenterMoney | undefined };
+
+const keyOf = (place: string): string => `story-amounts:${place}`;
+
+/** Without session storage, the mark lasts as long as the page. */
+const markedInPage = new Set<string>();
+
+const isInUse = (key: string): boolean => {
+  try {
+    return sessionStorage.getItem(key) !== null;
+  } catch {
+    return markedInPage.has(key);
+  }
+};
+
+const markInUse = (key: string): void => {
+  try {
+    sessionStorage.setItem(key, 'in use');
+  } catch {
+    markedInPage.add(key);
+  }
+};
 
 const isWithin = (value: unknown, { min, max }: { min: number; max: number }): boolean =>
   typeof value === 'number' && value >= min && value <= max;
@@ -26,13 +49,29 @@ const areSoundFigures = ({ figures, amounts }: Partial<EnteredMoney>): boolean =
   Array.isArray(amounts) &&
   amounts.every(({ perHour }) => isAmount(perHour));
 
-/** `story` must have the amounts of its file: if those have changed since, what was saved is ignored. */
-export const loadMoney = (story: PlayedStory, shared?: OpenedStory['shared']): PresenterMoney => {
-  const saved = readStored(keyOf(story, shared)) as Partial<SavedMoney> | null | undefined;
-  const { amounts, entered } = saved?.for === JSON.stringify(story.money) ? saved : (shared?.money ?? {});
+const soundPartOf = ({ amounts, entered }: PresenterMoney = {}): PresenterMoney => {
   if (amounts && areSoundAmounts(amounts)) return { amounts };
   return entered && areSoundFigures(entered) ? { entered } : {};
 };
 
-export const saveMoney = (story: PlayedStory, money: PresenterMoney, shared?: OpenedStory['shared']): void =>
-  writeStored(keyOf(story, shared), { for: JSON.stringify(story.money), ...money } satisfies SavedMoney);
+/** `story` must have the amounts of its file: if those have changed since, what was saved is ignored. */
+const savedAt = (place: string, story: PlayedStory): PresenterMoney | undefined => {
+  const saved = readStored(keyOf(place)) as Partial<SavedMoney> | null | undefined;
+  return saved?.for === JSON.stringify(story.money) ? saved : undefined;
+};
+
+/** Returns the money with which a story opens. */
+export const loadMoney = (story: PlayedStory, owner?: MoneyOwner): PresenterMoney =>
+  soundPartOf((owner && isInUse(keyOf(owner.place)) && savedAt(owner.place, story)) || owner?.money);
+
+/** Returns the money of an earlier visit, unless it is in use. Earlier versions saved it under the story's title. */
+export const earlierMoney = (story: PlayedStory, { place }: MoneyOwner): PresenterMoney | null => {
+  if (isInUse(keyOf(place))) return null;
+  const money = soundPartOf(savedAt(place, story) ?? savedAt(story.title, story));
+  return (money.amounts ?? money.entered) ? money : null;
+};
+
+export const saveMoney = (story: PlayedStory, money: PresenterMoney, { place }: MoneyOwner): void => {
+  writeStored(keyOf(place), { for: JSON.stringify(story.money), ...money } satisfies SavedMoney);
+  markInUse(keyOf(place));
+};

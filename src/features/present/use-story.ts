@@ -8,7 +8,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import type { PlayedStory, PresenterMoney, StoryCard } from '../../domain/replay/story.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { CreateSeekableRun } from '../../store/compare/seekable-run-store.ts';
-import { saveMoney, loadMoney } from './saved-amounts.ts';
+import { earlierMoney, saveMoney, loadMoney, type MoneyOwner } from './saved-amounts.ts';
 import { Talk } from './talk.ts';
 import type { RiskQuery } from './requests.ts';
 
@@ -28,7 +28,9 @@ export type OpenedStory = StoryPreparation & {
   takes?: { kind: keyof PresenterMoney; basis: PriceBasis };
   /** Plays the story again with the presenter's money. */
   withMoney: (money: PresenterMoney) => Promise<StoryPreparation>;
-  /** Whether it shows the user's own datacenter. */
+  /** Tells stories from files apart, whose titles may be the same. */
+  checksum?: string;
+  /** Whether its files have real names or entered money. */
   isReal?: boolean;
   asFile: (isNeutral: boolean) => Promise<{ title: string; file: Blob; names: Replacement[] }>;
   /** Writes an HTML file that opens at the story, with the presenter's money. */
@@ -37,7 +39,7 @@ export type OpenedStory = StoryPreparation & {
     money: PresenterMoney,
   ) => Promise<{ title: string; file: Blob; extension: string; names: Replacement[] }>;
   /** Set for the story of a shared HTML file: the sender's money, and where the recipient's own is stored. */
-  shared?: { money: PresenterMoney | undefined; place: string };
+  shared?: MoneyOwner;
   withNeutralNames: (money: PresenterMoney) => Promise<{ story: PlayedStory; names: Replacement[] }>;
 };
 
@@ -75,9 +77,18 @@ export type StoryLibrary = {
 };
 
 /** `id` is null for a story that is not listed. `money` is the presenter's. */
-type Last = { talk: Talk; opened: OpenedStory; id: string | null; money: PresenterMoney };
+type Last = {
+  talk: Talk;
+  opened: OpenedStory;
+  id: string | null;
+  money: PresenterMoney;
+  earlier: PresenterMoney | null;
+};
 
 const useLast = create<Last | null>(() => null);
+
+const ownerOf = ({ opened, id }: Pick<Last, 'opened' | 'id'>): MoneyOwner =>
+  opened.shared ?? { place: id ?? `file ${opened.checksum}` };
 
 type Start = { beat?: number; at?: SimMs; hour?: number };
 
@@ -86,7 +97,7 @@ type Ready = Last & Pick<StoryPreparation, 'whole'>;
 
 /** A start in a later beat waits for the whole story. */
 const prepare = async (
-  { opened, id, money }: Omit<Last, 'talk'>,
+  { opened, id, money, earlier }: Omit<Last, 'talk'>,
   { beat, at, hour }: Start,
 ): Promise<Ready> => {
   const isPriced = opened.takes && money[opened.takes.kind];
@@ -101,7 +112,7 @@ const prepare = async (
       : new Talk(opening, opened.createSeekableRun, upcoming);
   if (beat !== undefined) talk.showAt(beat, at);
   if (hour !== undefined) talk.setHour(hour);
-  return { talk, opened, id, money, whole };
+  return { talk, opened, id, money, earlier, whole };
 };
 
 type StoryCallbacks = {
@@ -170,14 +181,19 @@ export const useStory = (library: StoryLibrary, { onLoading, onMistake }: StoryC
     opening.current = new AbortController();
     const opened = await library.open(source, { signal: opening.current.signal, onProgress: setProgress });
     const id = typeof source === 'string' ? source : null;
-    return prepare({ opened, id, money: loadMoney(opened.opening, opened.shared) }, start);
+    const owner = ownerOf({ opened, id });
+    const [money, earlier] = [loadMoney(opened.opening, owner), earlierMoney(opened.opening, owner)];
+    return prepare({ opened, id, money, earlier }, start);
   };
 
   const reprice = async (current: Last, money: PresenterMoney) => {
-    const ready = await prepare({ ...current, money }, { beat: current.talk.position.getState().beat });
+    const ready = await prepare(
+      { ...current, money, earlier: null },
+      { beat: current.talk.position.getState().beat },
+    );
     // Amounts with which a beat does not end must not be saved.
     await ready.whole;
-    saveMoney(current.opened.opening, money, current.opened.shared);
+    saveMoney(current.opened.opening, money, ownerOf(current));
     return ready;
   };
 
@@ -190,6 +206,8 @@ export const useStory = (library: StoryLibrary, { onLoading, onMistake }: StoryC
     id: isShown ? (last?.id ?? null) : null,
     opened: last?.opened,
     money: last?.money ?? {},
+    /** What was entered for this story in an earlier visit, perhaps for another audience. */
+    earlierMoney: last?.earlier ?? null,
     hide: () => setShown(false),
     resume: () => setShown(true),
     /** With `beat`, the story opens in that beat: at `at`, or else at its end. */

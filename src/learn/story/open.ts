@@ -1,4 +1,4 @@
-import { hasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivate } from '../../domain/import/real-names.ts';
 import type { PriceBasis } from '../../domain/money/money.ts';
 import type { PlayedStory, PresenterMoney } from '../../domain/replay/story.ts';
 import { amountsOf, basisIn, showsPrices, withEntered } from './amounts.ts';
@@ -14,7 +14,7 @@ export type OpenStoryResult = {
   takes: keyof PresenterMoney | null;
   /** The defaults of its figures. */
   basis: PriceBasis;
-  /** Whether one of its datacenters is the user's own. */
+  /** Whether its files have real names or entered money. */
   isReal: boolean;
   /** The titles of the beats beyond `maxBeats`, which were not played. */
   upcoming: string[];
@@ -53,6 +53,8 @@ export const openStory = (
   const problems = amounts || hasEntered ? mistakes : [...mistakes, ...untrue];
   const upcoming = read.story.beats.slice(maxBeats).map(({ title }) => title);
   if (problems.length > 0) return refusedStory(problems);
-  const isReal = Object.values(checked.datacenters).some(hasRealNames);
+  const isReal = Object.values(checked.datacenters).some((one) =>
+    isPrivate(one, { ...read.story, files: null }),
+  );
   return { ok: true, story, takes, upcoming, basis: basisIn(own), isReal };
 };

@@ -1,7 +1,14 @@
-/** Packs a story and its datacenters into one file, with real or with neutral names. */
+/** Packs a story and its datacenters into one file, as they are, or with neutral names and without entered money. */
 import { hasRealNames } from '../../domain/import/real-names.ts';
+import {
+  currenciesIn,
+  hasEnteredMoney,
+  withoutEnteredMoney,
+  withoutPresenterMoney,
+} from '../../domain/money/entered-money.ts';
 import type { PresenterMoney } from '../../domain/replay/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
+import { amountMask } from '../../lib/format/amount-mask.ts';
 import { renamer, type Replacement } from '../../lib/format/renamer.ts';
 import { definedNames } from '../../replay/files/neutral/defined-names.ts';
 import { replacerWith } from '../../replay/files/neutral/fields.ts';
@@ -15,7 +22,7 @@ import { storyFile, type StoryFile, type StoryInput } from './schema.ts';
 /** `others` has the story's further datacenters, by file name. */
 export type StoryFiles = { story: unknown; datacenter: unknown; others: ReadonlyMap<string, unknown> };
 
-/** `money` is the presenter's, with the same names as `file`. */
+/** `money` is the presenter's. */
 type PackedStory = { file: StoryInput; money: PresenterMoney; names: Replacement[] };
 
 const TITLE = 'Datacenter';
@@ -46,28 +53,47 @@ const withNeutralNames = (
   const files = Object.entries(datacenters).map(([file, { name, ...design }]) => {
     names.note(name, TITLE);
     const scenario = { ...replaced(design), name: TITLE, ...(hasRealNames(design) && { realNames: false }) };
-    return [fileNames.get(file)!, toFile(scenario)] as const;
+    return [fileNames.get(file)!, toFile(withoutEnteredMoney(scenario))] as const;
   });
   const rename = renamer([...names.list(), ...names.others()]);
   // Prose keeps a name that is an ordinary word, such as "Cluster". A field that names an object must not.
   const exact = new Map(names.list().map(({ before, after }) => [before, after]));
+  // The talk about a decision has its amounts written into its texts, and so may a story that a user wrote.
+  const mask = amountMask(
+    hasEnteredMoney([written, datacenters]) ? currenciesIn([written, datacenters]) : [],
+  );
+  // A beat may show that a note in a guest is lost, so different notes stay different.
+  const notes = new Map([['', '']]);
+  const neutralNote = (note: string) => notes.get(note) ?? notes.set(note, `Note ${notes.size}`).get(note)!;
   const text = (value: string, field: string): string => {
     if (field === 'datacenter') return fileNames.get(value)!;
     if (KEYWORDS.has(field)) return value;
-    return (NAMING.has(field) ? exact.get(value) : undefined) ?? rename(value);
+    return (NAMING.has(field) ? exact.get(value) : undefined) ?? mask(rename(value));
   };
   const copy = (value: unknown, field: string): unknown => {
     if (typeof value === 'string') return text(value, field);
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((one) => copy(one, field));
-    if (field === 'orders') return actionIn(replaced(toTimedAction(timedAction.parse(value))));
-    if (field === 'perHour') return replaced({ perHour: value }).perHour;
+    if (field === 'orders') {
+      const action = toTimedAction(timedAction.parse(value));
+      const note: unknown = Reflect.get(action, 'note');
+      return actionIn({ ...replaced(action), ...(typeof note === 'string' && { note: neutralNote(note) }) });
+    }
     return Object.fromEntries(
-      Object.entries(value).map(([key, inner]) => [key, copy(inner, NAMING.has(field) ? field : key)]),
+      Object.entries(value).map(([key, inner]) => [
+        key,
+        key === 'note' && NAMING.has(field)
+          ? neutralNote(String(inner))
+          : copy(inner, NAMING.has(field) ? field : key),
+      ]),
     );
   };
-  const file = copy({ ...written, datacenter: story.datacenter }, '') as StoryInput;
-  return { file: { ...file, files: Object.fromEntries(files) }, money: replaced(money), names: names.list() };
+  const file = copy(withoutEnteredMoney({ ...written, datacenter: story.datacenter }), '') as StoryInput;
+  return {
+    file: { ...file, files: Object.fromEntries(files) },
+    money: withoutPresenterMoney(money),
+    names: names.list(),
+  };
 };
 
 /** The story must have been opened without a mistake. */

@@ -1,4 +1,4 @@
-/** A drill, and the result of an attempt at it, with neutral names. */
+/** A drill, and the result of an attempt at it, with neutral names and without entered money. */
 import {
   hasEssentials,
   nightNumber,
@@ -9,6 +9,7 @@ import {
 import { DRILL_FORMATS } from '../../domain/learn/drill.ts';
 import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { DrillResult } from '../../domain/learn/result.ts';
+import { withoutEnteredMoney } from '../../domain/money/entered-money.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { renamer, type Rename, type Replacement } from '../../lib/format/renamer.ts';
 import { formatFileDuration } from '../../scenario/schema/duration.ts';
@@ -182,9 +183,11 @@ const rewritten = (drill: Drill, design: Design): object => {
  */
 const renamedDrill = (original: unknown) => {
   const drill = drillOf(original);
-  const design = renamedDesign(drill.scenario);
+  const design = renamedDesign(withoutEnteredMoney(drill.scenario));
   const night = nightIn(drill.scenario, drill);
-  const file = (night && drawn(design.scenario, drill.title, night.edition)) || rewritten(drill, design);
+  const file =
+    (night && drawn(design.scenario, drill.title, night.edition)) ||
+    withoutEnteredMoney(rewritten(drill, design));
   return { file, design, before: drill, after: drillOf(file) };
 };
 
@@ -224,7 +227,7 @@ export const neutralResult = (
       },
       attempt: {
         ...attempt,
-        actions: attempt.actions.map(design.renamedAction),
+        actions: withoutEnteredMoney(attempt.actions).map(design.renamedAction),
         repairs: attempt.repairs.map(request),
         ...(attempt.evidence && { evidence: attempt.evidence.map(request) }),
       },

@@ -1,6 +1,6 @@
 /**
  * Keeps writes to the browser's storage in memory until the user agrees to them. Other local files can read what a local
- * file stores, so real names wait here. A page from a server has no such object, and stores everything at once.
+ * file stores, so real names and entered money wait here. A page from a server has no such object, and stores everything at once.
  */
 
 declare global {
@@ -13,17 +13,18 @@ declare global {
 export class HeldWrites {
   readonly #writes = new Map<string, () => unknown>();
   readonly #listeners = new Set<() => void>();
-  readonly #onAgreed: () => void;
+  readonly #onAgreed: () => unknown;
   #holdsAll = false;
   #hasAgreed = false;
 
-  constructor(onAgreed: () => void) {
+  /** `onAgreed` must have stored the consent when it resolves, or a crash would leave stored work without it. */
+  constructor(onAgreed: () => unknown) {
     this.#onAgreed = onAgreed;
   }
 
   /**
-   * To be called when a datacenter with real names is open. All later work is held with it: stored work refers to other
-   * stored work, and any of it may repeat a name.
+   * To be called when a private datacenter is open. All later work is held with it: stored work refers to other
+   * stored work, and any of it may repeat a name or an amount.
    */
   holdAll(): void {
     if (this.#holdsAll || this.#hasAgreed) return;
@@ -32,8 +33,8 @@ export class HeldWrites {
   }
 
   /** While held writes are being stored, later ones queue behind them. */
-  mustHold(hasRealNames = false): boolean {
-    return this.#hasAgreed ? this.#writes.size > 0 : this.#holdsAll || hasRealNames;
+  mustHold(isPrivate = false): boolean {
+    return this.#hasAgreed ? this.#writes.size > 0 : this.#holdsAll || isPrivate;
   }
 
   /** Replaces the write with the same key, or with null only drops it. */
@@ -45,8 +46,8 @@ export class HeldWrites {
 
   /** Rejects if the browser cannot store a write, which then stays held with those after it. */
   async agree(): Promise<void> {
+    await this.#onAgreed();
     this.#hasAgreed = true;
-    this.#onAgreed();
     for (const [key, write] of this.#writes) {
       await write();
       if (this.#writes.get(key) === write) this.#writes.delete(key);

@@ -7,7 +7,7 @@ import { serveFiles, serveStyles, styleOf } from './files.ts';
 import { DamagedFile, unpack } from './packs.ts';
 import { isAtPage, redirectLinks, showPage } from './pages.ts';
 import { runApp } from './scripts.ts';
-import { guardRealNames } from './storage.ts';
+import { guardPrivateData } from './storage.ts';
 
 /** What index.html loads: the name of its chunk, and the paths of its style sheets. */
 declare const FIRST_FILES: { script: string; styles: string[] };
@@ -32,7 +32,7 @@ const startApp = async (): Promise<void> => {
   const [code, ...styles] = await Promise.all([unpack('code'), ...FIRST_FILES.styles.map(styleOf)]);
   document.head.append(...styles);
   serveStyles(FIRST_FILES.styles);
-  guardRealNames();
+  await guardPrivateData();
   globalThis.adviceWithoutServer = `This file of Failover Lab may be damaged. ${NEW_COPY}`;
   await runApp(code, FIRST_FILES.script);
 };

@@ -51,11 +51,11 @@ const saveNames = (rows: readonly Replacement[]): void => {
 
 const replacedText = (names: readonly Replacement[]): string => {
   const example = names.find(({ before, after }) => before !== after);
-  return `Neutral names stand for ${formatQuantity(names.length, 'real one')}${example ? `, such as ${example.after} for ${example.before}` : ''}. Addresses and hardware models are replaced, too, and descriptions are left out. Sizes, settings, times and cost figures stay.`;
+  return `Neutral names stand for ${formatQuantity(names.length, 'real one')}${example ? `, such as ${example.after} for ${example.before}` : ''}. Addresses and hardware models are replaced, too, and descriptions are left out. So are the cost figures that you entered, and the amounts that follow from them. Sizes, settings and times stay.`;
 };
 
 const REAL =
-  'Whoever gets this can read all real names in it, and any addresses, hardware models and descriptions.';
+  'Whoever gets this can read all real names in it, any addresses, hardware models and descriptions, and any cost figures that you entered or that follow from yours.';
 
 const statusOf = ({ content, failed }: Packed, isNeutral: boolean, { isReal }: ExportRequest): string => {
   if (failed !== undefined) return '';
@@ -108,7 +108,8 @@ export function ExportDialog({
           )}
           {content && !('text' in content) && (
             <Button look="primary" onClick={() => choose(content)}>
-              {'file' in content ? 'Save' : 'Print'} with {isNeutral ? 'neutral' : 'real'} names
+              {'file' in content ? 'Save' : 'Print'} with{' '}
+              {isNeutral ? 'neutral names' : 'real names and amounts'}
             </Button>
           )}
         </>
@@ -118,7 +119,7 @@ export function ExportDialog({
       {request.neutral && (
         <label className="ui-door-option">
           <input type="checkbox" checked={isNeutral} onChange={({ target }) => setNeutral(target.checked)} />
-          Replace all names with neutral ones
+          Replace all names with neutral ones, and leave out your amounts
         </label>
       )}
       <p role="status">{statusOf(packed, isNeutral, request)}</p>

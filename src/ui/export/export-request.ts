@@ -1,4 +1,5 @@
-/** Describes a pending export: how to build it with real names and with neutral ones. */
+/** Describes a pending export: how to build it as it is, and without real names and entered money. */
+import { amountMask } from '../../lib/format/amount-mask.ts';
 import { renamer, type Rename, type Replacement } from '../../lib/format/renamer.ts';
 import type { ExportKind } from './exports.ts';
 import { currentExportSource } from './export-source.ts';
@@ -20,7 +21,7 @@ export type NeutralExportContent = ExportContent & { names: readonly Replacement
 
 export type ExportRequest = {
   kind: ExportKind;
-  /** Whether the export is made from the user's own data. */
+  /** Whether the export is made from data with real names or entered money. */
   isReal: boolean;
   /** Describes any content beyond what its `kind` normally contains. */
   also?: string | undefined;
@@ -42,7 +43,8 @@ export const textExportRequest = (
   isReal: source.isReal(),
   real: () => pack(unchanged, false),
   neutral: async () => {
-    const { names, others } = await source.table();
-    return { ...(await pack(renamerOf([...names, ...others]), true)), names };
+    const { names, others, currencies = [] } = await source.table();
+    const [rename, mask] = [renamerOf([...names, ...others]), amountMask(currencies)];
+    return { ...(await pack((text) => mask(rename(text)), true)), names };
   },
 });

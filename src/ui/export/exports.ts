@@ -1,4 +1,4 @@
-/** Every kind of export that can have the user's names: the title of its dialog, and what the result contains. */
+/** Every kind of export that can have the user's names or money: the title of its dialog, and what the result contains. */
 
 export type ExportKind = keyof typeof EXPORTS;
 

@@ -15,7 +15,9 @@ export type ErrorCircumstances = () => Record<string, unknown>;
 
 const reportOf = (error: unknown, circumstances: ErrorCircumstances): string => {
   const { message, trace } = errorText(error);
-  return JSON.stringify({ error: `${message}\n${trace}`, address: location.hash, ...circumstances() });
+  // The address of a story has the cost of an hour that its audience chose.
+  const address = location.hash.replace(/&hour=[^&]*/, '');
+  return JSON.stringify({ error: `${message}\n${trace}`, address, ...circumstances() });
 };
 
 const CircumstancesContext = createContext<ErrorCircumstances>(() => ({}));

@@ -86,6 +86,9 @@ export const actionRefusal = (
 ): LinkError | null => {
   // Typing or saving a note in a guest is always refused, because the engine's answer would reveal the guest's state.
   if (isNoteAction(name)) return refusal(HIDDEN.guest, 'Leave the drill first.');
+  // An attempt is handed in and reported to a platform, so it must not have entered money.
+  if (name === 'configureMoney')
+    return refusal('Cost figures cannot be changed during a drill.', 'Leave the drill first.');
   const fixed = forbiddenBy(name);
   return fixed ? NO_CHANGE[fixed] : stepRefusal(drillSession, now);
 };

@@ -34,6 +34,7 @@ const COUNTDOWN_MS = 30 * SECOND;
 export type FrameSource = Omit<Viewpoint, 'branch'> & {
   engine: Engine;
   info: DatacenterInfo;
+  hasEnteredMoney?: boolean;
   tree: Tree;
   transport: PacedPlayback;
   /** The steps of a recovery plan that are still to come. The past has none. */
@@ -163,6 +164,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       ...news,
       ...(isImpactDue && newImpact(from)),
       ...(engine.world.customers && { customers: engine.world.customers }),
+      ...(from.hasEnteredMoney && { hasEnteredMoney: true }),
       datacenter: null,
     };
   };
@@ -180,6 +182,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       ...fullContent(engine.world, countsFrozen(from)),
       ...sent,
       impact,
+      ...(from.hasEnteredMoney && { hasEnteredMoney: true }),
       datacenter: info,
       branches: tree.branches.map(branchInfo),
     };

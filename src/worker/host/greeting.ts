@@ -4,7 +4,7 @@ import type { HostContext } from './context.ts';
 import { pokeFeeds } from './simulation.ts';
 
 export const OTHER_WRITER =
-  'Another tab is running this datacenter. It uses another version of Failover Lab, or this browser does not support shared workers. To continue in this tab, close the other one.';
+  'Another tab is running this datacenter. To continue in this tab, close the other one.';
 const OTHER_VERSION = 'This tab and the simulation use different versions of Failover Lab. Reload this tab.';
 
 /** The welcome for a window that uses another version of the protocol. */

@@ -135,6 +135,23 @@ describe('real names in a local file', () => {
     expect((await stored()).match(/"name":"pauseVm"/g)).toHaveLength(2);
   });
 
+  it('given a sample, when the user enters an amount, then it is stored only once the user agrees', async () => {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    globalThis.storageConsent = promise;
+    const { console, clock, disk } = await createRunningLab();
+    const stored = async () => JSON.stringify(await disk.journal().load());
+    await console.order('pauseVm', { vm: SQL01 });
+    await console.order('configureMoney', { salesPerDay: 7_654_321 });
+    clock.turn(61_000);
+    await settled();
+    expect(await stored()).toContain('pauseVm');
+    expect(await stored()).not.toContain('7654321');
+    globalThis.storageConsent = undefined;
+    resolve();
+    await settled();
+    expect(await stored()).toContain('7654321');
+  });
+
   it('given a full disk, when the user agrees, then the failure is reported', async () => {
     const { console, agree, disk } = await withRealNamesOpen();
     disk.break(Object.assign(new Error('full'), { name: 'QuotaExceededError' }));

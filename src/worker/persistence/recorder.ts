@@ -4,7 +4,6 @@
  */
 import { timeText } from '../../domain/text/clock-text.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { hasRealNames } from '../../domain/import/real-names.ts';
 import { isDiskFull } from '../../lib/browser/disk-space.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
 import type { Tree } from '../../replay/timeline/tree.ts';
@@ -41,6 +40,8 @@ type Options = {
   whole: () => FullRecord | null;
   /** The record of the datacenter that is open. */
   open: () => RunRecord | null;
+  /** Whether that datacenter has real names or entered money. */
+  isPrivate: () => boolean;
   changed: () => void;
 };
 
@@ -52,7 +53,7 @@ const reasonOf = (error: unknown): string =>
 const wholeAt = ({ entries, checkpoint, mark }: FullRecord): SimMs =>
   Math.max(0, mark?.at ?? 0, checkpoint?.state.now ?? 0, entries.at(-1)?.entry.at ?? 0);
 
-export const createRecorder = ({ clock, journal, whole, open, changed }: Options): Recorder => {
+export const createRecorder = ({ clock, journal, whole, open, isPrivate, changed }: Options): Recorder => {
   /** Why storing has stopped; null while it works. */
   let stopped: { why: string | null; willRetry: boolean } | null = null;
   /** The datacenter and the simulated time to which a reload would return. */
@@ -66,10 +67,10 @@ export const createRecorder = ({ clock, journal, whole, open, changed }: Options
     changed();
   };
 
-  /** In a local file, storing stops at the first real names until the user agrees. The page tells the user. */
+  /** In a local file, storing stops at the first private data until the user agrees. The page tells the user. */
   const awaitsConsent = (): boolean => {
     const consent = globalThis.storageConsent;
-    if (!consent || !hasRealNames(open()?.scenario ?? {})) return false;
+    if (!consent || !isPrivate()) return false;
     stopped = { why: null, willRetry: true };
     void consent.then(retry);
     return true;

@@ -108,6 +108,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
     business: SERVICE_ANSWERS.businessImpact(business),
   }),
   veiled: 'shown',
+  hasEnteredMoney: 'shown',
   exercise: 'shown',
   branch: 'shown',
   branches: 'shown',

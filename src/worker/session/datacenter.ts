@@ -1,6 +1,7 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
 import { namesInFilesOf } from '../../domain/import/names-in-files.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
+import { hasEnteredMoney } from '../../domain/money/entered-money.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { DatacenterInfo, PlaybackState } from '../../protocol/frames.ts';
 import type { Crash } from '../../protocol/messages.ts';
@@ -37,6 +38,24 @@ export const infoOf = ({ record, engine }: Datacenter): DatacenterInfo => {
   const imported = namesInFiles && { namesInFiles };
   return { name, description, startsAt, seed, timing, ...marked, ...imported, ...scheduled, run: record.run };
 };
+
+const searched = new WeakMap<readonly unknown[], { length: number; isFound: boolean }>();
+
+/** Every frame asks, so each list is searched only as far as it has grown. */
+const hasMoneyIn = (list: readonly unknown[] | undefined): boolean => {
+  if (!Array.isArray(list)) return false;
+  const { length = 0, isFound = false } = searched.get(list) ?? {};
+  if (isFound || length === list.length) return isFound;
+  searched.set(list, { length: list.length, isFound: hasEnteredMoney(list.slice(length)) });
+  return hasMoneyIn(list);
+};
+
+/** Whether money was entered at any time, on any branch: a file has the whole history, even what Undo has taken back. */
+export const hasMoneyInHistory = ({ record, engine, entries, tree }: Datacenter): boolean =>
+  hasEnteredMoney([{ money: record.scenario.money }, { money: engine?.world.money }]) ||
+  hasMoneyIn(record.scenario.orders) ||
+  hasMoneyIn(entries) ||
+  tree.branches.some(({ parked }) => hasMoneyIn(parked?.entries));
 
 /**
  * Returns the index of the next entry. It is not the length of the list, because earlier entries may have been lost.

@@ -3,6 +3,7 @@ import type { Exercise, ShownExercise } from '../../domain/learn/exercise.ts';
 import type { RecoveryStep } from '../../domain/outages/recovery-plan.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { CommandName, Reply } from '../../protocol/commands.ts';
+import { hasRealNames } from '../../domain/import/real-names.ts';
 import type { DatacenterInfo } from '../../protocol/frames.ts';
 import type { CommandMessage, Crash, LinkError, OpenResult } from '../../protocol/messages.ts';
 import type { GestureStart, Checkpoint, RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
@@ -16,7 +17,7 @@ import { fullRecordOf, revise, setExercise, setRecord, setTree, type Revision } 
 import { runCommand, setPlan } from './commands.ts';
 import type { SessionContext, SessionOptions } from './context.ts';
 import { recoverFromCrash } from './crash-recovery.ts';
-import { checkpointOf, infoOf, clockMarkOf, type PlaybackSetting } from './datacenter.ts';
+import { checkpointOf, hasMoneyInHistory, infoOf, clockMarkOf, type PlaybackSetting } from './datacenter.ts';
 import { createReplies } from './idempotency.ts';
 import { loadStored } from './load.ts';
 import { noticeText } from './notices.ts';
@@ -25,6 +26,7 @@ import { openDatacenter, startAgain, type ToOpen } from './open.ts';
 /** What other parts of the worker can read about the open datacenter. */
 export type SessionState = {
   info: DatacenterInfo;
+  hasEnteredMoney: boolean;
   engine: Engine | null;
   record: RunRecord;
   entries: readonly StoredEntry[];
@@ -81,6 +83,8 @@ const createContext = (options: SessionOptions): SessionContext => {
       journal: options.journal,
       whole: () => fullRecordOf(ctx),
       open: () => ctx.current?.record ?? null,
+      isPrivate: () =>
+        ctx.current !== null && (hasRealNames(ctx.current.record.scenario) || hasMoneyInHistory(ctx.current)),
       changed: options.noticed,
     }),
     replies: createReplies(),
@@ -96,7 +100,13 @@ const createContext = (options: SessionOptions): SessionContext => {
 };
 
 const stateOf = ({ current, revision }: SessionContext): SessionState | null =>
-  current && { ...current, info: infoOf(current), revision, planned: current.plan?.left() ?? [] };
+  current && {
+    ...current,
+    info: infoOf(current),
+    hasEnteredMoney: hasMoneyInHistory(current),
+    revision,
+    planned: current.plan?.left() ?? [],
+  };
 
 const shownExerciseOf = ({ current }: SessionContext): ShownExercise | null =>
   current?.drillController?.shown() ??

@@ -104,11 +104,12 @@ export class Visits {
       failed: () => this.leave(port),
       source: () => {
         if (this.of(port)?.cursor !== cursor) return null;
-        const { info, tree, world } = presentOf(context);
+        const { info, hasEnteredMoney, tree, world } = presentOf(context);
         const past = { now: world.now, mayDiffer: seam !== null };
         return {
           engine,
           info,
+          hasEnteredMoney,
           tree,
           transport: playback.transport(),
           epoch,

@@ -20,8 +20,8 @@ export const MARK = /zqx|172\.29\./i;
 const BASE = new URL('http://lab.test/');
 const unused = () => Promise.reject(new Error('not part of these tests'));
 
-/** Returns the two-node sample with marked names and addresses, as if imported. */
-const markedFile = (): string => {
+/** Returns the two-node sample with marked names and addresses, and `more` fields. */
+const markedFile = (more: object): string => {
   const text = readFileSync('public/datacenters/two-node.json', 'utf8');
   const names = new Set(
     Array.from(text.matchAll(/"(?:name|model|family|description|seed)": "(.*?)"/g), ([, it]) => it),
@@ -29,14 +29,15 @@ const markedFile = (): string => {
   const file: unknown = JSON.parse(text.replaceAll('10.10.', '172.29.'), (_, value: unknown) =>
     typeof value === 'string' && names.has(value) ? `zqx${value}` : value,
   );
-  return JSON.stringify({ ...(file as object), assumptions: [{ topic: 'hardware' }] });
+  return JSON.stringify({ ...(file as object), ...more });
 };
 
-export const openMarkedConsole = async () => {
+/** By default, the datacenter counts as imported. */
+export const openMarkedConsole = async (more: object = { assumptions: [{ topic: 'hardware' }] }) => {
   const tab = await openTab(await createLab());
   const { link, store } = tab;
   const files = lazyFiles(link, store, BASE);
-  const opened = await (await files()).openFile(new Blob([markedFile()]), false);
+  const opened = await (await files()).openFile(new Blob([markedFile(more)]), false);
   if (!opened.ok) throw new Error(opened.message);
   const environment = {
     link,

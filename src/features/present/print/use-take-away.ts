@@ -1,5 +1,6 @@
-/** Prints the story on the stage, or saves it as a file or an HTML file. A story about the user's datacenter offers neutral names first. */
+/** Prints the story on the stage, or saves it as a file or an HTML file. One with real names or entered money asks first. */
 import { useEffect, useState } from 'react';
+import { hasPresenterMoney } from '../../../domain/money/entered-money.ts';
 import type { PlayedStory } from '../../../domain/replay/story.ts';
 import { exportData } from '../../../ui/export/export-data.ts';
 import { Talk, type TalkPosition } from '../talk.ts';
@@ -17,9 +18,12 @@ export const useTakeAway = ({ talk, position, story: { opened, money, isLoading 
     return () => removeEventListener('afterprint', end);
   }, []);
   const hour = position?.hour;
-  const isReal = opened?.isReal === true;
+  // Each export asks about what it has: the file lacks the presenter's money, and only a printout has the chosen hour.
+  const storyFile = opened?.isReal === true;
+  const storyPage = storyFile || hasPresenterMoney(money);
+  const isReal = { storyFile, storyPage, storyPrint: storyPage || hour !== undefined };
 
-  const printout = (story: PlayedStory, form: PrintoutProps['form']) => ({
+  const printout = (story: PlayedStory, form: PrintoutProps['form'], chosenHour?: number) => ({
     // Neutral pages are drawn from a renamed story, because a picture shortens names beyond recognition.
     print: (text: string) => text,
     draw: async () => {
@@ -27,9 +31,9 @@ export const useTakeAway = ({ talk, position, story: { opened, money, isLoading 
       const stills: TalkPosition[] = [];
       for (const beat of form === 'handout' ? [] : story.beats.keys()) {
         await nextTask();
-        stills.push(copy.still(beat, hour));
+        stills.push(copy.still(beat, chosenHour));
       }
-      await new Promise<void>((onDrawn) => setPrinting({ story, hour, form, stills, onDrawn }));
+      await new Promise<void>((onDrawn) => setPrinting({ story, hour: chosenHour, form, stills, onDrawn }));
       // The pictures have measured their room, and are drawn again for it.
       await nextTask();
     },
@@ -41,7 +45,7 @@ export const useTakeAway = ({ talk, position, story: { opened, money, isLoading 
   ) =>
     exportData({
       kind,
-      isReal,
+      isReal: isReal[kind],
       real: async () => {
         const { names: _, ...content } = await write(false);
         return content;
@@ -56,8 +60,8 @@ export const useTakeAway = ({ talk, position, story: { opened, money, isLoading 
     print: (form: PrintoutProps['form']) =>
       exportData({
         kind: 'storyPrint',
-        isReal,
-        real: () => printout(talk!.story, form),
+        isReal: isReal.storyPrint,
+        real: () => printout(talk!.story, form, hour),
         neutral: async () => {
           const { story, names } = await opened!.withNeutralNames(money);
           return { ...printout(story, form), names };

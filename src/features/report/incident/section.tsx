@@ -10,9 +10,9 @@ import { useReport, type ReportTools } from './use-report.ts';
 /** Nothing is calculated unless `isWanted`. */
 export const useIncidentSection = (isWanted: boolean, tools: ReportTools) => {
   const { state, page: whole, testing } = useReport(isWanted, tools);
-  // With real names the link is opt-in: a reader cannot see what it contains, and the browser's Print would keep it in
+  // With private data the link is opt-in: a reader cannot see what it contains, and the browser's Print would keep it in
   // a PDF.
-  const isReal = useDatacenter(({ datacenter }) => datacenter?.realNames === true);
+  const isReal = useDatacenter(({ isPrivate }) => isPrivate);
   const [wantsLink, setWantsLink] = useState(false);
   const page = whole && { ...whole, link: isReal && !wantsLink ? null : whole.link };
   const link = typeof whole?.link === 'string' ? whole.link : '';

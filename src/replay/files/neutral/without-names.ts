@@ -1,7 +1,8 @@
 /**
- * Copies a saved datacenter with neutral names. Its state is not copied, because the texts of events and jobs contain
+ * Copies a saved datacenter with neutral names and without entered money. Its state is not copied, because the texts of events and jobs contain
  * names. Instead, the actions are replayed on the renamed datacenter, and the engine regenerates the state.
  */
+import { journalWithoutMoney, withoutEnteredMoney } from '../../../domain/money/entered-money.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { createEngine, reopenEngine } from '../../../engine/engine.ts';
 import { checkInvariants } from '../../../engine/invariants.ts';
@@ -36,22 +37,27 @@ const showsTheSame = (world: World, { state, shown }: Saved): boolean => {
   return shownChecksum({ ...world, vms: namedBack(world.vms), hosts: namedBack(world.hosts) }) === shown;
 };
 
+/** Without its amounts, a change of the cost figures may change nothing, and is then refused. */
+const countOf = (actions: readonly { name: string }[]): number =>
+  actions.filter(({ name }) => name !== 'configureMoney').length;
+
 /** `original` and each of its branches must include their state. If it ends in the past, `whole` is the entire history. */
 export const withoutNames = (
   file: Scenario,
   original: Saved,
   whole: SavedHistory = original,
 ): WithoutNames => {
-  const { scenario, renamedAction, table } = renamedDesign(file, whole);
+  const { scenario, renamedAction, table } = renamedDesign(withoutEnteredMoney(file), whole);
   const record = { scenario, run: 0, build: original.build, version: WORLD_VERSION, exact: true };
   let isSame = true;
 
   const repeated = (line: Saved): Saved => {
-    const actions = line.actions.map(renamedAction);
+    const actions = journalWithoutMoney(line.actions, file.orders).map(renamedAction);
     const opening = { parts: PARTS, record, isToCheck: () => false };
     const { engine, entries } = openSaved(opening, { ...line, actions, state: null });
     if (engine.world.now !== line.at) throw new Error('The actions of its history cannot be repeated.');
-    isSame &&= entries.length === actions.length && showsTheSame(engine.world, line);
+    const repeats = entries.map(({ entry }) => entry);
+    isSame &&= countOf(repeats) === countOf(actions) && showsTheSame(engine.world, line);
     return save({ record, entries, engine }, storedForm);
   };
 

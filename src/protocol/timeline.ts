@@ -1,6 +1,6 @@
 /** Requests that move a window in time, change names and branches, or schedule actions. None of them is itself an action. */
 import type { ScriptWait } from '../domain/replay/script-wait.ts';
-import type { ExerciseAction, PublishedExercise } from '../domain/learn/exercise.ts';
+import type { Exercise, ExerciseAction, PublishedExercise } from '../domain/learn/exercise.ts';
 import type { DescribedPlan } from '../domain/outages/recovery-plan.ts';
 import type { BranchInfo } from '../domain/replay/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -40,6 +40,8 @@ export type TimelineRequests = {
   stopPlan: { args: Record<string, never>; value: { dropped: number } };
   /** A request to the open lesson or drill. `show` changes nothing. */
   exercise: { args: ExerciseAction | { kind: 'show' }; value: { exercise: PublishedExercise | null } };
+  /** The whole lesson or drill and its time, from which it can be opened again. The API does not offer it. */
+  progress: { args: Record<string, never>; value: { exercise: Exercise | null; at: SimMs } };
   /** Links the datacenter `run` to its entry `keptAs` in My datacenters, and optionally renames it. */
   label: { args: { run: number; keptAs: number; name?: string }; value: null };
 };

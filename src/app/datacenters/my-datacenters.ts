@@ -3,7 +3,7 @@
  * a datacenter is open, its entry is stale and must not be read: the worker has the current state and the entry's id.
  *
  * Every way of opening another datacenter goes through here. The worker refuses to replace a datacenter that changed
- * after it was stored.
+ * after it was stored. An unfinished lesson or drill has an entry only while it is not open.
  *
  * Any stored datacenter that fails to open intact ends up here as an `unopened` entry.
  */
@@ -31,6 +31,7 @@ import { availableCountIn } from '../../store/selectors/vms/never-started.ts';
 import { availableText } from '../../store/selectors/vms/vm-rows.ts';
 import { readStored } from '../../ui/stored.ts';
 import { KeptImports } from './kept-imports.ts';
+import { catchUpTo, exerciseIn, unfinishedEntry } from './unfinished-exercise.ts';
 import { changedName } from './version-name.ts';
 
 export type ListedDatacenter = DatacenterEntry & { isOpen: boolean };
@@ -44,7 +45,7 @@ type Next = {
   notice?: string;
 };
 /** The entry of the open datacenter, and the revision that can be replaced without loss. */
-type Safe = { id: number | null; revision?: number };
+type Safe = { id: number | null; revision?: number; isExercise?: true };
 
 /** The datacenter of entry `of` before change number `place`. `actions` is the number of user actions at that point. */
 type Earlier = FileEntry & { of: number; place: number; actions: number };
@@ -128,6 +129,9 @@ export class MyDatacenters {
   #keeping: Promise<unknown> = Promise.resolve();
   /** The last change or its Undo. Its datacenter is open before its import is stored. */
   #changing: Promise<unknown> = Promise.resolve();
+  #isLeaving = false;
+  /** Called with the entry id of the open datacenter, before a lesson or a drill replaces it. */
+  setAside: (keptAs: number | null) => Promise<void> = async () => {};
 
   constructor(link: Link, store: DatacenterStore, base: URL) {
     this.#link = link;
@@ -161,12 +165,10 @@ export class MyDatacenters {
     return before;
   }
 
-  /** Stores the open datacenter, and passes its entry id to `setAside` before the lesson or drill replaces it. */
-  openExercise(next: Next, setAside: (keptAs: number | null) => Promise<void>): Promise<OpenResult> {
-    return this.#afterKeeping(async (safe) => {
-      if (safe) await setAside(safe.id);
-      return this.#replace(next, safe);
-    });
+  /** Runs `leave`, which ends the lesson or drill because the user chose to. Its progress is not kept. */
+  async discardingExercise<T>(leave: () => Promise<T>): Promise<T> {
+    this.#isLeaving = true;
+    return leave().finally(() => (this.#isLeaving = false));
   }
 
   /** Asks the worker, because another window may have left the lesson or drill a moment ago. */
@@ -356,6 +358,11 @@ export class MyDatacenters {
 
   async #openEntry(id: number, safe?: Safe): Promise<OpenResult> {
     const { entry, bytes } = await this.#entry(id);
+    if (entry.unfinished) {
+      const opened = await this.#replace(await exerciseIn(entry.unfinished.exercise, bytes), safe);
+      if (opened.ok) await Promise.all([catchUpTo(this.#link, entry.unfinished.at), this.#shelf.remove(id)]);
+      return opened;
+    }
     const open = ({ scenario, past }: Next) => {
       // Version 15 accepted any text as an entry's name, but a file with such a name cannot be opened.
       const name = LINE_PATTERN.test(entry.name) ? entry.name : scenario.name;
@@ -367,11 +374,18 @@ export class MyDatacenters {
     return openStored({ name: entry.name, bytes }, open, mark);
   }
 
-  #replace(
+  /** The one place where a datacenter is replaced. `safe` is missing if the user has agreed to lose the open one. */
+  async #replace(
     { scenario, past, seed = null, keptAs, exercise, notice }: Next,
     safe?: Safe,
   ): Promise<OpenResult> {
-    return this.#link.open(scenario, seed, past, { keptAs, exercise, notice, replaces: safe?.revision });
+    if (safe && exercise) await this.setAside(safe.id);
+    const unfinished = safe?.isExercise && !this.#isLeaving && (await unfinishedEntry(this.#link, exercise));
+    const id = unfinished ? await this.#shelf.add(unfinished.about, unfinished.bytes) : null;
+    const options = { keptAs, exercise, notice, replaces: safe?.revision };
+    const opened = await this.#link.open(scenario, seed, past, options);
+    if (!opened.ok && id !== null) await this.#shelf.remove(id);
+    return opened;
   }
 
   /**
@@ -395,8 +409,8 @@ export class MyDatacenters {
 
   /** Stores the open datacenter if necessary. Returns null if another window changed the entry meanwhile. */
   async #keep(movesTo?: string[]): Promise<Safe | null> {
-    // A lesson or a drill can be restarted, and is not the user's own work.
-    if (await this.isExerciseOpen()) return { id: null };
+    // A lesson or a drill is kept only when it is really replaced.
+    if (await this.isExerciseOpen()) return { id: null, isExercise: true };
     const { status } = this.#store.getState();
     // The worker has no state for this datacenter, and preserves the stored data when it opens the next one.
     if (status.kind === 'crashed' && !status.before) return { id: null };

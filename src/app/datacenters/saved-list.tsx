@@ -97,7 +97,11 @@ export function SavedList({ mine, onOpened }: Props) {
                 Save as file
               </Button>
             ) : (
-              <Button onClick={() => void act(mine.duplicate(one))} aria-label={`Duplicate ${one.name}`}>
+              <Button
+                disabled={one.unfinished !== undefined}
+                onClick={() => void act(mine.duplicate(one))}
+                aria-label={`Duplicate ${one.name}`}
+              >
                 Duplicate
               </Button>
             )}

@@ -45,16 +45,16 @@ it.each([true, false])(
     expect(await reloaded.files.exercises.leave()).toMatchObject({ ok: true });
     expect(await stateOf(reloaded)).toEqual(before);
     expect(location.hash).toBe('#/storage');
-    expect(await reloaded.files.mine.list()).toMatchObject(
-      isWorkedIn ? [{ name: before.name, isOpen: true }] : [],
-    );
+    expect((await reloaded.files.mine.list()).toSorted((a, b) => b.id - a.id)).toMatchObject([
+      { state: 'An unfinished lesson' },
+      ...(isWorkedIn ? [{ name: before.name, isOpen: true }] : []),
+    ]);
   },
 );
 
-it('given a lesson, when another datacenter is opened instead, then the one before it is in My datacenters, and the lesson is not', async () => {
+it('given a lesson without progress, when another datacenter is opened instead, then only the one before it is in My datacenters', async () => {
   const { tab, before } = await withDatacenter(true);
   await begin(tab, 'why-quorum');
-  await tab.link.send('pauseVm', { vm: 'vm:2' });
   await tab.files.openFile(sample('twelve-nodes.json'), true);
   expect(await tab.files.mine.list()).toMatchObject([{ name: before.name }]);
 });

@@ -1,7 +1,7 @@
 /**
  * Starts and leaves lessons and drills. The previously open datacenter is parked meanwhile, and restored as it was. A
  * lesson or a drill is an open datacenter with an `exercise` in its record, and its frames carry only what the learner
- * may know. It is never stored in My datacenters.
+ * may know. If another datacenter replaces it before its end, My datacenters keeps it.
  */
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -32,6 +32,8 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
     const about = { name: scenario.name, keptAt: new Date().toISOString(), state: '', resume };
     await parkedStore.put({ about, bytes: await askFiles({ type: 'write', scenario, past }) });
   };
+
+  mine.setAside = setAside;
 
   const openFirst = async (notice?: string) =>
     mine.open({ scenario: await firstDatacenter(), past: null, notice }, true);
@@ -74,30 +76,32 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
     location.hash = address;
   };
 
+  const leave = async (): Promise<StartResult> => {
+    if (!(await mine.isExerciseOpen())) return { ok: true };
+    const { status } = store.getState();
+    if (status.kind === 'read-only') return { ok: false, message: status.reason };
+    const parked = await parkedStore.get();
+    if (!parked) return openFirst();
+    const entry = (await mine.list().catch(() => [])).find(({ id }) => id === parked.about.resume?.keptAs);
+    const opened = await reopen(parked, entry);
+    if (!opened) return leaveWithout(parked, entry);
+    if (parked.about.resume) await resume(parked.about.resume);
+    await parkedStore.clear();
+    return opened;
+  };
+
   return {
     /**
      * Opens a lesson or a drill, even from within another one. With `keep`, rejects without any change if the browser
      * cannot store the open datacenter. Without `keep`, that datacenter may survive only until the page closes.
      */
     begin: async (next: ExerciseStart, keep = true): Promise<StartResult> => {
-      if (keep) return mine.openExercise({ ...next, past: null }, setAside);
+      if (keep) return mine.open({ ...next, past: null }, true);
       await setAside(null).catch(() => {});
       return mine.open({ ...next, past: null }, false);
     },
     /** Returns to the parked datacenter, or to a sample if that cannot be opened. */
-    leave: async (): Promise<StartResult> => {
-      if (!(await mine.isExerciseOpen())) return { ok: true };
-      const { status } = store.getState();
-      if (status.kind === 'read-only') return { ok: false, message: status.reason };
-      const parked = await parkedStore.get();
-      if (!parked) return openFirst();
-      const entry = (await mine.list().catch(() => [])).find(({ id }) => id === parked.about.resume?.keptAs);
-      const opened = await reopen(parked, entry);
-      if (!opened) return leaveWithout(parked, entry);
-      if (parked.about.resume) await resume(parked.about.resume);
-      await parkedStore.clear();
-      return opened;
-    },
+    leave: (): Promise<StartResult> => mine.discardingExercise(leave),
     /** Returns the design of the user's own datacenter, even while it is parked. */
     ownScenario: async (): Promise<Scenario> => {
       if (!(await mine.isExerciseOpen()))

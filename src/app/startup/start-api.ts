@@ -5,6 +5,7 @@ import type { Link } from '../../worker/client/link.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
 import { makeOfflineCopy } from './offline-copy.ts';
+import { openOtherWith } from './open-other.ts';
 import { prepareAnswers } from './prepare-answers.ts';
 import { persistAfterFirstAction } from './persistent-storage.ts';
 
@@ -41,15 +42,7 @@ export const startApi = async (link: Link, { base, files, store }: ApiContext): 
     base,
     readScenario: async (file) =>
       (await import('../../replay/files/file-worker.ts')).askFiles({ type: 'check', file }),
-    openOther: async (scenario, seed, past = null) => {
-      const opened = await files()
-        .then(({ mine }) => mine.open({ scenario, seed, past }, true))
-        .catch(() => null);
-      // An API client cannot be prompted, so the other datacenter opens even if this one could not be stored.
-      return opened && (opened.ok || opened.error !== 'storage-failed')
-        ? opened
-        : link.open(scenario, seed, past);
-    },
+    openOther: openOtherWith(files),
     savedFile: async (...saved) => (await import('../../replay/files/to-saved-file.ts')).savedFile(...saved),
     planCost: async (state) => (await import('../../analysis/cost/averages/start.ts')).costOfStored(state),
     proveCauses: async (...args) => (await import('../../analysis/what-if/start.ts')).causesOfSaved(...args),

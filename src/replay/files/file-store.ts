@@ -5,6 +5,8 @@
 import { openDB, type IDBPTransaction } from 'idb';
 import { makingSpace } from '../../lib/browser/disk-space.ts';
 import type { DatacenterVersion } from '../../domain/versions/other-versions.ts';
+import type { Exercise } from '../../domain/learn/exercise.ts';
+import type { SimMs } from '../../domain/units.ts';
 import type { Speed } from '../../protocol/frames.ts';
 import { latestFirst, withHeldFiles } from './held-files.ts';
 
@@ -32,6 +34,11 @@ export type DatacenterEntry = FileEntry & {
    * `design`.
    */
   unopened?: true;
+  /**
+   * Set for a lesson or a drill that another datacenter has replaced before its end. The file of a drill is empty,
+   * because its attempt determines the datacenter.
+   */
+  unfinished?: { exercise: Exercise; at: SimMs };
   /**
    * Only for the datacenter that is parked during a lesson or a drill: its entry in My datacenters, its playback state
    * and its view.

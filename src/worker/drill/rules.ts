@@ -142,6 +142,7 @@ export const HISTORY_REFUSALS: Record<TimelineRequestName, LinkError | null> = {
   look: null,
   replay: null,
   exercise: null,
+  progress: null,
   label: null,
   stopPlan: null,
   gesture: null,

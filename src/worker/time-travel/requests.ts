@@ -262,6 +262,10 @@ export const TIMELINE_HANDLERS: {
     for (const one of [feed, ...visits.feeds()]) one.flush();
     return { exercise: published(session.shown()) };
   },
+  progress: async (requestContext) => {
+    const { record, world } = presentOf(requestContext);
+    return { exercise: record.exercise ?? null, at: world.now };
+  },
   undo,
   gesture: async ({ session, scripts, port, playback, windows }, { id, isRunning, holdsClock }) => {
     if (isRunning && session.undone.has(id)) throw new Refused(UNDONE);

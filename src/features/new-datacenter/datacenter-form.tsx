@@ -3,7 +3,7 @@ import { useId } from 'react';
 import { OS_KEYS, OS_NAMES } from '../../domain/versions/cluster-os.ts';
 import { appLabel } from '../../domain/machines/guests.ts';
 import { quorumModelAdvice } from '../../domain/new-datacenter/advice.ts';
-import { isTypical, MAX_IN_MIX, mixTotalOf, typicalMix } from '../../domain/new-datacenter/mix.ts';
+import { isTypical, MAX_IN_MIX, mixTotalOf } from '../../domain/new-datacenter/mix.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
 import { mayHavePool, defaultPool } from '../../domain/new-datacenter/pool.ts';
 import type { HardwareKind } from '../../domain/new-datacenter/sizing.ts';
@@ -26,6 +26,7 @@ import { formatMB } from '../../lib/format/format.ts';
 import { Choice, Count, FormSection } from './fields.tsx';
 import { worksInSites } from '../../domain/sites/new-site.ts';
 import { PoolFields } from './pool-fields.tsx';
+import { useMixTotal } from './use-mix-total.ts';
 
 type FormProps = {
   values: FormValues;
@@ -296,6 +297,7 @@ function Quorum({ values, onChange }: FormProps) {
 
 function Machines({ values: { machines, os }, onChange }: FormProps) {
   const id = useId();
+  const setTotal = useMixTotal(machines, onChange);
   return (
     <FormSection title="Virtual machines">
       <div className="draft-total">
@@ -304,12 +306,12 @@ function Machines({ values: { machines, os }, onChange }: FormProps) {
           value={mixTotalOf(machines)}
           max={MAX_IN_MIX}
           describedBy={id}
-          onChange={(total) => onChange({ machines: typicalMix(total) })}
+          onChange={setTotal}
         />
         <span id={id} className="ui-muted">
           {isTypical(machines)
             ? 'This typical mix is our assumption. Change any number below.'
-            : 'Your own mix. A new total replaces it with a typical one.'}
+            : 'Your own mix. A new total keeps its proportions.'}
         </span>
       </div>
       <div className="draft-machines">

@@ -9,12 +9,13 @@ import {
   whyNotDesign,
   type NewDesign,
 } from '../../domain/new-datacenter/designs.ts';
-import { MAX_IN_MIX, mixTotalOf, typicalMix } from '../../domain/new-datacenter/mix.ts';
+import { MAX_IN_MIX, mixTotalOf } from '../../domain/new-datacenter/mix.ts';
 import { MIN_HOSTS, siteCount, type FormValues } from '../../domain/new-datacenter/values.ts';
 import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
 import { shortVersionName } from '../../domain/versions/other-versions.ts';
 import { VERSIONS } from '../../domain/versions/versions.ts';
 import { PictureChoice } from '../../ui/controls/picture-choice.tsx';
+import { useMixTotal } from './use-mix-total.ts';
 
 const sketched = (storage: 'array' | 'pool', sites: number, replicaHosts = 0): SketchedDesign => ({
   hosts: 4 + replicaHosts,
@@ -31,6 +32,7 @@ const CARDS: Record<NewDesign, [title: string, sketch: SketchedDesign]> = {
 type MainChoicesProps = { values: FormValues; onChange: (change: Partial<FormValues>) => void };
 
 export function MainChoices({ values, onChange }: MainChoicesProps) {
+  const setTotal = useMixTotal(values.machines, onChange);
   const designs = NEW_DESIGNS.map((id) => ({
     id,
     title: CARDS[id][0],
@@ -63,7 +65,7 @@ export function MainChoices({ values, onChange }: MainChoicesProps) {
             value={mixTotalOf(values.machines)}
             min={0}
             max={MAX_IN_MIX}
-            onChange={(total) => onChange({ machines: typicalMix(total) })}
+            onChange={setTotal}
           />
         )}
       </div>

@@ -58,6 +58,29 @@ describe('the dialog for a new datacenter', () => {
     expect(screen.getByText(/^Your own mix/)).toBeTruthy();
   });
 
+  it('given an own mix, when the total is stepped or typed, then the mix keeps its proportions and comes back whole', () => {
+    opened();
+    const roles = () =>
+      screen
+        .getAllByRole<HTMLInputElement>('spinbutton')
+        .slice(1)
+        .map(({ value }) => Number(value));
+    const toggle = () => fireEvent.click(screen.getByText(/(More|Fewer) settings/));
+    enter(count(/^SQL Server/), 23);
+    const [own, total] = [roles(), Number(count(/^Total/).value)];
+    for (const typed of [0, 8, 2 * total]) enter(count(/^Total/), typed);
+    expect(roles()).toEqual(own.map((one) => 2 * one));
+    enter(count(/^Total/), total);
+    toggle();
+    fireEvent.click(screen.getByRole('button', { name: 'More virtual machines' }));
+    toggle();
+    expect(
+      roles()
+        .map((one, i) => one - own[i])
+        .filter(Boolean),
+    ).toEqual([1]);
+  });
+
   it('given many machines, then new hosts grow, and those of an existing datacenter do not', async () => {
     opened();
     enter(await choice('Number'), '3');

@@ -1,7 +1,7 @@
 import { use } from 'react';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { DrillResult } from '../../../domain/learn/result.ts';
-import { hasRealNames } from '../../../domain/import/real-names.ts';
+import { isPrivate } from '../../../domain/import/real-names.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
 import { askTrainer } from '../../../learn/trainer/ask.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
@@ -40,7 +40,7 @@ export function SaveResult({ files }: { files: LazyFiles }) {
       scenario,
     });
     const exportRequest = {
-      isReal: hasRealNames(scenario),
+      isReal: isPrivate(scenario),
       real: () => asFile(result),
       neutral: () => neutralFile(result),
     };

@@ -162,7 +162,9 @@ export function TopicsDialog(props: TopicsDialogProps) {
               {urgent.label}
             </Button>
           )}
-          {openTitle !== null && <p>If you start another lesson or drill, this one loses its progress.</p>}
+          {openTitle !== null && (
+            <p>If you start another lesson or drill, this one is kept under File, Open.</p>
+          )}
         </Messages>
         {page}
         <IncomingCall onTake={() => onBegin(NEXT_NIGHT)} onChange={onCall} />

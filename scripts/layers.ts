@@ -58,6 +58,7 @@ const layers: Record<string, Layer> = {
     folders: [
       'lib/workers',
       'learn/drill',
+      'one-file',
       'replay/files',
       'replay/timeline',
       'replay/conditions',

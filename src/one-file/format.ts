@@ -28,8 +28,13 @@ export const packOf = (path: string): PackName => {
 
 export const packId = (name: PackName): string => `pack-${name}`;
 
-export const dataElement = (id: string, base64: string): string =>
-  `<script type="application/octet-stream" id="${id}">${base64}</script>\n`;
+const dataTag = (id: string): string => `<script type="application/octet-stream" id="${id}">`;
+
+export const dataElement = (id: string, base64: string): string => `${dataTag(id)}${base64}</script>\n`;
+
+/** Returns the Base64 of a data element in the text of a page, if it has that element. */
+export const dataIn = (page: string, id: string): string | undefined =>
+  page.split(dataTag(id), 2).at(1)?.split('<', 1)[0];
 
 export const END = '</body>\n</html>\n';
 

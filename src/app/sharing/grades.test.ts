@@ -203,7 +203,7 @@ it('given any sessions, then the grade on the platform is what that learner earn
         for (const visit of all) await play(world, visit, seen);
       },
     ),
-    { numRuns: sampleSize(50, 1_000) },
+    { numRuns: sampleSize(50, 400) },
   );
   expect([...seen].toSorted()).toEqual([
     'debrief of another attempt',

@@ -64,7 +64,7 @@ export const bestMarks = <T extends Mark>(...all: (Readonly<Record<string, T>> |
   );
 
 /** Keeps two attempts at a drill: the first shows a trainer the mistakes, and the best shows what was learned. */
-export const withAttempt = (attempts: readonly SavedAttempt[], next: SavedAttempt) => {
+const withAttempt = (attempts: readonly SavedAttempt[], next: SavedAttempt) => {
   const earlier = attemptsAt({ attempts }, next.item);
   if (earlier.some(({ score }) => score >= next.score)) return attempts;
   return [...attempts.filter((one) => one !== earlier[1]), next];

@@ -2,6 +2,7 @@
 import { AGENDA_FORMAT } from '../../domain/learn/agenda.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import { HAND_IN_FORMAT, resultsIn, type HandIn, type DrillResult } from '../../domain/learn/result.ts';
+import { CONTENT_ID, dataIn } from '../../one-file/format.ts';
 import type { JsonFile } from '../../scenario/json-file.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
 import { isDrill, readDrill } from '../drill/read.ts';
@@ -43,16 +44,13 @@ const ofResults = (file: DrillResult | HandIn): Received =>
       }
     : { kind: 'results', results: [file] };
 
-/** The element of a shared HTML file that has its content: see `one-file/format.ts`. */
-const CARRIED = /<script type="application\/octet-stream" id="carried-content">([^<]*)</;
-const HTML_START = /^\s*<!doctype html/i;
 const ZIP_START = 'PK\u0003\u0004';
 
 const readPage = async (page: string): Promise<Received> => {
-  const encoded = CARRIED.exec(page)?.[1];
+  const encoded = dataIn(page, CONTENT_ID);
   if (encoded === undefined)
     return refused(
-      'This web page has no agenda or drill. For results, ask for the file that Hand in writes.',
+      'The file is a web page, and has no agenda or drill. For results, ask for the file that Hand in writes.',
     );
   const shared = await readShared(encoded);
   if (!shared.ok) return refused(`${shared.reason} Save the file again.`);
@@ -66,7 +64,7 @@ export const readHandIn = async (blob: Blob): Promise<Received> => {
   const bytes = await blob.arrayBuffer().catch(() => null);
   if (bytes === null) return refused('The browser cannot read it. If it is a folder, add the files in it.');
   const start = new TextDecoder().decode(bytes.slice(0, 100));
-  if (HTML_START.test(start)) return readPage(new TextDecoder().decode(bytes));
+  if (start.trimStart().startsWith('<')) return readPage(new TextDecoder().decode(bytes));
   if (start.startsWith(ZIP_START))
     return refused(
       'It is a zip file. Extract it, and add the files in it. Of a SCORM package, add index.html.',

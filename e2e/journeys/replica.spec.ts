@@ -104,7 +104,7 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
   await test.step('a planned failover goes home without losing work', async () => {
     await expectCell('Host', /^B/);
     await step('Planned failover');
-    await expect(dialog).toContainText(/FS01 would be available again .* loses no work/);
+    await expect(dialog).toContainText(/Everyone works again about .* loses no work/);
     await confirm('Shut down and fail over FS01');
     await lab.advance(10 * MINUTE);
     await expectCell('Host', /^A/);

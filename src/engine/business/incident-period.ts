@@ -1,6 +1,6 @@
 /**
  * Defines the incident that the console shows: the time from the first person who waits to the last who works at full
- * speed again. The headline, the figures, the stage, Services and the report all take their period from here.
+ * speed again. The headline, the figures, the stage and the report all take their period from here.
  */
 import { costByName, costOf } from '../../domain/money/cost.ts';
 import { isUnavailable, type SimSpan } from '../../domain/services/intervals.ts';

@@ -10,7 +10,9 @@ import { named } from '../../engine/checks/names.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { isListed } from '../../features/overview/problems.ts';
+import { nameOfIn } from '../../store/name-of.ts';
 import { NO_ACTION, toDoOf } from '../../view-models/problems/to-do.ts';
+import { waysOutOf } from '../../view-models/problems/ways.ts';
 import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
 import { FAULT_KINDS, faultIn } from '../../view-models/testing/faults.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
@@ -177,4 +179,17 @@ it('given a site that is starting again, then the wait is said to end without th
   lab.after(200 * SECOND);
   expect(lookAt(lab).prospect).toMatch(/^(No action is needed|Without action, the wait ends in about 7 min)/);
   expect(judge(lab).wrong).toEqual([]);
+});
+
+it('given an array that fails long after an application, then the time is that of the array, and the note has both steps', () => {
+  const lab = openDatacenter('three-nodes');
+  lab.inject({ kind: 'appCrash', vm: named(lab.engine.world, 'vms', 'VM-LNX01')!.id });
+  lab.after(20 * MINUTE);
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(7 * MINUTE);
+  const { headline, way } = lookAt(lab);
+  expect(headline.sentence).toBe('Down for 7 min (27 min in all), and waiting for you.');
+  expect(headline.detail).toMatch(/^FLASH01 went down/);
+  const { note } = waysOutOf(way, nameOfIn(lab.state().tables))[0];
+  expect(note).toMatch(/^Turns on FLASH01.*starts the application on VM-LNX01/);
 });

@@ -1,5 +1,5 @@
 /** When virtual machines that are starting will be available. */
-import type { ArrayId, VmId } from '../../../domain/ids.ts';
+import type { ArrayId, HostId, VmId } from '../../../domain/ids.ts';
 import type { Countdown } from '../../../domain/machines/countdown.ts';
 import { GUESTS } from '../../../domain/machines/guests.ts';
 import { bootIoRate, bootWork } from '../../../domain/machines/startup.ts';
@@ -27,8 +27,24 @@ const flowOf = (world: World, vm: Vm) => {
   return id === null ? undefined : world.flows[id];
 };
 
+/**
+ * Returns a function that gives the time at which a host would boot one more machine that is still off. A host can
+ * start its machines one after another, so these wait behind those that are already starting.
+ */
+const startQueuesIn = (world: World) => {
+  const { serialStart, coldStart } = timingOf(world);
+  const lastStarts = new Map<HostId, SimMs>();
+  return (host: HostId): SimMs => {
+    const earliest = world.now + TAKEOVER_MS;
+    if (!serialStart) return earliest;
+    const at = Math.max(earliest, (lastStarts.get(host) ?? world.hosts[host].startSlot) + coldStart);
+    lastStarts.set(host, at);
+    return at;
+  };
+};
+
 /** Returns the remaining CPU work of a boot, or null if the guest is neither booting nor about to. */
-const processorTask = (world: World, vm: Vm): SharedTask | null => {
+const processorTask = (world: World, vm: Vm, nextStartOn: (host: HostId) => SimMs): SharedTask | null => {
   const whole = (from: SimMs): SharedTask => ({
     from,
     work: bootWork(vm, 'cpu'),
@@ -37,21 +53,28 @@ const processorTask = (world: World, vm: Vm): SharedTask | null => {
   if (vm.phase.kind === 'starting') return whole(vm.phase.until);
   if (vm.phase.kind === 'off') {
     const node = vm.group && arrivingOn(world.groups[vm.group]);
-    return node && world.nodes[node]?.phase.kind === 'active' ? whole(world.now + TAKEOVER_MS) : null;
+    return node && world.nodes[node]?.phase.kind === 'active'
+      ? whole(nextStartOn(world.nodes[node].host))
+      : null;
   }
   const flow = flowOf(world, vm);
   if (flow?.kind === 'bootCpu') return restOf(flow, world.now);
   return flow?.kind === 'bootDisk' && !flow.stalled ? { ...whole(world.now), work: 0 } : null;
 };
 
+/** A machine that is still off will share the processors of the node at which its group is arriving. */
+const bootHostOf = ({ groups, nodes }: World, { phase, group }: Vm): HostId =>
+  vmHost(phase) ?? nodes[arrivingOn(groups[group!])!].host;
+
 /** Guests share the processors of their host, then the disks of their array, which can double the time of a boot. */
 const predictBoots = (world: World, id: ArrayId): Map<VmId, SimMs> => {
   const array = world.arrays[id];
+  const nextStartOn = startQueuesIn(world);
   const boots = array.luns.flatMap((lun) =>
     world.luns[lun].vms.flatMap((one) => {
       const vm = world.vms[one];
-      const task = vm.luns[0] === lun && processorTask(world, vm);
-      return task ? [{ vm, task, host: vmHost(vm.phase) }] : [];
+      const task = vm.luns[0] === lun && processorTask(world, vm, nextStartOn);
+      return task ? [{ vm, task, host: bootHostOf(world, vm) }] : [];
     }),
   );
   if (boots.length > MAX_BOOTS) return new Map();
@@ -59,7 +82,7 @@ const predictBoots = (world: World, id: ArrayId): Map<VmId, SimMs> => {
     const here = boots.filter((boot) => boot.host === host);
     const ends = taskEndsOf(
       here.map(({ task }) => task),
-      host ? world.links[processorLink(host)].capacity : Infinity,
+      world.links[processorLink(host)].capacity,
     );
     return here.map(({ vm }, i) => {
       const flow = flowOf(world, vm);

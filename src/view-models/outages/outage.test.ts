@@ -143,7 +143,7 @@ describe('the headline', () => {
 
   it('given a failure that takes nothing from users, then there is no headline', () => {
     const lab = openDatacenter('reference');
-    inject(lab.engine, { kind: 'storagePathLoss', host: hostNamed(lab.engine, 'HVNODE01'), path: 'active' });
+    inject(lab.engine, { kind: 'diskFailure', array: 'array:1' });
     lab.after(MINUTE);
     expect(lab.outage()).toBeNull();
   });

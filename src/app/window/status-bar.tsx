@@ -1,4 +1,4 @@
-import { use, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { isProblem } from '../../domain/diagnosis.ts';
 import { toggleDrawer, useDrawer } from '../../store/window/drawer.ts';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
@@ -46,7 +46,7 @@ type StatusBarProps = {
 
 /**
  * The bottom of the window: the clock with its controls, the time strip, and a summary of the datacenter. Hovering or
- * focusing the strip expands the bar until the pointer or focus leaves the bar.
+ * focusing the strip expands the bar until the pointer or focus leaves the bar, or Esc is pressed.
  */
 export function StatusBar({ onOpen, hasSummary }: StatusBarProps) {
   const { undo } = useHistoryActions();
@@ -54,6 +54,19 @@ export function StatusBar({ onOpen, hasSummary }: StatusBarProps) {
   const [isFocused, setFocused] = useState(false);
   const isPast = useDatacenter(({ past }) => past !== null);
   const isOpen = isPast || isPointedAt || isFocused;
+  const close = () => {
+    setPointedAt(false);
+    setFocused(false);
+  };
+  // The pointer opens the bar without the focus, so the key can arrive anywhere.
+  useEffect(() => {
+    const stop = new AbortController();
+    document.addEventListener('keydown', ({ key }) => key === 'Escape' && close(), {
+      capture: true,
+      signal: stop.signal,
+    });
+    return () => stop.abort();
+  }, []);
   return (
     <footer className="app-bottom" aria-label="Status">
       <Part name="The notices" look="line" loading={null}>
@@ -64,11 +77,8 @@ export function StatusBar({ onOpen, hasSummary }: StatusBarProps) {
         role="presentation"
         data-floating={(isOpen && !isPast) || undefined}
         onPointerMove={({ target }) => isStrip(target) && setPointedAt(true)}
-        onPointerLeave={() => {
-          setPointedAt(false);
-          setFocused(false);
-        }}
-        onKeyDown={({ target, key }) => isStrip(target) && setFocused(key !== 'Escape')}
+        onPointerLeave={close}
+        onKeyDown={({ target, key }) => isStrip(target) && key !== 'Escape' && setFocused(true)}
         onFocus={({ target }) => isStrip(target, ':focus-visible') && setFocused(true)}
         onBlur={({ currentTarget, relatedTarget }) =>
           !currentTarget.contains(relatedTarget) && setFocused(false)

@@ -4,7 +4,9 @@ import { usePlaybackControl } from '../../api/client/commands.ts';
 import { useBranchMutation } from '../../api/client/timeline.ts';
 import { freeBranchName } from '../../domain/replay/timeline.ts';
 import { useClockText } from '../../store/clock.ts';
-import { useDatacenter, useNow, useOpeningState } from '../../store/hooks.tsx';
+import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { useDatacenter, useNow, useOpeningState, useStore } from '../../store/hooks.tsx';
+import { resumeFilm } from '../../store/window/film.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { NameForm } from './name-form.tsx';
@@ -22,6 +24,18 @@ export function ContinueDialog(props: ContinueDialogProps) {
   );
 }
 
+/** The frame of the new branch can come before or after the reply, and ends any film. */
+const resumeFilmAfter = (left: string, store: DatacenterStore): void => {
+  const resume = () => {
+    const state = store.getState();
+    if (state.branch === left || state.past !== null) return;
+    stop();
+    resumeFilm(state);
+  };
+  const stop = store.subscribe(resume);
+  resume();
+};
+
 function NewBranchDialog({ isForAction, onClose }: ContinueDialogProps) {
   const { branch, branches, past, transport } = useOpeningState();
   const time = useClockText()(useNow());
@@ -31,6 +45,12 @@ function NewBranchDialog({ isForAction, onClose }: ContinueDialogProps) {
   useEffect(() => {
     if (isReplaying) orderClock({ kind: 'pause' });
   }, [isReplaying, orderClock]);
+  const store = useStore();
+  const onSuccess = () => {
+    // An action that waits for the branch starts its own film.
+    if (!isForAction) resumeFilmAfter(branch, store);
+    onClose(true);
+  };
   const begins = isForAction
     ? `The past cannot be changed, but your action can start a new branch at ${time}.`
     : `A new branch begins at ${time}.`;
@@ -54,9 +74,7 @@ function NewBranchDialog({ isForAction, onClose }: ContinueDialogProps) {
         label="Name of the new branch"
         first={freeBranchName('What if', branches)}
         others={branches}
-        onName={(name) =>
-          !create.isPending && create.mutate({ body: { name } }, { onSuccess: () => onClose(true) })
-        }
+        onName={(name) => !create.isPending && create.mutate({ body: { name } }, { onSuccess })}
       />
       {create.error && (
         <p role="alert" className="time-problem">

@@ -11,7 +11,6 @@ const SUBJECTS = ['vm', 'host', 'group', 'resource', 'guestCluster', 'cluster', 
 const VERBS: Partial<Record<JournalEntry['name'], string>> = {
   configureMoney: 'Change cost figures',
   setTargets: 'Change targets',
-  healFault: 'Heal a fault',
   offlineGroup: 'Take offline',
   onlineGroup: 'Bring online',
   rebalanceLuns: 'Rebalance LUNs',
@@ -38,8 +37,10 @@ const subjectOf = ({ name, args }: JournalEntry, nameOf: NameOf): string | undef
 
 /** Returns a text such as `Quick migrate: VM-SQL01` or `Restore power to HVNODE02`. */
 export const journalEntryText = (entry: JournalEntry, nameOf: NameOf, faultOf?: FaultOf): string => {
-  const healed = entry.name === 'healFault' && faultOf?.(entry.args.fault);
-  if (healed) return repairText(healed, { nameOf });
+  if (entry.name === 'healFault') {
+    const healed = faultOf?.(entry.args.fault);
+    return healed ? repairText(healed, { nameOf }) : 'Heal a fault';
+  }
   if (entry.name === 'injectFault')
     return `${FAULT_CATALOGUE[entry.args.fault.kind].label}: ${faultSubject(entry.args.fault, nameOf)}`;
   const words = entry.name.replace(/Vm$/, '').replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

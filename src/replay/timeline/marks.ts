@@ -1,6 +1,7 @@
 /** The marks of the timeline: faults, actions, and the turning points of an outage. */
-import type { NameOf } from '../../domain/outages/event-text.ts';
-import type { SimEventName } from '../../domain/events.ts';
+import { eventSentence, type NameOf } from '../../domain/outages/event-text.ts';
+import type { SimEvent, SimEventName } from '../../domain/events.ts';
+import { isActionEvent } from '../../domain/film/film.ts';
 import type { TimelineMark, DownInterval } from '../../domain/replay/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { allEvents } from '../../engine/kernel/history.ts';
@@ -11,7 +12,7 @@ import type { Period } from './outage-intervals.ts';
 import type { StoredEntry } from './timeline.ts';
 
 /** A mark without its text. Texts are built only for the marks shown, because there can be tens of thousands. */
-type Found = Omit<TimelineMark, 'text'> & { what: JournalEntry | string };
+type Found = Omit<TimelineMark, 'text'> & { what: JournalEntry | SimEvent | string };
 
 const TURNING_POINTS: Partial<Record<SimEventName, string>> = {
   groupTakenOver: 'Failover began',
@@ -34,6 +35,21 @@ const turningPoints = ({ history }: World): Found[] => {
   return found;
 };
 
+/** The action that heals a fault has only its id, and the record is gone. Its event still names the fault. */
+const actionMarks = ({ history }: World, entries: readonly StoredEntry[]): Found[] => {
+  const healed = Map.groupBy(
+    allEvents(history).filter((it) => it.kind === 'faultHealed' && isActionEvent(it)),
+    ({ at }) => at,
+  );
+  return entries
+    .filter(({ entry }) => entry.name !== 'writeNote')
+    .map(({ entry }) => ({
+      at: entry.at,
+      kind: entry.name === 'injectFault' ? 'fault' : 'action',
+      what: (entry.name === 'healFault' && healed.get(entry.at)?.shift()) || entry,
+    }));
+};
+
 /** Returns all marks, in order. */
 export const marksIn = (
   world: World,
@@ -41,13 +57,7 @@ export const marksIn = (
   failures: readonly DownInterval[],
 ): Found[] =>
   [
-    ...entries
-      .filter(({ entry }) => entry.name !== 'writeNote')
-      .map(({ entry }): Found => ({
-        at: entry.at,
-        kind: entry.name === 'injectFault' ? 'fault' : 'action',
-        what: entry,
-      })),
+    ...actionMarks(world, entries),
     ...turningPoints(world),
     ...failures
       .filter(({ to }, index) => to < world.now && failures[index + 1]?.from !== to)
@@ -68,6 +78,11 @@ export const marksWithin = (all: readonly Found[], { from, to }: Period, nameOf:
   }
   return [...bySlice.values()].map(({ what, ...mark }) => ({
     ...mark,
-    text: typeof what === 'string' ? what : journalEntryText(what, nameOf),
+    text:
+      typeof what === 'string'
+        ? what
+        : 'kind' in what
+          ? eventSentence(what, nameOf)
+          : journalEntryText(what, nameOf),
   }));
 };

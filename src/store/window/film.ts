@@ -43,3 +43,8 @@ export const startFilm = (before: DatacenterState, isPlan?: boolean): void => {
   if (mayStartFilm(before))
     film.setState({ mode: 'own', start: { after: lastActionIn(before)?.id ?? 0, isPlan } });
 };
+
+/** Plays what is left of the film of the last action, whoever took it. */
+export const resumeFilm = (state: DatacenterState): void => {
+  if (lastActionIn(state) && mayStartFilm(state)) film.setState({ mode: 'own', start: { after: 0 } });
+};

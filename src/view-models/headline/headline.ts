@@ -11,10 +11,10 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { downIn } from '../outages/down.ts';
 import type { CurrentOutage } from '../outages/outage.ts';
 import type { DatacenterProblem } from '../problems/problem.ts';
-import { fitting, joinedForms, MAX_DETAIL_LENGTH, MAX_SENTENCE_LENGTH } from './forms.ts';
+import { fitting, joinedForms, MAX_DETAIL_LENGTH, MAX_SENTENCE_LENGTH, type Forms } from './forms.ts';
 import { lostWorkOf } from './lost-work.ts';
 import { blocked, frozen, machinesDown } from './outage-rows.ts';
-import { sinceOf } from './period.ts';
+import { endedIn, sinceOf } from './period.ts';
 import {
   calm,
   countForms,
@@ -98,18 +98,50 @@ const withLoss = (account: Account, situation: HeadlineContext): Account | null 
   };
 };
 
-/** While anybody waits or works slowly, the band is red or amber. An end is green unless its second sentence warns. */
-const toneOf = (
-  tone: Headline['tone'],
-  time: ReturnType<typeof timeOf>,
-  { impact, state, film }: HeadlineContext,
-) => {
+/** Says a problem in full, and without its explanation. */
+const clausesOf = ({ name, text, gist = text }: DatacenterProblem): Forms =>
+  [gist, gist.split(': ')[0]].map((it) => `${name.replace(/^The /, 'the ')} ${it}`);
+
+/** A cluster that has lost a host is at risk only if it has none to spare. */
+const isRisk = ({ severity, on }: DatacenterProblem): boolean =>
+  severity === 'warning' || (severity === 'serious' && !on.startsWith('host:'));
+
+/**
+ * Returns what is at risk, or null. `isGrave`: the next failure would stop work or lose it. The ending of a failure has
+ * just named that failure, so only a grave risk counts there.
+ */
+const riskOf = (situation: HeadlineContext): { forms: Forms; isGrave: boolean } | null => {
+  const { problems } = situation;
+  const grave = problems.find(({ isGrave, isPinned }) => isGrave ?? isPinned);
+  const forms = grave ? clausesOf(grave) : noSpare(situation)?.state;
+  if (forms) return { forms, isGrave: true };
+  const other = problems.find(isRisk);
+  return other && !endedIn(situation) ? { forms: clausesOf(other), isGrave: false } : null;
+};
+
+/** Good news is amber while something is at risk. The risk takes the place of its reassuring clause, if it has one. */
+const withRisk = (account: Account, situation: HeadlineContext): Account => {
+  const risk = account.tone === 'good' && riskOf(situation);
+  if (!risk) return account;
+  const { state, why = state, below } = account;
+  // After a failure, the clause says whether work was lost, which matters more.
+  const first =
+    below && !endedIn(situation)
+      ? [...joinedForms(state, risk.forms), ...(risk.isGrave ? risk.forms : [])]
+      : [];
+  return { ...account, tone: 'warning', why: [...first, ...why], below: [...risk.forms, ...(below ?? why)] };
+};
+
+/** While anybody waits or works slowly, the band is red or amber. An end is green unless it warns, or something is at risk. */
+const toneOf = (tone: Headline['tone'], time: ReturnType<typeof timeOf>, situation: HeadlineContext) => {
+  const { impact, state, film } = situation;
   // The pause of a live migration is no wait.
   const isPause = film?.outcome === 'keptWorking' && state.at < film.to;
   const hindered = impact && !state.veiled && !isPause ? impact.hindered : [];
   if (tone === 'error' || hindered.some(isWaiting)) return 'error';
   if (tone === 'warning' || hindered.length > 0) return 'warning';
-  if (time) return time.ending ? 'good' : 'busy';
+  if (time?.ending) return riskOf(situation) ? 'warning' : 'good';
+  if (time) return 'busy';
   return tone === 'good' && impact?.incident?.to === null ? 'busy' : tone;
 };
 
@@ -151,7 +183,7 @@ export const headlineOf = (
     if (!account) continue;
     const lossy = GRAVE.includes(row) ? null : withLoss(account, situation);
     return {
-      ...written(lossy ?? account, situation),
+      ...written(lossy ?? withRisk(account, situation), situation),
       importance: lossy && importance !== 'stillDown' ? 'workLost' : importance,
     };
   }

@@ -1,6 +1,7 @@
 /** The saved work that was lost by reverting to a backup, a copy or a checkpoint, or in a split brain. */
 import { backupLoss, chosenBackup } from '../../domain/backup/backup.ts';
 import { timeLeftText } from '../../domain/diagnosis/wording.ts';
+import type { Job } from '../../domain/records/management.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { joinedLoss, losesAnything, copyLossText, type CopyLoss } from '../../domain/replication/loss.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -41,10 +42,22 @@ const lost = (amounts: Forms, verb = 'was', by = 'the recovery'): LostWork => ({
 
 const givingUp = recordsWhere('jobs', ({ kind, state }) => kind === 'markAsReplica' && state === 'completed');
 
+const lostTime = (workLostMs: SimMs, count: number): string =>
+  `${count > 1 ? 'up to ' : ''}${timeLeftText(workLostMs)} of saved work`;
+
+/** The loss is NaN in the events of earlier versions. */
+const lostBy = ({ because }: Job, { facts }: DatacenterState): SimMs =>
+  Number(
+    facts.findLast(({ cause, kind }) => cause === because && kind === 'replicaChanged')?.data?.workLostMs,
+  );
+
 /** Until a former primary is given up, it still has the work that its failover lost. */
 const givenUpIn = (state: DatacenterState, since: SimMs): LostWork | null => {
-  const { length } = givingUp(state).filter(({ startedAt }) => startedAt >= since);
-  return length === 0 ? null : lost([`the last work of the former ${length > 1 ? 'primaries' : 'primary'}`]);
+  const losses = givingUp(state).flatMap((job) => (job.startedAt >= since ? lostBy(job, state) : []));
+  const most = Math.max(0, ...losses);
+  if (Number.isNaN(most))
+    return lost([`the last work of the former ${losses.length > 1 ? 'primaries' : 'primary'}`]);
+  return most === 0 ? null : lost([lostTime(most, losses.length)]);
 };
 
 /** Returns null if no saved work was lost since an instant. */
@@ -68,7 +81,7 @@ export const lostWorkOf = (state: DatacenterState, since: SimMs): LostWork | nul
   const { workLostMs, missingDisks } = joinedLoss(all);
   // A missing disk is worse than any lost time.
   const amounts = !missingDisks
-    ? [`${all.length > 1 ? 'up to ' : ''}${timeLeftText(workLostMs)} of saved work`]
+    ? [lostTime(workLostMs, all.length)]
     : missingDisks.length > 1
       ? [`all data on ${missingDisks.length} disks`]
       : [`the whole disk ${missingDisks[0]}`, 'a whole disk'];

@@ -32,7 +32,7 @@ it('given a forced failover, then no repair is advised while it runs, and its en
   lab.after(20 * MINUTE);
   expect(reasons()).not.toContain('Restoring it now can stop the failover.');
   expect(lab.overviewHeadline()).toMatchObject({
-    tone: 'good',
+    tone: 'warning',
     detail: 'Site B took over from Site A, and no saved work was lost.',
   });
 });

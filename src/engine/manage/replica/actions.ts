@@ -12,6 +12,7 @@ import { recordIn } from '../../hardware/esx-object.ts';
 import { startShutdown } from '../../hyperv/power.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { stopAsRequested } from '../machines/stop.ts';
+import { givenUpLoss } from '../copy-loss.ts';
 import { startFormerPrimary, stopFormerPrimary } from './after-failover.ts';
 import { checkReturn, revertFailover, returnToFormer } from './cancel.ts';
 import {
@@ -232,9 +233,10 @@ const markAsReplica = plain(
         checkNotRemoved(world, vm))
       : checkState(vm, 'an unplanned failover whose former primary is not yet marked'),
   (ctx, id, cause) => {
+    const { workLostMs } = givenUpLoss(ctx.world, replicatedIn(ctx.world, id));
     editReplica(ctx, id, { stage: 'marked', pointsFrom: ctx.world.now + 1 }).former!.restarts = false;
     return emitReplicaEvent(ctx, id, 'replicaChanged', {
-      data: { what: 'can be reversed: the former primary is now a replica' },
+      data: { what: 'can be reversed: the former primary is now a replica', workLostMs },
       cause,
     });
   },

@@ -21,7 +21,7 @@ export type MigrationWays = {
   hasLive: boolean;
 };
 
-/** The bar of all the time in which people waited. If nobody did, the bar of the whole film. */
+/** The bar of all the time in which people waited. If nobody did, the bar of the work that the action caused. */
 export type FilmEnding = Pick<IncidentEnding, 'parts' | 'machine'> & {
   /** When the bar begins, which can be before the film, and when the ending is reached. */
   from: SimMs;
@@ -51,7 +51,7 @@ export type Film = {
   outcome: (typeof FILM_OUTCOMES)[number];
   /** The end of each incident that ends. The way back to normal can end one, and cause another by moving machines home. */
   returnsAt: SimMs[];
-  /** null if people are waiting for an administrator, or if the action took no time. */
+  /** null if people are waiting for an administrator, or if no recorded work accounts for the time. */
   ending: FilmEnding | null;
 };
 

@@ -1,108 +1,112 @@
 /** The names of the parts of a bar. Each says why time passed, never that something was down. */
-import type { EventArea, SimEventName } from '../events.ts';
+import type { SimEventName } from '../events.ts';
+import type { Ids } from '../ids.ts';
 import type { IncidentPart } from '../services/business-impact.ts';
 import { SECOND, type SimMs } from '../units.ts';
 
-/** A label can name one object of its event, in braces. It can be a stage of a migration, or the step of a job. */
-export type Stage = Pick<IncidentPart, 'label' | 'kind'> & { isOfMove?: true; isOfJob?: true };
+/** A label can name one object of its record, in braces. `isOfMove`: it is a stage of a migration. */
+export type Stage = Pick<IncidentPart, 'label' | 'kind'> & { isOfMove?: true };
 
 /** A stage lasts until the next mark. */
 export type StageMark = Stage & { at: SimMs };
 
-const work = (label: string): Stage => ({ label, kind: 'starting' });
+export const work = (label: string): Stage => ({ label, kind: 'starting' });
 const move = (label: string): Stage => ({ label, kind: 'starting', isOfMove: true });
 const wait = (label: string): Stage => ({ label, kind: 'waiting' });
 
 export const DETECT: Stage = { label: 'Detect', kind: 'down' };
+export const ARBITRATE: Stage = { label: 'Arbitrate', kind: 'down' };
 export const RESTART = work('Restart');
 export const SAVE_MEMORY = move('Save memory');
 export const MOVE_DISK = move('Move disk');
 export const RESTORE_MEMORY = move('Restore memory');
+export const COPY_MEMORY = move('Copy memory while {vm} keeps running');
 export const LIVE_PAUSE = move('Pause');
-export const MOVE_MACHINES = work('Move the machines');
+export const SHUT_DOWN = work('Shut down');
 export const HANDOVER = work('Change the owner');
-export const CHECK_HOST = work('Check the host');
+export const START_HOST = work('Start {host}');
 export const REPAIR_COPIES = work('Repair the copies');
 export const WAIT_FOR_YOU = wait('Wait for you');
 export const WAIT_FOR_HOST = wait('Wait for the host');
 export const WAIT_FOR_STORAGE = wait('Wait for storage');
+export const WAIT_FOR_RECOVERY = wait('Wait for recovery');
 export const NEXT_STEP = wait('Wait for the next step');
 export const START_ORDER = wait('Start other machines first');
+const BRING_ONLINE = work('Bring online');
+const ATTEMPT = work('Try to restart');
+const COPY_CHANGES = work('Copy the changes');
 
-const STAGES: [Stage, ...SimEventName[]][] = [
-  [DETECT, 'haHostFailed', 'haHostIsolated', 'guestSilent', 'guestNodeRemoved', 'resourceDeadlocked'],
-  [
-    DETECT,
-    'hostStopError',
-    'protectedNetworkLost',
-    'guestDiskFailed',
-    'replicaInterrupted',
-    'vmStaysShutDown',
-  ],
-  [DETECT, 'nodeRemoved', 'nodeRemovedThere', 'regroupStarted', 'serviceStopped', 'serviceKilled'],
-  [DETECT, 'lunRemoved', 'diskLost', 'resourceFailed', 'volumeLost', 'applicationFailed'],
-  [WAIT_FOR_HOST, 'isolationEnded', 'nodeLeftIsolation'],
-  [
-    WAIT_FOR_STORAGE,
-    'vmStorageTimedOut',
-    'lunThawed',
-    'volumeGoesOn',
-    'volumeBack',
-    'vmPausedWithoutStorage',
-    'pathReturned',
-  ],
-  [work('Switch the storage path'), 'storagePathSwitched', 'controllerFailedOver', 'arrayGoesOn'],
-  [work('Rebuild the array'), 'arrayRebuilt'],
-  [work('Drain {host}'), 'serviceLeft'],
-  [wait('Wait for the next attempt'), 'groupRetried', 'resourceRetried', 'witnessRetried', 'updateRetried'],
-  [wait('Wait out the quarantine'), 'quarantineEnded'],
-  [work('Shut down {host}'), 'hostShutDown', 'hostForcedOff'],
-  [work('Start {host}'), 'hostBooted', 'hostStarted', 'hostReboots', 'hostRestarts'],
-  [work('Join the cluster'), 'nodeJoined', 'serviceStarted'],
-  [work('Form the cluster'), 'clusterForming', 'clusterFormed'],
-  [work('Fail over storage'), 'siteTakesOver', 'copyMadeWritable'],
-  [REPAIR_COPIES, 'poolVolumeHealthy'],
-  [wait('Wait for the drive'), 'poolDriveRetired'],
-  [work('Copy the changes'), 'replicaCopied', 'replicaCompared', 'replicationResynchronized'],
-  [work('Check the disk'), 'diskChecked'],
-  [work('Install updates'), 'updatesInstalled'],
-  [work('Upgrade Windows'), 'hostUpgraded'],
-  [work('Merge the checkpoint'), 'mergeCompleted'],
-  [work('Shut down'), 'vmShutDown', 'vmShutDownInside'],
-  [RESTART, 'vmStarted', 'guestBooted', 'applicationReady', 'haRestarting'],
-  [work('Start the application'), 'applicationOnline'],
-  [SAVE_MEMORY, 'vmSaved'],
-  [RESTORE_MEMORY, 'vmRestored'],
-  [
-    move('Copy memory while {vm} keeps running'),
-    'liveShellReady',
-    'liveRound',
-    'livePaused',
-    'vmotionPaused',
-  ],
-  [LIVE_PAUSE, 'liveMigrationCompleted', 'vmotionCompleted'],
-  [move('Move other machines first'), 'liveMigrationStarted', 'migrationStarted', 'vmotionStarted'],
+/**
+ * Work that has no job. The engine records its beginning and its completion as two events, which are about the same
+ * object `of`. Without `of`, the first is the cause of the second. Work that is never completed is no task.
+ */
+export type Task = { stage: Stage; from: SimEventName[]; to: SimEventName[]; of?: keyof Ids };
+
+const task = (stage: Stage, from: Task['from'], to: Task['to'], of?: Task['of']): Task => ({
+  stage,
+  from,
+  to,
+  ...(of && { of }),
+});
+
+/** The tasks that leave something finished, so that a bar can consist of them. */
+export const WORK_TASKS: readonly Task[] = [
+  task(
+    START_HOST,
+    ['hostPoweredOn', 'hostTurnedOn', 'hostReboots', 'hostStopError'],
+    ['hostBooted', 'hostStarted'],
+    'host',
+  ),
+  task(work('Form the cluster'), ['clusterForming'], ['clusterFormed'], 'cluster'),
+  task(work('Join the cluster'), ['serviceStarted'], ['nodeJoined'], 'node'),
+  task(work('Start {vm}'), ['vmStarting'], ['applicationReady'], 'vm'),
+  task(COPY_MEMORY, ['liveShellReady'], ['livePaused'], 'vm'),
+  task(work('Switch the storage path'), ['storagePathLost'], ['storagePathSwitched'], 'host'),
+  task(work('Switch the controller'), ['controllerFailedOver'], ['arrayGoesOn'], 'array'),
+  task(work('Rebuild the array'), ['arrayDegraded'], ['arrayRebuilt'], 'array'),
+  task(wait('Wait for the drive'), ['poolDrivePulled'], ['poolDriveRetired'], 'host'),
+  task(REPAIR_COPIES, ['poolRepairStarted'], ['poolVolumeHealthy']),
+  task(COPY_CHANGES, ['replicaCopying'], ['replicaCopied'], 'vm'),
+  task(work('Compare the copies'), ['replicaComparing'], ['replicaCompared'], 'vm'),
+  task(COPY_CHANGES, ['replicationResumed'], ['replicationResynchronized'], 'array'),
+  task(work('Merge the checkpoint'), ['mergeStarted'], ['mergeCompleted'], 'vm'),
+  task(
+    work('Fail over the application'),
+    ['applicationFailsOver', 'applicationMoves'],
+    ['applicationOnline'],
+  ),
+  task(work('Start the application'), ['applicationStarts'], ['applicationOnline']),
 ];
 
-/** What the time before an event was spent on. */
-export const STAGE_BEFORE: Partial<Record<SimEventName, Stage>> = Object.fromEntries(
-  STAGES.flatMap(([stage, ...events]) => events.map((event) => [event, stage])),
-);
+/** These also explain why a machine or a service stayed down. Alone, they would announce an end that is none. */
+export const WAIT_TASKS: readonly Task[] = [
+  ...WORK_TASKS,
+  task(SHUT_DOWN, ['guestShuttingDown'], ['vmShutDownInside']),
+  task(work('Form the cluster'), ['guestNodeStops', 'guestBooted'], ['guestClusterForms']),
+  task(DETECT, ['vmShutDownInside'], ['resourceFailed']),
+  task(DETECT, ['guestHung', 'guestStopped'], ['guestSilent']),
+  task(DETECT, ['vmDisconnected'], ['protectedNetworkLost']),
+  task(DETECT, ['vmDied', 'vmDisconnected', 'vmWithoutLink', 'vmSaving', 'guestHung'], ['guestNodeRemoved']),
+  task(HANDOVER, ['groupMoving', 'groupFailingOver', 'groupTakenOver'], ['groupOwnerChanged'], 'group'),
+  task(BRING_ONLINE, ['groupGoingOnline', 'resourceRestarting'], ['configurationOnline'], 'group'),
+  task(BRING_ONLINE, ['diskReserved'], ['diskOnline', 'volumeBack', 'volumeGoesOn']),
+  task(ATTEMPT, ['resourceFailed'], ['resourceRestarting', 'groupFailingOver', 'groupFailed'], 'group'),
+  task(ATTEMPT, ['resourceRestarting', 'groupGoingOnline'], ['resourceFailed'], 'group'),
+  task(RESTART, ['faultHealed'], ['applicationReady']),
+  task(work('Restart the Cluster service'), ['serviceKilled', 'serviceStopped'], ['serviceStarted']),
+  task(wait('Move other machines first'), ['liveMigrationQueued'], ['liveMigrationStarted'], 'vm'),
+  task(wait('Wait for the next attempt'), ['groupFailed'], ['groupRetried', 'witnessRetried']),
+  task(wait('Wait out the quarantine'), ['nodeQuarantined'], ['quarantineEnded'], 'node'),
+];
 
-/** The same for any other event that no job accounts for. */
-export const STAGE_OF_AREA: Record<EventArea, Stage> = {
-  order: WAIT_FOR_YOU,
-  power: work('Start the host'),
-  network: DETECT,
-  heartbeat: DETECT,
-  quorum: DETECT,
-  node: work('Update the membership'),
-  group: HANDOVER,
-  disk: HANDOVER,
-  vm: HANDOVER,
-  guests: work('Fail over the application'),
-  job: work('Finish the job'),
-};
+/** Shorter names for steps of jobs. Any other step keeps its own. */
+export const STEP_STAGES: readonly [step: RegExp, stage: Stage][] = [
+  [/^Make the copies writable$/, work('Fail over storage')],
+  [/^Start (domain controllers|.* servers)$/, START_ORDER],
+  [/^Boot$/, START_HOST],
+  [/^Take offline, change the owner node/, HANDOVER],
+  [/^Copy memory while/, COPY_MEMORY],
+];
 
 /** The events with which a machine that has kept its memory runs again, by how it moved. */
 export const MOVE_EVENTS: ReadonlyMap<SimEventName, 'live' | 'quick'> = new Map([
@@ -112,30 +116,34 @@ export const MOVE_EVENTS: ReadonlyMap<SimEventName, 'live' | 'quick'> = new Map(
 ]);
 
 /** Nobody could see a shorter stage, or read its label. */
-const MIN_STAGE_MS = 2 * SECOND;
+export const MIN_STAGE_MS = 2 * SECOND;
 
-/**
- * Simplifies stages that end at `to`. A handover is *Move disk* before memory is restored, and part of a restart that
- * follows it. A very short stage joins the next one, unless it belongs to a migration.
- */
-export const withoutDetail = <M extends StageMark>(all: readonly M[], to: SimMs): M[] => {
+const OF_CLUSTER = new Set([HANDOVER, BRING_ONLINE, ATTEMPT].map(({ label }) => label));
+
+/** A handover is *Move disk* before memory is restored, and part of a restart or an attempt that follows it. */
+const withHandoversNamed = (all: readonly StageMark[]): StageMark[] => {
   const named = [...all];
   for (let i = named.length - 2; i >= 0; i -= 1) {
-    const next = named[i + 1];
-    if (named[i].label !== HANDOVER.label) continue;
-    if (next.label === RESTART.label) named[i] = { ...named[i], ...RESTART };
-    if (next.label === RESTORE_MEMORY.label || next.label === MOVE_DISK.label)
-      named[i] = { ...named[i], ...MOVE_DISK };
+    const [{ label, at }, next] = [named[i], named[i + 1].label];
+    if (!OF_CLUSTER.has(label)) continue;
+    if (next === ATTEMPT.label) named[i] = { ...ATTEMPT, at };
+    if (next === RESTART.label) named[i] = { ...RESTART, at };
+    if (next === RESTORE_MEMORY.label || next === MOVE_DISK.label) named[i] = { ...MOVE_DISK, at };
   }
-  const distinct = named.filter(({ label }, i) => label !== named[i - 1]?.label);
-  const marks: M[] = [];
+  return named.filter(({ label }, i) => label !== named[i - 1]?.label);
+};
+
+/** Simplifies stages that end at `to`. A very short stage joins the next one, unless it belongs to a migration. */
+export const withoutDetail = (all: readonly StageMark[], to: SimMs): StageMark[] => {
+  const distinct = withHandoversNamed(all);
+  const marks: StageMark[] = [];
   let at = distinct.at(0)?.at ?? to;
   for (const [i, mark] of distinct.entries()) {
     const end = distinct.at(i + 1)?.at;
     const isShort = (end ?? to) - mark.at < (mark.isOfMove ? 1 : MIN_STAGE_MS);
     if (isShort && (end !== undefined || marks.length > 0)) continue;
-    if (marks.at(-1)?.label !== mark.label) marks.push({ ...mark, at });
+    marks.push({ ...mark, at });
     at = end ?? to;
   }
-  return marks;
+  return withHandoversNamed(marks);
 };

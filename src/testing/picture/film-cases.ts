@@ -1,7 +1,9 @@
 /** Every fault and every move that a sample accepts, each on one of the objects that it can hit. */
 import { readdirSync } from 'node:fs';
 import { FAULT_KINDS } from '../../domain/faults.ts';
-import { MINUTE } from '../../domain/units.ts';
+import type { Film } from '../../domain/film/film.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
 import { lazyCopy } from '../../engine/kernel/lazy-copy.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
@@ -63,3 +65,26 @@ export const filmCasesOf = (sample: string): FilmCase[] => {
   for (const move of MOVES) for (let i = 0; i < 60; i += 1) draw(move);
   return [...found.values()];
 };
+
+/** The second action of a pair comes while a failure is detected, during a restart, and after most films. */
+const DELAYS = [5 * SECOND, 45 * SECOND, 200 * SECOND, 20 * MINUTE];
+
+export type FilmPair = { first: FilmCase; second: FilmCase; delayMs: number };
+
+/** Returns all ordered pairs. They take the delays in turn. */
+export const pairsOf = (cases: readonly FilmCase[]): FilmPair[] =>
+  cases.flatMap((first, i) =>
+    cases.map((second, k) => ({ first, second, delayMs: DELAYS[(i + k) % DELAYS.length] })),
+  );
+
+/** Plays a pair, and yields the film of its second action, unless that is refused, and then that of repairing all faults. */
+export function* filmsOfPair(engine: Engine, { first, second, delayMs }: FilmPair): Generator<Film> {
+  engine.order(first.name, first.args as never);
+  engine.runUntil(engine.world.now + delayMs);
+  if (engine.order(second.name, second.args as never).ok) yield answer(engine, 'film', {})!;
+  engine.runUntil(engine.world.now + 5 * MINUTE);
+  const repairs = Object.values(engine.world.faults).map(({ id }) =>
+    engine.order('healFault', { fault: id }),
+  );
+  if (repairs.some(({ ok }) => ok)) yield answer(engine, 'film', {})!;
+}

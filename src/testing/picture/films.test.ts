@@ -1,10 +1,7 @@
 /** Every sample with every fault and move that it accepts: the film, the band during it, and the way back after it. */
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { PlanStep } from '../../domain/outages/recovery-plan.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
-import type { IncidentPart } from '../../domain/services/business-impact.ts';
-import { fewParts } from '../../engine/answers/incident-ending.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { fork, type Engine } from '../../engine/engine.ts';
 import { hashOf } from '../../engine/kernel/hash.ts';
@@ -12,14 +9,18 @@ import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { runToCompletion } from '../../lib/slices.ts';
 import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { filmCasesOf, openSample, SAMPLE_NAMES } from './film-cases.ts';
-import { IS_THOROUGH } from '../sample-size.ts';
+import { unrecordedParts } from './bar-records.ts';
+import { filmCasesOf, filmsOfPair, openSample, pairsOf, SAMPLE_NAMES } from './film-cases.ts';
+import { eachNth, IS_THOROUGH } from '../sample-size.ts';
 import { screenTimeOf, untrueFilm } from '../sweep/checks/film.ts';
 import { misshapen, untrueHeadline } from '../sweep/checks/headline.ts';
 import { checkWayBack } from '../sweep/checks/way-back.ts';
 
 /** A fixed sample takes each nth case, from another one in each datacenter, so that every kind has its turn. */
 const NTH = IS_THOROUGH ? 1 : SAMPLE_NAMES.length;
+
+/** A sample has about 3,000 pairs. A prime takes both of their actions from all over the list. */
+const NTH_PAIR = 331;
 
 /** How long the administrator thinks at a stop. */
 const DECIDING_MS = 5 * MINUTE;
@@ -48,9 +49,7 @@ const untrueFilmOfWayBack = (engine: Engine, isStop: boolean): string[] => {
       isStop &&
       ending?.machine?.from !== undefined &&
       ending.machine.from <= since - DECIDING_MS &&
-      !ending.parts.some(
-        ({ label, ms }) => (label === 'Wait for you' || label === 'Other steps') && ms >= DECIDING_MS,
-      ),
+      !ending.parts.some(({ label, ms }) => label === 'Wait for you' && ms >= DECIDING_MS),
     'time in all': Math.abs((ending?.ms ?? 0) - said) > SECOND,
     'cost in all': Math.abs((ending?.cost ?? 0) - cost) > 0.5 + cost / 100,
   }).flatMap(([what, isWrong]) =>
@@ -59,7 +58,8 @@ const untrueFilmOfWayBack = (engine: Engine, isStop: boolean): string[] => {
 };
 
 describe.each(SAMPLE_NAMES.filter((name) => name !== 'bare-hosts'))('given the sample %s', (sample) => {
-  const cases = filmCasesOf(sample).filter((_, i) => i % NTH === SAMPLE_NAMES.indexOf(sample) % NTH);
+  const all = filmCasesOf(sample);
+  const cases = all.filter((_, i) => i % NTH === SAMPLE_NAMES.indexOf(sample) % NTH);
 
   it.each(cases)('when $title, then its film is short and true, and the way back is as announced', (one) => {
     const engine = openSample(sample);
@@ -68,7 +68,7 @@ describe.each(SAMPLE_NAMES.filter((name) => name !== 'bare-hosts'))('given the s
     const before = hash();
     const film = answer(engine, 'film', {})!;
     expect(hash()).toBe(before);
-    expect([...untrueFilm(engine), ...untrueHeadline(engine)]).toEqual([]);
+    expect([...untrueFilm(engine), ...untrueHeadline(engine), ...unrecordedParts(engine, film)]).toEqual([]);
 
     const lab = consoleOf(engine);
     const band = (at: number) => {
@@ -86,10 +86,19 @@ describe.each(SAMPLE_NAMES.filter((name) => name !== 'bare-hosts'))('given the s
     expect(answer(engine, 'film', {})).toEqual(film);
 
     expect(untrueFilmOfWayBack(fork(engine), isStop)).toEqual([]);
+    const since = engine.world.now;
     const { way, wrong } = checkWayBack(engine);
-    expect(wrong).toEqual([]);
+    expect([...wrong, ...unrecordedParts(engine, answer(engine, 'film', { since })!)]).toEqual([]);
     expect(!isStop || way.stages.length > 0 || way.remains.isHindered).toBe(true);
   });
+
+  it.each(eachNth(NTH_PAIR, pairsOf(all)))(
+    'when $second.title follows $first.title, then each part of a bar is a record, at its time and of its length',
+    (pair) => {
+      const engine = openSample(sample);
+      for (const film of filmsOfPair(engine, pair)) expect(unrecordedParts(engine, film)).toEqual([]);
+    },
+  );
 });
 
 const barOf = (engine: ReturnType<typeof openSample>) => {
@@ -116,8 +125,8 @@ it('given a lost site, then the wait for it is a part of its own', () => {
   const engine = openSample('four-in-two-sites');
   accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
   expect(barOf(engine)).toEqual({
-    parts: ['Detect 29', 'Wait for Site A 240', 'Fail over storage 31', 'Restart 158'],
-    seconds: 23,
+    parts: ['Detect 22', 'Arbitrate 7', 'Wait for Site A 240', 'Fail over storage 30', 'Restart 158'],
+    seconds: 28,
   });
 });
 
@@ -127,7 +136,12 @@ it('given a site that is failed over a minute after its loss, then the bar shows
   expect(answer(engine, 'film', {})).toMatchObject({ outcome: 'waitsForYou', ending: null });
   engine.runUntil(engine.world.now + 60 * SECOND);
   accepted(engine, 'failOverSite', { site: 'site:1', to: null, forced: true, updateDns: true });
-  expect(barOf(engine).parts.slice(0, 3)).toEqual(['Detect 14', 'Wait for you 46', 'Fail over storage 300']);
+  expect(barOf(engine).parts.slice(0, 4)).toEqual([
+    'Detect 7',
+    'Arbitrate 7',
+    'Wait for you 46',
+    'Fail over storage 300',
+  ]);
 });
 
 it('given an isolated host beside a working array, then people wait for the host, and not for storage', () => {
@@ -170,7 +184,7 @@ it('given machines that stay down, when Return to normal repairs and then moves 
   expect(ending!.cost).toBeCloseTo(answer(engine, 'cost', { from: 0 }).total);
 });
 
-it('given replicas that have taken over, when the way back gives up the former primaries, then the band does not say that nothing was lost', () => {
+it('given replicas that have taken over, when the way back gives up the former primaries, then the band says how much was lost', () => {
   const engine = openSample('replica');
   accepted(engine, 'injectFault', { fault: { kind: 'siteLoss', site: 'site:1' } });
   for (const { id } of Object.values(engine.world.vms))
@@ -180,26 +194,8 @@ it('given replicas that have taken over, when the way back gives up the former p
   checkWayBack(engine);
   expect(consoleOf(engine).overviewHeadline(answer(engine, 'film', { since }))).toMatchObject({
     tone: 'warning',
-    detail: expect.stringMatching(/the last work of the former primaries was lost\.$/),
+    detail: expect.stringMatching(/, and up to 1 min.* of saved work was lost\.$/),
   });
-});
-
-it('given more parts than fit, then those of the machine and the others each keep their sum', () => {
-  const part = fc.record({
-    label: fc.integer({ min: 1, max: 9 }).map(String),
-    kind: fc.constant('starting' as const),
-    ms: fc.integer({ min: 1, max: 1_000 }),
-    isOfMachine: fc.boolean(),
-  });
-  const sums = (parts: readonly IncidentPart[]) =>
-    [true, false].map((is) => sumOf(parts, ({ isOfMachine, ms }) => (isOfMachine === is ? ms : 0)));
-  fc.assert(
-    fc.property(fc.array(part, { maxLength: 20 }), (parts) => {
-      expect(fewParts(parts).length).toBeLessThanOrEqual(5);
-      expect(sums(fewParts(parts))).toEqual(sums(parts));
-    }),
-    { seed: 1 },
-  );
 });
 
 it.each([
@@ -207,17 +203,18 @@ it.each([
   ['hyperconverged', 'updateCluster', { updates: 'next', afterward: 'spread' }],
   ['three-nodes', 'updateCluster', { updates: 'next', afterward: 'spread' }],
 ] as const)(
-  'given %s and %s, then the bar counts as moves only the time in which machines move',
+  'given %s and %s, then the bar has the turn of each host, and the repairs between them',
   (sample, name, args) => {
     const engine = openSample(sample);
     accepted(engine, name, { cluster: 'cluster:1', ...args });
-    const { ending, scenes, to } = answer(engine, 'film', {})!;
-    engine.runUntil(to);
-    const said = sumOf(scenes, (it) => (it.label.startsWith('Move ') ? it.to - it.from : 0));
-    const moving = sumOf(Object.values(engine.world.migrations), (it) => it.endedAt! - it.startedAt);
-    expect(said).toBeGreaterThan(0);
-    expect(said).toBeLessThan(moving + MINUTE);
-    expect(ending!.parts.some(({ label }) => label === 'Repair the copies')).toBe(sample !== 'three-nodes');
+    const film = answer(engine, 'film', {})!;
+    const labels = film.ending!.parts.map(({ label }) => label);
+    const verb = name === 'updateCluster' ? 'Update' : 'Upgrade';
+    expect(labels).toEqual(
+      expect.arrayContaining(Object.values(engine.world.hosts).map((it) => `${verb} ${it.name}`)),
+    );
+    expect(labels.includes('Repair the copies')).toBe(sample !== 'three-nodes');
+    expect(unrecordedParts(engine, film)).toEqual([]);
   },
 );
 
@@ -229,7 +226,5 @@ it('given ransomware, when the way back fails over to a replica and back, then t
   engine.runUntil(since + 10 * MINUTE);
   checkWayBack(engine);
   const { detail } = consoleOf(engine).overviewHeadline(answer(engine, 'film', { since }));
-  expect(detail).toBe(
-    '1 replica took over and failed back, and the last work of the former primary was lost.',
-  );
+  expect(detail).toMatch(/^1 replica took over and failed back.*, and \d.* of saved work was lost\.$/);
 });

@@ -1,9 +1,7 @@
 /** The query `film`: what follows from the last action, from its start until nothing more happens without a person. */
 import type { SimEvent } from '../../../domain/events.ts';
-import { isActionEvent, type Film, type FilmEnding, type FilmScene } from '../../../domain/film/film.ts';
-import { DETECT, LIVE_PAUSE, type StageMark } from '../../../domain/film/stages.ts';
+import { isActionEvent, type Film, type FilmEnding } from '../../../domain/film/film.ts';
 import type { IncidentPart } from '../../../domain/services/business-impact.ts';
-import type { SimSpan } from '../../../domain/services/intervals.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Sliced } from '../../../lib/slices.ts';
@@ -18,13 +16,13 @@ import {
 import { servicesIn } from '../../business/services/defined.ts';
 import { NOTICED_MS } from '../../business/services/slowness.ts';
 import { allEvents, eventsSince } from '../../kernel/history.ts';
-import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';
-import { marksBefore } from '../critical-path.ts';
-import { barOf, fewParts, isSlow, MAX_PARTS } from '../incident-ending.ts';
+import { barOf, isSlow } from '../incident-ending.ts';
+import { consequencesOf, overlaid, type StageSpan } from '../recorded-work.ts';
 import { QUIET_MS, type Activity } from './activity.ts';
 import { movesIn, waysOf } from './moves.ts';
 import { playAhead } from './play-ahead.ts';
+import { spansOf, workOf } from './work.ts';
 
 /** An action that is over sooner has no bar. */
 const MIN_BAR_MS = SECOND;
@@ -32,37 +30,25 @@ const MIN_BAR_MS = SECOND;
 /** The played copy as its users experience it, and its events from the first action on. */
 type Played = { world: World; events: SimEvent[] } & Pick<Activity, 'last' | 'beforeRest'>;
 
-const scenesOf = (marks: readonly StageMark[], { from, to }: SimSpan): FilmScene[] =>
-  marks
-    .map(({ label, kind, at }, i) => ({
-      label,
-      kind,
-      from: Math.max(from, at),
-      to: Math.min(to, marks[i + 1]?.at ?? to),
-    }))
-    .filter((it) => it.from < it.to);
+/** The clock also has to get through the time in which events follow each other without any work. */
+const NO_WORK = { label: 'No recorded work', kind: 'working' } as const;
 
-/** Returns the stages of the whole film as if nobody waited. */
-const workMarks = ({ world, events, last }: Played, from: SimMs): StageMark[] =>
-  marksBefore(world, events, from, last).map((mark) =>
-    mark.label === LIVE_PAUSE.label ? mark : { ...mark, kind: 'working' },
+/** Returns the scenes within an incident. Those before its last wait are the action's work, but people wait in them. */
+const spansOfIncident = (world: World, incident: FoundIncident, work: readonly StageSpan[]): StageSpan[] =>
+  overlaid(
+    [
+      ...(incident.isOpen ? [] : spansOf(barOf(world, incident).stages, incident.to)),
+      ...work.map((it): StageSpan => ({ ...it, kind: 'down' })),
+    ],
+    incident,
   );
 
-/** Lays the stages of an incident over the others. Those before its last wait stay, but people wait in them. */
-const withIncident = (marks: readonly StageMark[], incident: SimSpan, stages: readonly StageMark[]) => {
-  const within = (from: SimMs, to: SimMs) =>
-    scenesOf(marks, { from, to }).map(({ label, kind, from: at }) => ({ label, kind, at }));
-  const own = Math.min(incident.to, Math.max(incident.from, stages.at(0)?.at ?? Infinity));
-  return [
-    ...within(0, incident.from),
-    ...within(incident.from, own).map((mark): StageMark => ({ ...mark, kind: 'down' })),
-    ...scenesOf(stages, { from: own, to: incident.to }).map((it) => ({ ...it, at: it.from })),
-    ...within(incident.to, Infinity),
-  ];
-};
-
-const merged = (marks: readonly StageMark[]): StageMark[] =>
-  marks.filter(({ label, kind }, i) => label !== marks[i - 1]?.label || kind !== marks[i - 1].kind);
+/** Adds up neighbors with the same name. Parts that are apart in time stay apart. */
+const joined = (parts: readonly IncidentPart[]): IncidentPart[] =>
+  parts.reduce<IncidentPart[]>((all, part) => {
+    const last = all.at(-1);
+    return last?.label === part.label ? all.with(-1, { ...last, ms: last.ms + part.ms }) : [...all, part];
+  }, []);
 
 /** Returns when the datacenter comes to rest, and all people who are not waiting for an administrator work again. */
 const stopOf = ({ world, last, beforeRest }: Played, { from, hindrances }: FoundIncident): SimMs =>
@@ -98,7 +84,7 @@ const endingOfIncidents = ({ world, events }: Played, incidents: readonly FoundI
     from: incidents[0].from,
     at: incidents.at(-1)!.to,
     ms: sumOf(incidents, (it) => affectedMs(it)),
-    parts: fewParts(
+    parts: joined(
       incidents.flatMap((it) =>
         it === longest
           ? parts
@@ -108,29 +94,28 @@ const endingOfIncidents = ({ world, events }: Played, incidents: readonly FoundI
     machine,
     cost: hindrances.some(({ isPriced }) => isPriced) ? sumOf(incidents, costOf) : null,
     moves,
-    ways: move ? waysOf(world, move, machine!.ms) : null,
+    ways: move ? waysOf(world, move, machine!.from) : null,
   };
 };
 
-const endingOfWork = ({ world, events }: Played, scenes: FilmScene[], span: SimSpan): FilmEnding | null => {
-  if (span.to - span.from < MIN_BAR_MS) return null;
-  const moves = movesIn(world, events);
-  const parts = scenes.map(({ label, kind, from, to }) => ({
-    label,
-    kind,
-    ms: to - from,
-    isOfMachine: false,
-  }));
-  // A job that takes the hosts in turn repeats its steps for each.
-  const ofAllHosts = (part: IncidentPart) => {
-    const host = allOf(world.hosts).find(({ name }) => part.label.endsWith(` ${name}`));
-    return host ? { ...part, label: `${part.label.slice(0, -host.name.length)}the hosts` } : part;
-  };
+/** Returns null unless records account for all the time from the action until everything is over. */
+const endingOfRecords = (
+  { world, events }: Played,
+  { spans, isWhole }: ReturnType<typeof workOf>,
+): FilmEnding | null => {
+  const [from, at] = [events[0].at, spans.at(-1)?.to ?? 0];
+  if (!isWhole || at - from < MIN_BAR_MS) return null;
+  const moves = movesIn(world, consequencesOf(events.filter(isActionEvent), events));
   return {
-    from: span.from,
-    at: span.to,
-    ms: span.to - span.from,
-    parts: fewParts(parts.length > MAX_PARTS ? parts.map(ofAllHosts) : parts),
+    from,
+    at,
+    ms: at - from,
+    parts: spans.map(({ label, kind, ...span }) => ({
+      label,
+      kind,
+      ms: span.to - span.from,
+      isOfMachine: false,
+    })),
     machine: null,
     cost: 0,
     moves,
@@ -148,17 +133,22 @@ function* describe(played: Played, now: SimMs): Sliced<Omit<Film, 'because' | 's
   const incident = incidents.at(-1);
   const to = incident?.isOpen ? stopOf(played, incident) : Math.max(last.at, incident?.to ?? 0);
   const span = { from, to };
-  const work = workMarks(played, from);
-  let marks: StageMark[] = work.length > 0 ? work : [{ ...DETECT, kind: 'working', at: from }];
-  for (const one of incidents) marks = withIncident(marks, one, one.isOpen ? [] : barOf(world, one).stages);
-  const scenes = scenesOf(merged(marks), span);
+  const work = workOf(
+    world,
+    events.filter(({ id }) => id <= last.id),
+  );
+  const allWork = [...work.spans, { ...NO_WORK, ...span }];
+  const scenes = overlaid(
+    [...incidents.flatMap((it) => spansOfIncident(world, it, allWork)), ...allWork],
+    span,
+  );
   const film = {
     ...span,
-    scenes,
+    scenes: scenes.map(({ isOfMove: _, ...scene }) => scene),
     returnsAt: incidents.flatMap((it) => (it.isOpen ? [] : it.to)),
     ending: null,
   };
-  if (!incident) return { ...film, outcome: 'keptWorking', ending: endingOfWork(played, scenes, span) };
+  if (!incident) return { ...film, outcome: 'keptWorking', ending: endingOfRecords(played, work) };
   if (incident.isOpen) return { ...film, outcome: 'waitsForYou' };
   return { ...film, outcome: 'worksAgain', ending: endingOfIncidents(played, incidents) };
 }

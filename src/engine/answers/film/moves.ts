@@ -9,6 +9,7 @@ import { machineOutages } from '../../business/money/losses.ts';
 import { predictLive } from '../../hyperv/live-migration.ts';
 import { predictMigrations } from '../../hyperv/migration-forecast.ts';
 import type { World } from '../../kernel/world.ts';
+import { isMigration } from '../outage-stages.ts';
 
 const DEPARTURES: ReadonlySet<string> = new Set<SimEvent['kind']>([
   'vmDied',
@@ -37,18 +38,18 @@ export const movesIn = (world: World, events: readonly SimEvent[]): FilmMove[] =
   });
 };
 
-/** Returns null unless a machine migrated within a cluster. `downMs`: its downtime, if not that of its last outage. */
+/** Returns null unless a machine migrated within a cluster. `since`: the start of its outage, if that is not its last. */
 export const waysOf = (
   world: World,
   { vm, from, to, how }: FilmMove,
-  downMs?: SimMs,
+  since?: SimMs,
 ): MigrationWays | null => {
   const { group } = world.vms[vm];
-  const outage = machineOutages(world).findLast((it) => it.vm === vm);
+  const outage = machineOutages(world).findLast((it) => it.vm === vm && it.from === (since ?? it.from));
   const isWithin = world.hosts[from]?.cluster === world.hosts[to].cluster;
-  if (how === 'restart' || !group || !isWithin || !outage?.planned || outage.to === null) return null;
+  if (how === 'restart' || !group || !isWithin || !outage?.to || !isMigration(world, outage)) return null;
   const [{ saveMs, ownerMs, restoreMs }] = predictMigrations(world, [vm], from, to);
-  const ms = downMs ?? outage.to - outage.from;
+  const ms = outage.to - outage.from;
   return {
     vm,
     taken: how,

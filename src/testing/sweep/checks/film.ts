@@ -29,9 +29,8 @@ const misshapen = (film: Film): string[] => {
   const { from, to, scenes, ending } = film;
   const isCovered = [...scenes, { from: to }].every((it, i) => it.from === (scenes[i - 1]?.to ?? from));
   const isBar = ({ parts, ms }: NonNullable<typeof ending>) =>
-    parts.length <= 5 &&
     sumOf(parts, (it) => it.ms) === ms &&
-    parts.every((it) => it.ms > 0 && !STATES.test(it.label));
+    parts.every((it, i) => it.ms > 0 && it.label !== parts[i - 1]?.label && !STATES.test(it.label));
   return [
     ...judge('length', Math.round(screenTimeOf(film)) <= LONGEST_MS, screenTimeOf(film)),
     ...judge('scenes', isCovered, { from, to, scenes }),

@@ -1,5 +1,6 @@
 /** Who starts a film, what holds it, and what ends it. The clock is paused, so the film waits while the test looks. */
 import { expect, test } from '@playwright/test';
+import type { Film } from '../../src/domain/film/film.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 
@@ -50,6 +51,16 @@ test('given a datacenter, when a person acts, then a film paces the clock until 
     await lab.pause();
   });
 
+  await test.step('its parts are to scale', async () => {
+    const widths = await lab.ending
+      .locator('p > b')
+      .evaluateAll((all) => all.map((it) => it.getBoundingClientRect().width));
+    const { film } = await lab.read<{ film: Film }>('/film');
+    const total = widths.reduce((sum, it) => sum + it);
+    for (const [i, { ms }] of film.ending!.parts.entries())
+      expect(Math.abs(widths[i] - (total * ms) / film.ending!.ms)).toBeLessThan(4);
+  });
+
   await test.step('the quick migration that is offered next ends beside the other ways to move', async () => {
     await page.getByRole('button', { name: /^Quick migrate VM-SQL01/ }).click();
     await expectPaced(true);
@@ -70,4 +81,37 @@ test('given a datacenter, when a person acts, then a film paces the clock until 
     await speed.selectOption('film');
     await expectPaced(true);
   });
+});
+
+test('given a failover that is over, when a person goes back into it and continues, then the rest plays as a film', async ({
+  page,
+}) => {
+  const lab = await Lab.open(page);
+  await lab.runFile(sample('reference'), 60_000);
+  await page.getByRole('button', { name: 'Cut the power to HVNODE02' }).click();
+  await lab.advance(200_000);
+  await lab.ending.waitFor();
+
+  await test.step('the opened strip leaves the links to the views free, and Esc closes it', async () => {
+    const zoom = page.getByRole('button', { name: 'Zoom in' });
+    await lab.strip.hover();
+    await expect(zoom).toBeVisible();
+    const covered = await page.getByRole('link', { name: /^(Plan|Jobs and Events)$/ }).evaluateAll((links) =>
+      links.map((link) => {
+        const { x, y, width, height } = link.getBoundingClientRect();
+        return !link.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      }),
+    );
+    expect(covered).toEqual([false, false]);
+    await page.keyboard.press('Escape');
+    await expect(zoom).toBeHidden();
+  });
+
+  await lab.strip.press('PageUp');
+  await lab.strip.press('PageUp');
+  await expect(lab.ending).toBeHidden();
+  await page.getByRole('button', { name: 'Continue from here' }).click();
+  await page.getByRole('button', { name: /^Continue from \d/ }).click();
+  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('film');
+  await expect.poll(async () => 'filmSpeed' in (await lab.read<object>('/transport'))).toBe(true);
 });

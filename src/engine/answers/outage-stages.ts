@@ -138,7 +138,7 @@ const reasonsIn = (known: Known, span: SimSpan): StageMark[] => {
     ...allOf(world.jobs).flatMap((job) => (causes.has(job.because) ? stepSpansOf(world, job) : [])),
     { ...WAIT_FOR_RECOVERY, ...span },
   ];
-  return overlaid(spans, span).map(({ from, to: _, ...stage }) => ({ ...stage, at: from }));
+  return overlaid(spans, span).map((it) => ({ ...it, at: it.from }));
 };
 
 const clusterOf = ({ groups }: World, { group }: Vm) => (group ? groups[group].cluster : undefined);

@@ -15,7 +15,7 @@ it('given any parts, then each is as wide as its share, and the labels neither o
     let [x, reached] = [0, -0.001];
     for (const [i, { w, label }] of placed.entries()) {
       expect(w).toBeCloseTo(2 + (room * parts[i].ms) / total);
-      if (label) expect(x + label.x).toBeGreaterThanOrEqual(reached);
+      expect(label ? x + label.x : Infinity).toBeGreaterThanOrEqual(reached);
       if (label) reached = x + label.x + label.w;
       x += w + 2;
     }

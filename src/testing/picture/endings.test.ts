@@ -115,12 +115,12 @@ it('given ransomware, when a backup runs before the restore, then it is no part 
 
 it('given an update that goes on, when a short action ends, then the band does not call it finished', () => {
   const [alone, engine] = [openSample('three-nodes'), openSample('three-nodes')];
-  const fault = { kind: 'storagePathLoss', host: 'host:3', path: 'active' } as const;
-  inject(alone, fault);
-  expect(endOf(alone).labels).toEqual(['Switch the storage path']);
+  const reset = (it: Engine) => accepted(it, 'resetVm', { vm: vmNamed(it, 'VM-DC02') });
+  reset(alone);
+  expect(endOf(alone).labels).toEqual(['Restart']);
   accepted(engine, 'updateCluster', { cluster: 'cluster:1', updates: 'next', afterward: 'spread' });
   wait(engine, 5 * MINUTE);
-  inject(engine, fault);
+  reset(engine);
   expect(endOf(engine).film.ending).toBeNull();
 });
 

@@ -144,7 +144,7 @@ function* describe(played: Played, now: SimMs): Sliced<Omit<Film, 'because' | 's
   );
   const film = {
     ...span,
-    scenes: scenes.map(({ isOfMove: _, ...scene }) => scene),
+    scenes: scenes.map((it) => ({ label: it.label, kind: it.kind, from: it.from, to: it.to })),
     returnsAt: incidents.flatMap((it) => (it.isOpen ? [] : it.to)),
     ending: null,
   };

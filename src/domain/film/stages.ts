@@ -20,11 +20,11 @@ export const RESTART = work('Restart');
 export const SAVE_MEMORY = move('Save memory');
 export const MOVE_DISK = move('Move disk');
 export const RESTORE_MEMORY = move('Restore memory');
-export const COPY_MEMORY = move('Copy memory while {vm} keeps running');
+const COPY_MEMORY = move('Copy memory while {vm} keeps running');
 export const LIVE_PAUSE = move('Pause');
 export const SHUT_DOWN = work('Shut down');
 export const HANDOVER = work('Change the owner');
-export const START_HOST = work('Start {host}');
+const START_HOST = work('Start {host}');
 export const REPAIR_COPIES = work('Repair the copies');
 export const WAIT_FOR_YOU = wait('Wait for you');
 export const WAIT_FOR_HOST = wait('Wait for the host');
@@ -100,13 +100,17 @@ export const WAIT_TASKS: readonly Task[] = [
 ];
 
 /** Shorter names for steps of jobs. Any other step keeps its own. */
-export const STEP_STAGES: readonly [step: RegExp, stage: Stage][] = [
-  [/^Make the copies writable$/, work('Fail over storage')],
-  [/^Start (domain controllers|.* servers)$/, START_ORDER],
-  [/^Boot$/, START_HOST],
-  [/^Take offline, change the owner node/, HANDOVER],
-  [/^Copy memory while/, COPY_MEMORY],
-];
+export const STEP_STAGES: ReadonlyMap<string, Stage> = new Map([
+  ['Make the copies writable', work('Fail over storage')],
+  ['Start domain controllers', START_ORDER],
+  ['Start database servers', START_ORDER],
+  ['Start mail and file servers', START_ORDER],
+  ['Start application servers', START_ORDER],
+  ['Start web servers', START_ORDER],
+  ['Boot', START_HOST],
+  ['Take offline, change the owner node, bring online', HANDOVER],
+  ['Copy memory while the virtual machine is running', COPY_MEMORY],
+]);
 
 /** The events with which a machine that has kept its memory runs again, by how it moved. */
 export const MOVE_EVENTS: ReadonlyMap<SimEventName, 'live' | 'quick'> = new Map([

@@ -24,8 +24,8 @@ const named = (world: World, stage: Stage, ids: { [K in keyof Ids]?: Ids[K] | nu
 /** Returns the steps that a job has begun. The job of a migration ends with a refresh of the manager's data, which changes nothing. */
 export const stepSpansOf = (world: World, job: Job): StageSpan[] =>
   job.steps.flatMap(({ name, since, endedAt }) => {
-    if (since === null || (job.migration && name.startsWith('Refresh'))) return [];
-    const short = STEP_STAGES.find(([step]) => step.test(name))?.[1];
+    if (since === null || (job.migration && name === 'Refresh the virtual machine')) return [];
+    const short = STEP_STAGES.get(name);
     return { ...(short ? named(world, short, job) : work(name)), from: since, to: endedAt ?? world.now };
   });
 

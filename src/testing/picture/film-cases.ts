@@ -69,7 +69,7 @@ export const filmCasesOf = (sample: string): FilmCase[] => {
 /** The second action of a pair comes while a failure is detected, during a restart, and after most films. */
 const DELAYS = [5 * SECOND, 45 * SECOND, 200 * SECOND, 20 * MINUTE];
 
-export type FilmPair = { first: FilmCase; second: FilmCase; delayMs: number };
+type FilmPair = { first: FilmCase; second: FilmCase; delayMs: number };
 
 /** Returns all ordered pairs. They take the delays in turn. */
 export const pairsOf = (cases: readonly FilmCase[]): FilmPair[] =>

@@ -98,9 +98,7 @@ const withLoss = (account: Account, situation: HeadlineContext): Account | null 
   };
 };
 
-/** Says a problem in full, and without its explanation. */
-const clausesOf = ({ name, text, gist = text }: DatacenterProblem): Forms =>
-  [gist, gist.split(': ')[0]].map((it) => `${name.replace(/^The /, 'the ')} ${it}`);
+const clausesOf = ({ name, text, gist = text }: DatacenterProblem): Forms => [`${name} ${gist}`];
 
 /** A cluster that has lost a host is at risk only if it has none to spare. */
 const isRisk = ({ severity, on }: DatacenterProblem): boolean =>
@@ -119,7 +117,7 @@ const riskOf = (situation: HeadlineContext): { forms: Forms; isGrave: boolean } 
   return other && !endedIn(situation) ? { forms: clausesOf(other), isGrave: false } : null;
 };
 
-/** Good news is amber while something is at risk. The risk takes the place of its reassuring clause, if it has one. */
+/** Good news is amber while something is at risk. The risk then comes first, and its reassuring clause is left out. */
 const withRisk = (account: Account, situation: HeadlineContext): Account => {
   const risk = account.tone === 'good' && riskOf(situation);
   if (!risk) return account;
@@ -127,7 +125,7 @@ const withRisk = (account: Account, situation: HeadlineContext): Account => {
   // After a failure, the clause says whether work was lost, which matters more.
   const first =
     below && !endedIn(situation)
-      ? [...joinedForms(state, risk.forms), ...(risk.isGrave ? risk.forms : [])]
+      ? [...joinedForms(risk.forms, state), ...(risk.isGrave ? risk.forms : [])]
       : [];
   return { ...account, tone: 'warning', why: [...first, ...why], below: [...risk.forms, ...(below ?? why)] };
 };

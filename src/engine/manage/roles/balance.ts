@@ -92,7 +92,7 @@ const balance = (check: 'balance' | 'balanceOnJoin'): Rule<'cluster'> =>
     const cluster = world.clusters[id];
     const isOn =
       check === 'balance' ? balancesRegularly(cluster) : clusterRolesOf(cluster).balancing !== 'off';
-    if (!isOn || cluster.component === null || cluster.updateRun !== null) return;
+    if (!isOn || cluster.component === null || cluster.updateRun?.cau) return;
     if (isBusy(world, id)) return checkIn(ctx, id, check, WHILE_BUSY_MS);
     const momentAt = momentsIn(world);
     const moments = MINUTES_BACK.map((back) => momentAt(Math.max(0, world.now - back * MINUTE)));

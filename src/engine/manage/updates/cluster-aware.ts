@@ -6,6 +6,7 @@ import type { NodeUpdate } from '../../../domain/hosts/updates.ts';
 import { can } from '../../../domain/versions/versions.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { isMovingLive, liveNow } from '../../checks/in-flight.ts';
+import { betterOwners } from '../../cluster/groups/failback-window.ts';
 import { queuedIn } from '../roles/queue.ts';
 import { whyNotWorking } from './readiness.ts';
 import {
@@ -48,6 +49,13 @@ export const isFailingBack = ({ ctx: { world }, cluster, run }: UpdateRunContext
     queuedIn(world, cluster).some((vm) => world.vms[vm].queued!.to === host)
   );
 };
+
+/** Whether a role's own policy fails it back to the node. That begins just after the node is resumed. */
+export const isPreferred = ({ ctx: { world }, cluster, run }: UpdateRunContext): boolean =>
+  world.clusters[cluster].groups.some(
+    (id) =>
+      world.groups[id].autoFailback && betterOwners(world, id).includes(world.hosts[turnOf(run).host].node!),
+  );
 
 export const isOverdue = ({ ctx, run }: UpdateRunContext): boolean =>
   ctx.world.now - run.cau!.since >= RESTART_MS;

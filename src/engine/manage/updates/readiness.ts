@@ -2,6 +2,8 @@
 import type { CauseId, ClusterId, HostId } from '../../../domain/ids.ts';
 import { spareVotesOf } from '../../../domain/clusters/quorum.ts';
 import { hasAssignedVote, isDynamic } from '../../../domain/clusters/votes.ts';
+import { hostAnswers } from '../../../domain/hosts/ping.ts';
+import { isActive } from '../../../domain/machines/vm-status.ts';
 import { livingMembers, shownState } from '../../cluster/membership/component.ts';
 import { votesOf } from '../../cluster/quorum/quorum.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
@@ -87,6 +89,14 @@ export const whyNoSpareVote = (world: ReadWorld, id: ClusterId): UpdateObstacle 
   };
 };
 
+/** An administrator restarts each node from a management computer, and so must reach all of them. */
+export const whyUnreachable = (world: ReadWorld, id: ClusterId): UpdateObstacle | null => {
+  const silent = hostsOf(world, id)
+    .map((host) => world.hosts[host])
+    .find((host) => !hostAnswers({ from: null, links: [] }, host));
+  return silent ? { why: `${silent.name} does not respond on its management network` } : null;
+};
+
 /** Returns the nodes that Cluster-Aware Updating skips: those that it gave up on, and those that are lost now. */
 const failedIn = (world: ReadWorld, id: ClusterId): HostId[] => {
   const { os, updateRun } = world.clusters[id];
@@ -118,27 +128,33 @@ export const whyNotWhole = (
   return whyTooManyFailed(world, id) ?? whyNoSpareVote(world, id);
 };
 
+const lostBesides = (world: ReadWorld, id: ClusterId, out: HostId): HostId[] =>
+  hostsOf(world, id).filter((host) => host !== out && whyLost(world, host) !== null);
+
+/** Returns the virtual machines that have failed since `out` was paused and do not run yet, if another node is lost. */
+export const awaitingFailover = (world: ReadWorld, id: ClusterId, out: HostId) => {
+  if (lostBesides(world, id, out).length === 0) return [];
+  const since = world.nodes[world.hosts[out].node!].pausedSince ?? 0;
+  return world.clusters[id].groups
+    .flatMap((group) => vmsOf(world, group))
+    .map((vm) => world.vms[vm])
+    .filter(({ phase, outage }) => !isActive(phase) && outage?.planned === false && outage.from >= since);
+};
+
 /**
  * Returns why a node that is out for its turn is needed after all, or null. Cluster-Aware Updating tolerates lost nodes,
  * but not if the pool's data or the roles of those nodes now depend on its own (R-1394).
  */
 export const whyNeeded = (world: ReadWorld, id: ClusterId, out: HostId): UpdateObstacle | null => {
-  const lost = hostsOf(world, id).filter((host) => host !== out && whyLost(world, host) !== null);
+  const lost = lostBesides(world, id, out);
   const pool = poolOfCluster(world, id)?.pool;
   // A server that is shutting down, or whose cluster service hangs, still counts in the pool.
   const unnoticed = pool && lost.find((host) => serverIn(pool, host).isPresent);
   if (unnoticed) return whyLost(world, unnoticed);
-  const unhealthy = whyUnhealthy(world, id, out);
-  if (unhealthy !== null || lost.length === 0) return unhealthy;
-  const { pausedSince } = world.nodes[world.hosts[out].node!];
-  const stranded = world.clusters[id].groups
-    .flatMap((group) => vmsOf(world, group))
-    .map((vm) => world.vms[vm])
-    .find(
-      ({ resource, outage }) =>
-        world.resources[resource!].state === 'Failed' && outage !== null && outage.from >= (pausedSince ?? 0),
-    );
-  if (stranded === undefined) return null;
-  const { why, cause } = whyLost(world, lost[0])!;
-  return { why: `${why}, and ${stranded.name} has failed to start`, ...(cause && { cause }) };
+  const failed = awaitingFailover(world, id, out).find(
+    ({ resource }) => world.resources[resource!].state === 'Failed',
+  );
+  if (failed === undefined) return whyUnhealthy(world, id, out);
+  const obstacle = whyLost(world, lost[0])!;
+  return { ...obstacle, why: `${obstacle.why}, and ${failed.name} has failed to start` };
 };

@@ -14,7 +14,15 @@ import { allOf } from '../../kernel/small-tables.ts';
 import { drainVm, endDrain, movableOn } from '../roles/drain.ts';
 import { completeStep, endJob } from '../../vmm/job.ts';
 import { firstToStay } from './moves.ts';
-import { hostsOf, isPaused, whyLost, whyNotWhole, whyTooManyFailed, whyNotWorking } from './readiness.ts';
+import {
+  hostsOf,
+  isPaused,
+  whyLost,
+  whyNotWhole,
+  whyTooManyFailed,
+  whyNotWorking,
+  whyUnreachable,
+} from './readiness.ts';
 import { whyUnhealthy } from '../pools/health.ts';
 import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
 
@@ -153,6 +161,7 @@ export const beginTurn = (it: UpdateRunContext): void => {
   if (skipsLostNode(it, false)) return;
   const obstacle =
     whyNotWhole(ctx.world, cluster) ??
+    (drains(run) ? null : whyUnreachable(ctx.world, cluster)) ??
     (restarts ? whyUnhealthy(ctx.world, cluster) : null) ??
     (restarts && !run.cau
       ? firstToStay(ctx.world, host, preferredTargets(hostsOf(ctx.world, cluster), run))

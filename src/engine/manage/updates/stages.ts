@@ -13,7 +13,7 @@ import { startShutdown } from '../../hyperv/power.ts';
 import { canWork } from '../../hyperv/vm-files.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
-import { awaitReturn, isDraining, isFailingBack, isOverdue } from './cluster-aware.ts';
+import { awaitReturn, isDraining, isFailingBack, isOverdue, isPreferred } from './cluster-aware.ts';
 import {
   beginUpdateMove,
   cannotMove,
@@ -26,6 +26,7 @@ import {
   drainTargetOf,
 } from './moves.ts';
 import {
+  awaitingFailover,
   hostsOf,
   isPaused,
   whyNeeded,
@@ -55,7 +56,7 @@ import {
 import { listed } from '../../../domain/text/listed.ts';
 import { drainRest, giveUpRoles } from '../roles/drain-rest.ts';
 import { whyUnhealthy } from '../pools/health.ts';
-import { noteQuickDrain } from '../roles/drain.ts';
+import { byPriority, noteQuickDrain } from '../roles/drain.ts';
 import { beginSetup } from '../upgrades/upgrade-host.ts';
 
 // All of these durations are our own estimates.
@@ -124,19 +125,28 @@ const isDrained = (it: UpdateRunContext): boolean => {
   return names.length === 0;
 };
 
+/** A drain goes by priority, and leaves the choice of the target to the cluster (R-1383). */
+const nextLeaverOf = ({ ctx: { world }, run }: UpdateRunContext): VmId | undefined => {
+  const { host } = turnOf(run);
+  return drains(run)
+    ? byPriority(world, world.hosts[host].vms).find((vm) => world.vms[vm].group !== null)
+    : leaversOf(world, host).at(0);
+};
+
 const empty = (it: UpdateRunContext): void => {
   if (!hasArrived(it)) return;
   if (drains(it.run) && isDraining(it)) return enterStage(it, 'emptying');
   const { world } = it.ctx;
   const { host } = turnOf(it.run);
-  const vm = leaversOf(world, host).at(0);
+  const vm = nextLeaverOf(it);
   if (vm === undefined) {
     if (drains(it.run) && !isDrained(it)) return;
     if (isInTransit(world, host)) return waitOrStop(it, `${world.hosts[host].name} did not become empty`);
     endStep(it);
     return beginInstalling(it);
   }
-  const target = drainTargetOf(world, vm, preferredTargets(hostsOf(world, it.cluster), it.run));
+  const preferred = drains(it.run) ? [] : preferredTargets(hostsOf(world, it.cluster), it.run);
+  const target = drainTargetOf(world, vm, preferred);
   if ('to' in target) return move(it, vm, target.to);
   const why = cannotMove(world, vm, target);
   if (target.passes) return waitOrStop(it, why);
@@ -156,6 +166,9 @@ const restart = (it: UpdateRunContext): void => {
   const { host } = turnOf(run);
   const { vms, name } = ctx.world.hosts[host];
   if (leaversOf(ctx.world, host).length > 0) return stop(it, { why: `${name} is no longer empty` });
+  // Until the roles of a lost node run again, it is not known whether they need this one.
+  const awaited = awaitingFailover(ctx.world, it.cluster, host).at(0);
+  if (awaited) return waitOrStop(it, `${awaited.name} did not fail over`);
   const blocker = domainControllerBlocker(ctx.world, vms);
   if (blocker !== null) return blocker.passes ? waitOrStop(it, blocker.why) : stop(it, blocker);
   endStep(it);
@@ -237,7 +250,7 @@ const check = (it: UpdateRunContext): void => {
   if (it.run.stopped.length > 0) startStopped(it);
   if (elapsed(it) < READ_LOG_MS && whyNotWhole(world, it.cluster, host) === null) return;
   releaseCurrentNode(it, it.run.because);
-  if (drains(it.run) && isFailingBack(it)) enterStage(it, 'failingBack');
+  if (drains(it.run) && (isFailingBack(it) || isPreferred(it))) enterStage(it, 'failingBack');
   else endTurnWhenRepaired(it);
 };
 

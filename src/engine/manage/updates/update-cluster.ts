@@ -5,7 +5,7 @@ import type { NodeUpdate, UpdateChoice } from '../../../domain/hosts/updates.ts'
 import type { ReadWorld } from '../../kernel/context.ts';
 import { fewestRolesFirst, isClusterAware } from './cluster-aware.ts';
 import { firstToStay } from './moves.ts';
-import { hostsOf, whyNotWhole, checkHasNoRun } from './readiness.ts';
+import { hostsOf, whyNotWhole, whyUnreachable, checkHasNoRun } from './readiness.ts';
 import { beginTurn, endStep, preferredTargets, stepNamesOf, newRun } from './run.ts';
 import { scheduleStageCheck } from './stages.ts';
 import { neededBy, offeredIn } from './wsus.ts';
@@ -45,7 +45,8 @@ const planOf = (world: ReadWorld, cluster: ClusterId, choice: UpdateChoice) => {
 };
 
 const checkWhole = (world: ReadWorld, cluster: ClusterId): CheckResult => {
-  const obstacle = whyNotWhole(world, cluster);
+  const obstacle =
+    whyNotWhole(world, cluster) ?? (isClusterAware(world, cluster) ? null : whyUnreachable(world, cluster));
   if (obstacle === null) return null;
   return refuse('cluster-not-whole', 'cluster', { cluster: world.clusters[cluster].name, why: obstacle.why });
 };

@@ -13,6 +13,9 @@ export const REFUSED_UPDATES: RefusedActionCase[] = [
   refused('a node without power', update(), 'cluster-not-whole cluster', {
     before: [fault('nodePowerLoss', { host: 'NODE3' })],
   }),
+  refused('a node that its administrator cannot reach', update(), 'cluster-not-whole cluster', {
+    before: [fault('networkDown', { network: 'Public' })],
+  }),
   refused('a node that is paused', update(), 'cluster-not-whole cluster', {
     before: [{ do: 'pauseNode', host: 'NODE3' }],
   }),

@@ -5,7 +5,7 @@ import type { ClusterOs } from '../versions/cluster-os.ts';
 import { can } from '../versions/versions.ts';
 import { isPoolTooSmall } from './file.ts';
 import { placedMachinesOf, planned } from './machines.ts';
-import { peakLoadOf } from './peak-load.ts';
+import { peakLoadOf, poolCarries } from './peak-load.ts';
 import { recommendedQuorum, SAS_HOSTS, STORAGE, type FormValues } from './values.ts';
 
 const WHY = {
@@ -44,6 +44,9 @@ export const formWarningsOf = (values: FormValues): string[] => {
     pool !== undefined &&
       isPoolTooSmall(planned(values), hosts, pool) &&
       'The disks of the virtual machines do not fit into the pool. Choose more or larger drives.',
+    pool !== undefined &&
+      !poolCarries(values, pool) &&
+      'The pool is too slow for the busiest hour. Choose flash, or more drives or hosts.',
     processorWarning(values),
     quorum === 'DO' &&
       `If the witness disk fails, the whole cluster stops. Choose ${MODEL_NAMES[recommendedQuorum(hosts, os)]}.`,

@@ -66,7 +66,7 @@ describe('the grid', () => {
     const { host } = opened({ vm: (i) => (i === 3 ? { state: 'off' } : {}) }, { within: 'host:2' });
     expect(host('NODE2')).toBe('host:2');
     expect(names()).toEqual(['VM02', 'VM04']);
-    expect(cell('VM04', 'Host')).toBe('');
+    expect(cell('VM04', 'Host')).toBe('NODE2');
     expect(screen.getByText('NODE2: 2')).toBeTruthy();
   });
 

@@ -7,6 +7,7 @@ import { NEW_DESIGNS, toDesign, whyNotDesign } from '../../domain/new-datacenter
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
 import { MAX_IN_MIX, typicalMix } from '../../domain/new-datacenter/mix.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
+import { POOL_OFFERS } from '../../domain/new-datacenter/pool.ts';
 import { INITIAL_ANSWERS, withAnswer } from '../../domain/new-datacenter/sizing.ts';
 import type { FormValues } from '../../domain/new-datacenter/values.ts';
 import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
@@ -60,11 +61,23 @@ const slowIn = (values: FormValues): string[] =>
     });
   });
 
-it('given any choices, then no machine is slow, unless the form says that the hosts lack processors', () => {
+/** The bottlenecks that no size on offer removes, and of which the form therefore warns. */
+const shortagesOf = (values: FormValues): string[] => {
+  const warnings = formWarningsOf(values).join();
+  const isLargest = values.processors === hardwareOffersFor(values.os).processors.at(-1);
+  return [
+    ...(isLargest && warnings.includes('of a host’s processors') ? ['processors'] : []),
+    ...(values.pool?.drives === POOL_OFFERS.drives.at(-1) && warnings.includes('too slow')
+      ? ['storage']
+      : []),
+  ];
+};
+
+it('given any choices, then no machine is slow, unless the form warns that the largest hosts are too few', () => {
   const wrong = eachNth(41, TABLE).flatMap(({ name, changes }) => {
     const values = after(...changes);
-    const isWarned = formWarningsOf(values).some((text) => text.includes('processors'));
-    const slow = [...new Set(slowIn(values))].filter((kind) => kind !== 'processors' || !isWarned);
+    const shortages = shortagesOf(values);
+    const slow = [...new Set(slowIn(values))].filter((kind) => !shortages.includes(kind));
     return slow.length > 0 ? `${name}: ${slow.join()}` : [];
   });
   expect(wrong).toEqual([]);

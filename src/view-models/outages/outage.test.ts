@@ -143,7 +143,7 @@ describe('the headline', () => {
 
   it('given a failure that takes nothing from users, then there is no headline', () => {
     const lab = openDatacenter('reference');
-    inject(lab.engine, { kind: 'diskFailure', array: 'array:1' });
+    inject(lab.engine, { kind: 'diskFailure', array: 'array:1', rebuildMs: 240 * MINUTE });
     lab.after(MINUTE);
     expect(lab.outage()).toBeNull();
   });

@@ -26,7 +26,10 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     String.raw`/^[\d,]+\sconverted\sservers? on [\d,]+ hosts/`,
   ],
   'domain/refusals/refusal-info.ts': ['a placeholder of a template', "'is {state}'"],
-  'engine/answers/film/film.ts': ['the stored step of a job has no other mark of its host', '` ${name}`'],
+  'domain/storage/array-capacity.ts': [
+    'the model of an array is the only mark of how many work as one',
+    String.raw`/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash)/`,
+  ],
   'engine/manage/refusal-clause.ts': ['a template, before it is filled', "'. '"],
   'engine/manage/validation/draft.ts': ['a capital letter, unless a name comes first', '/^the new cluster/'],
   'engine/manage/validation/imported.ts': ['a stored mark with its id', '`${mark} ${id}`'],

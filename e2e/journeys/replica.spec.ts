@@ -115,7 +115,7 @@ test('given a replicated virtual machine, when its site is lost, then it fails o
     await lab.show('Overview');
     await page.getByRole('button', { name: 'Return to normal…' }).click();
     const plan = page.getByRole('dialog', { name: 'Recovery plan' });
-    await expect(plan).toContainText(/fails back, with about .* This risks data/i);
+    await expect(plan).toContainText(/fails back.*, with about .* This loses /i);
     await lab.ordered(() => plan.getByRole('button', { name: 'Return to normal and risk data' }).click());
     await lab.advance(8 * 60 * MINUTE);
     await expect(page.getByRole('button', { name: /^\w+ on A\d/ })).toHaveCount(5);

@@ -151,7 +151,7 @@ describe('no assurance against the evidence', () => {
     const { analysis } = await importOf(sheets({ deadPathOn: 'elm' }));
     expect(texts(analysis)[0]).toBe(`${SURVIVES} elm has a dead storage path, and one path left.`);
     expect(caseCellText(cellOf(analysis, 'a storage path of elm'))).toContain('one path left');
-    expect(caseCellText(cellOf(analysis, 'a storage path of oak'))).toBe('Nothing goes down.');
+    expect(caseCellText(cellOf(analysis, 'a storage path of oak'))).toBe('mail is frozen for 1 s.');
   });
 
   it('given one adapter with a link and a local ISO file, then both are named, and the loss of that adapter is a risk', async () => {

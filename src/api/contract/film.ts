@@ -40,7 +40,7 @@ const film = z
     returnsAt: about(z.array(simMs), 'The end of each of its incidents that ends'),
     ending: about(
       ending.nullable(),
-      'null if people wait for an administrator, or if the action took no time',
+      'null if people wait for an administrator, or if no recorded work accounts for the time',
     ),
   })
   .meta({ id: 'Film' }) satisfies z.ZodType<Film>;

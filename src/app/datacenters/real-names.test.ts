@@ -1,7 +1,7 @@
 /** A datacenter knows that it holds the user's data, wherever it goes. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { DEFAULT_HOSTS } from '../../domain/assessment/clusters.ts';
-import { drillHasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../domain/import/real-names.ts';
 import { answer } from '../../import/assessment/answer.ts';
 import type { AssessmentFindings } from '../../import/assessment/question.ts';
 import { SAMPLE_TABLE } from '../../import/assessment/sample.ts';
@@ -53,10 +53,7 @@ it("given the user's own table, then its datacenter stays marked until its names
     await drawNight(files.exercises, { datacenter: OWN_DATACENTER, night: 1 }),
     'file',
   );
-  expect([night, (await askTrainer('neutralDrill', night)).file].map(drillHasRealNames)).toEqual([
-    true,
-    false,
-  ]);
+  expect([night, (await askTrainer('neutralDrill', night)).file].map(isPrivateDrill)).toEqual([true, false]);
   expect(await isMarked(tab, (await files.withoutNames()).file), 'with neutral names').toBe(false);
 });
 

@@ -19,5 +19,5 @@ export const isPrivate = (datacenter: Parameters<typeof hasRealNames>[0], work?:
   hasRealNames(datacenter) || hasEnteredMoney([datacenter, work]);
 
 /** Like `isPrivate`, for a drill file. */
-export const drillHasRealNames = (file: unknown): boolean =>
+export const isPrivateDrill = (file: unknown): boolean =>
   isPrivate(new Object(Reflect.get(new Object(file), 'datacenter')), file);

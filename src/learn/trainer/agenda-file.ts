@@ -5,7 +5,7 @@ import type { Drill } from '../../domain/learn/drill.ts';
 import { ITEM_ID } from '../../domain/learn/progress.ts';
 import { MAX_ITEMS } from '../../domain/learn/result.ts';
 import { cleanLine } from '../../domain/names.ts';
-import { drillHasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../domain/import/real-names.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
 import { fieldOf, type ScenarioProblem } from '../../scenario/problems.ts';
 import { readDrill } from '../drill/read.ts';
@@ -53,9 +53,7 @@ export const readAgenda = (file: unknown): ReadAgenda => {
 
 export const neutralAgenda = (original: object): { file: object; names: Replacement[] } => {
   const agenda = original as AgendaFile;
-  const items = agenda.items.map((file) =>
-    drillHasRealNames(file) ? neutralDrill(file) : { file, names: [] },
-  );
+  const items = agenda.items.map((file) => (isPrivateDrill(file) ? neutralDrill(file) : { file, names: [] }));
   return {
     file: { ...agenda, items: items.map(({ file }) => file) },
     names: items.flatMap(({ names }) => names),

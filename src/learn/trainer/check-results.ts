@@ -2,7 +2,7 @@
 import type { DrillVerdict } from '../../domain/learn/attempt.ts';
 import { nightNumber, type Drill } from '../../domain/learn/drill.ts';
 import type { DrillResult, ResultCheck } from '../../domain/learn/result.ts';
-import { drillHasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../domain/import/real-names.ts';
 import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import { parseScenario } from '../../scenario/parse.ts';
@@ -34,7 +34,7 @@ const drillsIn = (files: readonly unknown[]): Drill[] =>
 /** Returns the neutral version of a drill with real names, since it may have been sent that way. */
 const asItWasSent = (file: unknown): object[] => {
   try {
-    return drillHasRealNames(file) ? [neutralDrill(file).file] : [];
+    return isPrivateDrill(file) ? [neutralDrill(file).file] : [];
   } catch {
     // A drill that cannot be neutralized was not sent that way either.
     return [];

@@ -2,7 +2,7 @@
 import type { SavedAttempt } from '../../domain/learn/agenda.ts';
 import { HAND_IN_FORMAT, resultsIn, type HandedItem, type HandIn } from '../../domain/learn/result.ts';
 import { cleanLine } from '../../domain/names.ts';
-import { drillHasRealNames } from '../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../domain/import/real-names.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
@@ -21,7 +21,7 @@ export const writeHandIn = (work: HandInWork, isNeutral = false): { file: HandIn
     savedAt,
   };
   const parts = work.items.map(({ kind, title, done, attempts, file }) => {
-    const neutral = isNeutral && drillHasRealNames(file) ? neutralDrill(file) : null;
+    const neutral = isNeutral && isPrivateDrill(file) ? neutralDrill(file) : null;
     const results = resultsIn({ ...head, results: attempts })
       .map((result) => (neutral ? neutralResult(result, file).result : result))
       .map(({ drill, score, attempts: count, attempt }) => ({

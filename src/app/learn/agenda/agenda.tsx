@@ -1,6 +1,6 @@
 /** Connects the learner's agenda page to the code that hands in the results. */
 import { attemptsAt, lessonStateIn, type Agenda } from '../../../domain/learn/agenda.ts';
-import { drillHasRealNames } from '../../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../../domain/import/real-names.ts';
 import { AgendaPage } from '../../../features/learn/agenda/agenda-page.tsx';
 import { askTrainer } from '../../../learn/trainer/ask.ts';
 import { exportData } from '../../../ui/export/export-data.ts';
@@ -27,7 +27,7 @@ export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
     const work = { learner, learnerId: agenda.learnerId, savedAt: new Date().toISOString(), items };
     const about = agenda.title || 'Agenda';
     const exportRequest = {
-      isReal: rows.some(({ file }) => drillHasRealNames(file)),
+      isReal: rows.some(({ file }) => isPrivateDrill(file)),
       real: async () => resultExportContent((await askTrainer('writeHandIn', work)).file, about),
       neutral: async () => {
         const { file, names } = await askTrainer('writeHandIn', work, true);

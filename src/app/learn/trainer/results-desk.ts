@@ -12,7 +12,7 @@ import {
   type DrillResult,
 } from '../../../domain/learn/result.ts';
 import { drillSessionOfResult } from '../../../domain/learn/drill-session.ts';
-import { drillHasRealNames } from '../../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../../domain/import/real-names.ts';
 import { loadAdvice } from '../../../lib/browser/load-advice.ts';
 import type { CheckProgress, ResultsService } from '../../../features/learn/trainer/use-results.ts';
 import { askTrainer } from '../../../learn/trainer/ask.ts';
@@ -47,7 +47,7 @@ const drillFilesFor = async (unchecked: readonly { result: DrillResult }[]): Pro
   const named = new Set(unchecked.flatMap(({ result: { drill } }) => [drill.title, drill.identity]));
   const kept = (await savedDrills.list()).filter(
     // A drill exported with neutral names has a different identity, and maybe a different title.
-    ({ name, identity, file }) => named.has(name) || named.has(identity) || drillHasRealNames(file),
+    ({ name, identity, file }) => named.has(name) || named.has(identity) || isPrivateDrill(file),
   );
   const bundled = [
     ...DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(`drills/${id}`)),

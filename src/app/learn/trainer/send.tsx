@@ -1,7 +1,7 @@
 /** Sends a drill or an agenda as a link, a file, an HTML file or a SCORM package. */
 import { useQuery } from '@tanstack/react-query';
 import type { AgendaFile } from '../../../domain/learn/agenda.ts';
-import { drillHasRealNames } from '../../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../../domain/import/real-names.ts';
 import { OWN_QUERY } from '../../../features/learn/trainer/own-query.ts';
 import { formatCount } from '../../../lib/format/format.ts';
 import { writeBytes } from '../../../replay/files/file-bytes.ts';
@@ -60,11 +60,11 @@ const neutralLink = async (kind: Kind, original: object) => {
 };
 
 export function SendDrill({ file }: { file: object }) {
-  return <Send kind="drill" file={file} isReal={drillHasRealNames(file)} />;
+  return <Send kind="drill" file={file} isReal={isPrivateDrill(file)} />;
 }
 
 export function SendAgenda({ file }: { file: AgendaFile }) {
-  return <Send kind="agenda" file={file} isReal={file.items.some(drillHasRealNames)} />;
+  return <Send kind="agenda" file={file} isReal={file.items.some(isPrivateDrill)} />;
 }
 
 function Send({ kind, file, isReal }: { kind: Kind; file: object; isReal: boolean }) {

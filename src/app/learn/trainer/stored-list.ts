@@ -1,5 +1,5 @@
 /** A list in IndexedDB. Entries that the browser cannot store stay in memory until a retry succeeds. */
-import { drillHasRealNames } from '../../../domain/import/real-names.ts';
+import { isPrivateDrill } from '../../../domain/import/real-names.ts';
 import { createFileStore, type FileEntry } from '../../../replay/files/file-store.ts';
 
 export type StoredList<T> = {
@@ -20,7 +20,7 @@ let hasSeenRealNames = false;
 
 /** True from the first drill with real names on, because results quote their drill. */
 const followsRealNames = (entry: object): boolean =>
-  (hasSeenRealNames ||= drillHasRealNames(Reflect.get(entry, 'file')));
+  (hasSeenRealNames ||= isPrivateDrill(Reflect.get(entry, 'file')));
 
 export const createStoredList = <T extends object>(kind: string): StoredList<T> => {
   const fileStore = () =>

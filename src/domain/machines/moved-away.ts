@@ -113,9 +113,11 @@ const afterMove = (departures: readonly Move[], move: Move): Move[] => {
   return move.isForced || move.rolling ? [...open, move] : (before(open, move.to) ?? []);
 };
 
-/** A completed update has left each machine where the administrator wanted it. */
+/** A completed update has left each machine where the administrator wanted it. An upgrade offers no such choice. */
 const openAt = (departures: readonly Move[], at: SimMs): Move[] =>
-  departures.filter(({ rolling }) => rolling?.state !== 'completed' || rolling.endedAt! >= at);
+  departures.filter(
+    ({ rolling: job }) => job?.kind !== 'updateCluster' || job.state !== 'completed' || job.endedAt! >= at,
+  );
 
 /**
  * Returns the hosts that each machine had to leave, in that order. A failover of a site places all machines anew, and a

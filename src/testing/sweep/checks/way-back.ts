@@ -1,5 +1,6 @@
 /** Carries out the way back to normal, and compares what it has announced with what the console says afterward. */
 import { idOf } from '../../../domain/diagnosis/warnings.ts';
+import { isRolling } from '../../../domain/machines/moved-away.ts';
 import { isNeverStarted, isServing } from '../../../domain/machines/vm-status.ts';
 import type { PricedWait, WayBack } from '../../../domain/outages/way-back.ts';
 import { isWaiting, type IncidentPeriod } from '../../../domain/services/business-impact.ts';
@@ -62,21 +63,28 @@ const carriedOut = (engine: Engine, { stages, normalAt }: WayBack) => {
   return { refused, incidents: [...incidents.values()] };
 };
 
+const updatedAtIn = ({ world }: Engine): SimMs =>
+  Math.max(...Object.values(world.jobs).flatMap((it) => (isRolling(it) ? (it.endedAt ?? Infinity) : [])));
+
 const untrueWait = (
   way: WayBack,
   before: IncidentPeriod | null,
   incidents: readonly IncidentPeriod[],
   isWaitingAtEnd: boolean,
+  updatedAt: SimMs,
 ) => {
   if (way.remains.isHindered) return skipped('the wait does not end');
   if (incidents.some(({ from }) => from < way.plan.at && from !== before?.from))
     return skipped('planned downtime of the past has become a failure');
   const followsStep = ({ from }: IncidentPeriod) =>
     way.stages.some(({ steps: [{ at }] }) => from >= at && from <= at + MINUTE);
-  // A busy hour is no effect of the steps.
+  // Neither a busy hour nor a running update is an effect of the steps.
   const counts = (it: IncidentPeriod) =>
-    followsStep(it) || (it.ending?.parts.some(({ kind }) => kind !== 'slow') ?? isWaitingAtEnd);
-  const since = incidents.filter((it) => it.from === before?.from || (it.from >= way.plan.at && counts(it)));
+    followsStep(it) ||
+    (it.from >= updatedAt && (it.ending?.parts.some(({ kind }) => kind !== 'slow') ?? isWaitingAtEnd));
+  const since = incidents.filter((it) =>
+    it.from === before?.from ? way.isHeldUp || it.from >= updatedAt : it.from >= way.plan.at && counts(it),
+  );
   const total = (figure: (it: PricedWait) => number) => ({
     said: sumOf([way.wait, way.downtime], (it) => (it ? figure(it) : 0)),
     real: sumOf(since, figure) - (since.some(({ from }) => from === before?.from) ? figure(before!) : 0),
@@ -115,7 +123,13 @@ export const checkWayBack = (engine: Engine) => {
   const wrong = [
     ...refused.map(({ name }) => `refused: ${name}`),
     ...untrueEnd(engine, way),
-    ...untrueWait(way, before, incidents, answer(engine, 'businessImpact', {}).hindered.some(isWaiting)),
+    ...untrueWait(
+      way,
+      before,
+      incidents,
+      answer(engine, 'businessImpact', {}).hindered.some(isWaiting),
+      updatedAtIn(engine),
+    ),
     ...(down.length + warnings.length + faults > 0
       ? skipped('something remains')
       : judged('heading', isSolved ? [] : [`heading: "${heading!.name} ${heading!.text}" is not solved`])),

@@ -2,6 +2,7 @@ import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/re
 import type { ReactNode } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { ScriptProvider, type ScriptProps } from '../../api/client/view-script.tsx';
+import { allEntities } from '../../engine/engine.ts';
 import type { Shape } from '../../engine/testing/datacenters.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../engine/testing/run.ts';
 import { hostRows } from '../../store/selectors/hosts/host-rows.ts';
@@ -117,6 +118,36 @@ describe('View Script', () => {
     runUntil(60_000);
     expect(text()).toBe('net start clussvc');
     expect(part('Command prompt on NODE1')).toBeTruthy();
+  });
+
+  it('given an import that made up the name of a host, then the dialog says so instead of a script', () => {
+    const { render, engine, show: showFrame } = opened();
+    const namesInFiles = { clusters: ['CLUSTER1'], hosts: ['NODE1'], vms: [], groups: [], networks: [] };
+    const timing = { profile: 'reference', jitter: false } as const;
+    const info = {
+      name: 'Import',
+      description: '',
+      startsAt: '2025-01-01T09:00:00',
+      seed: '1',
+      timing,
+      run: 1,
+    };
+    showFrame({ full: true, changed: allEntities(engine.world), datacenter: { ...info, namesInFiles } });
+    render(
+      <ActionsDialog
+        {...WINDOW}
+        on={hostNamed(engine, 'NODE1')}
+        command="stopClusterService"
+        onClose={nothing}
+      />,
+    );
+    open();
+    expect(text()).toBe('cluster /cluster:CLUSTER1 node NODE1 /stop');
+    fireEvent.change(screen.getByRole('combobox', { name: 'Host' }), {
+      target: { value: hostNamed(engine, 'NODE2') },
+    });
+    expect(screen.queryByRole('region', { name: 'Command prompt' })).toBeNull();
+    expect(screen.getByText(/do not say what a real server calls the host NODE2\.$/)).toBeTruthy();
   });
 
   it('given a fault, then no script is offered: nobody types one', () => {

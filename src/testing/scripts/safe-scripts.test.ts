@@ -2,11 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import type { ScriptAction } from '../../api/client/view-script.tsx';
 import { ACTION_NAMES } from '../../domain/actions.ts';
+import { EVIDENCE_TOPICS } from '../../domain/import/evidence.ts';
 import { namesInFilesOf } from '../../domain/import/names-in-files.ts';
+import type { FixCandidate, Survey } from '../../domain/risks/analysis.ts';
+import { fixScriptOf } from '../../domain/risks/script.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { createEngine, type Engine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
+import { accepted } from '../../engine/testing/run.ts';
 import { NO_SCRIPTS } from '../../features/view-script/others.ts';
 import { scriptOf } from '../../features/view-script/script-of.ts';
 import { toPrompt } from '../../features/view-script/script-text.ts';
@@ -19,7 +23,7 @@ import { renamedDesign } from '../../replay/files/neutral/renamed-design.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { scenarioIn, type CaseFile } from '../random-runs/case-file.ts';
 import { sampleSize } from '../sample-size.ts';
-import { actionOf, contextFor } from './both-ways.ts';
+import { actionOf, bothWays, contextFor, textOf } from './both-ways.ts';
 import { faultsOf } from './safety.ts';
 import { drawn, openSample, SAMPLES } from './sample-cases.ts';
 
@@ -85,6 +89,40 @@ it('given a set whose name is a wildcard pattern, then there is no script', () =
   ).toEqual({
     none: 'Windows would read the name Web* as a pattern, which can match other sets or rules.',
   });
+});
+
+it('given a replica server with a certificate and a volume, then the script asks first, and authorizes one server', async () => {
+  const engine = openSample('replica');
+  const { id: host, cluster } = Object.values(engine.world.hosts).find(({ name }) => name === 'B1')!;
+  const { id: lun } = Object.values(engine.world.luns).find(
+    (it) => it.cluster === cluster && it.kind === 'csv',
+  )!;
+  const args = { host, enabled: true, lun, authentication: 'certificate', port: 443 } as const;
+  expect(textOf(engine, { name: 'configureReplicaServer', args })).toMatch(
+    /'Stop'\n.*Thumbprint = Read-Host.*\n.*\$Primary = Read-Host[^]*-AllowedPrimaryServer \$Primary /,
+  );
+  expect(await bothWays({ title: 'certificate', engine, name: 'configureReplicaServer', args })).toBe('');
+
+  accepted(engine, 'removeVmReplication', { vm: 'vm:1' });
+  accepted(engine, 'configureReplicaServer', args);
+  engine.runUntil(engine.world.now + 600_000);
+  const enabling = { vm: 'vm:1', to: host, lun: null, excludedDisks: [], start: true };
+  expect(await bothWays({ title: 'certificate', engine, name: 'enableReplication', args: enabling })).toBe(
+    '',
+  );
+});
+
+it('given every fix of Risks for a Hyper-V cluster, then its script passes the review', () => {
+  const namesInFiles = { clusters: ['grove'], hosts: [], vms: ['mail'], groups: [], networks: [] };
+  const survey = { imported: { namesInFiles, evidence: [], renamed: [] } } as unknown as Survey;
+  const candidate = {
+    changes: ['witness', 'highlyAvailable', 'allOwners', 'autoStart'].map((kind) => ({ kind, name: 'mail' })),
+    fixes: EVIDENCE_TOPICS.map((topic) => ({ kind: 'mend', evidence: { topic, vms: ['mail'] } })),
+  } as FixCandidate;
+  const [, start, stop, ...lines] = fixScriptOf(candidate, survey, 'grove').split('\n');
+  expect([start, stop.trim()]).toEqual(['& {', "$ErrorActionPreference = 'Stop'"]);
+  expect(faultsOf(part('powerShell', ...lines))).toEqual([]);
+  expect(fixScriptOf(candidate, survey, 'HVCLUSTER01')).toBe('');
 });
 
 describe('an import', () => {
@@ -155,6 +193,15 @@ describe('an import', () => {
     );
   });
 
+  it('given a table that names no cluster, and a row without a name, then their stand-ins are not names of the files', async () => {
+    const inventory = await read(`${FILES[0]}\n,Running,4294967296,2,oak,True`);
+    const { clusters, vms, namesInFiles } = scenarioIn(
+      convert(inventory, { leftOut: [], answers: {} }).file as CaseFile,
+    );
+    expect([clusters.length, vms.length]).toEqual([1, MACHINES.length + 1]);
+    expect(namesInFiles).toMatchObject({ clusters: [], hosts: ['oak', 'elm'], vms: ['mail', 'shop'] });
+  });
+
   it('given a disk or a role, then the dialog says which name is unknown', async () => {
     const scenario = await imported();
     const { world } = createEngine(scenario);
@@ -192,7 +239,7 @@ describe('an import', () => {
   });
 
   it.each([
-    ['by an earlier version', ({ namesInFiles: _, ...earlier }: Scenario) => earlier],
+    ['by an earlier version', ({ namesInFiles: _names, ...earlier }: Scenario) => earlier],
     ['with neutral names', (scenario: Scenario) => renamedDesign(scenario).scenario],
   ])(
     'given that it was saved %s, then no script names a host, a cluster or a virtual machine',

@@ -5,6 +5,12 @@ import { withoutDomain } from '../forms/merge/names.ts';
 import type { Inventory } from '../inventory.ts';
 import type { DatacenterPart } from './parts.ts';
 
+/** The readers call a cluster that no table names `Cluster`, and add the datacenter in parentheses to one with a namesake. */
+const isReadCluster = (name: string): boolean => name !== 'Cluster' && !name.endsWith(')');
+
+/** The readers call a row without a name `Unnamed`, or number it. */
+const isReadMachine = (name: string): boolean => name !== 'Unnamed' && name !== `VM ${Number(name.slice(3))}`;
+
 export const namesInFilesFor = (
   parts: readonly DatacenterPart[],
   networks: readonly { name: string }[],
@@ -13,11 +19,13 @@ export const namesInFilesFor = (
   const namesakes = Map.groupBy(inventory.machines, ({ name }) => nameKey(name));
   const machines = parts
     .flatMap(({ placed }) => placed.map(({ machine }) => machine))
-    .filter(({ name, source }) => name === source.name && !source.isEstimated)
+    .filter(({ name, source }) => name === source.name && !source.isEstimated && isReadMachine(name))
     .filter(({ name }) => namesakes.get(nameKey(name))?.length === 1);
   const listed = new Set(inventory.networks.map(({ name }) => name));
   return {
-    clusters: parts.flatMap(({ name, group }) => (name === group.cluster?.name ? name : [])),
+    clusters: parts.flatMap(({ name, group }) =>
+      name === group.cluster?.name && isReadCluster(name) ? name : [],
+    ),
     hosts: parts
       .flatMap(({ hosts }) => hosts)
       .flatMap(({ name, source }) =>

@@ -199,7 +199,7 @@ export function StoryFiguresDialog({ entered, onUse, onClose }: StoryFiguresProp
     <FiguresForm
       {...entered}
       money={moneyOn(entered.basis, entered.figures)}
-      description={`This browser keeps the figures for this story, which has the prices of ${entered.basis.priceYear}. The open datacenter does not change.`}
+      description={`The figures apply until you close the tab. The story has the prices of ${entered.basis.priceYear}. The open datacenter does not change.`}
       without={NOT_IN_STORIES}
       onUse={async (result) => {
         onUse(result.entered);

@@ -53,7 +53,11 @@ const DIALOGS: [name: string, place: [menu: string, entry: RegExp] | null, conte
   ['My datacenters', ['File', /^Open…/], dialog('Open')],
   ['Import', ['File', /^Import…/], inDialog('Import your own cluster', 'Physical servers')],
   ['Copy link', ['File', /^Share…/], inDialog('Share', 'A link')],
-  ['Save with neutral names', ['File', /^Share…/], inDialog('Share', 'Replace all names with neutral ones')],
+  [
+    'Save with neutral names',
+    ['File', /^Share…/],
+    inDialog('Share', 'Replace all names with neutral ones, and leave out your amounts'),
+  ],
   ['Report', ['File', /^Report…/], inDialog('Report', 'Print report')],
   ['Start over', ['File', /^Start over…/], ({ page }) => page.getByRole('button', { name: /start over/ })],
   ['Glossary', ['Help', /^Glossary/], dialog('Glossary')],

@@ -2,6 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
+import { hasEnteredMoney } from '../../domain/money/entered-money.ts';
+import { FIGURES_COMMAND } from '../../domain/money/figure-commands.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { createEngine, reopenEngine, type Engine } from '../../engine/engine.ts';
@@ -109,8 +111,11 @@ const lived = (seed: string) => {
   return { scenario, engine, past: { ...act(40), branches } };
 };
 
-/** All that happened, and to which objects. */
-const eventsOf = ({ world }: Engine) => allEvents(world.history).map(({ at, kind, ids }) => [at, kind, ids]);
+/** All that happened in the datacenter, and to which objects. A copy lacks the entries of money, which change nothing there. */
+const eventsOf = ({ world }: Engine) =>
+  allEvents(world.history)
+    .filter(({ data }) => data?.command !== FIGURES_COMMAND)
+    .map(({ at, kind, ids }) => [at, kind, ids]);
 
 const unpacked = (bytes: Uint8Array): string => gunzipSync(bytes).toString();
 
@@ -137,6 +142,7 @@ describe('a datacenter with neutral names', () => {
 
       const read = await answer({ type: 'read', bytes: file });
       if (!('past' in read)) throw new Error(`${seed}: ${JSON.stringify(read)}`);
+      expect.soft(hasEnteredMoney(read), seed).toBe(false);
       expect(read.past!.branches!.map(({ name }) => name)).toEqual(['Branch 1', 'Branch 2']);
       const { branches: _, ...current } = read.past!;
       expect.soft(await answer({ type: 'link', hash: hash! }), seed).toEqual({

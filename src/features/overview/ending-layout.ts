@@ -26,13 +26,13 @@ const boxesOf = (parts: readonly Part[], width: number): Span[] => {
   });
 };
 
-/** Returns the free place that is nearest to the middle of a part, and still above it. */
+/** Returns a free place that reaches over a part, as near to its middle as the other labels allow. */
 const placeOver = (box: Span, w: number, taken: readonly Span[], width: number): Span | null => {
   const sorted = taken.toSorted((a, b) => a.x - b.x);
   const starts = [0, ...sorted.map((it) => it.x + it.w + BETWEEN_LABELS)];
   const ends = [...sorted.map((it) => it.x - BETWEEN_LABELS), width];
   const middle = box.x + box.w / 2;
-  const i = starts.findIndex((start, k) => start <= middle && middle <= ends[k] && ends[k] - start >= w);
+  const i = starts.findIndex((start, k) => start < box.x + box.w && box.x < ends[k] && ends[k] - start >= w);
   return i < 0 ? null : { x: clamp(middle - w / 2, starts[i], ends[i] - w), w };
 };
 

@@ -32,8 +32,8 @@ const markedFile = (more: object): string => {
   return JSON.stringify({ ...(file as object), ...more });
 };
 
-/** By default, the datacenter counts as imported. */
-export const openMarkedConsole = async (more: object = { assumptions: [{ topic: 'hardware' }] }) => {
+/** By default, the datacenter counts as having real names. */
+export const openMarkedConsole = async (more: object = { realNames: true }) => {
   const tab = await openTab(await createLab());
   const { link, store } = tab;
   const files = lazyFiles(link, store, BASE);

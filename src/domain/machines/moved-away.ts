@@ -64,11 +64,12 @@ const vmsIn = (group: GroupId, { groups, resources }: Tables): VmId[] => [
   ...new Set(groups.get(group)?.resources.flatMap((id) => resources.get(id)?.vm ?? [])),
 ];
 
-/** A quick migration takes along all machines of its group. */
+/** A quick migration takes along all machines of its group. Each running one has a record, of which one is enough. */
 const migrationsIn = (state: State): Move[] => {
   const { jobs, migrations } = state.tables;
   const hadToLeave = hadToLeaveIn(state);
-  return [...migrations.values()].flatMap((migration) => {
+  const byMove = Map.groupBy(migrations.values(), (it) => `${it.live ? it.vm : it.group} ${it.startedAt}`);
+  return [...byMove.values()].flatMap(([migration]) => {
     const { group, from, to, startedAt: at, phase, job } = migration;
     if (phase.kind === 'failed') return [];
     const rolling = [jobs.get(job ?? '')].find((it) => it && isRolling(it));

@@ -193,3 +193,14 @@ it('given an array that fails long after an application, then the time is that o
   const { note } = waysOutOf(way, nameOfIn(lab.state().tables))[0];
   expect(note).toMatch(/^Turns on FLASH01.*starts the application on VM-LNX01/);
 });
+
+it('given 120 failed machines that the cluster will start again, then the headline does not wait for the user', () => {
+  const lab = openDatacenter('software-company');
+  lab.inject({ kind: 'arrayDown', array: 'array:1' });
+  lab.after(20 * MINUTE);
+  STEPS.repair(lab);
+  lab.after(MINUTE);
+  const { headline, prospect } = lookAt(lab);
+  expect(headline.sentence).toBe('Down for 21 min.');
+  expect(prospect).toMatch(/^Without action, the wait ends in about 47 min|^No action/);
+});

@@ -90,7 +90,9 @@ it('given a replica without its network, when the failover of the plan is chosen
   );
   await press(/^Fail over to the replicas…/);
   const forecast = screen.getByRole('region', { name: 'Forecast' }).textContent;
-  expect(forecast).toMatch(/^5\svirtual machines would be available again[^]*connected for FS01/);
+  expect(forecast).toMatch(
+    /^Everyone works again about 2\smin\s30\ss after the failover begins[^]*connected for FS01/,
+  );
   await press(/^Fail over 5/);
   await wait(10 * MINUTE);
   await window.go('#/hosts');

@@ -1,4 +1,5 @@
 /** The first sentence of the headline: how long people wait or have waited, if nobody acts. */
+import { isProblem, type Diagnosis } from '../../domain/diagnosis.ts';
 import { timeLeftText } from '../../domain/diagnosis/wording.ts';
 import { isWaiting, type IncidentPart, type IncidentPeriod } from '../../domain/services/business-impact.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
@@ -16,6 +17,14 @@ const endsSlow = (parts: readonly IncidentPart[]): boolean => parts.at(-1)?.kind
 const lengthText = (ms: SimMs, ownMs: SimMs): string =>
   ms - ownMs < MINUTE ? formatElapsed(ms) : `${formatElapsed(ownMs)} (${formatElapsed(ms)} in all)`;
 
+/** Whether the cluster will start every blocked machine again. In a large one, the end of that is too far to foresee. */
+const isLeftToCluster = ({ machines }: Diagnosis): boolean => {
+  const blocked = machines.filter(isProblem);
+  return (
+    blocked.length > 0 && blocked.every(({ blocker, retryAt }) => blocker.kind === 'idle' && retryAt !== null)
+  );
+};
+
 /** Returns the time while people wait or work slowly. Only the film knows that nothing will end their wait. */
 const whileHindered = ({ state, impact, film }: HeadlineContext, since: SimMs): Time => {
   const { hindered, incident, worksAgainAt } = impact!;
@@ -23,7 +32,8 @@ const whileHindered = ({ state, impact, film }: HeadlineContext, since: SimMs): 
   const soFar = `${isSlow ? 'Slow' : 'Down'} for ${lengthText(incident!.ms, state.at - since)}`;
   const returnAt = film?.returnsAt.find((it) => it > state.at);
   // A film stops before a wait that is very long but ends, such as that for the next attempt of the cluster.
-  if (!returnAt && film?.outcome === 'waitsForYou' && (worksAgainAt ?? 0) <= film.to)
+  const isStuck = film?.outcome === 'waitsForYou' && (worksAgainAt ?? 0) <= film.to;
+  if (!returnAt && isStuck && (worksAgainAt !== null || !isLeftToCluster(state.diagnosis)))
     return { sentence: `${soFar}, and waiting for you.`, promise: { kind: 'waitsForYou' } };
   const at = [returnAt, worksAgainAt].find((it) => it && it > state.at);
   if (!at) return { sentence: `${soFar}.` };

@@ -121,11 +121,15 @@ const placedAnew = (world: World, { journal }: History): ((vm: VmId) => boolean)
       if (name !== 'updateCluster' || args.afterward === 'return') return false;
       return args.afterward === 'stay' || world.clusters[args.cluster]?.os.startsWith('2008');
     });
+  const byTips = new Set(Object.values(world.jobs).flatMap(({ vm, proTipId }) => (proTipId ? vm : [])));
   const named = new Set(
     journal.flatMap(({ name, args }) => (name === 'injectFault' ? [] : Object.values(args).flat())),
   );
   return (vm) =>
-    isAnyPlaced || named.has(vm) || (named.has(world.vms[vm].group) && world.vms[vm].group !== null);
+    isAnyPlaced ||
+    byTips.has(vm) ||
+    named.has(vm) ||
+    (named.has(world.vms[vm].group) && world.vms[vm].group !== null);
 };
 
 const canMove = (world: World, vm: VmId, to: HostId): boolean =>

@@ -15,6 +15,7 @@ import { ShellError } from '../../powershell/language/errors.ts';
 import { openShell } from '../../powershell/testing/shell-lab.ts';
 import type { Case } from './cases.ts';
 import { comparedState, differences } from './compared.ts';
+import { countingWrites, lessWritten } from './growth.ts';
 import { lostReserves, watched } from './reserve.ts';
 import { faultsOf } from './safety.ts';
 
@@ -109,7 +110,8 @@ export const bothWays = async (given: Case): Promise<string | null> => {
   const order = actionOf(given);
   const text = textOf(given.engine, order);
   if (text === null) return null;
-  const [byDialog, byScript] = [watched(fork(given.engine)), watched(fork(given.engine))];
+  const writers = [countingWrites(fork(given.engine)), countingWrites(fork(given.engine))];
+  const [byDialog, byScript] = writers.map(({ engine }) => watched(engine));
   const dialog = openShell(byDialog.engine);
   try {
     await dialog.connection.act(order.name, order.args as never);
@@ -131,10 +133,10 @@ export const bothWays = async (given: Case): Promise<string | null> => {
   }
   // Before 2012 R2, an evacuation script moves groups, whose durations are drawn separately from those of migrations.
   const withTimes = byScript.lastActionAt() === given.engine.world.now && order.name !== 'evacuateNode';
-  const wrong = differences(
-    comparedState(dialog.engine.world, { withTimes }),
-    comparedState(copy.world, { withTimes }),
+  const [ofDialog, ofScript] = writers.map(({ engine: { world }, written }) =>
+    comparedState(withTimes ? world : lessWritten(world, written), { withTimes }),
   );
+  const wrong = differences(ofDialog, ofScript);
   wrong.unshift(...lostReserves(byDialog, byScript));
   const hasFailed = Object.values(dialog.engine.world.jobs).some(
     ({ id, state }) => state !== 'completed' && !(id in given.engine.world.jobs),

@@ -1,6 +1,5 @@
 /** Defines the datacenter state that is compared between a dialog and its script, and exactly what is omitted. */
 import type { GroupId } from '../../domain/ids.ts';
-import { growthMBh } from '../../domain/machines/virtual-disks.ts';
 import { KINDS, type Kind } from '../../domain/records.ts';
 import { roleOf } from '../../domain/roles/settings.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -95,31 +94,15 @@ const withBacklogsNow = (world: World, withTimes: boolean) =>
     }),
   );
 
-/**
- * Leaves out the size of each disk that grows while its guest runs: a script that takes its own time also stops the
- * guest for a different time. The rest of each LUN is still compared, to the megabyte.
- */
-const withoutGrowth = (world: World): World => {
-  const { vms, luns } = structuredClone({ vms: world.vms, luns: world.luns });
-  for (const vm of Object.values(vms))
-    for (const disk of vm.disks.filter((it) => growthMBh(vm, it) > 0)) {
-      luns[disk.lun].usedMB -= disk.usedMB;
-      disk.usedMB = 0;
-    }
-  for (const lun of Object.values(luns)) if (lun.growth) lun.usedMB = Math.round(lun.usedMB);
-  return { ...world, vms, luns };
-};
-
 /** Returns all records and settings. The queue, the events and figures derived from them are not compared. */
 export const comparedState = (world: World, { withTimes }: { withTimes: boolean }): unknown => {
   const { money, customers, placement, services } = world;
-  const sized = withTimes ? world : withoutGrowth(world);
-  const tables = KINDS.filter((kind) => !HISTORY.includes(kind)).map((kind) => [kind, sized[kind]]);
+  const tables = KINDS.filter((kind) => !HISTORY.includes(kind)).map((kind) => [kind, world[kind]]);
   return stripped(
     {
       ...Object.fromEntries(tables),
       ...spelledOut(world),
-      vms: withLogsNow(sized, withTimes),
+      vms: withLogsNow(world, withTimes),
       arrays: withBacklogsNow(world, withTimes),
       money,
       ...storedTargets(world),

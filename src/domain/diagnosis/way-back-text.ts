@@ -82,7 +82,8 @@ export const wayBackSummary = (stages: readonly RecoveryStage[], waitEndsAt: Sim
     failsBack && 'fails back',
     moves > 0 && `moves ${formatQuantity(moves, 'machine')} back`,
   ].flatMap((part) => part || []);
-  const text = parts.some((it) => it.includes(' and ')) ? clauses(parts) : listed(parts, Infinity);
+  // A part that joins several stages has an "and" of its own.
+  const text = kinds.some(({ length }) => length > 1) ? clauses(parts) : listed(parts, Infinity);
   return text.charAt(0).toUpperCase() + text.slice(1);
 };
 
@@ -94,7 +95,7 @@ export const lossesText = (stages: readonly RecoveryStage[]): string => {
   // Giving up a former primary only makes the loss of its failover final.
   const isTold = (it: RecoveryStep) => it.name === 'markAsReplica' && failedOver.has(it.args.vm);
   const risky = stages.filter(({ risk, steps }) => risk !== null && !steps.every(isTold));
-  const losses = Map.groupBy(risky, ({ risk }) => risk!.split(/(?<=\.) (?=[A-Z])/)[0]);
+  const losses = Map.groupBy(risky, ({ risk }) => risk!);
   return sentences(
     ...Array.from(losses, ([loss, own]) =>
       losses.size > 1 ? `${joinedSteps(own.map(({ text }) => text))}: ${lowered(loss)}` : loss,

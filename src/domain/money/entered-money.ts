@@ -38,7 +38,7 @@ const figuresOf = (action: Fields): unknown => {
 };
 
 /** Whether an action does nothing but enter money, so that a copy without that money leaves it out. */
-export const isEntryOfMoney = (action: unknown): boolean => {
+const isEntryOfMoney = (action: unknown): boolean => {
   const figures = isObject(action) && figuresOf(action);
   return isObject(figures) && Object.keys(figures).every((name) => ENTERED.has(name) || FRAME.has(name));
 };

@@ -2,6 +2,7 @@
  * The names that the cmdlets of Virtual Machine Manager use, for the scripts that are shown and for the prompt that runs
  * them. VMM 2012 renamed its cmdlets, and the old names went to the Hyper-V module.
  */
+import { formatTimestamp } from '../../lib/format/timestamp.ts';
 import type { IntegrationService } from '../machines/integration.ts';
 import type { PlacementGoal } from '../load/placement.ts';
 import type { ProAutomation } from '../load/pro.ts';
@@ -50,7 +51,7 @@ export const LIBRARY = { server: 'LIBRARY', share: 'MSSCVMMLibrary' };
 
 /** The name of a replica's recovery point in Hyper-V. `date` is its local time, in ms since 1970. */
 export const recoveryPointName = (vm: string, date: number): string =>
-  `${vm} - Standard Replica - (${new Date(date).toISOString().slice(0, 19).replace('T', ' ')})`;
+  `${vm} - Standard Replica - (${formatTimestamp(date)})`;
 
 /** -Size is missing, because its later name depends on the cmdlet. */
 export const LATER_PARAMETERS: Partial<Record<string, string>> = {

@@ -195,7 +195,7 @@ it('given an array that fails long after an application, then the time is that o
 });
 
 it('given 120 failed machines that the cluster will start again, then the headline does not wait for the user', () => {
-  const lab = openDatacenter('software-company');
+  const lab = consoleOf(createEngine(productDatacenter('software-company')));
   lab.inject({ kind: 'arrayDown', array: 'array:1' });
   lab.after(20 * MINUTE);
   STEPS.repair(lab);

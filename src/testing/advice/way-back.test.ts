@@ -142,7 +142,7 @@ it('given a dead node and then a dead array, then the machines move home two at 
   accepted(engine, 'injectFault', { fault: { kind: 'arrayDown', array: 'array:1' } });
   engine.runUntil(10 * MINUTE);
   expect(noteOf(engine)).toMatch(
-    / moves 16 machines back\. Moving back makes people wait again, for about 6 min\.$/,
+    /^Moving back makes people wait again, for about 6 min\. .* moves 16 machines back\.$/,
   );
   const { way, wrong } = checkWayBack(engine);
   const moves = way.stages.flatMap(({ steps }) => steps.filter(isMigration));
@@ -184,8 +184,8 @@ it('given encrypted data, then the note names the restore and the lost work', ()
   engine.runUntil(3 * HOUR);
   accepted(engine, 'injectFault', { fault: { kind: 'dataEncrypted', vm: idOf(engine, 'FS01') } });
   engine.runUntil(engine.world.now + 10 * MINUTE);
-  expect(noteOf(engine)).toContain(
-    'fails over FS01 to the recovery point of 11:00:00 and fails back. This loses 1 h of work. Moving',
+  expect(noteOf(engine)).toMatch(
+    /^This loses 1 h of work\. .* fails over FS01 to the recovery point of 11:00:00 and fails back\.$/,
   );
 });
 

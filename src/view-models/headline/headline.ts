@@ -3,6 +3,7 @@
  * has one. To make something lead, add a rule at its rank, never a condition inside another rule.
  */
 import type { Film } from '../../domain/film/film.ts';
+import type { ClusterId } from '../../domain/ids.ts';
 import type { Ranked } from '../../domain/outages/importance.ts';
 import { isWaiting, type BusinessImpact } from '../../domain/services/business-impact.ts';
 import type { AffectedService } from '../../domain/services/status.ts';
@@ -104,17 +105,30 @@ const clausesOf = ({ name, text, gist = text }: DatacenterProblem): Forms => [`$
 const isRisk = ({ severity, on }: DatacenterProblem): boolean =>
   severity === 'warning' || (severity === 'serious' && !on.startsWith('host:'));
 
+/** A paused node has a vote, but takes over nothing. It is missed after a failure, and if only one other node is left. */
+const missedNodeOf = (
+  { problems, state }: HeadlineContext,
+  hasFailed: boolean,
+): DatacenterProblem | undefined => {
+  const nodes = [...state.tables.nodes.values()].filter(({ phase }) => phase.kind === 'active');
+  const inService = (cluster: ClusterId) => nodes.filter((it) => it.cluster === cluster && !it.paused).length;
+  const missed = nodes.filter(({ paused, cluster }) => paused && (hasFailed || inService(cluster) < 2));
+  return problems.find(({ on }) => missed.some(({ id, host }) => on === host || on === id));
+};
+
 /**
  * Returns what is at risk, or null. `isGrave`: the next failure would stop work or lose it. The ending of a failure has
- * just named that failure, so only a grave risk counts there.
+ * just named that failure, so a lesser risk counts there only if it is no part of it.
  */
 const riskOf = (situation: HeadlineContext): { forms: Forms; isGrave: boolean } | null => {
   const { problems } = situation;
   const grave = problems.find(({ isGrave, isPinned }) => isGrave ?? isPinned);
   const forms = grave ? clausesOf(grave) : noSpare(situation)?.state;
   if (forms) return { forms, isGrave: true };
-  const other = problems.find(isRisk);
-  return other && !endedIn(situation) ? { forms: clausesOf(other), isGrave: false } : null;
+  const ended = endedIn(situation);
+  const isOlder = ({ since }: DatacenterProblem) => !ended || (since !== null && since < ended.since);
+  const other = problems.find((it) => isRisk(it) && isOlder(it)) ?? missedNodeOf(situation, ended !== null);
+  return other ? { forms: clausesOf(other), isGrave: false } : null;
 };
 
 /** Good news is amber while something is at risk. The risk then comes first, and its reassuring clause is left out. */
@@ -122,6 +136,8 @@ const withRisk = (account: Account, situation: HeadlineContext): Account => {
   const risk = account.tone === 'good' && riskOf(situation);
   if (!risk) return account;
   const { state, why = state, below } = account;
+  // Beside a failure, a lesser risk would read as its cause.
+  if (endedIn(situation) && !risk.isGrave) return { ...account, tone: 'warning' };
   // After a failure, the clause says whether work was lost, which matters more.
   const first =
     below && !endedIn(situation)
@@ -144,7 +160,7 @@ const toneOf = (tone: Headline['tone'], time: ReturnType<typeof timeOf>, situati
 };
 
 const written = (account: Account, situation: HeadlineContext): Headline => {
-  const time = timeOf(situation, account.since);
+  const time = timeOf(situation, account);
   const { state, why, below, claim } = fromSeat(account, situation.state);
   const sentence = fitting(state, MAX_SENTENCE_LENGTH);
   const others = (below ?? why!).filter((form) => fitting([form], Infinity) !== sentence);

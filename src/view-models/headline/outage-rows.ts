@@ -182,7 +182,7 @@ const ofAwaited = (situation: HeadlineContext): HeadlineContext => {
   };
 };
 
-export const machinesDown: HeadlineRule = (whole) => {
+const failure: HeadlineRule = (whole) => {
   const situation = ofAwaited(whole);
   const [{ state, down }, outage] = [situation, openIn(situation)];
   const { vms, serving } = availableCountIn(state);
@@ -191,6 +191,13 @@ export const machinesDown: HeadlineRule = (whole) => {
   if (outage === null) return null;
   if (down.length > 0) return restarting(situation, outage);
   return outage.state === 'recovering' ? null : undecided(situation, outage);
+};
+
+export const machinesDown: HeadlineRule = (situation) => {
+  const [{ state, problems }, account] = [situation, failure(situation)];
+  const hasStopped = problems.some(({ claim }) => claim?.blocker.kind === 'stopped');
+  if (!account || !hasStopped || isStuck(state.diagnosis)) return account;
+  return { ...account, since: account.since ?? openIn(situation)?.since, isBesideStopped: true };
 };
 
 export const frozen: HeadlineRule = (situation) => {

@@ -17,6 +17,7 @@ import { unfinishedText } from '../advice/build-steps.ts';
 import type { DatacenterProblem } from '../problems/problem.ts';
 import { causeForms } from './causes-text.ts';
 import { about, idsOf, joinedForms, MAX_SENTENCE_LENGTH, type Forms } from './forms.ts';
+import { endedIn } from './period.ts';
 import { takenOverForms } from './site-rows.ts';
 import {
   hasNoSpare,
@@ -158,25 +159,33 @@ const ofServices =
     return worst ? ofService(worst, situation) : null;
   };
 
-export const servicesDown = ofServices((it) => isUnavailable(it) && !it.planned && !it.isRecovering);
+const unavailableService = ofServices((it) => isUnavailable(it) && !it.planned && !it.isRecovering);
+/** Below the end of a wait, a service that nobody waits for would read as its cause. */
+export const servicesDown: HeadlineRule = (situation) =>
+  situation.impact?.hindered.length === 0 && endedIn(situation) ? null : unavailableService(situation);
 /** Reconnecting and slow services rank below the result of an outage, but above problems that hold up nobody. */
 export const servicesHindered = ofServices((it) => (isUnavailable(it) && !it.planned) || Boolean(it.slowAt));
 export const servicesWithProblems = ofServices(() => true);
 
-/** Virtual machines that were stopped on purpose lead if a service is down because of them, or if they are the majority. */
+/** Virtual machines that were stopped on purpose lead if people wait for them, or if they are the majority. */
 export const stopped: HeadlineRule = (situation) => {
-  const { state, problems, services } = situation;
+  const { state, problems, services, impact } = situation;
   const [lead] = problems
     .filter(({ claim }) => claim)
     .sort((a, b) => b.claim!.vms.length - a.claim!.vms.length) as (DatacenterProblem | undefined)[];
-  const isMissed = services.some((it) => isUnavailable(it) && !it.isRecovering);
+  // A service that is down for only some of its users counts as Degraded.
+  const isAwaited = ({ name, member }: AffectedService) =>
+    impact?.hindered.some((it) => it.name === name && it.how === 'partlyDown') &&
+    lead?.claim!.vms.some((vm) => vm === member);
+  const isMissed = services.some((it) => (isUnavailable(it) && !it.isRecovering) || isAwaited(it));
   if (!lead || !(isMissed || 2 * missingCountIn(state) > Math.max(2, availableCountIn(state).vms)))
     return null;
   const { vms, blocker } = lead.claim!;
   const how = blocker.kind === 'stopped' ? blocker.state : 'unavailable';
   const purpose = blocker.kind === 'stopped' && how !== 'being created' ? ' on purpose' : '';
   const forms = about(vms, state, ({ who, is }) => `${who} ${is} ${how}${purpose}`);
-  return { tone: restingTone(situation), state: forms, below: countForms(state) };
+  const since = Math.min(...vms.map((vm) => state.tables.vms.get(vm)?.outage?.from ?? 0));
+  return { tone: restingTone(situation), since, state: forms, below: countForms(state) };
 };
 
 export const noSpare: HeadlineRule = (situation) =>

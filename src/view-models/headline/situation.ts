@@ -55,6 +55,8 @@ export type Headline = {
 export type Account = Pick<Headline, 'tone' | 'claim'> & {
   /** When the failure that `why` tells of began. People may have been waiting for something else before. */
   since?: SimMs | undefined;
+  /** This failure ends without an administrator, while people also wait for machines that were stopped on purpose. */
+  isBesideStopped?: true;
   /** The first sentence if there is no time to tell. */
   state: Forms;
   /** What is being done, if `state` does not say so. It stands before a loss of saved work. */

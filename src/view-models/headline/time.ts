@@ -5,9 +5,12 @@ import { isWaiting, type IncidentPart, type IncidentPeriod } from '../../domain/
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatDuration, formatElapsed } from '../../lib/format/format.ts';
 import { incidentIn } from './period.ts';
-import type { Ending, Headline, HeadlineContext } from './situation.ts';
+import type { Account, Ending, Headline, HeadlineContext } from './situation.ts';
 
 type Time = Pick<Headline, 'sentence' | 'ending' | 'promise'>;
+
+/** What the time must know of the second sentence. */
+type Subject = Pick<Account, 'since' | 'isBesideStopped'>;
 
 const worksAgain = (isSlow: boolean): string => `Everyone works ${isSlow ? 'at full speed ' : ''}again`;
 
@@ -26,13 +29,16 @@ const isLeftToCluster = ({ machines }: Diagnosis): boolean => {
 };
 
 /** Returns the time while people wait or work slowly. Only the film knows that nothing will end their wait. */
-const whileHindered = ({ state, impact, film }: HeadlineContext, since: SimMs): Time => {
+const whileHindered = (
+  { state, impact, film }: HeadlineContext,
+  { since = 0, isBesideStopped }: Subject,
+): Time => {
   const { hindered, incident, worksAgainAt } = impact!;
   const isSlow = hindered.length > 0 && !hindered.some(isWaiting);
   const soFar = `${isSlow ? 'Slow' : 'Down'} for ${lengthText(incident!.ms, state.at - since)}`;
   const returnAt = film?.returnsAt.find((it) => it > state.at);
   // A film stops before a wait that is very long but ends, such as that for the next attempt of the cluster.
-  const isStuck = film?.outcome === 'waitsForYou' && (worksAgainAt ?? 0) <= film.to;
+  const isStuck = !isBesideStopped && film?.outcome === 'waitsForYou' && (worksAgainAt ?? 0) <= film.to;
   if (!returnAt && isStuck && (worksAgainAt !== null || !isLeftToCluster(state.diagnosis)))
     return { sentence: `${soFar}, and waiting for you.`, promise: { kind: 'waitsForYou' } };
   const at = [returnAt, worksAgainAt].find((it) => it && it > state.at);
@@ -79,10 +85,10 @@ const ofIncident = ({ ending, ms, cost, from, to }: IncidentPeriod): Time | null
   ending && afterWait({ parts: ending.parts, machine: ending.machine, ms, cost }, to! - from);
 
 /** Returns null if there is no time to tell. */
-export const timeOf = (situation: HeadlineContext, since: SimMs = 0): Time | null => {
+export const timeOf = (situation: HeadlineContext, subject: Subject = {}): Time | null => {
   const { state, impact } = situation;
   if (!impact || state.veiled) return null;
-  if (isHindered(situation)) return whileHindered(situation, since);
+  if (isHindered(situation)) return whileHindered(situation, subject);
   const incident = incidentIn(situation);
   return (
     ofFilm(situation, incident) ?? (incident && impact.hindered.length === 0 ? ofIncident(incident) : null)

@@ -1,4 +1,4 @@
-/** What to do: the engine's way back to normal, under the problem that its first step solves. */
+/** What to do: the engine's way back to normal, under the problem that people wait for, or that its first step solves. */
 import { isProblem } from '../../domain/diagnosis.ts';
 import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
 import { awayText } from '../../domain/diagnosis/way-back-text.ts';
@@ -10,7 +10,7 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { recordsWhere } from '../../store/memo/records-where.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { underWayIn } from '../advice/under-way.ts';
-import { downIn, hasPlan } from '../outages/down.ts';
+import { downIn, hasPlan, isLasting } from '../outages/down.ts';
 import { headingOf } from './heading.ts';
 import type { DatacenterProblem } from './problem.ts';
 
@@ -88,6 +88,13 @@ const prospectOf = (state: DatacenterState, problems: readonly DatacenterProblem
     : unattendedText(way.unattended, { now: state.at, nameOf: nameOfIn(state.tables) });
 };
 
+/** If machines are down for several reasons, returns the one that the headline tells: that of the most machines. */
+const largestOfSeveral = (problems: readonly DatacenterProblem[]): DatacenterProblem | undefined => {
+  const blocked = problems.filter(({ claim }) => claim && isLasting(claim));
+  const [first, second] = blocked.toSorted((a, b) => b.claim!.vms.length - a.claim!.vms.length);
+  return blocked.length > 1 && first.claim!.vms.length > second.claim!.vms.length ? first : undefined;
+};
+
 /** `way` is undefined if none is needed, or while it is being played. Without steps, the worst problem leads. */
 export const toDoOf = (
   state: DatacenterState,
@@ -95,13 +102,27 @@ export const toDoOf = (
   way: WaysAhead | undefined,
 ): ToDo => {
   const running = nextStepText(state);
-  const steps = running === null ? (way?.stages.flatMap((stage) => stage.steps) ?? []) : state.planned;
+  const stages = running === null ? (way?.stages ?? []) : [{ steps: state.planned, isForProtection: false }];
+  // The steps that bring machines back lead, although the plan begins with every repair.
+  const solved = [stages.filter(({ isForProtection }) => !isForProtection), stages]
+    .filter(({ length }) => length > 0)
+    .flatMap(
+      (some) =>
+        headingOf(
+          some.flatMap(({ steps }) => steps),
+          problems,
+          state,
+        ) ?? [],
+    );
   const prospect = prospectOf(state, problems, way);
   // Whatever else remains has its row among the problems.
   const idle = () =>
     sentences(way && effectOf(way), awayText(way?.remains.away ?? [], { nameOf: nameOfIn(state.tables) }));
   return {
-    heading: steps.length > 0 ? headingOf(steps, problems, state) : problems.find(({ isAside }) => !isAside),
+    heading:
+      stages.length > 0
+        ? (largestOfSeveral(problems) ?? solved.at(0))
+        : problems.find(({ isAside }) => !isAside),
     prospect,
     line: running ?? (way?.text || idle()),
   };

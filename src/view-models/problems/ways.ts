@@ -65,14 +65,20 @@ const quickerCopyOf = ({ plan, failoverWaits }: WayBack): Way[] =>
     isMain: false,
   }));
 
+/** Beside the button, a 1280 px window has room for this much, and for one more sentence. */
+const MAX_SUMMARY_LENGTH = 110;
+
+/** A note that will be cut begins with what the steps cost. */
 const returnNote = ({ summary, stages, downtime }: WayBack): string => {
   const movesBack = stages.some(({ steps: [step] }) => isMigration(step) || isFailback(step));
-  return sentences(
-    `${summary}.`,
+  const price = sentences(
     lossesText(stages),
     downtime &&
       `${movesBack ? 'Moving back makes' : 'Later steps make'} people wait again, for ${aboutText(downtime.ms)}.`,
   );
+  return summary.length < MAX_SUMMARY_LENGTH
+    ? sentences(`${summary}.`, price)
+    : sentences(price, `${summary}.`);
 };
 
 /** A failover comes first and stands out. The way back stands out if it shortens a wait, or if all is calm. */

@@ -78,6 +78,8 @@ export type DatacenterInfo = {
   realNames?: true;
   /** Set only for an import. */
   namesInFiles?: NamesInFiles;
+  /** Set only for an import: the names with which its virtual machines began, in the order of their ids. */
+  firstVmNames?: string[];
   /** The times of the actions that its file schedules, in order. Absent if there are none, and in a lesson or drill. */
   eventsAt?: SimMs[];
   /** Increases each time the datacenter is restarted or another is opened; nothing of the old run is kept. */

@@ -192,6 +192,10 @@ export const datacenterSchema = z
       .record(z.enum(['clusters', 'hosts', 'vms', 'groups', 'networks']), z.array(z.string()))
       .optional()
       .meta({ description: 'Present for an import: the names that it read, and did not invent' }),
+    firstVmNames: z.array(z.string()).optional().meta({
+      description:
+        'Present for an import: the names with which its virtual machines began, in the order of their ids',
+    }),
     eventsAt: z.array(z.number()).optional().meta({
       description: 'When the timed actions (orders) of its file start, in ms. Absent in a lesson or drill',
     }),

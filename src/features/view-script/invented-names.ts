@@ -27,6 +27,17 @@ const marked = <Id, T extends { name: string }>(
   return new Map(Array.from(table, ([id, it]) => [id, known.has(it.name) ? it : withMark(it)]));
 };
 
+/** Leaves out each name that its virtual machine no longer has, because another one can have taken it. */
+export const stillHeld = (
+  names: NamesInFiles,
+  firstVmNames: readonly string[],
+  { vms }: Tables,
+): NamesInFiles => {
+  const held = new Set(firstVmNames.filter((name, index) => vms.get(`vm:${index + 1}`)?.name === name));
+  const isHeld = (name: string) => held.has(name);
+  return { ...names, vms: names.vms.filter(isHeld), groups: names.groups.filter(isHeld) };
+};
+
 export const withMarkedNames = (tables: Tables, names: NamesInFiles): Tables => ({
   ...tables,
   clusters: marked(tables.clusters, 'cluster', names.clusters),

@@ -140,10 +140,11 @@ const onDisk = (
 };
 
 /** Converts a slot such as `SCSI 0:1` into parameters. */
-const diskLocationParameters = ({ tables }: ScriptContext, id: VmId, place: string | null): string => {
-  const taken = tables.vms.get(id)?.disks.map(diskSlotOf) ?? [];
+const diskLocationParameters = (context: ScriptContext, id: VmId, place: string | null): string => {
+  const taken = context.tables.vms.get(id)?.disks.map(diskSlotOf) ?? [];
   const [bus, channel, number] = (place ?? nextDiskSlot(taken)).split(/[ :]/);
-  return `-${bus} -Bus ${channel} -LUN ${number}`;
+  // An import does not read where the real disks are attached.
+  return `-${bus} -Bus ${channel} -LUN ${number}${place === null ? invented(context, 'the next free channel') : ''}`;
 };
 
 /** Given the current path of a machine's files, VMM moves their LUNs if it can. -UseLAN makes it copy the files. */

@@ -22,3 +22,19 @@ it('given several programs, then each runs only after the one before has succeed
 it('given diskpart, then its input is unchanged', () => {
   expect(textOfPart(part('prompt', 'diskpart', 'rescan', 'exit'))).toBe('diskpart\nrescan\nexit');
 });
+
+it('given a part for one host, then its copied text does nothing on another', () => {
+  expect(
+    textOfPart({ shell: 'prompt', on: 'HV-B', lines: ['rem Why', 'a', 'b', 'rem Then', 'c'] }).split('\n'),
+  ).toEqual([
+    'if /i not "%COMPUTERNAME%"=="HV-B" echo This is not the host that the script is for.',
+    'rem Why',
+    'if /i "%COMPUTERNAME%"=="HV-B" a && ^',
+    'b',
+    'rem Then',
+    'if /i "%COMPUTERNAME%"=="HV-B" c',
+  ]);
+  expect(textOfPart({ shell: 'powerShell', on: 'HV-B', lines: ['a'] })).toBe(
+    "& {\n  $ErrorActionPreference = 'Stop'\n  if ($env:COMPUTERNAME -ne 'HV-B') { throw 'Run this on HV-B.' }\n  a\n}",
+  );
+});

@@ -1,7 +1,7 @@
 /** The text of a script, to copy or to run. It stops at the first error, also where it is pasted into a console. */
 import { stoppingAtErrors } from '../../domain/text/powershell.ts';
 import { isRemark, MODULE } from './in-cluster.ts';
-import { argumentsAtPrompt, inPowerShell as quoted } from './quoting.ts';
+import { argumentsAtPrompt, atPrompt, inPowerShell as quoted } from './quoting.ts';
 import type { ScriptPart } from './script.ts';
 
 /** Whether a line loads the module or connects to VMM, which a script does only once. */
@@ -47,10 +47,28 @@ export const toPrompt = (parts: readonly ScriptPart[]): string => {
   return (isLong ? stoppingAtErrors(lines) : lines).join('\n');
 };
 
-/** Returns a part as it is shown and copied, for its own shell. */
-export const textOfPart = (part: ScriptPart): string => {
-  const { shell, lines } = part;
-  if (shell !== 'prompt') return (hasSeveral(lines) ? stoppingAtErrors(lines) : lines).join('\n');
+/** Returns the lines for the command prompt, chained so that each runs only if the one before it succeeded. */
+const chained = (part: ScriptPart): string[] => {
+  const { on, lines } = part;
   const continues = (i: number) => hasPrograms(part) && lines.slice(i, i + 2).filter(isCommand).length === 2;
-  return lines.map((line, i) => (continues(i) ? `${line} && ^` : line)).join('\n');
+  const own = lines.map((line, i) => (continues(i) ? `${line} && ^` : line));
+  if (on === null) return own;
+  const isThere = `"%COMPUTERNAME%"=="${atPrompt(on).replace(/^"(.*)"$/, '$1')}"`;
+  // A condition covers a whole chain. The lines after `diskpart` are no commands without it.
+  const beginsChain = (i: number) =>
+    isCommand(lines[i]) && (i === 0 || (hasPrograms(part) && !continues(i - 1)));
+  return [
+    `if /i not ${isThere} echo This is not the host that the script is for.`,
+    ...own.map((line, i) => (beginsChain(i) ? `if /i ${isThere} ${line}` : line)),
+  ];
+};
+
+/** Returns a part as it is shown and copied, for its own shell. A part for one host does nothing on another. */
+export const textOfPart = (part: ScriptPart): string => {
+  const { shell, on } = part;
+  if (shell === 'prompt') return chained(part).join('\n');
+  const check =
+    on === null ? [] : [`if ($env:COMPUTERNAME -ne ${quoted(on)}) { throw ${quoted(`Run this on ${on}.`)} }`];
+  const lines = [...check, ...part.lines];
+  return (hasSeveral(lines) ? stoppingAtErrors(lines) : lines).join('\n');
 };

@@ -116,7 +116,7 @@ describe('View Script', () => {
     kill(engine, 'NODE2');
     kill(engine, 'NODE3');
     runUntil(60_000);
-    expect(text()).toBe('net start clussvc');
+    expect(text()).toMatch(/\nif \/i "%COMPUTERNAME%"=="NODE1" net start clussvc$/);
     expect(part('Command prompt on NODE1')).toBeTruthy();
   });
 

@@ -13,6 +13,7 @@ import { useDerived } from '../../store/selectors/rows.ts';
 import { stableValue } from '../../store/memo/stable-rows.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { CopyExportButton } from '../../ui/export/copy-export-button.tsx';
+import { stillHeld } from './invented-names.ts';
 import { RunButton } from './run-button.tsx';
 import type { ScriptContext, ScriptPart, Shell } from './script.ts';
 import { scriptOf } from './script-of.ts';
@@ -140,12 +141,11 @@ function Lines({ orders, destinations, update, recoveryPoints, tips }: LinesProp
   const script = useDerived(
     useMemo(
       () =>
-        stableValue(({ tables, datacenter }) =>
-          scriptOf(
-            { tables, destinations, update, recoveryPoints, tips, namesInFiles: datacenter?.namesInFiles },
-            orders,
-          ),
-        ),
+        stableValue(({ tables, datacenter }) => {
+          const { namesInFiles: read, firstVmNames = [] } = datacenter ?? {};
+          const namesInFiles = read && stillHeld(read, firstVmNames, tables);
+          return scriptOf({ tables, destinations, update, recoveryPoints, tips, namesInFiles }, orders);
+        }),
       [destinations, update, recoveryPoints, tips, orders],
     ),
   );

@@ -12,6 +12,7 @@ import { datacenter } from '../../engine/testing/datacenters.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted } from '../../engine/testing/run.ts';
 import { NO_SCRIPTS } from '../../features/view-script/others.ts';
+import { stillHeld } from '../../features/view-script/invented-names.ts';
 import { scriptOf } from '../../features/view-script/script-of.ts';
 import { toPrompt } from '../../features/view-script/script-text.ts';
 import { scriptPartsOf, type ScriptPart } from '../../features/view-script/script.ts';
@@ -220,6 +221,47 @@ describe('an import', () => {
     expect(toPrompt(scriptPartsOf(offline(mail)))).toContain(
       "Stop-ClusterGroup -Name 'mail' -Cluster 'grove'",
     );
+  });
+
+  it('given a machine that has taken the name of another, then no script selects by that name', async () => {
+    const scenario = await imported();
+    const engine = createEngine(scenario);
+    const [mail, shop] = ['mail', 'shop'].map(
+      (name) => Object.values(engine.world.vms).find((it) => it.name === name)!.id,
+    );
+    const scriptFor = (vm: typeof mail) => {
+      const tables = tablesOf(engine.world);
+      const namesInFiles = stillHeld(
+        namesInFilesOf(scenario)!,
+        scenario.vms.map(({ name }) => name),
+        tables,
+      );
+      return scriptOf({ tables, destinations: null, namesInFiles }, [{ name: 'turnOffVm', args: { vm } }]);
+    };
+    expect([mail, shop].map((vm) => 'none' in scriptFor(vm))).toEqual([false, false]);
+    Object.assign(engine.world.vms[mail], { name: 'old mail' });
+    Object.assign(engine.world.vms[shop], { name: 'mail' });
+    expect([mail, shop].map((vm) => 'none' in scriptFor(vm))).toEqual([true, true]);
+  });
+
+  it('given a new disk on the next free channel, then there is no script, since the real channels are not known', async () => {
+    const scenario = await imported();
+    const context = {
+      tables: tablesOf(createEngine(scenario).world),
+      destinations: null,
+      namesInFiles: namesInFilesOf(scenario),
+    };
+    const hasScript = (place: string | null) =>
+      !(
+        'none' in
+        scriptOf(context, [
+          {
+            name: 'addDisk',
+            args: { vm: 'vm:1', disk: 'log', type: 'dynamic', sizeMB: 1_024, place, lun: null },
+          } as ScriptAction,
+        ])
+      );
+    expect([hasScript(null), hasScript('SCSI 0:9')]).toEqual([false, true]);
   });
 
   it('given an assumed witness, when only a vote changes, then the script leaves the witness alone', async () => {

@@ -8,10 +8,16 @@ type CopyExportButtonProps = Omit<ComponentProps<typeof CopyButton>, 'copy' | 'o
   // Overrides for a text in which names cannot be replaced one by one, such as a link.
   Partial<Pick<ExportRequest, 'isReal' | 'neutral'>> & { kind: ExportKind };
 
+/** A neutral name such as HOST02 can be the real name of another object, so such a script must not run. */
+const asComments = (script: string): string =>
+  `The names are not real, so this script is only to be read.\n${script}`.replaceAll(/^/gm, '# ');
+
 /** A button that copies a text through `exportData`. */
 export function CopyExportButton({ kind, isReal, neutral, ...props }: CopyExportButtonProps) {
   const copy = (text: string) => {
-    const defaults = textExportRequest(kind, (rename) => ({ text: rename(text) }));
+    const defaults = textExportRequest(kind, (rename, isNeutral) => ({
+      text: isNeutral && kind === 'script' ? asComments(rename(text)) : rename(text),
+    }));
     return exportData({
       ...defaults,
       isReal: isReal ?? defaults.isReal,

@@ -54,7 +54,11 @@ export const EXPORTS = {
     title: 'Copy list',
     contains: 'The text contains the copied rows, with the columns of this list.',
   },
-  script: { title: 'Copy script', contains: 'The script names the objects that it works on.' },
+  script: {
+    title: 'Copy script',
+    contains:
+      'The script names the objects that it works on. With neutral names, it is copied as comments, and cannot run.',
+  },
   shellFile: {
     title: 'Save the file of the command',
     contains:

@@ -35,7 +35,7 @@ export const infoOf = ({ record, engine }: Datacenter): DatacenterInfo => {
   const eventsAt = record.exercise || !engine ? [] : orders.map(({ at }) => at).sort((a, b) => a - b);
   const scheduled = eventsAt.length > 0 && { eventsAt };
   const namesInFiles = namesInFilesOf(record.scenario);
-  const imported = namesInFiles && { namesInFiles };
+  const imported = namesInFiles && { namesInFiles, firstVmNames: record.scenario.vms.map((vm) => vm.name) };
   return { name, description, startsAt, seed, timing, ...marked, ...imported, ...scheduled, run: record.run };
 };
 

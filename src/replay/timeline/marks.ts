@@ -36,17 +36,18 @@ const turningPoints = ({ history }: World): Found[] => {
 };
 
 /** The action that heals a fault has only its id, and the record is gone. Its event still names the fault. */
-const actionMarks = ({ history }: World, entries: readonly StoredEntry[]): Found[] => {
+const actionMarks = ({ history }: World, entries: readonly StoredEntry[], hidesFaults: boolean): Found[] => {
   const healed = Map.groupBy(
     allEvents(history).filter((it) => it.kind === 'faultHealed' && isActionEvent(it)),
     ({ at }) => at,
   );
+  const repairAt = (at: SimMs) => (hidesFaults ? 'A fault was repaired' : healed.get(at)?.shift());
   return entries
     .filter(({ entry }) => entry.name !== 'writeNote')
     .map(({ entry }) => ({
       at: entry.at,
       kind: entry.name === 'injectFault' ? 'fault' : 'action',
-      what: (entry.name === 'healFault' && healed.get(entry.at)?.shift()) || entry,
+      what: (entry.name === 'healFault' && repairAt(entry.at)) || entry,
     }));
 };
 
@@ -55,9 +56,10 @@ export const marksIn = (
   world: World,
   entries: readonly StoredEntry[],
   failures: readonly DownInterval[],
+  { hidesFaults = false } = {},
 ): Found[] =>
   [
-    ...actionMarks(world, entries),
+    ...actionMarks(world, entries, hidesFaults),
     ...turningPoints(world),
     ...failures
       .filter(({ to }, index) => to < world.now && failures[index + 1]?.from !== to)

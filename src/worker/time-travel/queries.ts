@@ -137,7 +137,9 @@ const outline = async (
   const outagesOf = (of: World): Outages => outageIntervalsIn(view.frozen ? withFrozenTime(of) : of);
   const current = outagesOf(world);
   const marks = marksWithin(
-    marksIn(world, drillController?.marked() ?? entries, current.failures),
+    marksIn(world, drillController?.marked() ?? entries, current.failures, {
+      hidesFaults: drillController !== undefined,
+    }),
     period,
     nameIn(world),
   );

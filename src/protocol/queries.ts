@@ -333,7 +333,7 @@ type BasicQueries = {
   /** The action that started a job; null if the job is unknown, or if the datacenter started it itself. */
   jobAction: { args: { job: JobId }; answer: JournalEntry | null };
   chronicle: { args: Record<string, never>; answer: OutageChartData };
-  outline: { args: { from?: SimMs; to?: SimMs }; answer: TimelineOutline };
+  outline: { args: { from?: SimMs; to?: SimMs; hidesFaults?: boolean }; answer: TimelineOutline };
   /**
    * The data for saving the datacenter; without `withState`, only its actions. With `testsActions`, a history that is
    * not known to be exact is replayed, and `exact` says whether the actions alone reproduce what the user sees.

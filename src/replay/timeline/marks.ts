@@ -41,7 +41,7 @@ const actionMarks = ({ history }: World, entries: readonly StoredEntry[], hidesF
     allEvents(history).filter((it) => it.kind === 'faultHealed' && isActionEvent(it)),
     ({ at }) => at,
   );
-  const repairAt = (at: SimMs) => (hidesFaults ? 'A fault was repaired' : healed.get(at)?.shift());
+  const repairAt = (at: SimMs) => (hidesFaults ? 'A repair ended' : healed.get(at)?.shift());
   return entries
     .filter(({ entry }) => entry.name !== 'writeNote')
     .map(({ entry }) => ({

@@ -45,6 +45,7 @@ export const REDACTOR: Redactor = {
   query: (asked) => {
     // Frozen time would reveal a storage fault.
     const message = { ...asked, view: { ...asked.view, frozen: false } };
+    if (message.name === 'outline') return { ...message, args: { ...message.args, hidesFaults: true } };
     // Verdicts use masked records. Hiding refusals afterward is not enough, because an enabled menu entry would reveal
     // something, too.
     return message.name === 'verdicts'

@@ -137,9 +137,7 @@ const outline = async (
   const outagesOf = (of: World): Outages => outageIntervalsIn(view.frozen ? withFrozenTime(of) : of);
   const current = outagesOf(world);
   const marks = marksWithin(
-    marksIn(world, drillController?.marked() ?? entries, current.failures, {
-      hidesFaults: drillController !== undefined,
-    }),
+    marksIn(world, drillController?.marked() ?? entries, current.failures, asked),
     period,
     nameIn(world),
   );

@@ -136,13 +136,9 @@ const withRisk = (account: Account, situation: HeadlineContext): Account => {
   const risk = account.tone === 'good' && riskOf(situation);
   if (!risk) return account;
   const { state, why = state, below } = account;
-  // Beside a failure, a lesser risk would read as its cause.
-  if (endedIn(situation) && !risk.isGrave) return { ...account, tone: 'warning' };
-  // After a failure, the clause says whether work was lost, which matters more.
-  const first =
-    below && !endedIn(situation)
-      ? [...joinedForms(risk.forms, state), ...(risk.isGrave ? risk.forms : [])]
-      : [];
+  // After a failure, the text says what was lost, and a risk beside it would read as its cause.
+  if (endedIn(situation)) return { ...account, tone: 'warning' };
+  const first = below ? [...joinedForms(risk.forms, state), ...(risk.isGrave ? risk.forms : [])] : [];
   return { ...account, tone: 'warning', why: [...first, ...why], below: [...risk.forms, ...(below ?? why)] };
 };
 

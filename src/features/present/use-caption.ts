@@ -2,7 +2,7 @@
 import { useFilm } from '../../api/client/film.ts';
 import { useAnswer } from '../../api/client/use-current.ts';
 import { weakestOf, isResult, type Headline } from '../../view-models/headline/headline.ts';
-import { withTolerance } from '../../view-models/headline/tolerated.ts';
+import { reassures, withTolerance } from '../../view-models/headline/tolerated.ts';
 import { useHeadline } from '../../components/headline-band.tsx';
 import {
   downtimeIn,
@@ -52,7 +52,7 @@ export const useCaption = (isOpen: boolean, impact?: BusinessImpact): Caption =>
   const state = useDatacenter((all) => all);
   const lead = useHeadline(useServiceProblems(isOpen)?.troubled, impact, useFilm(isOpen));
   const cluster = weakestOf(useClusterHealth())?.id;
-  const enabled = isOpen && cluster !== undefined && lead.tone === 'calm';
+  const enabled = isOpen && cluster !== undefined && reassures(lead);
   const { data } = useAnswer('tolerance', { params: { cluster: cluster! }, enabled });
   const headline = withTolerance(lead, enabled ? data : undefined, useNameOf());
   const outage = useDerived(currentOutage);

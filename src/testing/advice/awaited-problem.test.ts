@@ -5,6 +5,7 @@ import { answer } from '../../engine/answers/queries.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { accepted } from '../../engine/testing/run.ts';
 import { isListed } from '../../features/overview/problems.ts';
+import { withTolerance } from '../../view-models/headline/tolerated.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { toDoOf } from '../../view-models/problems/to-do.ts';
 import { waysOutOf } from '../../view-models/problems/ways.ts';
@@ -94,4 +95,51 @@ describe('the ending of a failure', () => {
     lab.after(10 * MINUTE);
     expect(read(lab)).toMatchObject({ tone, sentence: expect.stringMatching(/^Everyone works again after/) });
   });
+});
+
+describe('a green ending', () => {
+  const tolerated = (lab: Opened) =>
+    withTolerance(
+      read(lab),
+      answer(lab.engine, 'tolerance', { cluster: 'cluster:1' }),
+      nameOfIn(lab.state().tables),
+    );
+
+  it('given too little memory for the next loss, then it turns amber, and says why', () => {
+    const lab = open('software-company');
+    lab.inject({ kind: 'partition', host: 'host:10' });
+    lab.after(19 * SECOND);
+    lab.inject({ kind: 'nodePowerLoss', host: 'host:11' });
+    lab.after(6 * MINUTE);
+    expect(tolerated(lab)).toMatchObject({
+      tone: 'warning',
+      sentence: expect.stringMatching(/^Everyone works again after/),
+      detail: expect.stringMatching(/^But losing HVNODE\d+ would leave \d+ virtual machines? down\.$/),
+    });
+  });
+
+  it('given a node to spare, then it stays green', () => {
+    const lab = open('reference');
+    lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
+    lab.after(10 * MINUTE);
+    expect(tolerated(lab).tone).toBe('good');
+  });
+});
+
+it('given a migration during a wait for saved machines, then the ending does not blame the migration', () => {
+  const lab = open('windows-server-2016');
+  accepted(lab.engine, 'startMaintenanceMode', { host: 'host:2', machines: 'save' });
+  lab.after(20 * MINUTE);
+  accepted(lab.engine, 'liveMigrate', { vm: 'vm:2', to: 'host:1' });
+  lab.after(2 * MINUTE);
+  accepted(lab.engine, 'stopMaintenanceMode', { host: 'host:2' });
+  lab.after(MINUTE);
+  for (const { id, phase } of Object.values(lab.engine.world.vms))
+    if (phase.kind === 'saved') accepted(lab.engine, 'startVm', { vm: id });
+  lab.after(20 * MINUTE);
+  const { sentence, detail } = read(lab);
+  expect([sentence, detail]).toEqual([
+    expect.stringMatching(/^Everyone works again after 2\d min/),
+    expect.not.stringContaining('moved'),
+  ]);
 });

@@ -155,7 +155,8 @@ const movedWithFiles: ResultRule = ({ state }, since) => {
   return { tone, state: forms, why: [whole, ...forms], below: [whole, 'the events have the details'] };
 };
 
-const migrated: ResultRule = ({ state, film }, since) => {
+const migrated: ResultRule = (situation, since) => {
+  const { state, film } = situation;
   const all = [...state.tables.migrations.values()];
   const ended = all.filter(({ startedAt, endedAt }) => startedAt >= since && endedAt !== null);
   const failed = ended.filter(({ phase }) => phase.kind === 'failed');
@@ -166,6 +167,9 @@ const migrated: ResultRule = ({ state, film }, since) => {
   );
   // Good news must not hide other machines that are unavailable.
   if (!moves || (moves !== failed && missingCountIn(state) > 0)) return null;
+  // Below the length of a wait, the moves would read as its cause.
+  const awaited = incidentIn(situation)?.ending?.machine?.vm;
+  if (moves !== failed && awaited && moves.every(({ vm }) => vm !== awaited)) return null;
   const wasThere = ({ vm, to }: (typeof moves)[number]) =>
     all.some((it) => it.vm === vm && it.from === to && it.startedAt < since) ||
     state.facts.some(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm && ids.host === to);

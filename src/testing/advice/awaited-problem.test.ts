@@ -101,7 +101,7 @@ describe('a green ending', () => {
   const tolerated = (lab: Opened) =>
     withTolerance(
       read(lab),
-      answer(lab.engine, 'tolerance', { cluster: 'cluster:1' }),
+      answer(lab.engine, 'tolerance', { cluster: 'cluster:1' })!,
       nameOfIn(lab.state().tables),
     );
 

@@ -81,7 +81,7 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
       new Promise<boolean>((resolve) => setWaiting((others) => [...others, resolve]));
     if (store.getState().past && !(await askToContinue())) throw DECLINED;
     if (!action) return;
-    if (store.getState().veiled)
+    if (store.getState().isRedacted)
       await (await import('../features/learn/drill/board/guard.tsx')).guardInDrill(store.getState(), action);
     await copyGuard.guard(action);
   };

@@ -137,7 +137,7 @@ export type Frame = Partial<Viewpoint> & {
   /** Set while the datacenter or its history has money that the user entered. */
   hasEnteredMoney?: true;
   /** The frame is redacted: an unfinished drill hides its faults and their traces. */
-  veiled?: true;
+  isRedacted?: true;
   /** In full frames only. */
   datacenter: DatacenterInfo | null;
   branches?: BranchInfo[];

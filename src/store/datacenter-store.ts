@@ -48,7 +48,7 @@ export type DatacenterState = Viewpoint & {
   /** The lesson or drill that is open, as it is in the present. */
   exercise: ShownExercise | null;
   /** Whether the state is redacted: an unfinished drill hides its faults and their traces. */
-  veiled: boolean;
+  isRedacted: boolean;
   /** Whether the datacenter or its history has real names or entered money. */
   isPrivate: boolean;
   /** The latest events, newest last. */
@@ -95,7 +95,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     planned: [],
     exercise: null,
     facts: [],
-    veiled: false,
+    isRedacted: false,
     isPrivate: false,
     // `fromEntries` loses the type of each kind's table.
     tables: perKind(() => new Table()) as unknown as Tables,

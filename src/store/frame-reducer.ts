@@ -132,7 +132,7 @@ export const reduceFrame = (state: DatacenterState, frame: Frame): DatacenterSta
     transport: latest(state.transport, frame.transport),
     datacenter,
     facts: applyEvents(state.facts, frame),
-    veiled: frame.veiled === true,
+    isRedacted: frame.isRedacted === true,
     isPrivate: frame.hasEnteredMoney === true || datacenter?.realNames === true,
     seq: frame.seq,
   };

@@ -21,7 +21,9 @@ const foresees = ({ because, steps }: Film, state: DatacenterState): boolean => 
 /** Returns null before the first action, in a drill, and until the answer about a new action has come. */
 export const useFilm = (enabled = true): Film | null => {
   const { apiFetch, view, scope } = useClient();
-  const action = useDatacenter((state) => (state.veiled || !enabled ? undefined : lastActionIn(state)?.id));
+  const action = useDatacenter((state) =>
+    state.isRedacted || !enabled ? undefined : lastActionIn(state)?.id,
+  );
   const isPlanned = useDatacenter(({ planned }) => planned.length > 0);
   const incident = useBusinessImpact(enabled)?.incident;
   const { data } = useQuery({
@@ -35,7 +37,7 @@ export const useFilm = (enabled = true): Film | null => {
     gcTime: 0,
   });
   const film = data?.film ?? null;
-  const isForeseen = useDatacenter((state) => film !== null && !state.veiled && foresees(film, state));
+  const isForeseen = useDatacenter((state) => film !== null && !state.isRedacted && foresees(film, state));
   return enabled && isForeseen && (incident?.from ?? 0) <= film!.to ? film : null;
 };
 

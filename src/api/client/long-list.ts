@@ -94,7 +94,7 @@ export const createLongList = <T, P extends Page<T>>({
 export const useLongList = <T, P extends Page<T>>(name: string, options: Options<T, P>) => {
   const { scope } = useClient();
   // Final rows are never reloaded, so the list starts over when names change or a drill begins or stops hiding rows.
-  const key = useDatacenter(({ names, veiled }) => `${name} ${names} ${veiled}`);
+  const key = useDatacenter(({ names, isRedacted }) => `${name} ${names} ${isRedacted}`);
   const [held, hold] = useState(() => ({ key, scope, list: createLongList(options) }));
   // The options depend only on what is in the key, so they need no comparison of their own.
   if (held.key !== key || held.scope !== scope) hold({ key, scope, list: createLongList(options) });

@@ -178,7 +178,7 @@ const askedAbout = (played: Played | undefined, present: Requirements | undefine
 /** Nothing runs during a drill that hides its faults. */
 export const useDesigns = (play: PlayDesigns, { onlyWithTargets, findQuestions }: DesignsOptions = {}) => {
   const [targetsAnswer, figures] = [useAnswer('targets'), useAnswer('money')];
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const present = targetsAnswer.data;
   const {
     played,

@@ -172,7 +172,7 @@ function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: Di
     },
   };
   const forecast = (request: ForecastRequest) => <ForecastDialog {...request} onClose={onClose} />;
-  const why = useDatacenter(({ veiled }) => veiled && whyHidden(opened));
+  const why = useDatacenter((state) => state.isRedacted && whyHidden(opened));
   if (why) return <HiddenDialog title={TITLES[opened.kind]} why={why} onClose={onClose} />;
   switch (opened.kind) {
     case 'present':

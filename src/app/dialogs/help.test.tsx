@@ -38,7 +38,7 @@ const opened = (first: OpenedDialog, isRedacted = false) => {
   kill(lab.engine, 'NODE2');
   lab.engine.runUntil(lab.engine.world.now + 30_000);
   lab.show();
-  lab.store.setState({ veiled: isRedacted });
+  lab.store.setState({ isRedacted });
   const onLearn = vi.fn<(asked?: string) => void>();
   lab.render(
     <NoticesProvider>

@@ -28,7 +28,7 @@ const CHANGE_LEARNER = { id: 'learner', label: 'Change the learner…', run: () 
 export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
   const files = use(load());
   const openTitle = useDatacenter(({ exercise }) => exercise && unfinishedTitle(exercise));
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const { actions: forTrainers, showEditor } = useTrainerActions(files.exercises, onOpen);
   const { data: own } = useOwnDrills();
   const hasOwnDrills = Boolean(own?.length);

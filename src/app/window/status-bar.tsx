@@ -143,7 +143,7 @@ function LastButtons({ onLearn }: { onLearn: () => void }) {
 
 function Summary({ onFaults }: { onFaults: () => void }) {
   const faults = useAll('faults').length;
-  const isRedacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const clusters = useClusterHealth();
   return (
     <div className="app-summary">

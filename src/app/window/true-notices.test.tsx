@@ -75,7 +75,7 @@ it('given a notice about a job, when the job fails, then it says why and leads t
 it.each<[string, Partial<Frame>, number]>([
   ['another datacenter is opened', {}, 2],
   ['the window jumps in time', { epoch: 1 }, 1],
-  ['a drill begins to hide its faults', { veiled: true }, 1],
+  ['a drill begins to hide its faults', { isRedacted: true }, 1],
 ])('given an error, when %s, then it ends', (_, change, run) => {
   const { show, store, engine } = showNotice({ kind: 'error' });
   const whole = { full: true, changed: allEntities(engine.world), datacenter: store.getState().datacenter! };

@@ -13,8 +13,8 @@ import { jobRows } from '../../store/selectors/job-rows.ts';
 import { useNotices, type Notice, type ShownNotice } from '../../ui/layout/notices.tsx';
 import type { Route } from '../routing/routing.ts';
 
-const scopeOf = ({ datacenter, epoch, veiled, exercise }: DatacenterState): string =>
-  [datacenter?.run, epoch, veiled, exercise?.kind === 'drill' && exercise.phase].join();
+const scopeOf = ({ datacenter, epoch, isRedacted, exercise }: DatacenterState): string =>
+  [datacenter?.run, epoch, isRedacted, exercise?.kind === 'drill' && exercise.phase].join();
 
 const lastEvent = ({ facts }: DatacenterState): number | undefined => facts.at(-1)?.id;
 

@@ -145,12 +145,12 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     checked: isPresenting,
     run: () => {
       if (isPresenting) go({});
-      else if (store.getState().veiled) return open({ kind: 'present' });
+      else if (store.getState().isRedacted) return open({ kind: 'present' });
       setPresenting(isPresenting ? null : {});
     },
   };
   const [panes, setPanes] = useState<readonly Action[]>([]);
-  const onSave = () => (store.getState().veiled ? open({ kind: 'save' }) : save());
+  const onSave = () => (store.getState().isRedacted ? open({ kind: 'save' }) : save());
   const menus = useMenus({ panes, onOpen: open, onSave });
   const crowded = useState(false);
   const connection = useConnection();

@@ -9,8 +9,8 @@ export const HIDDEN = {
 };
 
 /**
- * Returns these menu entries, which inject or heal faults, unless a drill is running (`veiled`). A drill never allows
+ * Returns these menu entries, which inject or heal faults, unless a drill is running (`isRedacted`). A drill never allows
  * those actions.
  */
-export const outsideDrills = <T>({ veiled }: { veiled: boolean }, ...entries: T[]): T[] =>
-  veiled ? [] : entries;
+export const outsideDrills = <T>({ isRedacted }: { isRedacted: boolean }, ...entries: T[]): T[] =>
+  isRedacted ? [] : entries;

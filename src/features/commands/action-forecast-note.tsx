@@ -29,7 +29,7 @@ const MAX_NAMES = 8;
 
 /** `query` is null while the form has nothing to send. */
 export function ActionForecastNote({ query }: { query: ForecastQuery | null }) {
-  if (useDatacenter(({ veiled }) => veiled)) return <p className="ui-muted">{HIDDEN.forecast}</p>;
+  if (useDatacenter((state) => state.isRedacted)) return <p className="ui-muted">{HIDDEN.forecast}</p>;
   return (
     <section className="orders-forecast" aria-label="Forecast" aria-live="polite">
       {query ? (

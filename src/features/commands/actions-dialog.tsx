@@ -50,7 +50,7 @@ const isAboutFaults = ({ target }: SearchResult): boolean =>
   'form' in target && ['injectFault', 'healFault', 'healEverything'].includes(target.form.operation);
 
 const useSteps = ({ on, command, to, again, actions, help, goTo, onClose }: ActionsDialogProps) => {
-  const { tables, veiled } = useOpeningState();
+  const { tables, isRedacted } = useOpeningState();
   const onConnect = useConnect();
   const offers = useDrillOffers();
   const request = useExerciseRequest();
@@ -59,7 +59,7 @@ const useSteps = ({ on, command, to, again, actions, help, goTo, onClose }: Acti
   // is choosing.
   const [entries] = useState(() =>
     allEntries(tables, forms, [...allMenus(offers, request, true), ...actions]).filter(
-      (entry) => !veiled || !isAboutFaults(entry),
+      (entry) => !isRedacted || !isAboutFaults(entry),
     ),
   );
   const [related, setRelated] = useState(() => (on === null ? NOTHING : relatedObjects(tables, on)));
@@ -72,7 +72,7 @@ const useSteps = ({ on, command, to, again, actions, help, goTo, onClose }: Acti
     const form = forms.find(({ id }) => id === command);
     return form ? stepFor({ form, values: to === undefined ? {} : { 'body.to': to } }, related) : null;
   });
-  const isListing = step === null && state.query === '' && !veiled;
+  const isListing = step === null && state.query === '' && !isRedacted;
   const canHit = useCanHit(
     isListing ? forms.filter(({ fault }) => fault !== null) : [],
     state.onlyRelated ? related : undefined,
@@ -99,7 +99,7 @@ const useSteps = ({ on, command, to, again, actions, help, goTo, onClose }: Acti
   };
   const [onlyOnes] = useState(() => onlyOfTheirKind(tables));
   const chosen = new Map([...onlyOnes, ...related]);
-  const connect = veiled ? undefined : onConnect;
+  const connect = isRedacted ? undefined : onConnect;
   return {
     step,
     setStep,

@@ -21,7 +21,7 @@ export function BackupForecastNote({ form, values }: { form: ActionForm; values:
   const vm = values['params.vm'];
   const query = { backup: countIn(values['body.backup']), keep: countIn(values['body.keep']) };
   const part = PARTS[form.operation];
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   if (part === undefined || typeof vm !== 'string' || vm === '') return null;
   return (
     <section aria-label="Forecast" aria-live="polite">

@@ -68,7 +68,7 @@ export function EventsView({ onKill, ...props }: EventsViewProps) {
   const nameOf = useNameOf();
   const clock = useDateTimeText();
   const text = useSettled(query).trim().slice(0, LONGEST_SEARCHED);
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const wanted = { level, q: text || undefined, about: within ?? undefined };
   const { rows, isLoading, problem, retry } = useAllEvents(wanted);
   const goToTime = useGoToTime();
@@ -106,7 +106,7 @@ export function EventsView({ onKill, ...props }: EventsViewProps) {
       title="No events match the filter"
       action={{ label: 'Show all events', run: showAll }}
     />
-  ) : redacted ? (
+  ) : isRedacted ? (
     <EmptyState icon="book" title="No events yet">
       Windows has logged nothing. That does not mean that nothing is wrong.
     </EmptyState>

@@ -66,7 +66,7 @@ describe('killing a node', () => {
 
   it('given a drill, then nothing is predicted', () => {
     const { render, show, onClose } = opened();
-    show({ veiled: true });
+    show({ isRedacted: true });
     render(<FaultDialog host="host:2" open onClose={onClose} />);
     expect(screen.getByText(HIDDEN.forecast)).toBeTruthy();
     expect(screen.queryByText(/^Calculating/)).toBeNull();

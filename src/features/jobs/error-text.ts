@@ -12,18 +12,18 @@ const [useEventTexts] = lazyValue(() => import('../../domain/outages/event-text.
 export const useErrorText = (): ErrorText => {
   const texts = useEventTexts();
   const nameOf = useNameOf();
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   return useCallback(
     (error) => {
       if (error === null) return null;
       if (error.fact === null)
-        return redacted ? HIDDEN.cause : 'The event that ended this job is no longer stored.';
+        return isRedacted ? HIDDEN.cause : 'The event that ended this job is no longer stored.';
       if (texts === null) return '…';
       // The cause names the host and what happened to it, which the failure alone often does not.
       return [error.fact, error.cause]
         .flatMap((event) => (event === null ? [] : `${texts.eventSentence(event, nameOf)}.`))
         .join(' ');
     },
-    [texts, nameOf, redacted],
+    [texts, nameOf, isRedacted],
   );
 };

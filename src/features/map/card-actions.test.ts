@@ -18,7 +18,7 @@ const opened = (readOnly?: string, os: '2008' | '2008R2' | '2025' = '2008', node
     onCommand: vi.fn<CardTools['onCommand']>(),
     inject: vi.fn<CardTools['inject']>(),
     readOnly,
-    veiled: false,
+    isRedacted: false,
     onConnect: vi.fn<CardTools['onConnect']>(),
   };
   const actions = (id: string) => answered(lab.engine, cardActions(cardOf(lab.state().tables, id)!, tools));
@@ -128,5 +128,5 @@ it('given a window that only watches, then nothing can be requested and the reas
 it('given a drill, then the menu of a part offers no fault', () => {
   const { tools, state } = opened();
   expect(partActions(state().tables, 'network:1', tools)).not.toEqual([]);
-  expect(partActions(state().tables, 'network:1', { ...tools, veiled: true })).toEqual([]);
+  expect(partActions(state().tables, 'network:1', { ...tools, isRedacted: true })).toEqual([]);
 });

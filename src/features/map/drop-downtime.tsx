@@ -12,7 +12,7 @@ type MoveProps = { carried: DraggedVm; to: HostId };
 /** Returns the predicted downtime and its text, or null until the forecast arrives. */
 const useDowntime = ({ carried: { vm, order }, to }: MoveProps) => {
   const plan: Plan = { way: order === 'liveMigrate' ? 'live' : 'quick', moves: [{ vm, to }] };
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const forecast = useMigrationForecasts(isRedacted ? [] : [plan])(plan);
   if (!forecast) return null;
   const [{ downtime, why }, ...along] = forecast.machines;

@@ -71,14 +71,14 @@ export function useLiveMap({ selected, onSelect, onDetails, menuOf, opensOwn, ..
   const client = useClient();
   const readOnly = useReadOnly();
   const menu = useMapMenu();
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const tools: CardTools = {
     ...callbacks,
     order: runAction,
     inject: (fault) => void runAction('injectFault', { fault }),
     onConnect: useConnect(),
     readOnly,
-    veiled: redacted,
+    isRedacted,
   };
   const { choices, movable } = useDerived(
     useMemo(
@@ -127,7 +127,7 @@ export function useLiveMap({ selected, onSelect, onDetails, menuOf, opensOwn, ..
       <MapWithServices
         goTo={callbacks.goTo}
         selected={selected}
-        Tag={redacted ? choosing?.AnswerTag : undefined}
+        Tag={isRedacted ? choosing?.AnswerTag : undefined}
         offer={readOnly === undefined ? offer : null}
         onSelect={onSelect}
         onCard={(id, at) => opensOwn?.(id) || openCard(id, at)}

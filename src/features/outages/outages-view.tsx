@@ -80,7 +80,7 @@ export function OutagesView(props: OutagesViewProps) {
   const store = useStore();
   const memory = useGridMemory('outages', columns);
   const selection = useOneSelected(selected, onSelect);
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const isOfServices = type === 'services';
   const hasTimeline = within === null && !isRedacted;
   const outage = isOfServices ? undefined : rows.find(({ id }) => id === selected);

@@ -34,7 +34,9 @@ const situation = stableValue((state: DatacenterState) => ({
   isAway: isAwayIn(state),
   // In a drill, the build steps would give away the solution.
   isBuilding:
-    !state.veiled && [...state.tables.arrays.values()].some(({ bare }) => bare) && state.tables.vms.size <= 1,
+    !state.isRedacted &&
+    [...state.tables.arrays.values()].some(({ bare }) => bare) &&
+    state.tables.vms.size <= 1,
   hasHistory: failedAt(state) !== undefined || state.tables.jobs.size + state.tables.faults.size > 0,
 }));
 

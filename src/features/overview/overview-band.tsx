@@ -51,7 +51,7 @@ export function OverviewBand() {
   const isColumn = useIsColumn();
   const tolerated = useTolerated(headline);
   const baseHeadline = isFirst && headline.tone === 'calm' ? welcome(isTouch, sample.welcome) : tolerated;
-  const Frame = useDatacenter(({ veiled }) => veiled) ? DrillBand : Band;
+  const Frame = useDatacenter((state) => state.isRedacted) ? DrillBand : Band;
   return (
     <Frame headline={baseHeadline}>
       {/* A datacenter can start with a warning, which must not hide the button for its first failover. */}

@@ -57,11 +57,11 @@ export function OverviewView(props: OverviewProps) {
   const isColumn = useIsColumn();
   const readOnly = useReadOnly();
   const hasVms = useDatacenter(({ tables }) => tables.vms.size > 0);
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const isFirst = useDerived(firstHostToFail) !== undefined;
   const own: Action[] = [
     ...outsideDrills<Action>(
-      { veiled: redacted },
+      { isRedacted },
       {
         id: 'inject',
         label: 'Break something…',
@@ -119,7 +119,7 @@ export function OverviewView(props: OverviewProps) {
             <News {...props} onBuild={onBuild} />
           </Part>
         }
-        foot={!redacted && <Foot {...props} onBuild={onBuild} />}
+        foot={!isRedacted && <Foot {...props} onBuild={onBuild} />}
         main={
           <div className="overview">
             <Figures goTo={goTo} />

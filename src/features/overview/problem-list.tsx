@@ -32,13 +32,13 @@ export function ProblemList({ problems, ...props }: ListProps & { problems: read
 
 function ProblemLine({ trouble, goTo, hasRemedies, onResume }: ListProps & { trouble: DatacenterProblem }) {
   const clock = useClockText();
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const { name, text, severity, since, reason } = trouble;
   return (
     <li className="overview-problem">
       <StatusShape {...SEVERITY_SHAPES[severity]} />
       <span className="overview-text" title={since === null ? undefined : `Since ${clock(since)}`}>
-        <LinkButton onClick={() => goTo(...routeOfProblem(trouble, redacted))}>{name}</LinkButton> {text}
+        <LinkButton onClick={() => goTo(...routeOfProblem(trouble, isRedacted))}>{name}</LinkButton> {text}
         {reason && <span className="overview-reason">{reason}</span>}
       </span>
       {hasRemedies && <RemedyButton trouble={trouble} onResume={onResume} />}

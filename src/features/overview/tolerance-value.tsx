@@ -65,7 +65,7 @@ function Note({ cluster, nodes, limit, needed, neededByVms, awaits, paused, stop
 }
 
 function SpareNodes({ cluster }: Props) {
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const { data, isOutdated } = useAnswer('tolerance', {
     params: { cluster: cluster.id },
     enabled: !isRedacted,

@@ -6,8 +6,8 @@ import { requestForm } from '../../store/window/requested-form.ts';
 import { Button } from '../../ui/controls/button.tsx';
 
 /** In a drill, the button would give away the solution. */
-const waitingIn = ({ tables, veiled }: DatacenterState) =>
-  veiled
+const waitingIn = ({ tables, isRedacted }: DatacenterState) =>
+  isRedacted
     ? undefined
     : [...tables.clusters.values()].find(
         ({ mixedSince, poolOs, updateRun }) => (mixedSince ?? poolOs) !== undefined && !updateRun,

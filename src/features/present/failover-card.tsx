@@ -50,7 +50,7 @@ function ForecastedFailover(props: Props) {
 export function FailoverCard(props: Props) {
   const { card, onClose } = props;
   const actionFor = useActionFor(props);
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   if (!isRedacted) return <ForecastedFailover {...props} />;
   return (
     <Card card={{ ...card, about: NO_FORECAST }} actions={[false, true].map(actionFor)} onClose={onClose} />

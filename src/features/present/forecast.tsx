@@ -23,12 +23,12 @@ export function Forecast({
   show: Pick<PresentationState, 'selected' | 'position'>;
 }) {
   const host = useHostRows().find(({ id }) => id === selected);
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   return (
     <p className="stage-forecast">
       {!host ? (
         'Select a host to see what happens if it fails.'
-      ) : redacted ? (
+      ) : isRedacted ? (
         HIDDEN.forecast
       ) : host.power === 'off' ? (
         `${host.name} has no power.`

@@ -179,7 +179,7 @@ describe('given a lost site', () => {
 
   it('when a drill hides it, then there is no plan, and the card offers both kinds without a forecast', () => {
     const { show } = lost();
-    show({ veiled: true });
+    show({ isRedacted: true });
     expect(screen.queryByRole('button', { name: 'Bring back…' })).toBeNull();
     pick(/^Site A/);
     choose('Fail over site');

@@ -24,7 +24,7 @@ export function LiveFoot({
 }) {
   const { isFilm, isReadOnly, refusal } = show;
   const isIntact = useDatacenter(
-    ({ tables, veiled, diagnosis }) => tables.faults.size === 0 && !veiled && !isStuck(diagnosis),
+    ({ tables, isRedacted, diagnosis }) => tables.faults.size === 0 && !isRedacted && !isStuck(diagnosis),
   );
   const { mode, speed, filmSpeed } = useDatacenter(({ transport }) => transport);
   const isPast = useDatacenter(({ past }) => past !== null);

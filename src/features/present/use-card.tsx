@@ -30,7 +30,7 @@ type Opened = OpenCard & { picked: PickedTarget; actions: readonly Action[]; fau
 const toolsOf = (
   runAction: RunAction,
   onFailover: (site: SiteId) => void,
-): Omit<CardTools, 'readOnly' | 'veiled' | 'onConnect'> => ({
+): Omit<CardTools, 'readOnly' | 'isRedacted' | 'onConnect'> => ({
   order: runAction,
   inject: (fault) => void runAction('injectFault', { fault }),
   onResume: (host) => void runAction('resumeNode', { host }),
@@ -56,7 +56,7 @@ export const useCard = (
   if (opened && (opened.faults !== faults || (talk && opened.picked.id !== selected))) setOpened(null);
 
   const pick = (picked: PickedTarget): void => {
-    const { tables, veiled } = store.getState();
+    const { tables, isRedacted } = store.getState();
     const card = cardOf(tables, picked.id);
     if (!card) return;
     // The selection decides which of many clusters is shown, and only hosts and machines belong to exactly one.
@@ -72,7 +72,7 @@ export const useCard = (
     const tools = toolsOf(runAction, (site) => setOpened({ ...base, actions: [], site }));
     // A failover to replicas needs its dialog. On the stage, the menu offers it when it helps.
     const entries = card.entries.filter(({ kind }) => kind !== 'failOverReplicas');
-    const own = talk ? [] : cardActions({ ...card, entries }, { ...tools, readOnly, veiled, onConnect });
+    const own = talk ? [] : cardActions({ ...card, entries }, { ...tools, readOnly, isRedacted, onConnect });
     setRefusal(null);
     setOpened({
       ...base,

@@ -107,7 +107,8 @@ const storyClock = (
 /** Offers recovery while virtual machines stay down or are away from home, and no recovery is in progress. */
 const useBringBack = ({ talk, isReadOnly, openMenu }: PresentationState): PresenterCommand | false => {
   const isNeeded = useDatacenter(
-    (state) => !state.veiled && (isStuck(state.diagnosis) || isAwayIn(state)) && whyNoPlan(state) === null,
+    (state) =>
+      !state.isRedacted && (isStuck(state.diagnosis) || isAwayIn(state)) && whyNoPlan(state) === null,
   );
   return (
     isNeeded &&

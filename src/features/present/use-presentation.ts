@@ -62,7 +62,7 @@ const useSelection = (initial: string | null, owner: unknown) => {
 };
 
 const useCover = (offersStories = false) => {
-  const isIntact = useDatacenter(({ veiled, tables }) => !veiled && tables.faults.size === 0);
+  const isIntact = useDatacenter(({ isRedacted, tables }) => !isRedacted && tables.faults.size === 0);
   const hasNews = useDerived(currentOutage) !== null;
   const [cover, setCover] = useState<'black' | 'menu' | 'amounts' | null>(
     offersStories && isIntact && !hasNews ? 'menu' : null,

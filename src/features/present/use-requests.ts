@@ -33,7 +33,7 @@ export const useRequests = ({
   const { mutate } = usePlanMutation('carryOutPlan');
   const readOnly = useReadOnly();
   const state = useDatacenter((all) =>
-    cover === 'menu' && talk === null && readOnly === undefined && !all.veiled ? all : null,
+    cover === 'menu' && talk === null && readOnly === undefined && !all.isRedacted ? all : null,
   );
   const requests = state ? audienceRequestsOf(state, selected) : [];
   const verdicts = useVerdicts(requests.flatMap(({ faults }) => faults.map(faultOfferText)));

@@ -28,7 +28,7 @@ type ReportDialogProps = {
 type Ready = Partial<Record<OtherSection, boolean>>;
 
 export function ReportDialog({ section = 'incident', tools, draw, onClose }: ReportDialogProps) {
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const offered = SECTIONS.filter(({ isHiddenInDrill }) => !isRedacted || !isHiddenInDrill);
   const [wanted, setWanted] = useState<readonly ReportSection[]>([section]);
   const chosen = offered.filter(({ id }) => wanted.includes(id));

@@ -158,7 +158,7 @@ it('given a dead path that an import found, when it begins after the analysis, t
 
 it('given a drill with hidden faults, then nothing is played until it is finished; an error then says why', async () => {
   const { showView, show } = opened(() => Promise.reject(new Error('The worker ran out of memory.')));
-  show({ veiled: true });
+  show({ isRedacted: true });
   showView();
   screen.getByText('Hidden until the drill is finished');
   show();

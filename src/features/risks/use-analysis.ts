@@ -132,7 +132,7 @@ export const useAnalysis = (find: FindRisks) => {
   const store = useStore();
   const { apiFetch, view } = useClient();
   const datacenter = useDatacenter((state) => state.datacenter?.run);
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const startsUnasked = useDatacenter(isSmall);
   const last = useValueOf(runOf(store));
   const run = !isRedacted && last?.datacenter === datacenter ? last : null;

@@ -52,7 +52,7 @@ export function FailoverDialog({
 function ArrayFailover({ site, to, onClose }: Props) {
   const runAction = useRunAction();
   const tables = useTables();
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const nameOf = nameOfIn(tables);
   const [forced, setForced] = useState(() =>
     [...tables.arrays.values()].some(

@@ -42,7 +42,7 @@ export function SitesView(props: SitesViewProps) {
 }
 
 function Sites({ picture, goTo, onDetails, ...callbacks }: SitesViewProps) {
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const copies = useForecast('siteCopies', { enabled: !isRedacted });
   const last = useAll('sites')
     .filter(({ failover }) => failover !== null)
@@ -57,7 +57,7 @@ function Sites({ picture, goTo, onDetails, ...callbacks }: SitesViewProps) {
       <div className="sites-picture">
         <Part name="The picture">{picture}</Part>
       </div>
-      <div className="sites-lines" data-veiled={isRedacted || undefined}>
+      <div className="sites-lines" data-redacted={isRedacted || undefined}>
         {note && <p className="ui-muted">{note}</p>}
         {copies && copies.directions.length + copies.uncopied.length > 0 && (
           <CopyTable

@@ -18,7 +18,7 @@ export const useSiteSections = (
 ): (ActionListProps & { id: string; actions: Action[] })[] => {
   const runAction = useRunAction();
   const disabled = useReadOnly();
-  const isRedacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const faults = useAll('faults');
   const links = useAll('siteLinks');
   const clusters = useAll('clusters');
@@ -71,12 +71,12 @@ export const useSiteSections = (
     return [
       ...(sources.length > 0 ? ofArrays(site) : []),
       ...(failsOverToReplicas ? [form('failOverSite', id, TO_REPLICAS, 'migrate')] : []),
-      ...outsideDrills({ veiled: isRedacted }, loss),
+      ...outsideDrills({ isRedacted }, loss),
     ];
   };
   const ofLink = ({ id, name }: SiteLink): Action[] =>
     outsideDrills(
-      { veiled: isRedacted },
+      { isRedacted },
       toggle(id, { kind: 'siteLinkLoss', siteLink: id }, [`Cut the link ${name}`, `Repair the link ${name}`]),
     );
   return [

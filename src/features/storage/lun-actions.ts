@@ -20,7 +20,7 @@ export type LunActionCallbacks = Pick<ViewProps, 'goTo' | 'within'> & {
   /** Opens the tab with the virtual machines of a LUN. */
   onVms: (lun: string) => void;
   readOnly: string | undefined;
-  veiled: boolean;
+  isRedacted: boolean;
 };
 
 /**
@@ -147,7 +147,7 @@ const replicationActions = (
 
 export const poolActions = (
   { id }: StorageArray,
-  { onInject, onCommand, onDialog, within, readOnly, veiled }: LunActionCallbacks,
+  { onInject, onCommand, onDialog, within, readOnly, isRedacted }: LunActionCallbacks,
 ): Action[] => [
   {
     id: 'new-lun',
@@ -164,7 +164,7 @@ export const poolActions = (
     run: () => onCommand(name, id),
   })),
   ...outsideDrills<Action>(
-    { veiled },
+    { isRedacted },
     {
       id: 'inject-array',
       label: 'Inject a pool fault…',
@@ -177,7 +177,7 @@ export const poolActions = (
 
 export const arrayActions = (
   { id, replication }: StorageArray,
-  { onInject, onCommand, onDialog, within, readOnly, veiled }: LunActionCallbacks,
+  { onInject, onCommand, onDialog, within, readOnly, isRedacted }: LunActionCallbacks,
 ): Action[] => [
   {
     id: 'new-lun',
@@ -196,7 +196,7 @@ export const arrayActions = (
   },
   ...(replication ? replicationActions(id, { onCommand, readOnly }) : []),
   ...outsideDrills<Action>(
-    { veiled },
+    { isRedacted },
     {
       id: 'inject-array',
       label: 'Inject an array fault…',

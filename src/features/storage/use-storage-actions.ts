@@ -7,10 +7,14 @@ import { menusOn, useDrillOffers } from '../../view-models/drill/request-actions
 import { arrayActions, lunActions, poolActions, type LunActionCallbacks } from './lun-actions.ts';
 
 /** Returns a function that gives the actions of a LUN, an array or a pool. */
-export const useStorageActions = (given: Omit<LunActionCallbacks, 'readOnly' | 'veiled'>) => {
+export const useStorageActions = (given: Omit<LunActionCallbacks, 'readOnly' | 'isRedacted'>) => {
   const luns = useLunRows();
   const arrays = useAll('arrays');
-  const callbacks = { ...given, readOnly: useReadOnly(), veiled: useDatacenter((state) => state.veiled) };
+  const callbacks = {
+    ...given,
+    readOnly: useReadOnly(),
+    isRedacted: useDatacenter((state) => state.isRedacted),
+  };
   const offers = useDrillOffers();
   const request = useExerciseRequest();
   const own = (id: string): Action[] => {

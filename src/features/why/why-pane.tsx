@@ -51,7 +51,7 @@ const badgeOf = ({ planned, to }: Outage, endsDeleted: boolean, isAvailable: boo
 };
 
 export function WhyPane(props: WhyPaneProps) {
-  if (!useDatacenter(({ veiled }) => veiled))
+  if (!useDatacenter((state) => state.isRedacted))
     return (
       <>
         {props.from === undefined && <ApplicationOutage vm={props.vm} goTo={props.goTo} />}

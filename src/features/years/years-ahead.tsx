@@ -81,7 +81,7 @@ function Result({ outlook }: { outlook: YearsForecast }) {
 
 export function YearsAhead({ play }: { play: PlayYears }) {
   const design = useDatacenter(designOf);
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const { run, start, cancel } = useYears(play, design);
   const { outlook = null, error = null } = run?.asOf === design ? run : {};
   const isRunning = run?.isRunning === true;

@@ -18,7 +18,7 @@ const momentOf = ({ datacenter, at, customers }: DatacenterState): LoadMoment =>
 };
 
 /** A drill hides the inside of an unreachable guest, so its load cannot be calculated here. */
-const isHidden = ({ connected }: Vm, { veiled }: DatacenterState): boolean => veiled && !connected;
+const isHidden = ({ connected }: Vm, { isRedacted }: DatacenterState): boolean => isRedacted && !connected;
 
 /** Returns whole percent, or null if the machine or host is not running or a drill hides its load. */
 export const cpuPercent = (state: DatacenterState, id: VmId | HostId): number | null => {

@@ -33,8 +33,8 @@ export const disconnect = (): void => change(null);
 /** Returns null in a drill, and while the virtual machine does not exist, as before its creation. */
 export const useConnection = (): GuestConnection | null => {
   const it = useZustand(connection);
-  return useDatacenter(({ datacenter, tables, veiled }) =>
-    it && it.run === datacenter?.run && tables.vms.has(it.vm) && !veiled ? it : null,
+  return useDatacenter(({ datacenter, tables, isRedacted }) =>
+    it && it.run === datacenter?.run && tables.vms.has(it.vm) && !isRedacted ? it : null,
   );
 };
 

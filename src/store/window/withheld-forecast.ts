@@ -7,6 +7,6 @@ export const isGuessing = ({ exercise }: DatacenterState): boolean =>
 
 /** Returns why failure forecasts are hidden, or null if they are shown. */
 export const withheldForecast = (state: DatacenterState): string | null => {
-  if (state.veiled) return HIDDEN.forecast;
+  if (state.isRedacted) return HIDDEN.forecast;
   return isGuessing(state) ? 'The forecast appears after your guess.' : null;
 };

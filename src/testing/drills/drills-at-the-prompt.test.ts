@@ -1,4 +1,4 @@
-/** Drills through the real worker, its proctor and its veil, with nothing but the prompt. */
+/** Drills through the real worker, its drill controller and its redactor, with nothing but the prompt. */
 import { describe, expect, it } from 'vitest';
 import { FAULT_CATALOGUE, FAULT_KINDS } from '../../domain/faults.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';

@@ -167,11 +167,11 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
 
   it('when it takes its course, then no frame and no route names it, and all that Windows shows is there', async () => {
     const { scenario, order } = scenarioWith(kind);
-    const { plain, veiled, api, reach, late, turn } = await openRedactedLab(scenario);
+    const { plain, isRedacted, api, reach, late, turn } = await openRedactedLab(scenario);
     const { at } = order;
     for (const after of [SECOND, 20 * SECOND, 3 * MINUTE]) {
       await reach(at + after);
-      const [truth, seen] = [stateOf(plain), stateOf(veiled)];
+      const [truth, seen] = [stateOf(plain), stateOf(isRedacted)];
       expect(truth.facts.some((event) => event.data?.kind === kind)).toBe(true);
       expect(visibleIn(seen)).toEqual(visibleIn(truth));
       expect(seen.facts.filter(({ cause }) => cause !== 0)).toEqual([]);
@@ -181,7 +181,7 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
       expect(seen.diagnosis.warnings.filter(tellsCause)).toEqual([]);
 
       const store = createDatacenterStore();
-      applyFrames(store, veiled.frames());
+      applyFrames(store, isRedacted.frames());
       const { tone } = headlineOf(store.getState(), currentOutage(store), currentProblems(store));
       const isDown = [...truth.tables.vms.values()].some(({ outage }) => outage?.planned === false);
       expect(isDown ? ['error'] : ['error', 'warning', 'busy', 'good', 'info']).toContain(tone);
@@ -203,15 +203,15 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
         expect.arrayContaining(visibleIn(truth).events.map(({ id }) => id)),
       );
       const cluster = { cluster: 'cluster:1' } as const;
-      expect(await veiled.query('validation', cluster)).toEqual(await plain.query('validation', cluster));
-      expect(servicesIn(await veiled.query('services', {}))).toEqual(
+      expect(await isRedacted.query('validation', cluster)).toEqual(await plain.query('validation', cluster));
+      expect(servicesIn(await isRedacted.query('services', {}))).toEqual(
         servicesIn(await plain.query('services', {})),
       );
     }
     const reloaded = late();
     await turn();
-    expect(stateOf(reloaded).tables).toEqual(stateOf(veiled).tables);
-    expect(JSON.stringify([veiled.frames(), reloaded.frames()])).not.toMatch(giveaways(kind));
+    expect(stateOf(reloaded).tables).toEqual(stateOf(isRedacted).tables);
+    expect(JSON.stringify([isRedacted.frames(), reloaded.frames()])).not.toMatch(giveaways(kind));
     expect(JSON.stringify(plain.frames())).toMatch(giveaways(kind));
   });
 });
@@ -242,8 +242,8 @@ describe('given a host that lost power in a drill', () => {
   });
 
   it('when its warning is shown, then it is that of a host that was shut down', async () => {
-    const { veiled } = await opened();
-    const [warning] = stateOf(veiled).diagnosis.warnings;
+    const { isRedacted } = await opened();
+    const [warning] = stateOf(isRedacted).diagnosis.warnings;
     const { engine, order } = scenarioWith('nodePowerLoss');
     const host = objectOf(warning) as HostId;
     engine.order('shutDownHost', { host });
@@ -253,22 +253,22 @@ describe('given a host that lost power in a drill', () => {
   });
 
   it('when Cost is asked for, then it is that of the repaired datacenter, and nothing that leaves the worker names the fault', async () => {
-    const { api, plain, veiled } = await opened();
+    const { api, plain, isRedacted } = await opened();
     const { value: saved } = (await plain.query('saved', { withState: true })) as { value: Answer<'saved'> };
     readState(saved);
     expect(await api.json('GET /cost/plan')).toEqual(await costOfStored(saved.past.state!));
-    expect(JSON.stringify(await veiled.query('repairedState', {}))).not.toMatch(
+    expect(JSON.stringify(await isRedacted.query('repairedState', {}))).not.toMatch(
       /nodePowerLoss|injectFault|faultInjected/,
     );
   });
 
   it('when the learner starts the host, then the refusal does not name the fault', async () => {
-    const { plain, veiled } = await opened();
-    const host = [...stateOf(veiled).tables.hosts.values()].find(({ power }) => power.kind === 'off')!;
+    const { plain, isRedacted } = await opened();
+    const host = [...stateOf(isRedacted).tables.hosts.values()].find(({ power }) => power.kind === 'off')!;
     expect(await plain.order('startHost', { host: host.id })).toMatchObject({
       facts: { fault: 'Node power loss' },
     });
-    expect(await veiled.order('startHost', { host: host.id })).toEqual({
+    expect(await isRedacted.order('startHost', { host: host.id })).toEqual({
       ok: false,
       error: 'hidden',
       message: `${host.name} does not respond to the request to start. The cause is hidden until the drill is finished.`,

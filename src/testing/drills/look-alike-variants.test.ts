@@ -104,7 +104,7 @@ it('given a drill with a seat, then its variants are meant to look alike', () =>
   expect(ALIKE.map(({ id }) => id)).toEqual(expect.arrayContaining(seated));
 });
 
-// Only the last one depends on the veil. With a seat, both variants show one and the same datacenter.
+// Only the last one depends on the redaction. With a seat, both variants show one and the same datacenter.
 describe.each(IS_THOROUGH ? ALIKE : ALIKE.slice(1))(
   'given the first two variants of $id',
   ({ id, harmless, tells }) => {

@@ -65,7 +65,7 @@ export const openRedactedLab = async (scenario: Scenario) => {
   await turn();
   return {
     plain,
-    veiled: redacted,
+    isRedacted: redacted,
     api: apiOver(link),
     reach,
     late: () => openWindow(redactingHost, null),

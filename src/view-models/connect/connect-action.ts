@@ -2,14 +2,14 @@ import { HIDDEN } from '../../domain/terms/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Action } from '../../ui/menus/action.ts';
 
-/** The Connect entry for every card, menu and action list. `veiled`: a drill hides the guest. */
+/** The Connect entry for every card, menu and action list. `isRedacted`: a drill hides the guest. */
 export const connectAction = (
   vm: VmId,
-  { veiled, onConnect }: { veiled: boolean; onConnect: (vm: VmId) => void },
+  { isRedacted, onConnect }: { isRedacted: boolean; onConnect: (vm: VmId) => void },
 ): Action => ({
   id: 'connect',
   label: 'Connect',
   icon: 'screen',
-  disabled: veiled ? HIDDEN.guest : undefined,
+  disabled: isRedacted ? HIDDEN.guest : undefined,
   run: () => onConnect(vm),
 });

@@ -79,7 +79,7 @@ const LINES: Record<GuestScreen, (vm: Vm, state: DatacenterState) => Line> = {
 const sessionOf = (id: VmId, state: DatacenterState): GuestSession | null => {
   const { tables, at } = state;
   const vm = tables.vms.get(id);
-  if (!vm || state.veiled) return null;
+  if (!vm || state.isRedacted) return null;
   const owner = tables.hosts.get(owningHostIn(tables, vm))!;
   const last = tables.hosts.get(vm.lastHost) ?? owner;
   const reading = readGuest(vm, last, at);

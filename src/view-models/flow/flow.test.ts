@@ -10,10 +10,10 @@ import { faultIn } from '../testing/faults.ts';
 import { flowOf } from './flow.ts';
 import { serviceTilesOf } from './service-tiles.ts';
 
-const drawn = (lab: Opened, { count = 6, veiled = false } = {}) => {
-  const state = { ...lab.state(), veiled };
+const drawn = (lab: Opened, { count = 6, isRedacted = false } = {}) => {
+  const state = { ...lab.state(), isRedacted };
   const work = answer(lab.engine, 'work', {});
-  const { services } = veiled ? SERVICE_ANSWERS.work(work) : work;
+  const { services } = isRedacted ? SERVICE_ANSWERS.work(work) : work;
   const tiles = serviceTilesOf(services, state, { count, isPlain: false });
   const flow = flowOf(state, tiles, [...state.tables.hosts.keys()]);
   const { vms, networks, arrays, sites } = lab.engine.world;
@@ -124,7 +124,7 @@ describe('work that flows in the reference datacenter', () => {
     lab.after(60 * SECOND);
     expect(causesIn(lab)).toEqual(['MD3000i warning']);
     expect(drawn(lab).tiles[0].notes).toEqual(['Slow']);
-    expect(new Set(drawn(lab, { veiled: true }).ways.map(({ to }) => to))).toEqual(new Set([null]));
+    expect(new Set(drawn(lab, { isRedacted: true }).ways.map(({ to }) => to))).toEqual(new Set([null]));
   });
 
   it('given a phone, then a failure does not change which services have a tile', () => {
@@ -133,7 +133,7 @@ describe('work that flows in the reference datacenter', () => {
   });
 
   it('given a drill, then no way leads to a machine, no heartbeat is drawn, and no tile names a cause', () => {
-    const { ways, beats, tiles } = drawn(failover(25 * SECOND), { veiled: true });
+    const { ways, beats, tiles } = drawn(failover(25 * SECOND), { isRedacted: true });
     expect(new Set(ways.map(({ to }) => to))).toEqual(new Set([null]));
     expect(beats).toEqual([]);
     expect(tiles[3]).toMatchObject({ tone: 'error', waiting: 3, notes: ['Unavailable'] });

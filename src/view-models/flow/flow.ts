@@ -87,7 +87,7 @@ const returnedIn = (service: UsedService, state: DatacenterState): VmId | null =
 const worksOf = ({ key, services, people, waiting }: ServiceTile, { state, dotsOf }: Context): WorkPath[] => {
   const working = services.filter(({ stopped, isSlow }) => stopped < 1 && !isSlow);
   const isNews = services.length === 1 && working[0]?.stopped === 0 && isBack(working[0], state.at);
-  const serving = state.veiled ? working.map(() => null) : working.flatMap((it) => servingIn(it, state));
+  const serving = state.isRedacted ? working.map(() => null) : working.flatMap((it) => servingIn(it, state));
   const ends = [...new Set([...(isNews ? [returnedIn(working[0], state)] : []), ...serving])];
   const dots = dotsOf(people - waiting);
   return ends.map((to, i) => ({
@@ -119,7 +119,7 @@ export const flowOf = (
   shown: readonly HostId[],
   chosen: string | null = null,
 ): Flow => {
-  const { tables, veiled } = state;
+  const { tables, isRedacted } = state;
   const hosts = shown.filter((id) => tables.hosts.has(id));
   const everyone = Math.max(
     1,
@@ -135,6 +135,6 @@ export const flowOf = (
   return {
     ways: tiles.flatMap(waysOf),
     cut: hosts.filter((id) => isCut(id, tables)),
-    beats: heartbeatsAmong(veiled ? [] : hosts, tables),
+    beats: heartbeatsAmong(isRedacted ? [] : hosts, tables),
   };
 };

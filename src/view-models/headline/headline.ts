@@ -88,7 +88,7 @@ const fromSeat = (account: Account, { exercise }: DatacenterState): Account => {
 /** Lost saved work takes the place of the current step. */
 const withLoss = (account: Account, situation: HeadlineContext): Account | null => {
   const { state } = situation;
-  const loss = !state.veiled && lostWorkOf(state, sinceOf(situation));
+  const loss = !state.isRedacted && lostWorkOf(state, sinceOf(situation));
   if (!loss) return null;
   const why = loss.clause.flatMap((clause) => joinedForms(account.step ?? account.state, [clause]));
   return {
@@ -147,7 +147,7 @@ const toneOf = (tone: Headline['tone'], time: ReturnType<typeof timeOf>, situati
   const { impact, state, film } = situation;
   // The pause of a live migration is no wait.
   const isPause = film?.outcome === 'keptWorking' && state.at < film.to;
-  const hindered = impact && !state.veiled && !isPause ? impact.hindered : [];
+  const hindered = impact && !state.isRedacted && !isPause ? impact.hindered : [];
   if (tone === 'error' || hindered.some(isWaiting)) return 'error';
   if (tone === 'warning' || hindered.length > 0) return 'warning';
   if (time?.ending) return riskOf(situation) ? 'warning' : 'good';
@@ -182,7 +182,7 @@ export const headlineOf = (
     state,
     outage,
     problems,
-    services: state.veiled ? [] : troubled,
+    services: state.isRedacted ? [] : troubled,
     impact,
     film,
     down: downIn(state),

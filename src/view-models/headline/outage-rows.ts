@@ -31,7 +31,7 @@ import { causesAt, lastCauses, repairedText, triggersOf } from './trigger.ts';
 /** A failure for which nobody waits is only a risk. Machines that belong to no service may have users, too. */
 const toneOf = ({ impact, state }: HeadlineContext): Account['tone'] =>
   impact &&
-  !state.veiled &&
+  !state.isRedacted &&
   !impact.hindered.some(isWaiting) &&
   (impact.incident?.to !== null || impact.incident.hasUsers)
     ? 'warning'

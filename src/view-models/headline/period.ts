@@ -14,7 +14,7 @@ const lastActionOrOldest = (state: DatacenterState) => lastActionIn(state) ?? st
 
 /** Whether nothing was done after an instant. A repair at that instant is what ended the wait. */
 const isLastNews = (at: SimMs, { state, film }: HeadlineContext): boolean => {
-  if (state.veiled) return state.at - at < IN_DRILLS_MS;
+  if (state.isRedacted) return state.at - at < IN_DRILLS_MS;
   // The steps of a plan are one action.
   if (film && film.from < at) return true;
   const action = lastActionOrOldest(state);
@@ -32,7 +32,7 @@ export const endedIn = (situation: HeadlineContext): CurrentOutage | null => {
   const { state } = situation;
   const ended = situation.outage ?? outageOf(state, Infinity);
   if (!ended?.hit.length || ended.overAt === null) return null;
-  const isInIncident = !state.veiled && ended.overAt > (incidentIn(situation)?.from ?? Infinity);
+  const isInIncident = !state.isRedacted && ended.overAt > (incidentIn(situation)?.from ?? Infinity);
   return isInIncident || isLastNews(ended.overAt, situation) ? ended : null;
 };
 
@@ -40,7 +40,7 @@ export const endedIn = (situation: HeadlineContext): CurrentOutage | null => {
 export const sinceOf = (situation: HeadlineContext): SimMs => {
   const { state, outage, film } = situation;
   const failure = outage?.overAt === null && outage.hit.length > 0 ? outage : endedIn(situation);
-  const actionAt = state.veiled
+  const actionAt = state.isRedacted
     ? state.at - IN_DRILLS_MS
     : (film?.from ?? lastActionOrOldest(state)?.at ?? 0);
   return Math.min(actionAt, incidentIn(situation)?.from ?? failure?.since ?? Infinity);

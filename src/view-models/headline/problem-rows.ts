@@ -194,9 +194,9 @@ export const noSpare: HeadlineRule = (situation) =>
     : null;
 
 export const unfinished: HeadlineRule = ({ state }) => {
-  const { tables, at, veiled } = state;
+  const { tables, at, isRedacted } = state;
   const below = countForms(state);
-  if (veiled)
+  if (isRedacted)
     return {
       tone: 'info',
       state: ['no outage is reported'],

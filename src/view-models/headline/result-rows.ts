@@ -109,11 +109,11 @@ const restarted: ResultRule = (situation) => {
 };
 
 /** A job that has moved some machines before it failed is no good news. */
-const failedJob: ResultRule = ({ state: { tables, veiled } }, since) => {
+const failedJob: ResultRule = ({ state: { tables, isRedacted } }, since) => {
   const job = [...tables.jobs.values()].findLast(
     ({ state, startedAt }) => state === 'failed' && startedAt >= since,
   );
-  return job && !veiled
+  return job && !isRedacted
     ? result([`the job "${jobLabel(job.kind)}" failed`], 'the list of jobs has the reason', 'warning')
     : null;
 };
@@ -223,7 +223,7 @@ const RESULTS = [
 export const outcome: HeadlineRule = (situation) => {
   const since = sinceOf(situation);
   const found = RESULTS.reduce<Result | null>((first, rule) => first ?? rule(situation, since), null);
-  const hindered = situation.state.veiled ? [] : (situation.impact?.hindered ?? []);
+  const hindered = situation.state.isRedacted ? [] : (situation.impact?.hindered ?? []);
   // While the film goes on and everyone works, what is still wrong says more than a step that is done.
   const isUnfinished =
     (situation.film?.ending?.at ?? 0) > situation.state.at && leadingProblemOf(situation) !== undefined;

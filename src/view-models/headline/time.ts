@@ -87,7 +87,7 @@ const ofIncident = ({ ending, ms, cost, from, to }: IncidentPeriod): Time | null
 /** Returns null if there is no time to tell. */
 export const timeOf = (situation: HeadlineContext, subject: Subject = {}): Time | null => {
   const { state, impact } = situation;
-  if (!impact || state.veiled) return null;
+  if (!impact || state.isRedacted) return null;
   if (isHindered(situation)) return whileHindered(situation, subject);
   const incident = incidentIn(situation);
   return (

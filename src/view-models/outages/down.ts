@@ -81,12 +81,12 @@ export const isStuck = ({ clusters, machines, stalled }: Diagnosis): boolean =>
 export const hasPlan = (state: DatacenterState): boolean =>
   isStuck(state.diagnosis) ||
   Boolean(state.diagnosis.applications?.some(({ step }) => step)) ||
-  (!state.veiled && state.diagnosis.warnings.some(needsHelp)) ||
+  (!state.isRedacted && state.diagnosis.warnings.some(needsHelp)) ||
   isAwayIn(state);
 
 /** Whether the plan may include a failback from a replica or from the copy of an array. */
 export const isAwayIn = (state: DatacenterState): boolean =>
-  !state.veiled &&
+  !state.isRedacted &&
   ((hasReplicasIn(state) &&
     [...state.tables.vms.values()].some(({ replica }) => replica && needsFailback(replica))) ||
     [...state.tables.arrays.values()].some(

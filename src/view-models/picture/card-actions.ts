@@ -24,7 +24,7 @@ export type CardTools = {
   /** The reason why this window cannot change anything. */
   readOnly: string | undefined;
   /** Whether a drill is hiding its faults. */
-  veiled: boolean;
+  isRedacted: boolean;
 };
 
 type VmChoices = Extract<SelectionChoices, { kind: 'vm' }>;

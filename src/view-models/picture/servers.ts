@@ -55,7 +55,7 @@ const serverParts = (server: Server, cluster: Cluster, state: DatacenterState): 
 
 /** A drill hides the state of these servers, so they are left out instead of being drawn as fine. */
 export const serverPartsOf = (cluster: Cluster, state: DatacenterState): ServerPart[] => {
-  if (state.veiled) return [];
+  if (state.isRedacted) return [];
   const marks = marksOn(cluster.id, state);
   const name = {
     ...picturePartOf(cluster.id, 'cluster', `Cluster name ${cluster.name}`, failed(marks.join(', '))),

@@ -10,7 +10,7 @@ export const clusterProblems = (state: DatacenterState): DatacenterProblem[] =>
   [...state.tables.clusters.values()].flatMap(({ id, name, component, downSince }): DatacenterProblem[] => {
     const diagnosis = clusterDiagnosisIn(state, id);
     const stopped = diagnosis && isStopped(diagnosis) && diagnosis;
-    if (!stopped && !(state.veiled && component === null)) return [];
+    if (!stopped && !(state.isRedacted && component === null)) return [];
     const reason = stopped ? explainCluster(stopped, textContextOf(state)).reason : undefined;
     return [
       {

@@ -9,9 +9,9 @@ export type IsolationAdvice = { text: string; form: RequestedForm };
 
 /** Returns the advice from the beginning of the wait until the host is back, or null if it returned in time. */
 export const isolationAdvice = stableValue(
-  ({ facts, tables, veiled }: DatacenterState): IsolationAdvice | null => {
+  ({ facts, tables, isRedacted }: DatacenterState): IsolationAdvice | null => {
     const { groups, nodes, resources } = tables;
-    const last = veiled
+    const last = isRedacted
       ? undefined
       : facts.findLast(({ kind }) => kind === 'isolationEnded' || kind === 'groupUnmonitored');
     const group = last && groups.get(last.ids.group!);

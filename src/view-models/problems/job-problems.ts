@@ -57,6 +57,6 @@ const problemOf = (job: Job, state: DatacenterState): DatacenterProblem => {
 };
 
 export const jobProblems = (state: DatacenterState): DatacenterProblem[] =>
-  state.veiled
+  state.isRedacted
     ? []
     : Array.from(new Set([...failedUpdates(state), ...lastFailure(state)]), (job) => problemOf(job, state));

@@ -21,10 +21,10 @@ const ofMemory = ({ overCommitted, tables }: DatacenterState): DatacenterProblem
  * else is wrong.
  */
 const ofThresholds = (state: DatacenterState): DatacenterProblem[] => {
-  const { tables, diagnosis, at, veiled } = state;
+  const { tables, diagnosis, at, isRedacted } = state;
   const isCalm =
     diagnosis.warnings.length === 0 && diagnosis.machines.every(({ blocker }) => blocker.kind === 'stopped');
-  if (veiled || !isCalm) return [];
+  if (isRedacted || !isCalm) return [];
   const untilOf = (group: Group) => nearThresholdUntil(group, tables.clusters.get(group.cluster)!);
   const short = [...tables.groups.values()].filter((group) => untilOf(group) > at);
   if (short.length === 0) return [];

@@ -13,12 +13,12 @@ import { withDetail } from '../../domain/diagnosis/predicate.ts';
 export const replicationProblems = ({
   tables: { arrays },
   diagnosis,
-  veiled,
+  isRedacted,
 }: DatacenterState): DatacenterProblem[] =>
   [...arrays.values()].flatMap(({ id, name, replication }) =>
     !replication?.interrupted ||
     replication.suspended ||
-    veiled ||
+    isRedacted ||
     diagnosis.warnings.some((it) => it.kind === 'noCopy' && it.array === id)
       ? []
       : {

@@ -38,7 +38,7 @@ const isOnlyBusy = (state: DatacenterState): boolean =>
  * `isTroubled`: a service is down or slow.
  */
 export const needsWayBack = (state: DatacenterState, isTroubled: boolean): boolean =>
-  !state.veiled &&
+  !state.isRedacted &&
   state.planned.length === 0 &&
   !underWayIn(state).holdsPlan &&
   !isOnlyBusy(state) &&

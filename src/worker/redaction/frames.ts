@@ -107,7 +107,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
     work: SERVICE_ANSWERS.work(work),
     business: SERVICE_ANSWERS.businessImpact(business),
   }),
-  veiled: 'shown',
+  isRedacted: 'shown',
   hasEnteredMoney: 'shown',
   exercise: 'shown',
   branch: 'shown',
@@ -133,5 +133,5 @@ export const redactFrame = (frame: Frame, known: KnownRecords): Frame => {
   const { diagnosis, ...rest } = Object.fromEntries(fields) as Frame;
   const isNew = diagnosis !== undefined && (frame.full || !same(diagnosis, known.diagnosis));
   if (isNew) known.diagnosis = diagnosis;
-  return { ...rest, ...(isNew && { diagnosis }), ...recordsOf(frame, known), veiled: true };
+  return { ...rest, ...(isNew && { diagnosis }), ...recordsOf(frame, known), isRedacted: true };
 };

@@ -31,7 +31,7 @@ export type HostActionCallbacks = Pick<ViewProps, 'goTo'> & {
 type Context = {
   clusters: readonly Cluster[];
   faults: readonly ActiveFault[];
-  state: Pick<DatacenterState, 'tables' | 'facts' | 'veiled'>;
+  state: Pick<DatacenterState, 'tables' | 'facts' | 'isRedacted'>;
   order: RunAction;
   callbacks: HostActionCallbacks;
   readOnly: string | undefined;

@@ -11,7 +11,7 @@ const MAX_NAMES = 4;
 
 /** A drill hides the rehearsal, and so its plan. */
 export function PlanButtons({ change, onClose }: { change: PlannedChange; onClose: () => void }) {
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   return (
     <>
       {!isRedacted && (

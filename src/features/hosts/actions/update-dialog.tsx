@@ -40,7 +40,7 @@ type UpdateDialogProps = {
 /** Updates the nodes of a cluster one at a time. It first forecasts the duration and the downtime. */
 export function UpdateDialog({ cluster, earlier, onClose }: UpdateDialogProps) {
   const runAction = useRunAction();
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const name = useNameOf()(cluster);
   const isAware = can(useEntity('clusters', cluster)?.os, 'clusterAwareUpdating');
   const [{ updates, afterward }, choose] = useChangeChoices(cluster, earlier);

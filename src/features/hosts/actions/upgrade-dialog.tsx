@@ -51,7 +51,7 @@ type UpgradeDialogProps = {
 /** Rehearses the upgrade to a chosen version, and starts its next step. */
 export function UpgradeDialog({ cluster, goal, onClose }: UpgradeDialogProps) {
   const runAction = useRunAction();
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const record = useEntity('clusters', cluster);
   const later = record ? laterVersions(record.os) : [];
   const [{ to: chosen, installMinutes }, choose] = useChangeChoices(cluster, goal && { to: goal });

@@ -22,7 +22,7 @@ export const useHostActions = (callbacks: HostActionCallbacks): ((id: string) =>
   const runAction = useRunAction();
   const tables = useTables();
   const facts = useDatacenter((state) => state.facts);
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const offers = useDrillOffers();
   const request = useExerciseRequest();
   return (id) => {
@@ -31,7 +31,7 @@ export const useHostActions = (callbacks: HostActionCallbacks): ((id: string) =>
     const context = {
       clusters,
       faults,
-      state: { tables, facts, veiled: redacted },
+      state: { tables, facts, isRedacted },
       order: runAction,
       callbacks,
       readOnly,

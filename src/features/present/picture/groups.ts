@@ -26,7 +26,7 @@ export const stageGroupsOf = (
   const shown = frames.flatMap(({ hosts }) => hosts);
   const groupOf = (own: readonly StageFrame[], all: readonly UsedService[]) => {
     // A drill hides the hosts of a service, so all services are shown.
-    const services = all.filter(({ hosts }) => state.veiled || hosts.some((id) => shown.includes(id)));
+    const services = all.filter(({ hosts }) => state.isRedacted || hosts.some((id) => shown.includes(id)));
     return withLabelsInSites(own.map((frame) => panelOf(frame, state, { ...view, services })));
   };
   if (!view.designs) return [groupOf(frames, view.services ?? [])];

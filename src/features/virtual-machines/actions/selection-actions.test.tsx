@@ -33,7 +33,7 @@ const opened = () => {
       order: callback,
       client: { apiFetch: console.apiFetch, view: LIVE },
       elsewhere,
-      veiled: false,
+      isRedacted: false,
       onConnect: () => {},
       readOnly: undefined,
       isMenu,

@@ -46,7 +46,7 @@ type Context = {
   client: Pick<Client, 'apiFetch' | 'view'>;
   elsewhere: VmActionCallbacks;
   readOnly: string | undefined;
-  veiled: boolean;
+  isRedacted: boolean;
   onConnect: (vm: VmId) => void;
   /** In a context menu, Migrate lists the nodes. */
   isMenu: boolean;

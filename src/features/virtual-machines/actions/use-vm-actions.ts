@@ -24,7 +24,7 @@ export const useVmActions = (selection: ReadonlySet<string>, callbacks: VmAction
   const client = useClient();
   const readOnly = useReadOnly();
   const tables = useTables();
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const onConnect = useConnect();
   const offers = useDrillOffers();
   const request = useExerciseRequest();
@@ -38,7 +38,7 @@ export const useVmActions = (selection: ReadonlySet<string>, callbacks: VmAction
         client,
         elsewhere: callbacks,
         readOnly,
-        veiled: redacted,
+        isRedacted,
         onConnect,
         isMenu,
       }),

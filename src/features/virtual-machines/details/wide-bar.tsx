@@ -24,7 +24,7 @@ type WideBarProps = { vm: Vm; onWhy?: () => void };
 
 export function WideBar({ vm, onWhy }: WideBarProps) {
   const course = useDerived(useMemo(() => stableValue((state) => vmCourse(vm, state)), [vm]));
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const { data } = useAnswer('outages', {
     query: { vm: vm.id, since: course?.outageFrom },
     enabled: course?.outageFrom !== undefined && !isRedacted,

@@ -19,10 +19,10 @@ type GapNoteProps = {
 /** States the downtime of a migration, with any warnings about the chosen target. */
 export function GapNote({ parts, kind, forecast }: GapNoteProps) {
   const several = parts.reduce((count, { able }) => count + able.length, 0) > 1;
-  const redacted = useDatacenter((state) => state.veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   return (
     <div role="status" className="vm-notes">
-      {redacted && <p className="ui-muted">{HIDDEN.forecast}</p>}
+      {isRedacted && <p className="ui-muted">{HIDDEN.forecast}</p>}
       {forecast && <Outcome forecast={forecast} several={several} kind={kind} />}
       <ForecastWarnings of={forecast} />
       {parts.map((choice) => (

@@ -118,7 +118,7 @@ export function ReplicaFailoverDialog({ failover, vms, staying = [], connect, on
   // Hyper-V has one command for the failover of a replica, whether or not its primary was prepared.
   const kind = failover === 'prepared' || failover === 'former' ? 'unplanned' : failover;
   const { encrypted, point, setPoint } = usePoint(vms, failover);
-  const isRedacted = useDatacenter(({ veiled }) => veiled);
+  const isRedacted = useDatacenter((state) => state.isRedacted);
   const hourly = useDatacenter(({ tables }) =>
     Math.max(...vms.map((vm) => tables.vms.get(vm)?.replica?.recoveryPoints ?? 0)),
   );

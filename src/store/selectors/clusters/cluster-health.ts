@@ -52,7 +52,7 @@ type Votes = Pick<ClusterHealth, 'nodes' | 'members' | 'votes' | 'total' | 'need
 const stopOf = ({ component, diagnosis, state }: HealthContext): ClusterHealth['stop'] => {
   if (component) return null;
   if (diagnosis && isStopped(diagnosis)) return stopLabel(diagnosis);
-  return state.veiled ? 'Stopped' : 'No quorum';
+  return state.isRedacted ? 'Stopped' : 'No quorum';
 };
 
 const statusOf = (context: HealthContext): Status => {
@@ -110,7 +110,7 @@ const healthOf = (cluster: Cluster, state: DatacenterState): ClusterHealth => {
 };
 
 export const clusterHealthIn = incrementalRows('clusters', {
-  shared: (state) => [membershipIn(state), state.diagnosis.clusters, state.versions.arrays, state.veiled],
+  shared: (state) => [membershipIn(state), state.diagnosis.clusters, state.versions.arrays, state.isRedacted],
   touched: ({ tables }, { resources = [] }) => {
     const changed = new Set(resources);
     return [...tables.clusters.values()].filter(({ witness }) => changed.has(witness!)).map(({ id }) => id);

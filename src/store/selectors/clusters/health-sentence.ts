@@ -53,7 +53,7 @@ const onlyVoterOf = (cluster: Cluster, { total }: QuorumHealth, { nodes }: Table
 /** Returns the storage pool of a cluster if it can lose no more servers than the votes allow, so that it sets the margin. */
 const limitingPoolOf = (health: QuorumHealth, state: DatacenterState): Pool | undefined => {
   // In a drill, the learner must think of the storage unaided.
-  if (state.veiled) return undefined;
+  if (state.isRedacted) return undefined;
   if (health.survives === 0 || health.deciding || health.forced) return undefined;
   const pool = [...state.tables.arrays.values()].find((it) => it.pool?.cluster === health.id)?.pool;
   return pool && pool.spare <= health.survives ? pool : undefined;

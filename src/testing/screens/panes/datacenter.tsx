@@ -108,7 +108,7 @@ export const DATACENTER_PANES: Record<string, Pane> = {
       },
       inject: noted('inject'),
       readOnly: undefined,
-      veiled: false,
+      isRedacted: false,
     });
     return (
       <Card

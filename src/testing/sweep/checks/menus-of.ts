@@ -57,7 +57,7 @@ const callbacksOf = (note: (started: Started) => void) => {
     goTo: nowhere,
     within: null,
     readOnly: undefined,
-    veiled: false,
+    isRedacted: false,
   };
 };
 
@@ -83,7 +83,7 @@ export const menusOf = (
     client: undefined as never,
     elsewhere: callbacks,
     isMenu: true,
-    veiled: false,
+    isRedacted: false,
     onConnect: callbacks.onConnect,
   };
   return {

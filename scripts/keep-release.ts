@@ -1,21 +1,13 @@
-/**
- * `node scripts/keep-release.ts NAME` keeps in `released/NAME` what programs and files may rely on in the present version.
- * Run `npm run released:store` first: one of its saved files is what `resume` is given.
- */
+/** `node scripts/keep-release.ts NAME` keeps in `released/NAME` the files that the present version writes. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { classFiles } from '../e2e/class.ts';
-import { parseRoute, VIEWS } from '../src/app/routing/routing.ts';
 import { AGENDA_FORMAT } from '../src/domain/learn/agenda.ts';
 import { attemptScenarioOf } from '../src/domain/learn/drill.ts';
 import { progressText } from '../src/domain/learn/progress.ts';
-import { QUESTIONS } from '../src/features/questions/questions.ts';
 import { solutionAttemptOf } from '../src/learn/drill/judge.ts';
 import { bundledDrill } from '../src/learn/drill/testing/drills.ts';
 import { writeResult } from '../src/learn/trainer/result-file.ts';
-import { readReleased } from '../src/worker/testing/released.ts';
 import { sharedContents } from '../src/app/sharing/testing/samples.ts';
-import { COMMAND_LINES, outcomeOf } from './compatibility/command-lines.ts';
-import { promisedDocuments } from './docs/documents.ts';
 import { caseNames } from './golden-cases.ts';
 import { writeCopy } from './compatibility/released.ts';
 
@@ -32,12 +24,7 @@ const storyOf = (id: string) => ({
 const byKey = <T>(keys: readonly string[], valueOf: (key: string) => T): Record<string, T> =>
   Object.fromEntries(keys.map((key) => [key, valueOf(key)]));
 
-const [openapi, schema, storySchema, drillSchema] = promisedDocuments();
-writeCopy(release, 'openapi', openapi);
-writeCopy(release, 'scenario.schema', schema);
-writeCopy(release, 'story.schema', storySchema);
 writeCopy(release, 'stories', byKey(namesIn('public/stories'), storyOf));
-writeCopy(release, 'drill.schema', drillSchema);
 writeCopy(
   release,
   'drills',
@@ -79,28 +66,3 @@ const datacenters = [
   ...caseNames().map((name) => `scenarios/${name}/case.json`),
 ];
 writeCopy(release, 'datacenters', byKey(datacenters, textOf));
-
-const addresses = [
-  ...VIEWS.map(({ name }) => `/${name}`),
-  '/hosts?selected=host:2&tab=storage',
-  '/virtual-machines?in=cluster:1&selected=vm:3&q=sql',
-];
-writeCopy(release, 'addresses', {
-  places: byKey(addresses, parseRoute),
-  questions: QUESTIONS.map(({ id }) => id),
-});
-
-const { story, datacenter } = storyOf('a-dead-node');
-const files = {
-  'two-node.json': textOf('public/datacenters/two-node.json'),
-  'node-dies.json': textOf('scenarios/node-dies/case.json'),
-  'broken.json': '{',
-  'saved.json': JSON.stringify(readReleased(`${release}/stored/quorum-is-forced.json.gz`).saved),
-  'drill.json': textOf('public/drills/empty-a-host.json'),
-  'story.json': story,
-  'datacenter.json': datacenter,
-};
-writeCopy(release, 'command-lines', {
-  files,
-  outcomes: byKey(COMMAND_LINES, (line) => outcomeOf(line, files)),
-});

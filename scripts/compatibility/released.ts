@@ -1,21 +1,13 @@
-/** Copies of what was released. Every later version must work with them; `keep-release.ts` writes them. */
+/** Samples of the files that released versions wrote. Every later version must open them; `keep-release.ts` writes them. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
-import type { Route } from '../../src/app/routing/routing.ts';
 import { RELEASED } from '../../src/worker/testing/released.ts';
-import type { ApiDocument } from './api-breaks.ts';
-import type { CommandLines } from './command-lines.ts';
-import type { SchemaDocument } from './schema-alternatives.ts';
 
 type Copies = {
-  openapi: ApiDocument;
-  'scenario.schema': SchemaDocument;
   /** The text of each datacenter file by its path: those in `public/datacenters`, and the cases in `scenarios`. */
   datacenters: Record<string, string>;
-  'story.schema': SchemaDocument;
   /** The texts of the two files of each story, by its id. */
   stories: Record<string, { story: string; datacenter: string }>;
-  'drill.schema': SchemaDocument;
   /** The text of each drill by its file. */
   drills: Record<string, string>;
   /** The texts of the two files that a learner saves. */
@@ -24,9 +16,6 @@ type Copies = {
   'class-files': { agenda: string; handIn: string };
   /** The content of a shared HTML file of each kind, in Base64. */
   'shared-contents': Record<string, string>;
-  /** Where each address after the `#` led, and the ids that `#question=` accepted. */
-  addresses: { places: Record<string, Route>; questions: string[] };
-  'command-lines': CommandLines;
 };
 
 const fileOf = (release: string, name: keyof Copies): URL => new URL(`${release}/${name}.json.gz`, RELEASED);

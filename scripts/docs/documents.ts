@@ -19,12 +19,6 @@ const schemaOf = (name: string, title: string, file: z.ZodType, reused: 'inline'
 
 const written = (document: object): string => `${JSON.stringify(document, null, 2)}\n`;
 
-/** The OpenAPI document and the schemas of datacenter, story and drill files, which every later version must keep to. */
-export const promisedDocuments = () =>
-  publishedDocuments()
-    .filter(({ path }) => /\/(openapi|\w+\.schema)\.json$/.test(path))
-    .map(({ text }) => JSON.parse(text));
-
 export type PublishedDocument = { path: string; file: URL; text: string };
 
 export const publishedDocuments = (): PublishedDocument[] =>

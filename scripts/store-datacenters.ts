@@ -1,6 +1,6 @@
 /**
  * Stores datacenters with a released build and keeps copies of them in released/COMMIT/stored, so that a test can prove
- * that later versions open them: `npm run released:store -- --dir dist --commit COMMIT`. Copies that are there already stay.
+ * that later versions open them: `npx node scripts/store-datacenters.ts --dir dist --commit COMMIT`. Copies that are there already stay.
  * `--only WORDS` stores those with these words in their names. `profile` is what a browser keeps beside the open datacenter.
  */
 import { chromium, type Page } from '@playwright/test';

@@ -23,7 +23,8 @@ export const useDroppedFile = (take: (...files: File[]) => void): void => {
   }, []);
 };
 
-const dialogFor = (hash: string): OpenedDialog | null => {
+/** Returns the dialog that an address opens, or null for the address of a view. */
+export const dialogFor = (hash: string): OpenedDialog | null => {
   if (isLink(hash)) return { kind: 'read', from: { type: 'link', hash } };
   if (hash.startsWith('#/learn')) return { kind: 'learn', asked: hash.split(/[^\w-]+/)[2] || undefined };
   if (!hash.startsWith(QUESTION_START)) return null;

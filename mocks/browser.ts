@@ -1,5 +1,5 @@
 /** Serves the API in the browser: through MSW's service worker where the browser allows one, otherwise in the page. */
-import { pause, untilLoaded } from '../src/lib/browser/retries.ts';
+import { untilLoaded } from '../src/lib/browser/retries.ts';
 import type { ApiEnvironment } from './http/handling.ts';
 import { createApi, type Browser, type StartedApi } from './page-api.ts';
 
@@ -16,9 +16,6 @@ const activated = ({ installing, waiting, active }: ServiceWorkerRegistration): 
     check();
   });
 
-/** The workers of earlier releases do not answer a request to claim a page. */
-const CLAIM_TIMEOUT_MS = 3_000;
-
 /**
  * A new worker misses the pages that are still on their way when it claims the open ones. Asks it to claim this page,
  * and resolves when it has done so or has refused.
@@ -29,7 +26,6 @@ const claimedBy = (worker: ServiceWorker): Promise<unknown> =>
     port1.onmessage = resolve;
     navigator.serviceWorker.addEventListener('controllerchange', resolve, { once: true });
     worker.postMessage({ pageRequestedAt: performance.timeOrigin }, [port2]);
-    void pause(CLAIM_TIMEOUT_MS).then(resolve);
   });
 
 /**

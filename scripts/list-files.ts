@@ -29,8 +29,7 @@ export const writeFileList = (dist: string): void => {
     .filter((file) => !NOT_KEPT.test(file))
     .toSorted((a, b) => Number(isOfManual(a)) - Number(isOfManual(b)));
   const hashes = files.map((file) => `sha256-${hash('sha256', readFileSync(join(dist, file)), 'base64')}`);
-  const build = hash('sha256', [...files, ...hashes].join()).slice(0, 16);
-  writeFileSync(join(dist, LIST), JSON.stringify({ build, files, hashes } satisfies FileList));
+  writeFileSync(join(dist, LIST), JSON.stringify({ files, hashes } satisfies FileList));
 };
 
 /** Reads the written folder, because the bundle does not know the files of `public`. */

@@ -13,14 +13,6 @@ test('given a visit of a few seconds, when the server is stopped and then replac
   const cacheNames = () =>
     page.evaluate(async () => (await caches.keys()).filter((name) => name.startsWith('failover-lab ')));
 
-  await test.step('an earlier release has kept its page', async () => {
-    await page.goto('./favicon.svg');
-    await page.evaluate(async (scope) => {
-      const cache = await caches.open(`failover-lab ${scope} 0123456789abcdef`);
-      await cache.put(`${scope}index.html`, new Response('An earlier release'));
-    }, proxy.url);
-  });
-
   await test.step('stopped: the same datacenter is shown', async () => {
     // A browser that saves data keeps only the page, however long the visit takes.
     const lab = await Lab.open(page);

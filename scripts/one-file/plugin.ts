@@ -16,7 +16,7 @@ const NOT_PACKED = /\.(js|png|gif)$|^(index|failover-lab)\.html$/;
 const PICTURE = /<a class="manual-picture"[^>]*><img [^>]*?alt="([^"]*)"[^>]*><\/a>/g;
 
 /** The file needs no offline copy. */
-const NOTHING_TO_COPY: FileList = { build: '', files: [], hashes: [] };
+const NOTHING_TO_COPY: FileList = { files: [], hashes: [] };
 
 const firstFilesOf = (index: string) => ({
   script: /<script type="module"[^>]* src="\.\/assets\/([^"]+)"/.exec(index)![1],

@@ -11,10 +11,11 @@ import type { TimelineArgs, TimelineRequestName, TimelineValue } from './timelin
 /** Increment with every change of these messages. The stored format has its own version. */
 export const PROTOCOL_VERSION = 9;
 
-/** The prefix of the Web Lock that each open window holds; the same in every version. */
-export const WINDOW_LOCK = 'failover-lab window ';
-/** Locks are shared across the origin, so the name includes the app's base path. */
-export const windowLockOf = (basePath: string, id = ''): string => `${WINDOW_LOCK}${basePath} ${id}`;
+/**
+ * The name of the Web Lock that each open window holds. Locks are shared across the origin, so it includes the app's
+ * base path. It must stay the same in every version: by it, a new worker sees that a window of the old one is open.
+ */
+export const windowLockOf = (basePath: string, id = ''): string => `failover-lab window ${basePath} ${id}`;
 
 export type CommandMessage = {
   [N in CommandName]: {

@@ -29,10 +29,13 @@ const precacheOf = ({ files, hashes }: FileList) => {
 export const listInUse = async () =>
   (await (await caches.match(LIST, { cacheName: IN_USE }))?.json()) as FileList | undefined;
 
-/** Returns a file of the build in use, or else of an unfinished copy or of the cache of an earlier release. */
+/** Returns a file of the build in use, or else of an unfinished copy. */
 export const copyOf = async (url: string): Promise<Response | undefined> => {
   const list = await listInUse();
-  return (list && (await precacheOf(list).matchPrecache(url))) ?? caches.match(url, { ignoreSearch: true });
+  return (
+    (list && (await precacheOf(list).matchPrecache(url))) ??
+    caches.match(url, { cacheName: FILES, ignoreSearch: true })
+  );
 };
 
 /** Fetches the wanted files that are missing, and returns whether all are there. */
@@ -98,26 +101,18 @@ const putInUse = async (list: FileList, event: ExtendableEvent) => {
 
 export const updateConsole = (event: ExtendableEvent) => withServerList((list) => putInUse(list, event));
 
-/** Deletes the caches of earlier releases, which had one for each build, if they have at most this many files. */
-const deleteEarlierCaches = async (maxFiles: number) => {
-  for (const name of await caches.keys())
-    if (name.startsWith(PREFIX) && name !== FILES && name !== IN_USE)
-      if ((await (await caches.open(name)).keys()).length <= maxFiles) await caches.delete(name);
-};
-
 export const copyBuild = (event: ExtendableMessageEvent) =>
   withServerList(async (list) => {
     const { copy, script } = event.data as CopyRequest;
     if (copy === 'page') {
       if (await listInUse()) return putInUse(list, event);
       if (!(await fill(list, isPage, event))) return false;
-      await Promise.all([precacheOf(list).activate(event), deleteEarlierCaches(1)]);
+      await precacheOf(list).activate(event);
       return true;
     }
     if (!(await putInUse(list, event)) || !(await fill(list, () => true, event))) return false;
     // A window of an older build still needs its files.
     const isAlone = (await self.clients.matchAll()).every(({ id }) => id === (event.source as Client).id);
-    if (isAlone && list.files.includes(script.slice(scope.length)))
-      await Promise.all([precacheOf(list).activate(event), deleteEarlierCaches(Infinity)]);
+    if (isAlone && list.files.includes(script.slice(scope.length))) await precacheOf(list).activate(event);
     return true;
   });

@@ -31,9 +31,7 @@ const copyInServiceWorker = async (copy: CopyRequest['copy']): Promise<void> => 
         const { port1, port2 } = new MessageChannel();
         port1.onmessage = ({ data }) => resolve(data === true);
         registration.active!.postMessage({ copy, script: import.meta.url } satisfies CopyRequest, [port2]);
-        // The worker of an earlier release does not know the request, and is about to be replaced.
-        const replaced = next(registration.active!, 'statechange');
-        void Promise.race([pause(REPLY_TIMEOUT_MS), replaced]).then(() => resolve(false));
+        void pause(REPLY_TIMEOUT_MS).then(() => resolve(false));
       }),
   );
 };

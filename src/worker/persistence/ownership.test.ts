@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { WINDOW_LOCK, windowLockOf } from '../../protocol/messages.ts';
+import { windowLockOf } from '../../protocol/messages.ts';
 import { createHandClock, settled, type HandClock } from '../testing/hand-clock.ts';
 import { createLab, createRunningLab } from '../testing/lab.ts';
 import { createLocks } from '../testing/locks.ts';
@@ -64,8 +64,8 @@ describe('a writer that the browser has suspended with its page', () => {
     const [locks, disk] = [createLocks({ reportsTheft }), createMemoryDisk()];
     const start = async (version: string) => {
       const lab = await createLab({ disk, locks });
-      void locks.request(WINDOW_LOCK + version, {}, () => new Promise<void>(() => {}));
-      return { ...lab, console: lab.window(WINDOW_LOCK + version) };
+      void locks.request(windowLockOf('/', version), {}, () => new Promise<void>(() => {}));
+      return { ...lab, console: lab.window(windowLockOf('/', version)) };
     };
     const first = await start('old');
     await first.console.open(twoNodes);
@@ -81,10 +81,10 @@ describe('a writer that the browser has suspended with its page', () => {
 
   it('given no other open window, when the next version starts, then it takes over without ever being read-only', async () => {
     const { locks, second, turn } = await versions();
-    locks.release(`${WINDOW_LOCK}old`);
+    locks.release(windowLockOf('/', 'old'));
     await settled();
     // The suspended worker was waiting for the lock of its window, and keeps it.
-    void locks.request(`${WINDOW_LOCK}old`, { mode: 'shared' }, () => new Promise<void>(() => {}));
+    void locks.request(windowLockOf('/', 'old'), { mode: 'shared' }, () => new Promise<void>(() => {}));
     await turn(2_000);
     expect(second.got).not.toContainEqual(expect.objectContaining({ readOnly: expect.any(String) }));
     expect(await second.order('resumeVm', { vm: SQL01 })).toMatchObject({ ok: true });
@@ -97,7 +97,7 @@ describe('a writer that the browser has suspended with its page', () => {
     'given an open window of %s, when the next version starts, then only one of this copy keeps it from taking over',
     async (_, place, readOnly: unknown) => {
       const { locks, second, turn } = await versions();
-      locks.release(`${WINDOW_LOCK}old`);
+      locks.release(windowLockOf('/', 'old'));
       void locks.request(windowLockOf(place, 'id'), {}, () => new Promise<void>(() => {}));
       await turn(2_000);
       expect(second.last('welcome')).toMatchObject({ readOnly });
@@ -108,7 +108,7 @@ describe('a writer that the browser has suspended with its page', () => {
     const { locks, second, turn } = await versions();
     for (let round = 0; round < 3; round += 1) await turn(2_000);
     expect(second.last('welcome')).toMatchObject({ readOnly: expect.stringMatching(/Another tab/) });
-    locks.release(`${WINDOW_LOCK}old`);
+    locks.release(windowLockOf('/', 'old'));
     await turn(2_000);
     await turn(2_000);
     expect(second.last('welcome')).toMatchObject({ readOnly: null });
@@ -118,12 +118,12 @@ describe('a writer that the browser has suspended with its page', () => {
     'given newer work of the next version, when the old one wakes (notified of its loss: %s), then it stores nothing until it has read that work',
     async (isNotified) => {
       const { locks, disk, first, second, turn } = await versions(isNotified);
-      locks.release(`${WINDOW_LOCK}old`);
+      locks.release(windowLockOf('/', 'old'));
       await settled();
       await turn(2_000);
       await second.order('pauseVm', { vm: WEB01 });
-      void locks.request(`${WINDOW_LOCK}back`, {}, () => new Promise<void>(() => {}));
-      const back = first.window(`${WINDOW_LOCK}back`);
+      void locks.request(windowLockOf('/', 'back'), {}, () => new Promise<void>(() => {}));
+      const back = first.window(windowLockOf('/', 'back'));
       await settled();
       await settled();
       first.clock.turn(1_000);

@@ -1,4 +1,4 @@
-import { WINDOW_LOCK, windowLockOf } from '../../protocol/messages.ts';
+import { windowLockOf } from '../../protocol/messages.ts';
 import type { Clock, Locks } from '../environment.ts';
 import { LEASE_MS, type Journal } from './journal.ts';
 
@@ -38,14 +38,12 @@ type Ownership = {
  */
 const claimed = ({ claim }: Claim, force: boolean): Promise<boolean> => claim(force).catch(() => true);
 
-/** The locks of earlier versions have no base path, so their windows may belong to any copy of the app. */
-const isWindowAt = (basePath: string, name: string): boolean =>
-  name.startsWith(name.startsWith(`${WINDOW_LOCK}/`) ? windowLockOf(basePath) : WINDOW_LOCK);
-
 /** Whether windows are open, and all of them use this worker. Each holds its own lock, and holds it exclusively. */
 const hasAllWindows = async (locks: Locks, basePath: string, own: ReadonlySet<string>): Promise<boolean> => {
   const { held = [] } = await locks.query();
-  const open = held.filter(({ name = '', mode }) => mode === 'exclusive' && isWindowAt(basePath, name));
+  const open = held.filter(
+    ({ name = '', mode }) => mode === 'exclusive' && name.startsWith(windowLockOf(basePath)),
+  );
   return open.length > 0 && open.every(({ name }) => own.has(name!));
 };
 

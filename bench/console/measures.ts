@@ -70,7 +70,7 @@ const FAILOVER_SECONDS = 15;
 const failover: Measure =
   async ({ dist }) =>
   (browser) =>
-    inView(browser, dist, '#/map', async (page) => {
+    inView(browser, dist, '#/overview', async (page) => {
       await put(page, 'datacenter', { scenario: withOrders(sample('twelve-nodes'), powerLoss('HVNODE05')) });
       await put(page, 'transport', { kind: 'pause' });
       await put(page, 'transport', { kind: 'speed', speed: 5 });

@@ -18,10 +18,10 @@ test('given a failover paused while tiles travel, then another window shows the 
   page,
   context,
 }) => {
-  const lab = await Lab.open(page, '#/map');
+  const lab = await Lab.open(page, '#/overview');
   await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 12_000);
   await page.getByRole('button', { name: /^VM-SQL01 on HVNODE04/ }).waitFor();
-  const other = await Lab.another(context, '#/map');
+  const other = await Lab.another(context, '#/overview');
   await expect.poll(() => placesOn(other.page)).toEqual(await placesOn(page));
   await other.page.close();
 
@@ -47,7 +47,7 @@ test('given only a keyboard, when a VM is sent to another node on the map, then 
   page,
 }) => {
   const lab = await Lab.open(page);
-  await page.keyboard.press('Alt+5');
+  await page.keyboard.press('Alt+1');
   await page.getByRole('button', { name: /^HVNODE01/ }).waitFor();
   await tabTo(page, ({ label, text }) => (label || text).startsWith('HVNODE01, Up'));
   await pressTo(page, 'ArrowRight', ({ label, text }) => (label || text).startsWith('HVNODE02'));
@@ -80,7 +80,7 @@ test('given a calm Map, then it stays quiet, and a cable is cut and repaired whe
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
-  const lab = await Lab.open(page, '#/map');
+  const lab = await Lab.open(page, '#/overview');
   await test.step('at most a fifth more shapes and labels', async () => {
     for (const [name, before] of SHAPES_BEFORE) {
       const file = sample(name) as { name: string };

@@ -43,7 +43,7 @@ for (const { title, order, changes } of FILMS)
   for (const speed of ['1', '20'] as const)
     test(`film: ${title} at ${speed}x`, async ({ page, browser }) => {
       const file = withOrders(sample('reference'), order);
-      const lab = await Lab.visit(page, '#/map');
+      const lab = await Lab.visit(page, '#/overview');
       await lab.runFile(file, 200_000);
       const { items } = await lab.read<{ items: SimEvent[] }>('/events?limit=500');
       const times = changes.map((kind) =>

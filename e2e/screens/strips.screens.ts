@@ -101,7 +101,7 @@ for (const question of QUESTIONS)
     const file = questionFile(question);
     // Nearly the width of a frame of the strip, so that the smallest text stays legible.
     await page.setViewportSize({ width: 1_000, height: 700 });
-    const lab = await Lab.visit(page, '#/map');
+    const lab = await Lab.visit(page, '#/overview');
     const scenario = scenarioIn(file);
     const ends = [...new Set(scenario.orders.map(({ at }) => at - 1)), resultAt];
     const instants = [...ends, ...momentsBetween(scenario, ends, ends.length + 2)];

@@ -93,7 +93,7 @@ it('given a path such as "File, Open" or a "File menu" in any text, then that me
 });
 
 it('given a name in italics in a lesson, a drill, a story or the manual, then the console has these words', () => {
-  // The synonyms of the search have the names of controls that no longer exist.
+  // The synonyms of the search are never shown.
   const shown = [...SOURCE.filter((one) => !isLesson(one) && !one.file.includes('synonyms')), ...CONTENT]
     .map(({ text }) => text.replaceAll(/\*[^*\n]+\*/g, '').replaceAll(/\s+/g, ' '))
     .join('\n');

@@ -7,7 +7,7 @@ import { recordWatched } from '../../features/learn/progress-store.ts';
 import { Presentation } from '../../features/present/presentation.tsx';
 import type { PresentationProps } from '../../features/present/use-presentation.ts';
 import type { StoryLibrary } from '../../features/present/use-story.ts';
-import { FORMER_STORIES, LEADING_STORIES, STORIES } from '../../learn/story/catalog.ts';
+import { LEADING_STORIES, STORIES, STORY_ALIASES } from '../../learn/story/catalog.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
@@ -99,7 +99,7 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
       offersStories={!isStoryAddress() && !props.decision}
       library={{
         ...withSharedStory({ stories, open, leading: LEADING_STORIES }, carried),
-        former: FORMER_STORIES,
+        aliases: STORY_ALIASES,
         worstParts,
         FiguresDialog,
         toConsole,

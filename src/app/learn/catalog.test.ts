@@ -26,7 +26,7 @@ it.each<[ItemKind, string[]]>([
   expect(TOPICS.flatMap((topic) => topic[kind] ?? []).toSorted()).toEqual(ids.toSorted());
 });
 
-it('given the key of an item, or the number that a lesson had in released addresses, then it names that item', () => {
+it('given the key of an item, or the number of a lesson, then it names that item', () => {
   expect(ITEMS.map((item) => itemNamed(ITEMS, itemKeyOf(item)))).toEqual(ITEMS);
   expect(['1', '3', '7', '13', '0', '99'].map((name) => itemNamed(ITEMS, name)?.id)).toEqual([
     'what-a-failover-costs',

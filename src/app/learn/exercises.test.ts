@@ -4,6 +4,7 @@ import type { LessonId } from '../../domain/learn/course.ts';
 import { datacenterOf } from '../../learn/lesson/testing/learner.ts';
 import { createProfile, openTab, sample, type Tab } from '../datacenters/testing/browser.ts';
 import { valueOrThrow } from '../datacenters/my-datacenters.ts';
+import { parseRoute } from '../routing/routing.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -36,7 +37,7 @@ it.each([true, false])(
     const { profile, tab, before } = await withDatacenter(isWorkedIn);
     await begin(tab, 'why-quorum');
     await tab.link.send('pauseVm', { vm: 'vm:2' });
-    location.hash = '#/map';
+    location.hash = '#/jobs';
     await begin(tab, 'the-witness');
     await tab.link.send('pauseVm', { vm: 'vm:3' });
 
@@ -90,3 +91,19 @@ it('given a browser that stores nothing, then a lesson asks first, and the datac
     commands: [{ name: 'pauseVm' }],
   });
 });
+
+it.each([
+  ['#/map?selected=vm:1', { view: 'overview', selected: 'vm:1' }],
+  ['#/validation', { view: 'hosts', tab: 'validation' }],
+  ['#/validation?selected=cluster:1&tab=findings', { view: 'hosts', selected: 'cluster:1', tab: 'findings' }],
+])(
+  'given a datacenter that was set aside at %s, then leaving the lesson shows that content',
+  async (hash, route) => {
+    const { tab } = await withDatacenter(false);
+    location.hash = hash;
+    await begin(tab, 'why-quorum');
+    await tab.files.exercises.leave();
+    expect(location.hash).toMatch(`#/${route.view}?`);
+    expect(parseRoute(location.hash.slice(1))).toMatchObject(route);
+  },
+);

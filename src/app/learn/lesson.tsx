@@ -10,7 +10,7 @@ import { LearnPanel } from '../../features/learn/panel.tsx';
 import { useConnect, useConnection } from '../../store/window/connection.ts';
 import { drawer } from '../../store/window/drawer.ts';
 import { useDatacenter, useNameOf, useStore } from '../../store/hooks.tsx';
-import { parseRoute } from '../routing/routing.ts';
+import { VALIDATION } from '../routing/routing.ts';
 import { OpenItemFollower } from './agenda/learner.tsx';
 import { createGuide } from './guide.ts';
 import { useNextStep } from './next-step.ts';
@@ -53,7 +53,7 @@ function Known(props: LessonSideProps & { id: LessonId; at: OpenLesson['place'] 
     const vm = connects && [...store.getState().tables.vms.values()].find(({ name }) => name === object);
     if (vm && vm.id !== connected) connect(vm.id);
     if (view === 'prompt') return drawer.setState({ isOpen: true });
-    if (view === 'validation') return go(parseRoute('/validation'));
+    if (view === 'validation') return go(VALIDATION);
     go({ view, selected: idOf(object), tab: tab ?? null, query: query ?? '', within: null });
   };
   const view = route.view === 'hosts' && isValidationTab(route.tab) ? 'validation' : route.view;

@@ -6,6 +6,16 @@ import { createFileStore, type DatacenterEntry } from '../../replay/files/file-s
 
 export type ParkedDatacenter = { about: Omit<DatacenterEntry, 'id'>; bytes: Blob };
 
+/** A stored address can name the Map or Validation, which were views of their own. */
+const withTodaysAddress = (about: DatacenterEntry): DatacenterEntry => {
+  if (!about.resume) return about;
+  // Of two parameters `tab`, the first counts.
+  const address = about.resume.address
+    .replace(/^#\/map\b/, '#/overview')
+    .replace(/^#\/validation\b\??(.*)/, '#/hosts?$1&tab=validation');
+  return { ...about, resume: { ...about.resume, address } };
+};
+
 export const createParkedStore = (base: URL) => {
   const fileStore = createFileStore(`failover-lab aside ${base.pathname}`);
   let unstored: ParkedDatacenter | null = null;
@@ -16,7 +26,7 @@ export const createParkedStore = (base: URL) => {
   const stored = async (): Promise<ParkedDatacenter | null> => {
     const [about] = await fileStore.list();
     const bytes = about && (await fileStore.fileOf(about.id));
-    return bytes ? { about, bytes } : null;
+    return bytes ? { about: withTodaysAddress(about), bytes } : null;
   };
   const clear = () => {
     unstored = null;

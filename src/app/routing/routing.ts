@@ -59,13 +59,7 @@ const nameIn = (hash: string): string =>
     .split('?', 1)[0]
     .replaceAll(/^\/|\/$/g, '')
     .toLowerCase();
-/** Redirects old links to the Map and Validation, which are parts of other views. */
-const FORMER_VIEWS = new Map<string, ViewName>([
-  ['map', 'overview'],
-  ['validation', 'hosts'],
-]);
-const viewNamed = (wanted: string): ViewName | undefined =>
-  FORMER_VIEWS.get(wanted) ?? VIEWS.find(({ name }) => name === wanted)?.name;
+const viewNamed = (wanted: string): ViewName | undefined => VIEWS.find(({ name }) => name === wanted)?.name;
 
 /** Links to a datacenter or a question have the form `name=value`, and name no view. */
 export const isUnknownView = (hash: string): boolean =>
@@ -76,15 +70,22 @@ export const parseRoute = (hash: string): Route => {
   const [, search = ''] = hash.split('?', 2);
   const values = new URLSearchParams(search);
   const value = (key: string): string | null => values.get(key)?.slice(0, LONGEST_FILTER) || null;
-  const name = nameIn(hash);
   return {
-    view: viewNamed(name) ?? 'overview',
+    view: viewNamed(nameIn(hash)) ?? 'overview',
     selected: value('selected'),
-    // `#/validation` stands for that tab of a cluster in Hosts.
-    tab: name === 'validation' && value('tab') !== 'findings' ? name : value('tab'),
+    tab: value('tab'),
     query: value('q') ?? '',
     within: value('in'),
   };
+};
+
+/** The tab Validation of Hosts, which selects the first cluster. */
+export const VALIDATION: Route = {
+  view: 'hosts',
+  selected: null,
+  tab: 'validation',
+  query: '',
+  within: null,
 };
 
 export const formatRoute = ({ view, selected, tab, query, within }: Route): string => {

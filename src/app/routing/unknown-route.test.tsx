@@ -73,14 +73,14 @@ it.each([
   ['#/nowhere', 'No view found', '#/overview'],
   ['#/storage?in=array:9&q=sql', 'No object found', '#/storage?q=sql'],
   ['#/virtual-machines?in=constructor', 'No object found', '#/virtual-machines'],
-  ['#/map?selected=vm:99', 'No object found', '#/overview'],
+  ['#/overview?selected=vm:99', 'No object found', '#/overview'],
 ])('given %s, then a notice says "%s", and the address becomes %s', async (hash, title, after) => {
   open(hash);
   expect(await screen.findAllByText(title)).toHaveLength(1);
   expect(location.hash).toBe(after);
 });
 
-it.each(['#', '#/', '#question=no-witness', '#/map?selected=vm:1', '#/events?in=host:2'])(
+it.each(['#', '#/', '#question=no-witness', '#/overview?selected=vm:1', '#/events?in=host:2'])(
   'given %s, then nothing is said or changed',
   (hash) => {
     open(hash);

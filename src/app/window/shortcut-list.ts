@@ -1,9 +1,7 @@
 /** The list of keyboard shortcuts in Help: those of `shortcuts.ts` and of the controls. */
 export const SHORTCUTS: readonly { keys: string; does: string }[] = [
-  {
-    keys: 'Alt+1 … Alt+9',
-    does: 'Overview, Hosts, Virtual Machines, Storage, Overview, Jobs, Validation, Events, Outages',
-  },
+  { keys: 'Alt+1 … Alt+4', does: 'Overview, Hosts, Virtual Machines, Storage' },
+  { keys: 'Alt+6 … Alt+9', does: 'Jobs, Validation, Events, Outages' },
   { keys: 'Alt+S', does: 'Show the services' },
   { keys: 'Alt+0', does: 'Show the library' },
   { keys: 'Alt+T', does: 'Show the sites' },

@@ -79,9 +79,8 @@ const keyOf = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): Key | undefine
   return name in KEYS ? (name as Key) : undefined;
 };
 
-/** Alt+5 is an alias for the Overview, which contains the Map. */
 const viewOf = ({ altKey, ctrlKey, key: pressed }: KeyboardEvent) =>
-  altKey && !ctrlKey ? VIEWS.find(({ key }) => key === pressed.toUpperCase().replace(/^5$/, '1')) : undefined;
+  altKey && !ctrlKey ? VIEWS.find(({ key }) => key === pressed.toUpperCase()) : undefined;
 
 export const shortcutOf: ShortcutOf = (event) => {
   const key = keyOf(event);

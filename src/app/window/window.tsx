@@ -31,7 +31,7 @@ import type { LazyFiles } from '../datacenters/lazy-files.ts';
 import { useDroppedFile, useOpenedLink } from '../datacenters/incoming.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import { Navigation } from './navigation.tsx';
-import { parseRoute, useRoute, formatRoute } from '../routing/routing.ts';
+import { VALIDATION, useRoute, formatRoute } from '../routing/routing.ts';
 import { StatusBar } from './status-bar.tsx';
 import { useShortcuts } from './shortcuts.ts';
 import { TopBar } from './top-bar.tsx';
@@ -84,7 +84,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
   useDroppedFile(read);
   useShortcuts({
     goTo: (view) => go({ view, selected: null, tab: null, query: '' }),
-    validate: () => go(parseRoute('/validation')),
+    validate: () => go(VALIDATION),
     help: () => open({ kind: 'help', about: 'keys' }),
     commands: () => open(EVERYTHING),
     inject: () => inject(null),

@@ -7,7 +7,6 @@ import { NAME_PATTERN } from '../names.ts';
 const SERVER = String.raw`[\p{L}\p{N}][\p{L}\p{N}._-]{0,62}`;
 const FOLDER = String.raw`[\p{L}\p{N}][\p{L}\p{M}\p{N} ._()$&-]{0,79}`;
 
-/** The earlier form comes first, so that the published pattern only gets wider. */
 export const SHARE_PATTERN = new RegExp(String.raw`${NAME_PATTERN.source}|^\\\\${SERVER}\\${FOLDER}$`, 'u');
 
 export const SHARE_RULE = String.raw`the path of a file share, such as \\FS1\Witness`;

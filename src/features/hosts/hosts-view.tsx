@@ -117,7 +117,7 @@ export function HostsView(props: HostsViewProps) {
   useLeaveRemoved(selected, host !== undefined, () => onSelect(null));
   useLeaveRemoved(within, group !== undefined || rows.length > 0, () => goTo('hosts'));
   const isValidation = host === undefined && isValidationTab(props.tab);
-  // Alt+7 and `#/validation` name no cluster, so the first one is selected.
+  // Alt+7 and lessons name no cluster, so the first one is selected.
   const first = useAll('clusters').at(0)?.id;
   const unnamed = isValidation && (selected ?? within) === null ? first : undefined;
   useEffect(() => unnamed && onSelect(unnamed), [unnamed, onSelect]);

@@ -46,7 +46,7 @@ const opened = async (beat: number) => {
     toConsole: async () => {},
     onWatched: () => {},
     leading: [],
-    former: new Map(),
+    aliases: new Map(),
     FiguresDialog: () => null,
   };
   document.body.append(root);

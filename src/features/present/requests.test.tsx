@@ -18,7 +18,7 @@ const library: StoryLibrary = {
   toCost: () => {},
   onWatched: () => {},
   leading: [],
-  former: new Map(),
+  aliases: new Map(),
   FiguresDialog: () => null,
 };
 

@@ -29,8 +29,8 @@ export const useAddress = ({ story, position, library, attempt }: PresentationSt
   const follow = useEffectEvent(() => {
     const { values } = partsOfAddress();
     const written = values.get('story');
-    const id = library.former.get(written ?? '') ?? written;
-    // The beat number of a former story does not apply to its successor.
+    const id = library.aliases.get(written ?? '') ?? written;
+    // An alias opens its story at the beginning.
     const wanted = id === written ? Math.max(0, (Math.trunc(Number(values.get('beat'))) || 0) - 1) : 0;
     const chosen = Number(values.get('hour'));
     const start = {

@@ -56,8 +56,8 @@ export type StoryLibrary = {
   open: (source: StorySource, watch: StoryWatch) => Promise<OpenedStory>;
   /** The ids of the stories that the menu shows first. */
   leading: readonly string[];
-  /** Maps the id of a former story to the story that its URL opens. */
-  former: ReadonlyMap<string, string>;
+  /** Maps a further id of a story to the story that its URL opens. */
+  aliases: ReadonlyMap<string, string>;
   /** Returns the names of the parts that a tile of Risks would currently show, or none if that takes too long. */
   worstParts?: (asked: RiskQuery) => Promise<string[]>;
   /** Edits the figures of a story. */

@@ -14,8 +14,8 @@ export const LEADING_STORIES = [
   'the-same-jobs-on-hyper-v',
 ];
 
-/** Maps retired but released story ids to the story that answers their question. */
-export const FORMER_STORIES = new Map([
+/** Further ids that open a story in an address. The manual shows them. */
+export const STORY_ALIASES = new Map([
   ['one-server-or-three', TALK],
   ['does-it-pay', TALK],
 ]);

@@ -1,15 +1,15 @@
-/** Search synonyms for the window's actions, by action id. They include the actions' names in earlier releases. */
+/** Search synonyms for the window's actions, by action id. */
 export const WINDOW_SYNONYMS: Partial<Record<string, string>> = {
   new: 'new datacenter, new cluster, create cluster, wizard',
   change: 'edit datacenter, new host, add lun',
   import: 'inventory, rvtools, azure migrate, collector',
-  open: 'my datacenters, sample datacenters, open file, load, upload, recent, rename datacenter, delete datacenter, examples, demo, templates, another datacenter',
+  open: 'my datacenters, samples, open file, load, upload, recent, rename datacenter, delete datacenter, examples, demo, templates, another datacenter',
   save: 'export, download, backup, save datacenter',
   'weak-points': 'weak points, plan',
   cost: 'money, prices, currency, cost figures, break-even, years ahead, recommendation, averages',
   assessment: 'baseline, consolidation, physical servers, candidates, sizing, excel, spreadsheet',
-  share: 'copy link, save with neutral names, url, permalink, anonymize',
-  report: 'incident report, postmortem, pdf, markdown, print, print the report',
+  share: 'copy link, neutral names, url, permalink, anonymize',
+  report: 'incident report, postmortem, pdf, markdown, print',
   'start-again': 'start again, reset lab, reset datacenter, restart simulation',
   overview: 'home, dashboard, problems, health, map, topology, diagram, picture',
   hosts: 'nodes, servers, clusters, hypervisors',

@@ -1,4 +1,4 @@
-/** Everything that an earlier release had is still reached: in its place, by its address, its key and its old name. */
+/** The frame of the window: its keys, menus, panes and status bar. */
 import { expect, test, type Locator } from '@playwright/test';
 import { Lab } from '../console.ts';
 
@@ -12,65 +12,26 @@ const dialog =
   (name: string): Content =>
   ({ page }) =>
     page.getByRole('dialog', { name, exact: true });
-const inDialog =
-  (name: string, text: string): Content =>
-  (lab) =>
-    dialog(name)(lab).getByText(text, { exact: true });
 const validation: Content = (lab) =>
   lab.details.getByRole('article', { name: 'Validation report of HVCLUSTER01' });
 const prompt: Content = ({ page }) => page.getByRole('region', { name: 'PowerShell', exact: true });
 
-/** The released address, key and name of each view. No two neighbors have the same content. */
-const VIEWS: [address: string, key: string, name: string, content: Content][] = [
-  ['validation', '7', 'Validation', validation],
-  ['sites', 't', 'Sites', view('Sites')],
-  ['hosts', '2', 'Hosts', view('Hosts')],
-  ['virtual-machines', '3', 'Virtual Machines', view('Virtual Machines')],
-  ['map', '5', 'Map', ({ page }) => page.getByRole('main').getByText('HVNODE04', { exact: true }).first()],
-  ['services', 's', 'Services', view('Services')],
-  ['storage', '4', 'Storage', view('Storage')],
-  ['library', '0', 'Library', view('Library')],
-  ['jobs', '6', 'Jobs', view('Jobs')],
-  ['events', '8', 'Events', view('Events')],
-  ['outages', '9', 'Outages', view('Outages')],
-  [
-    'weak-points',
-    'w',
-    'Weak points',
-    ({ page }) => page.getByRole('heading', { name: /^Survives the loss of any one host/ }),
-  ],
-  ['cost', 'c', 'Cost', ({ page }) => page.getByRole('button', { name: 'Averages' })],
-  ['assessment', 'a', 'Assessment', ({ page }) => page.getByText('Drop a CSV file')],
-  ['overview', '1', 'Overview', view('Overview')],
-];
-
-/** The released name of each menu entry that opens a dialog, and the menu entry that has its content now. */
-const DIALOGS: [name: string, place: [menu: string, entry: RegExp] | null, content: Content][] = [
-  ['New datacenter', ['File', /^New…/], dialog('New datacenter')],
-  ['Change this datacenter', ['File', /^Change this/], dialog('Change datacenter')],
-  ['Open', ['File', /^Open…/], inDialog('Open', 'Open a file…')],
-  ['Sample datacenters', ['File', /^Open…/], inDialog('Open', 'Samples')],
-  ['My datacenters', ['File', /^Open…/], dialog('Open')],
-  ['Import', ['File', /^Import…/], inDialog('Import your own cluster', 'Physical servers')],
-  ['Copy link', ['File', /^Share…/], inDialog('Share', 'A link')],
-  [
-    'Save with neutral names',
-    ['File', /^Share…/],
-    inDialog('Share', 'Replace all names with neutral ones, and leave out your amounts'),
-  ],
-  ['Report', ['File', /^Report…/], inDialog('Report', 'Print report')],
-  ['Start over', ['File', /^Start over…/], ({ page }) => page.getByRole('button', { name: /start over/ })],
-  ['Glossary', ['Help', /^Glossary/], dialog('Glossary')],
-  ['Keyboard', ['Help', /^Keyboard/], ({ page }) => page.getByRole('dialog').getByText('Alt+W')],
-  ['About Failover Lab', ['Help', /^About/], dialog('About Failover Lab')],
-  ['Learn', null, dialog('Learn')],
-  ['Questions', null, dialog('Learn')],
-  ['Kill a node', null, ({ page }) => page.getByText('Choose a host to see the forecast.')],
-  ['Inject a fault', null, dialog('Break something')],
-  ['Active faults', null, dialog('Active faults')],
-  ['Continue from here', null, dialog('Continue from here')],
-  ['Branches', null, dialog('Branches')],
-  ['Compare', null, dialog('Compare')],
+/** The key of each view, with Alt. No two neighbors have the same content. */
+const VIEWS: [key: string, content: Content][] = [
+  ['7', validation],
+  ['t', view('Sites')],
+  ['2', view('Hosts')],
+  ['3', view('Virtual Machines')],
+  ['s', view('Services')],
+  ['4', view('Storage')],
+  ['0', view('Library')],
+  ['6', view('Jobs')],
+  ['8', view('Events')],
+  ['9', view('Outages')],
+  ['w', view('Risks')],
+  ['c', view('Cost')],
+  ['a', view('Assessment')],
+  ['1', view('Overview')],
 ];
 
 const expectAndClose = async (lab: Lab, content: Content, what: string) => {
@@ -79,42 +40,12 @@ const expectAndClose = async (lab: Lab, content: Content, what: string) => {
   await lab.page.getByRole('dialog').waitFor({ state: 'hidden' });
 };
 
-test('given each released view, then its address, its key and its name in the search lead to its content', async ({
-  page,
-}) => {
-  test.slow();
+test('given the key of a view or a dialog, then it opens', async ({ page }) => {
   const lab = await Lab.open(page);
   await lab.pause();
-  const ways: Record<string, (row: (typeof VIEWS)[number]) => Promise<unknown>> = {
-    address: ([address]) => page.goto(`./#/${address}`),
-    key: ([, key]) => page.keyboard.press(`Alt+${key}`),
-    search: ([, , name]) => lab.find(name),
-  };
-  for (const [way, go] of Object.entries(ways))
-    for (const row of VIEWS) {
-      await go(row);
-      await expect(row[3](lab), `${row[2]} by its ${way}`).toBeAttached();
-    }
-
-  await page.goto('./#/validation?selected=cluster:1&tab=findings');
-  await expect(validation(lab)).toBeVisible();
-  await expect(page.getByRole('checkbox', { name: 'Show only findings' })).toBeChecked();
-  await page.goto('./#/validation?selected=cluster:2');
-  await expect(lab.details).toContainText('not in this datacenter');
-});
-
-test('given each released dialog, then its menu entry and its old name in the search lead to it', async ({
-  page,
-}) => {
-  test.slow();
-  const lab = await Lab.open(page, '#/jobs');
-  await lab.pause();
-  for (const [name, place, content] of DIALOGS) {
-    await lab.find(name);
-    await expectAndClose(lab, content, `${name} in the search`);
-    if (!place) continue;
-    await lab.choose(...place);
-    await expectAndClose(lab, content, `${name} in its menu`);
+  for (const [key, content] of VIEWS) {
+    await page.keyboard.press(`Alt+${key}`);
+    await expect(content(lab), `Alt+${key}`).toBeAttached();
   }
   for (const [key, content] of [
     ['Control+k', dialog('Search')],

@@ -15,10 +15,11 @@ const views = [...components, '@tanstack/react-query', 'zustand', 'zod'];
 const layers: Record<string, Layer> = {
   lib: { folders: [], packages: [] },
   'lib/workers': { folders: ['domain'], packages: [] },
+  'lib/parsing': { folders: ['domain'], packages: ['@exodus/bytes'] },
   domain: { folders: [], packages: [] },
   protocol: { folders: ['domain'], packages: [] },
   engine: { folders: ['domain', 'protocol'], packages: [] },
-  scenario: { folders: ['domain'], packages: ['zod'] },
+  scenario: { folders: ['lib/parsing', 'domain'], packages: ['zod'] },
   'replay/play': { folders: ['engine', 'protocol', 'domain'], packages: [] },
   'replay/conditions': { folders: ['replay/play', 'engine', 'scenario', 'domain'], packages: [] },
   'learn/story': {
@@ -73,7 +74,7 @@ const layers: Record<string, Layer> = {
   'one-file': { folders: [], packages: [] },
   'one-file/loader': { folders: ['one-file', 'one-file/scorm', 'manual', 'ui', 'domain'], packages: [] },
   'one-file/scorm': { folders: ['domain'], packages: ['fflate'] },
-  'import/tables': { folders: [], packages: ['papaparse', 'fflate'] },
+  'import/tables': { folders: ['lib/parsing'], packages: ['papaparse', 'fflate'] },
   'import/assessment': {
     folders: ['lib/workers', 'analysis/cost', 'replay/files', 'scenario', 'import/tables', 'domain'],
     packages: ['idb'],
@@ -121,6 +122,7 @@ const layers: Record<string, Layer> = {
   },
   cli: {
     folders: [
+      'lib/parsing',
       'lib/workers',
       'learn/story',
       'learn/drill',

@@ -4,6 +4,7 @@ import { DAY } from '../domain/units.ts';
 import { createEngine } from '../engine/engine.ts';
 import { runTimedAction } from '../engine/wiring/by-name.ts';
 import { timedActionsOf } from '../engine/random-faults.ts';
+import { decodeText } from '../lib/parsing/decode-text.ts';
 import type { Step } from '../replay/play/player.ts';
 import { NotSimulated, ShellError } from '../powershell/language/errors.ts';
 import { Session } from '../powershell/session.ts';
@@ -29,15 +30,6 @@ const linesTo = (write: (line: string) => void) => {
   };
 };
 
-/** Windows PowerShell and its editor save scripts as UTF-16, with a byte order mark. */
-const decoded = (bytes: Uint8Array | null): string | null => {
-  const mark = bytes && bytes[0] * 256 + bytes[1];
-  return (
-    bytes &&
-    new TextDecoder(mark === 0xff_fe ? 'utf-16le' : mark === 0xfe_ff ? 'utf-16be' : 'utf-8').decode(bytes)
-  );
-};
-
 const open = (args: RunArguments, environment: CliEnvironment) => {
   const { scenario, past } = readRunInput(args, environment);
   const start = past && caseStartOf(scenario, past);
@@ -59,9 +51,10 @@ const run = async (
   readInput: () => Promise<Uint8Array | null>,
 ): Promise<number> => {
   const { engine, line } = open(args, environment);
-  const text = args.script ?? decoded(await readInput());
-  if (text === null)
+  const script = args.script ?? (await readInput());
+  if (script === null)
     throw new BadInput('There is nothing to run. Add --command TEXT, or send a script to standard input.');
+  const text = typeof script === 'string' ? script : decodeText(script).text;
   if (args.state !== null) prepareState(args.state, environment);
   const [out, err] = [linesTo((one) => environment.out(one)), linesTo((one) => environment.err(one))];
   const session = new Session(line, {

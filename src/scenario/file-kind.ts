@@ -6,6 +6,8 @@ export const STORY_FORMAT = 'failover-lab-story/1';
 
 const OPEN_ANOTHER = 'Open a datacenter file, a JSON file whose "format" is "failover-lab/1".';
 const EXTRACT = 'If it contains a datacenter file, extract that file and open it.';
+export const SAVE_AS_UTF_8 =
+  'Save the file as UTF-8: in Notepad, choose File, then Save As, and select the encoding UTF-8.';
 /** The next step for a table. */
 export const TABLE_NEXT =
   'Open a datacenter file, a JSON file whose "format" is "failover-lab/1", not a table. To read an inventory, choose File, then Import, or use the command "import".';
@@ -25,6 +27,11 @@ const BINARY: readonly Row[] = [
   [/^\xD0\xCF\p{Cc}\xE0/u, 'a document from an older version of Office'],
   [/^ElfFile\0/, 'a Windows event log'],
   [/^(conectix|vhdxfile)/, 'a virtual hard disk'],
+  [
+    /^(\xFF\xFE\0\0|\0\0\xFE\xFF|([^\0]\0{3}){2}|(\0{3}[^\0]){2})/,
+    'saved as UTF-32, which browsers cannot read',
+    SAVE_AS_UTF_8,
+  ],
   [/^\0{8}/, 'damaged: it begins with zeros instead of text', 'Open another copy of it.'],
   // Text contains a zero byte only if it is damaged, and then it still begins like JSON.
   [/^[^\s{["][^]*\0/, 'a program or other data that is not text'],

@@ -39,7 +39,7 @@ const ENCODINGS: BadBytes[] = [
   {
     given: 'a file in UTF-16 with half a character',
     bytes: utf16('{"name":"\uD83D"}'),
-    says: `The file is saved as UTF-16, and some of its characters are damaged. ${SAVE}`,
+    says: 'Line 1 ({"name":"\uFFFD"}) contains a damaged character. Type that character again, and save the file as UTF-8.',
   },
 ];
 

@@ -17,7 +17,7 @@ const partsOf = (schema: z.core.$ZodType): [name: string, part: z.core.$ZodType]
       ['in', schema.in],
       ['out', schema.out],
     ];
-  return 'innerType' in schema._zod.def ? [['', schema._zod.def.innerType as z.core.$ZodType]] : [];
+  return 'unwrap' in schema ? [['', (schema as z.ZodOptional).unwrap()]] : [];
 };
 
 const numbersIn = (place: string, schema: z.core.$ZodType): Numbered[] =>

@@ -34,21 +34,14 @@ const number: Respell = (value) => {
   return NUMBER.test(text) && !GROUPED.test(text) ? Number(text) : value;
 };
 
-const accepts = (schema: z.core.$ZodType, value: unknown): boolean => z.safeParse(schema, value).success;
-
-const text = (schema: z.ZodString | z.ZodISODateTime): Respell => {
-  // Testing the patterns is much cheaper than the whole schema, and a large file has 100,000 names.
-  const patterns = (schema.def.checks ?? []).flatMap(({ _zod: { def } }) =>
-    'pattern' in def && def.pattern instanceof RegExp ? [def.pattern] : [],
-  );
-  return (value) => {
-    if (typeof value === 'string' ? patterns.every((one) => one.test(value)) : !Number.isSafeInteger(value))
-      return value;
+const text =
+  (schema: z.ZodType): Respell =>
+  (value) => {
+    if (typeof value === 'string' ? z.validate(schema, value) : !Number.isSafeInteger(value)) return value;
     const trimmed = String(value).trim();
-    const spellings = [value, trimmed, trimmed.toLowerCase(), trimmed.toUpperCase()];
-    return spellings.find((spelling) => accepts(schema, spelling)) ?? value;
+    const spellings = [trimmed, trimmed.toLowerCase(), trimmed.toUpperCase()];
+    return spellings.find((spelling) => z.validate(schema, spelling)) ?? value;
   };
-};
 
 const fields =
   (respellOf: (field: string) => Respell): Respell =>
@@ -75,11 +68,12 @@ const list =
     return meant.some((one, i) => one !== value[i]) ? meant : value;
   };
 
-/** Handles objects whose kind is in one of their fields, such as "do" in an action. */
-const tagged = ({ def: { discriminator, options } }: z.ZodDiscriminatedUnion): Respell => {
+/** Handles objects whose kind is a literal in one of their fields, such as "do" in an action. */
+const tagged = ({ def: { discriminator }, options }: z.ZodDiscriminatedUnion): Respell => {
+  const tagsOf = ({ shape }: z.ZodObject) => [...(shape[discriminator] as z.ZodLiteral).values];
   const byTag = new Map(
-    options.flatMap((option) =>
-      [...(option._zod.propValues?.[discriminator] ?? [])].map((tag) => [folded(tag), respellerOf(option)]),
+    (options as z.ZodObject[]).flatMap((option) =>
+      tagsOf(option).map((tag) => [folded(tag), respellerOf(option)]),
     ),
   );
   return (value) => {
@@ -92,7 +86,7 @@ const anyOf =
   (schema: z.ZodUnion): Respell =>
   (value) => {
     const others = schema.options.map((option) => respellerOf(option)(value)).filter((one) => one !== value);
-    return others.length === 0 ? value : ([value, ...others].find((one) => accepts(schema, one)) ?? value);
+    return others.length === 0 ? value : ([value, ...others].find((one) => z.validate(schema, one)) ?? value);
   };
 
 const createRespeller = (schema: z.core.$ZodType): Respell => {
@@ -108,8 +102,7 @@ const createRespeller = (schema: z.core.$ZodType): Respell => {
   if (schema instanceof z.ZodString || schema instanceof z.ZodISODateTime) return text(schema);
   if (schema instanceof z.ZodPipe) return respellerOf(schema.in);
   // Optional, nullable, or with a default.
-  const { def } = schema._zod;
-  return 'innerType' in def ? respellerOf(def.innerType as z.ZodType) : same;
+  return 'unwrap' in schema ? respellerOf((schema as z.ZodOptional).unwrap()) : same;
 };
 
 const respellers = new WeakMap<z.core.$ZodType, Respell>();

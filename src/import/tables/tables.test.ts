@@ -135,6 +135,13 @@ it('given units in cells, headings or nowhere, then a cell comes first, and a gu
   expect(await values({ units: { size: 'MB', use: '%' } })).toEqual([2, 0.07, 512, 1]);
 });
 
+it.each(['Servers, 2008\nName;Size;Remark, if any\na;1,5;x\nb;2,5;y', 'Servers\nName;Size\na;1,5\nb;2,5'])(
+  'given a title, semicolons and decimal commas in %j, then the semicolons separate',
+  async (source) => {
+    expect((await read(source)).records.map(({ size }) => size)).toEqual([1.5, 2.5]);
+  },
+);
+
 it('given a last row that is by chance the sum of the two before it, then it is a record', async () => {
   expect((await read('Name,Size,Weight\na,2,4\nb,2,4\nc,4,8')).records).toHaveLength(3);
 });

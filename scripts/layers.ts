@@ -15,11 +15,11 @@ const views = [...components, '@tanstack/react-query', 'zustand', 'zod'];
 const layers: Record<string, Layer> = {
   lib: { folders: [], packages: [] },
   'lib/workers': { folders: ['domain'], packages: [] },
-  'lib/parsing': { folders: ['domain'], packages: ['@exodus/bytes'] },
+  'lib/parsing': { folders: ['domain'], packages: ['@exodus/bytes', 'jsonc-parser'] },
   domain: { folders: [], packages: [] },
   protocol: { folders: ['domain'], packages: [] },
   engine: { folders: ['domain', 'protocol'], packages: [] },
-  scenario: { folders: ['lib/parsing', 'domain'], packages: ['zod'] },
+  scenario: { folders: ['lib/parsing', 'domain'], packages: ['zod', 'jsonc-parser'] },
   'replay/play': { folders: ['engine', 'protocol', 'domain'], packages: [] },
   'replay/conditions': { folders: ['replay/play', 'engine', 'scenario', 'domain'], packages: [] },
   'learn/story': {
@@ -163,7 +163,7 @@ const layers: Record<string, Layer> = {
   'service-worker': { folders: ['protocol'], packages: ['workbox-precaching', 'workbox-strategies'] },
   api: { folders: ['domain'], packages: ['zod'] },
   mocks: {
-    folders: ['worker/client', 'api', 'protocol', 'domain'],
+    folders: ['lib/parsing', 'worker/client', 'api', 'protocol', 'domain'],
     packages: ['msw', 'zod', 'node:'],
   },
   'api/client': { folders: ['api', 'store', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
@@ -174,6 +174,7 @@ const layers: Record<string, Layer> = {
   components: { folders: ['view-models', 'store', 'ui', 'domain'], packages: ['react'] },
   features: {
     folders: [
+      'lib/parsing',
       'components',
       'view-models',
       'store',

@@ -16,7 +16,6 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
   'api/client/form-fields.ts': ['the notation of descriptions in the contract', '/^Id of /', "'; null: '"],
   'api/client/action-forms.ts': ['the notation of summaries in the contract', "': '"],
   'domain/clusters/resource-names.ts': ['a type of resource', "'Virtual Machine'"],
-  'domain/json/tokens.ts': ['a state of the parser', "'or end'"],
   'domain/learn/drill.ts': [
     'saved results have no other mark of a night',
     String.raw`/^On call, night (\d{1,10})$/`,

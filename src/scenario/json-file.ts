@@ -1,7 +1,7 @@
 /** Reads the JSON of a datacenter file; `parse.ts` checks its values. */
-import { exceededJsonLimit, MAX_OUTER_FIELDS } from '../domain/json/depth.ts';
-import { jsonMistake } from '../domain/json/mistake.ts';
-import { plainJson } from '../domain/json/plain.ts';
+import { exceededJsonLimit, MAX_OUTER_FIELDS } from '../lib/parsing/json-limits.ts';
+import { jsonMistake } from '../lib/parsing/json-mistake.ts';
+import { plainJson } from '../lib/parsing/plain-json.ts';
 import { formatCount } from '../lib/format/format.ts';
 import { readText } from './encoding.ts';
 import { kindProblem, textKind } from './file-kind.ts';

@@ -1,5 +1,5 @@
 /** Finds the lines on which the values of a JSON text begin. */
-import { expectedAfter, tokenAt, type ExpectedToken } from '../domain/json/tokens.ts';
+import { visit, type JSONPath } from 'jsonc-parser';
 import { fieldOf } from './problems.ts';
 
 /** A field and everything that contains it, such as `vms[3].luns[0]`, `vms[3].luns`, `vms[3]` and `vms`. */
@@ -8,36 +8,22 @@ const withParents = (field: string): string[] => {
   return cut <= 0 ? [field] : [field, ...withParents(field.slice(0, cut))];
 };
 
-const newlines = (text: string): number => text.split('\n').length - 1;
-
-/** The current place in an object or list: the last name that was read, or the number of the entry. */
-type PathSegment = string | number;
-
-/** Finds the lines of some fields. Other names are not built, because the text can be very large. */
+/** Finds the lines of some fields. Skips the contents of all others, because the text can be very large. */
 const linesOf = (text: string, wanted: ReadonlySet<string>): Map<string, number> => {
   const lines = new Map<string, number>();
-  const open: ('{' | '[')[] = [];
-  const path: PathSegment[] = [];
-  const deepest = Math.max(...[...wanted].map((field) => field.split(/[.[]/).length));
-  let expected: ExpectedToken = 'value';
-  let line = 1;
-  for (let token = tokenAt(text, 0), end = 0; token.kind !== 'end'; token = tokenAt(text, end)) {
-    line += newlines(text.slice(end, token.from));
-    end = token.to;
-    const isName = expected.startsWith('field') && token.kind === 'text';
-    if (isName) path[path.length - 1] = JSON.parse(text.slice(token.from, end)) as string;
-    const isValue = expected.startsWith('value') && token.kind !== ']';
-    if (isValue && path.length <= deepest) {
-      const field = fieldOf(path);
-      if (wanted.has(field)) lines.set(field, line);
-    }
-    if (token.kind === ',' && open.at(-1) === '[') path[path.length - 1] = Number(path.at(-1)) + 1;
-    const next = expectedAfter(token, expected, open);
-    if (next === null) break;
-    if (token.kind === '{' || token.kind === '[') path.push(0);
-    if (token.kind === '}' || token.kind === ']') path.pop();
-    expected = next;
-  }
+  const note = (_at: number, _length: number, line: number, _column: number, path: () => JSONPath) => {
+    const field = fieldOf(path());
+    if (wanted.has(field)) lines.set(field, line + 1);
+    return field === '' || wanted.has(field);
+  };
+  visit(text, {
+    onObjectBegin: note,
+    onArrayBegin: note,
+    // Without these two, the parser does not notice where a skipped value ends.
+    onObjectEnd: () => {},
+    onArrayEnd: () => {},
+    onLiteralValue: (_, ...place) => void note(...place),
+  });
   return lines;
 };
 

@@ -1,8 +1,8 @@
 /** Turns the values of a form into a request, or into problems: the field, the reason and what to enter instead. */
 import type { FieldShape, FormField, NumberShape } from '../../api/client/form-fields.ts';
 import { validationErrors, type ActionForm, type RequestParts } from '../../api/client/action-forms.ts';
-import { jsonMistake } from '../../domain/json/mistake.ts';
-import { plainJson } from '../../domain/json/plain.ts';
+import { jsonMistake } from '../../lib/parsing/json-mistake.ts';
+import { plainJson } from '../../lib/parsing/plain-json.ts';
 import { durationText, parseTypedDuration } from './duration.ts';
 import {
   isApplicable,

@@ -1,7 +1,7 @@
 /** Reads a datacenter file for the New datacenter form: returns its problems with line numbers, or values for the form. */
 import { DEFAULT_OS } from '../../domain/versions/cluster-os.ts';
-import { lineOfMistake } from '../../domain/json/mistake.ts';
-import { plainJson } from '../../domain/json/plain.ts';
+import { lineOfMistake } from '../../lib/parsing/json-mistake.ts';
+import { plainJson } from '../../lib/parsing/plain-json.ts';
 import type { FieldLocation, ReadText } from '../../domain/new-datacenter/reading.ts';
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
 import { planned } from '../../domain/new-datacenter/machines.ts';

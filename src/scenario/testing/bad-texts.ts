@@ -188,6 +188,22 @@ const MISTAKES: BadText[] = [
     ),
   },
   {
+    given: 'a number with a unit',
+    text: '{"ramMB":16GB}',
+    says: invalid(
+      '1, column 10 ({"ramMB":16GB})',
+      'JSON does not allow numbers in this format. Use only digits and a decimal point, such as 4096 or 0.5.',
+    ),
+  },
+  {
+    given: 'a semicolon after true',
+    text: '{"bare":true;}',
+    says: invalid(
+      '1, column 13 ({"bare":true;})',
+      '; is not allowed here. Remove it, or put the whole text in double quotes.',
+    ),
+  },
+  {
     given: 'an equals sign',
     text: '{"ramMB"=512}',
     says: invalid(

@@ -3,7 +3,7 @@ const COLON = 0x3a;
 const BACKSLASH = 0x5c;
 
 /** Returns the index of the quote that closes the JSON string beginning at `from`. */
-export const endOfText = (text: string, from: number): number => {
+const endOfText = (text: string, from: number): number => {
   let at = from + 1;
   while (at < text.length && text.charCodeAt(at) !== QUOTE) at += text.charCodeAt(at) === BACKSLASH ? 2 : 1;
   return at;

@@ -1,0 +1,36 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { sampleSize } from '../../testing/sample-size.ts';
+import { jsonMistake } from './json-mistake.ts';
+import { plainJson } from './plain-json.ts';
+
+const isJson = (text: string): boolean => {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+};
+
+it.each(['[true# a, "b\n,1,# c\n]', '[true/* # */,1, // "\r\n]', '# [\n[true, 1#\n]'])(
+  'given the comments and trailing commas of %j, then the values stay, each in its place',
+  (typed) => {
+    const text = plainJson(typed);
+    expect([JSON.parse(text), text.indexOf('1')]).toEqual([[true, 1], typed.indexOf('1')]);
+  },
+);
+
+it('given JSON with any slip, then a line is named exactly if JSON.parse refuses it', () => {
+  const clean = '{\n  "a": ["b\\n", -1.5e3, true],\n  "c": { "d": null }\n}';
+  const slip = fc.constantFrom('', ...'{}[]:,"\\/#\n\t 0.-x\u00A0'.split(''));
+  const property = fc.property(fc.nat(clean.length), fc.nat(2), slip, (at, deleted, inserted) => {
+    const text = clean.slice(0, at) + inserted + clean.slice(at + deleted);
+    expect(/^Line \d, column \d+/.test(jsonMistake(text).reason)).toBe(!isJson(text));
+  });
+  fc.assert(property, { seed: 2008, numRuns: sampleSize(300, 20_000) });
+});
+
+it('given brackets that are opened without end, then the mistake is named', () => {
+  expect(jsonMistake('['.repeat(200_000)).reason).toContain('nested too deeply');
+});

@@ -16,7 +16,8 @@ it('given the last node of a site, when an Updating Run drains it, then the Clus
   expect(new Set(left)).toEqual(new Set(['vm']));
   const { owner } = world.groups[world.clusters['cluster:1'].coreGroup];
   expect(world.nodes[owner!].host).toBe(hostNamed(engine, 'HV-B1'));
+  // A drain goes by priority, so the domain controller is the first that cannot move.
   expect(eventsOf(engine, 'updateStopped')[0].data!.reason).toContain(
-    'HV-B1 cannot reach LUN-EX01, which is in another site',
+    'HV-B1 cannot reach LUN-DC02, which is in another site',
   );
 });

@@ -1,6 +1,7 @@
 /** The files that a class of eight hands in, for screens and pictures. */
 import { newAttempt, type Attempt } from '../src/domain/learn/attempt.ts';
 import type { Drill } from '../src/domain/learn/drill.ts';
+import { SCORING } from '../src/domain/learn/result.ts';
 import { judge, solutionAttemptOf } from '../src/learn/drill/judge.ts';
 import { bundledDrill } from '../src/learn/drill/testing/drills.ts';
 import { writeHandIn } from '../src/learn/trainer/hand-in.ts';
@@ -44,6 +45,7 @@ export const classFiles = (): Record<string, string> => {
         item: identity,
         drill: { identity, title },
         score: judge(drill, attempt).score,
+        scoring: SCORING,
         attempt,
       };
       return { kind: 'drill' as const, title, attempts: place + column > 9 ? [] : [result] };

@@ -1,11 +1,15 @@
 /** This version opens all that a released version kept in a browser beside the open datacenter. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
+import type { RecordedDraft } from '../domain/learn/draft.ts';
+import { DRILL_FORMAT } from '../domain/learn/drill.ts';
+import { convertedDraft } from '../domain/learn/earlier-formats.ts';
 import { bestScore, readProgress } from '../domain/learn/progress.ts';
 import { requestAssessment } from '../import/assessment/client.ts';
 import { loadQuestion } from '../import/assessment/saved-question.ts';
 import { askFiles } from '../replay/files/file-worker.ts';
 import { savedFile } from '../replay/files/to-saved-file.ts';
+import { drillFrom } from '../learn/drill/testing/drills.ts';
 import { askTrainer } from '../learn/trainer/ask.ts';
 import { releasedProfiles } from '../worker/testing/released.ts';
 import { restoreDatabase } from '../worker/testing/stored-database.ts';
@@ -54,11 +58,22 @@ describe.each(releasedProfiles())('given a browser in which %s was used', (_, st
     expect(read.ok && bestScore(read.progress, identity)).toBe(100);
   });
 
-  it("when the learner's result is listed and played again, then it keeps its score", async () => {
+  it("when Results is opened, then the learner's result keeps its score, and is verified again only if its drill has today's format", async () => {
     const [{ file }] = await savedDrills.list();
-    const [{ result, check }] = (await resultsDesk.list()).rows;
-    expect(check).toMatchObject({ outcome: 'verified', played: { score: 100 } });
-    expect(await askTrainer('checkResults', [result], [file])).toMatchObject([check]);
+    const [{ result }] = (await resultsDesk.list()).rows;
+    await resultsDesk.add([]);
+    const outcome = Reflect.get(file, 'format') === DRILL_FORMAT ? 'verified' : 'recorded';
+    expect((await resultsDesk.list()).rows).toMatchObject([
+      { result: { ...result, score: 100 }, check: { outcome, played: { score: 100, passed: true } } },
+    ]);
+  });
+
+  it("when the trainer's drill is edited, then its draft needs no change, and has the essential checks of its file", async () => {
+    const [{ file, draft }] = await savedDrills.list();
+    const tried = await askTrainer('tryDraft', convertedDraft(draft!) as RecordedDraft);
+    const essentialsOf = (one: unknown) => drillFrom(one).checks.map(({ essential }) => essential);
+    expect(tried.problems).toEqual([]);
+    expect(essentialsOf(tried.file)).toEqual(essentialsOf(file));
   });
 
   it('when the Assessment is opened, then it has its table and the correction of a unit', async () => {

@@ -3,7 +3,7 @@ import { argumentsWith } from '../domain/actions.ts';
 import { DEFAULT_CROSS_SITE_HEARTBEAT } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/replay/condition.ts';
 import { AGENDA_FORMAT } from '../domain/learn/agenda.ts';
-import { DRILL_FORMATS } from '../domain/learn/drill.ts';
+import { DRILL_FORMAT_PREFIX } from '../domain/learn/drill.ts';
 import { PROGRESS_FORMAT } from '../domain/learn/progress.ts';
 import { HAND_IN_FORMAT, RESULT_FORMAT } from '../domain/learn/result.ts';
 import type { Scenario, TimedAction } from '../domain/scenario.ts';
@@ -50,7 +50,7 @@ const otherFile = (file: object): ScenarioProblem | null => {
       is: 'a story, not a datacenter',
       next: 'Open it with Present, or play it with the command "story".',
     });
-  if (DRILL_FORMATS.some((one) => one === format))
+  if (typeof format === 'string' && format.startsWith(DRILL_FORMAT_PREFIX))
     return kindProblem({
       is: 'a drill, not a datacenter',
       next: 'Open it with Learn, or try it out with the command "drill".',

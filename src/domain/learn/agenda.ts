@@ -1,5 +1,5 @@
 /** The lessons and drills that a trainer has set for a class, and what one learner has earned in them. */
-import type { DrillResult, LessonState } from './result.ts';
+import type { DrillResult, LessonState, ScoredAttempt } from './result.ts';
 
 export const AGENDA_FORMAT = 'failover-lab-agenda/1';
 
@@ -9,7 +9,7 @@ export const LONGEST_TITLE = 100;
 export type AgendaFile = { format: typeof AGENDA_FORMAT; title: string; items: (string | object)[] };
 
 /** `item` is the id of a bundled drill, or the identity (file hash) of any other. */
-export type SavedAttempt = Pick<DrillResult, 'drill' | 'score' | 'attempts' | 'attempt'> & { item: string };
+export type SavedAttempt = ScoredAttempt & { item: string };
 
 /** The best score of a drill, or the state of a lesson. */
 export type Mark = number | LessonState;
@@ -63,9 +63,18 @@ export const bestMarks = <T extends Mark>(...all: (Readonly<Record<string, T>> |
     all.flatMap((marks) => Object.entries(marks ?? {})).toSorted(([, a], [, b]) => rankOf(a) - rankOf(b)),
   );
 
-/** Keeps two attempts at a drill: the first shows a trainer the mistakes, and the best shows what was learned. */
+const attemptKey = ({ attempts, attempt }: SavedAttempt): string => JSON.stringify([attempts, attempt]);
+
+/**
+ * Keeps two attempts at a drill: the first shows a trainer the mistakes, and the best shows what was learned. Only
+ * scores by the same rules are compared, so that a learner can add an attempt that can be verified to an old one.
+ */
 const withAttempt = (attempts: readonly SavedAttempt[], next: SavedAttempt) => {
-  const earlier = attemptsAt({ attempts }, next.item);
+  const all = attemptsAt({ attempts }, next.item);
+  // A debrief that stays open over an update is scored again, but its attempt keeps the recorded score.
+  if (all.some((one) => one.scoring !== next.scoring && attemptKey(one) === attemptKey(next)))
+    return attempts;
+  const earlier = all.filter(({ scoring }) => scoring === next.scoring);
   if (earlier.some(({ score }) => score >= next.score)) return attempts;
   return [...attempts.filter((one) => one !== earlier[1]), next];
 };

@@ -115,8 +115,8 @@ export type DrillVerdict = {
   /** null if no replay finds such a moment, or if only the score is needed. */
   costliest: CostliestMoment | null;
   /**
-   * Total downtime of all virtual machines since the takeover; `parMs` is that of the solution. From the second format
-   * on, machines that the solution leaves down are excluded.
+   * Total downtime of all virtual machines since the takeover; `parMs` is that of the solution. Machines that
+   * the solution leaves down are excluded.
    */
   downtimeMs: SimMs;
   parMs: SimMs;

@@ -50,11 +50,23 @@ export const lessonStateOf = ({ handIns }: Learner, title: string): LessonState 
 export const verifiedScore = ({ check }: ResultRow): number | undefined =>
   check.outcome === 'verified' ? check.played?.score : undefined;
 
-/** The attempts of a learner at a drill, the best verified one first. */
+/** The score of an old result, which is shown, but always marked as not checked again. */
+export const recordedScore = ({ check, result }: ResultRow): number | undefined =>
+  check.outcome === 'recorded' ? result.score : undefined;
+
+/** The replay that confirmed a result's score in this browser, now or in an earlier version. */
+export const confirmedReplay = ({ check }: ResultRow): ResultRow['check']['played'] =>
+  check.outcome === 'failed' ? null : check.played;
+
+/** The attempts of a learner at a drill: the verified ones, then the old ones, each with the best first. */
 export const resultsAt = ({ results }: Learner, title: string): ResultRow[] =>
   results
     .filter(({ result }) => result.drill.title === title)
-    .toSorted((a, b) => (verifiedScore(b) ?? -1) - (verifiedScore(a) ?? -1));
+    .toSorted(
+      (a, b) =>
+        (verifiedScore(b) ?? -1) - (verifiedScore(a) ?? -1) ||
+        (recordedScore(b) ?? -1) - (recordedScore(a) ?? -1),
+    );
 
 /** All counts are of learners, however many attempts each has handed in. */
 export type DrillSummary = {
@@ -65,14 +77,12 @@ export type DrillSummary = {
 };
 
 /**
- * Summarizes the verified attempts at a drill. Of equally common mistakes, the first wins, because a check lists causes
+ * Summarizes the confirmed replays of a drill. Of equally common mistakes, the first wins, because a check lists causes
  * before their effects.
  */
 export const summaryOf = (learners: readonly Learner[], title: string): DrillSummary => {
   const played = learners
-    .map((learner) =>
-      resultsAt(learner, title).flatMap(({ check }) => (check.outcome === 'verified' && check.played) || []),
-    )
+    .map((learner) => resultsAt(learner, title).flatMap((row) => confirmedReplay(row) ?? []))
     .filter((attempts) => attempts.length > 0);
   const made = played.flatMap((attempts) => [...new Set(attempts.flatMap(({ mistakes }) => mistakes))]);
   const counts = Array.from(
@@ -82,7 +92,7 @@ export const summaryOf = (learners: readonly Learner[], title: string): DrillSum
   return {
     title,
     tried: played.length,
-    passed: played.filter(([best]) => best.passed).length,
+    passed: played.filter((attempts) => attempts.some(({ passed }) => passed)).length,
     commonest: counts.toSorted((a, b) => b.learners - a.learners).at(0) ?? null,
   };
 };

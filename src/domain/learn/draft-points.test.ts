@@ -7,6 +7,7 @@ const pointsFor = (goals: (number | null)[], limits: (number | null)[]) => {
     kind,
     fixed,
     isOn: true,
+    isEssential: true,
     text: '',
     conditions: [],
     figure: null,

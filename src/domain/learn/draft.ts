@@ -44,7 +44,7 @@ export type ProposedCheck = Scored &
   Pick<Check, 'kind' | 'text' | 'conditions'> & {
     figure: LimitFigure | null;
     isOn: boolean;
-    isEssential?: boolean;
+    isEssential: boolean;
   };
 
 export type DraftQuestion = Scored & {
@@ -86,13 +86,6 @@ export type Draft = {
   questions: DraftQuestion[];
   mistakes: DraftMistake[];
 };
-
-/**
- * Whether a draft was stored by a version without essential conditions. It must still produce the same drill, or
- * existing results would not count for it.
- */
-export const isEarlierDraft = ({ checks }: Draft): boolean =>
-  checks.some(({ isEssential }) => isEssential === undefined);
 
 export type RecordedDraft = Draft & { recording: Recording };
 

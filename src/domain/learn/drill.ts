@@ -9,36 +9,8 @@ import type { Inquiry } from './evidence.ts';
 import type { RepairObject } from './repairs.ts';
 import type { Seat } from './seat.ts';
 
+export const DRILL_FORMAT_PREFIX = 'failover-lab-drill/';
 export const DRILL_FORMAT = 'failover-lab-drill/7';
-/** Format 6 passes a learner who takes a drastic action without evidence, unless the author has foreseen that mistake. */
-export const SIXTH_DRILL_FORMAT = 'failover-lab-drill/6';
-/** Format 5 detects only a few weakening settings, and lets a learner interrupt a healthy virtual machine for minutes. */
-export const FIFTH_DRILL_FORMAT = 'failover-lab-drill/5';
-/** Format 4 passes a learner who has weakened the cluster, or cut the power of a healthy virtual machine. */
-export const FOURTH_DRILL_FORMAT = 'failover-lab-drill/4';
-/** Format 3 has no essential conditions: points alone decide. A shutdown and a start do not count as a restart. */
-const THIRD_DRILL_FORMAT = 'failover-lab-drill/3';
-/** Format 2 does not charge for needless restarts, and judges each answer separately. */
-export const SECOND_DRILL_FORMAT = 'failover-lab-drill/2';
-/**
- * Format 1 has no dangerous mistakes and no price for repairs. Its scoring never changes, so that results keep their
- * scores.
- */
-export const FIRST_DRILL_FORMAT = 'failover-lab-drill/1';
-
-/** Oldest first. */
-export const DRILL_FORMATS = [
-  FIRST_DRILL_FORMAT,
-  SECOND_DRILL_FORMAT,
-  THIRD_DRILL_FORMAT,
-  FOURTH_DRILL_FORMAT,
-  FIFTH_DRILL_FORMAT,
-  SIXTH_DRILL_FORMAT,
-  DRILL_FORMAT,
-] as const;
-
-export const hasOptionalChecks = (format: (typeof DRILL_FORMATS)[number]): boolean =>
-  DRILL_FORMATS.indexOf(format) >= DRILL_FORMATS.indexOf(FOURTH_DRILL_FORMAT);
 
 /**
  * The title of a night on call, before its number. Saved results identify a night only by this title, so it must not
@@ -57,18 +29,8 @@ export const LEVELS = { 1: 'Easy', 2: 'Medium', 3: 'Hard' };
 export const FULL_SCORE = 100;
 export const PASSING_SCORE = 70;
 export const HINT_PRICE = 10;
-export const chargesGuesses = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 3;
-export const hasEssentials = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 4;
-export const countsNeglect = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 5;
-export const countsAnyHarm = ({ format }: Pick<Drill, 'format'>): boolean => (format ?? 1) >= 6;
-/** Only a drill with a fault to find offers evidence, so only such a drill can demand it. */
-export const demandsEvidence = ({ format }: Pick<Drill, 'format'>, hasFaultToFind: boolean): boolean =>
-  (format ?? 1) >= 7 && hasFaultToFind;
-/**
- * Returns the points deducted for a useless repair and, from the third format, a needless restart. At 20 points each,
- * two guesses fail a drill.
- */
-export const guessPrice = (drill: Pick<Drill, 'format'>): number => (chargesGuesses(drill) ? 20 : 15);
+/** The points deducted for a useless repair or a needless restart. Two guesses fail a drill. */
+export const GUESS_PRICE = 20;
 /**
  * The highest score after a dangerous answer or mistake. It is far from passing, so that it does not look like a near
  * miss.
@@ -169,8 +131,6 @@ export type DrillCard = {
 export type Drill = DrillCard & {
   /** A hash of its file. A result counts only for the drill with the same identity. */
   identity: string;
-  /** Missing in a drill of the first format. */
-  format?: 2 | 3 | 4 | 5 | 6 | 7;
   story: string;
   task: string;
   debrief: string;
@@ -219,8 +179,5 @@ export const forbiddenBy = (action: string): LockedArea | undefined => FORBIDDEN
 
 export const isForbidden = (action: string): boolean => FORBIDDEN.has(action);
 
-/** In the fifth format, stopping a healthy virtual machine for longer counts as harm, unless the task needs it. */
-export const LONGEST_STOP_MINUTES = 5;
-
-/** From the sixth format, any longer outage that a learner causes is harm, unless the task needs it. */
+/** Any longer outage that a learner causes is harm, unless the task needs it. */
 export const LONGEST_INTERRUPTION: SimMs = 15_000;

@@ -60,7 +60,7 @@ export type Debrief = { verdict: DrillVerdict; attempt: Attempt; text: string };
 type PublishedDrill = DrillCard &
   LiveScore &
   Pick<DrillSession, 'kind' | 'id' | 'turn' | 'learner'> &
-  Pick<Drill, 'identity' | 'format' | 'story' | 'task' | 'takeoverMs'> & {
+  Pick<Drill, 'identity' | 'story' | 'task' | 'takeoverMs'> & {
     phase: DrillPhase;
     /** Whether this continues an attempt whose debrief the learner has seen. Its score does not count as a result. */
     isRetry: boolean;
@@ -90,12 +90,15 @@ type PublishedDrill = DrillCard &
 export type ShownDrill = PublishedDrill & { outlook: DrillForecast; review: Review | null };
 
 export type ShownExercise = OpenLesson | ShownDrill;
-export type PublishedExercise = OpenLesson | PublishedDrill;
+/** `format` is the number of the drill format, into which every drill is converted. */
+export type PublishedExercise =
+  | OpenLesson
+  | (PublishedDrill & { format?: 2 | 3 | 4 | 5 | 6 | 7 | undefined });
 
 export const published = (shown: ShownExercise | null): PublishedExercise | null => {
   if (shown?.kind !== 'drill') return shown;
   const { outlook: _, review: __, ...drill } = shown;
-  return drill;
+  return { ...drill, format: 7 };
 };
 
 export type DrillAction =

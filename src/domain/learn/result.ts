@@ -6,6 +6,12 @@ export const RESULT_FORMAT = 'failover-lab-result/1';
 
 export const HAND_IN_FORMAT = 'failover-lab-result/2';
 
+/**
+ * The number of today's scoring rules. Raise it if a change gives an attempt another score: results with a lower number
+ * then keep their recorded score instead of failing their check.
+ */
+export const SCORING = 1;
+
 export const LONGEST_NAME = 100;
 /** The maximum number of items in an agenda, and so of columns that one file can add to the grid. */
 export const MAX_ITEMS = 200;
@@ -21,10 +27,14 @@ export type DrillResult = {
   /** A night on call includes its datacenter file, from which the same night is generated again. */
   drill: { identity: string; title: string; datacenter?: object };
   score: number;
+  /** `SCORING` of the app that gave the score, which may be older than the one that wrote the file. */
+  scoring?: number;
   /** How often the learner had begun the drill in that browser, this attempt included. Earlier files lack it. */
   attempts?: number;
   attempt: Attempt;
 };
+
+export type ScoredAttempt = Pick<DrillResult, 'drill' | 'score' | 'scoring' | 'attempts' | 'attempt'>;
 
 export const LESSON_STATES = { completed: 'Completed', watched: 'Watched' };
 export type LessonState = keyof typeof LESSON_STATES;
@@ -36,7 +46,7 @@ export type HandedItem = { kind: 'lesson' | 'drill'; title: string; done?: Lesso
 export type HandIn = Pick<DrillResult, 'version' | 'learner' | 'learnerId' | 'savedAt'> & {
   format: typeof HAND_IN_FORMAT;
   items: HandedItem[];
-  results: readonly Pick<DrillResult, 'drill' | 'score' | 'attempts' | 'attempt'>[];
+  results: readonly ScoredAttempt[];
 };
 
 /** The part of a hand-in that the trainer's browser stores besides its results. */
@@ -67,12 +77,22 @@ export type LearnerActivity = {
   remaining: string[];
 };
 
-/** `verified`: replaying the attempt gives its score. `waiting`: this browser does not have its drill. */
+/**
+ * `verified`: replaying the attempt gives its score. `waiting`: this browser does not have its drill. `recorded`: an old
+ * result, which is shown with the score in its file.
+ */
 export type ResultCheck = {
-  outcome: 'verified' | 'failed' | 'waiting';
+  outcome: 'verified' | 'failed' | 'waiting' | 'recorded';
+  /** `SCORING` of the app that made the check. */
+  scoring?: number;
+  /** Set for an old result whose drill this browser has, so that its attempt can be opened by today's rules. */
+  hasDrill?: true;
   /** Why it is not verified, and what to do. */
   reason: string;
-  /** The outcome of the replay; null without one. `timeMs` is simulated time from the takeover to Finish. */
+  /**
+   * The outcome of the replay; null without one. An old result has it only if an earlier version verified it in this
+   * browser. `timeMs` is simulated time from the takeover to Finish.
+   */
   played: {
     score: number;
     passed: boolean;

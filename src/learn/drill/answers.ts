@@ -1,11 +1,6 @@
 /** Scores a learner's answers, and finds the dangerous ones. */
 import type { Attempt, DrillVerdict } from '../../domain/learn/attempt.ts';
-import {
-  chargesGuesses,
-  type DrillAnswer,
-  type Drill,
-  type DrillQuestion,
-} from '../../domain/learn/drill.ts';
+import type { DrillAnswer, Drill, DrillQuestion } from '../../domain/learn/drill.ts';
 import type { ScorePart } from './score.ts';
 
 const chosenIn = ({ questions }: Drill, { answers }: Attempt, question: number): DrillAnswer | undefined =>
@@ -22,7 +17,6 @@ const isContradiction = (drill: Drill, attempt: Attempt, question: number): bool
     answers.every((right, other) => other === question || attempt.answers[other] === right) ? variant : [],
   );
   return (
-    chargesGuesses(drill) &&
     !dangerousIn.includes(attempt.variant) &&
     believed.length > 0 &&
     believed.every((variant) => dangerousIn.includes(variant))

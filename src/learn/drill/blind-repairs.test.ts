@@ -4,7 +4,7 @@ import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import { repairObjectsIn, repairIn, requestFor } from '../../domain/learn/repairs.ts';
 import { playMoves } from './play.ts';
-import { bundledDrill, editionWith } from './testing/drills.ts';
+import { bundledDrill } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';
 
 const repairsIn = (moves: readonly DrillMove[]): string[] =>
@@ -45,12 +45,4 @@ describe.each(WITH_REPAIRS)('given the drill $title', ({ id }) => {
       expect(isGuess && blindly(drill, variant, covering).passed).toBe(false);
     },
   );
-});
-
-it.each([
-  ['everything-is-green', '2ac7ccd024cd152c'],
-  ['the-file-server-froze', 'e2e7ddebd1bff844'],
-])('given a released result of %s with two repairs, then it keeps its 80 points', (id, identity) => {
-  const [now, before] = [bundledDrill(id), editionWith(identity)];
-  expect([now, before].map((drill) => blindly(drill, 0, oneOfEachKind(drill, 0)).score)).toEqual([60, 80]);
 });

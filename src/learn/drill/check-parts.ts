@@ -1,12 +1,6 @@
 /** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
 import { ACTION_NAMES } from '../../domain/actions.ts';
-import {
-  DRILL_FORMAT,
-  FIRST_DRILL_FORMAT,
-  forbiddenBy,
-  type LockedArea,
-  type DrillRepair,
-} from '../../domain/learn/drill.ts';
+import { forbiddenBy, type LockedArea, type DrillRepair } from '../../domain/learn/drill.ts';
 import { openRepairIn } from '../../domain/learn/repairs.ts';
 import type { Inquiry } from '../../domain/learn/evidence.ts';
 import { checkCondition } from '../../scenario/checks/check-conditions.ts';
@@ -35,13 +29,7 @@ const checkTime = (
     );
 };
 
-const inSecondFormat = (path: FieldPath, { file, report }: DrillCheckContext): void => {
-  if (file.format === FIRST_DRILL_FORMAT)
-    report(path, `The format "${file.format}" has no evidence.`, `Change "format" to "${DRILL_FORMAT}".`);
-};
-
 const checkObtained = (fields: readonly string[], path: FieldPath, context: DrillCheckContext): void => {
-  inSecondFormat(path, context);
   for (const field of fields.filter((one) => one !== 'obtained' && one !== 'times'))
     context.report([...path, field], '"obtained" has only the field "times".', 'Remove it.');
 };
@@ -81,7 +69,6 @@ const NO_MOVE: Record<LockedArea, [reason: string, next: string]> = {
 
 const checkInquiry = ({ evidence, of }: Inquiry, path: FieldPath, context: DrillCheckContext): void => {
   const { file, names, report } = context;
-  inSecondFormat(path, context);
   if (evidence === 'call' && !file.seat)
     report(path, 'The drill has no other side to call.', 'Say in "seat" where the learner sits.');
   if (evidence === 'call' && of !== undefined) report([...path, 'of'], 'A call has no object.', 'Remove it.');

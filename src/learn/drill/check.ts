@@ -18,7 +18,6 @@ import {
   type Mistake,
   type Variant,
 } from './check-parts.ts';
-import { checkFormat } from './check-format.ts';
 import { DOWNTIME_OF, FIGURES, IN_BRACES, MACHINES_ON } from './figure-names.ts';
 import type { ParsedDrillFile } from './schema.ts';
 import { withPoolsAsArrays } from '../../scenario/pools.ts';
@@ -131,6 +130,43 @@ const checkRepairs = ({ file: { repairs }, names, report }: DrillCheckContext): 
   });
 };
 
+const checkDangerousAnswers = ({ file: { questions, variants }, report }: DrillCheckContext): void =>
+  questions.forEach(({ answers }, question) =>
+    answers.forEach(({ dangerous, feedback }, answer) => {
+      if (!dangerous) return;
+      const path = ['questions', question, 'answers', answer];
+      const places = dangerous === true ? [...variants.keys()] : dangerous;
+      const rightIn = places.find((index) => variants.at(index)?.answers[question] === answer);
+      if (Math.max(...places) >= variants.length)
+        report(
+          [...path, 'dangerous'],
+          'The answer names a variant that does not exist.',
+          `Count from 0. The last one is ${variants.length - 1}.`,
+        );
+      if (rightIn !== undefined)
+        report(
+          [...path, 'dangerous'],
+          `This is the right answer in variant ${rightIn}.`,
+          'List only the variants in which it is dangerous.',
+        );
+      if (feedback.trim() === '')
+        report([...path, 'feedback'], 'A dangerous answer has no feedback.', 'Say why it is dangerous.');
+    }),
+  );
+
+const checkSeat = ({ file: { seat, variants, takeover }, names, report }: DrillCheckContext): void => {
+  seat?.hosts.forEach((host, i) => checkKnown(host, names.of('host'), 'host', ['seat', 'hosts', i], report));
+  variants.forEach(({ news, hidden }, i) => {
+    if (news && !seat) report(['variants', i, 'news'], 'The drill has no other side to call.', 'Add "seat".');
+    if (seat && !hidden.some(({ at }) => at <= takeover))
+      report(
+        ['variants', i, 'hidden'],
+        `Nothing cuts ${seat.name} off before the takeover.`,
+        'Add that fault here.',
+      );
+  });
+};
+
 export const checkDrill = (file: ParsedDrillFile): ScenarioProblem[] => {
   const problems: ScenarioProblem[] = [];
   const report: ReportProblem = (path, reason, next) => problems.push({ field: fieldOf(path), reason, next });
@@ -145,7 +181,8 @@ export const checkDrill = (file: ParsedDrillFile): ScenarioProblem[] => {
   // With no time left to act, every move would be reported as an error too, so the other checks are skipped.
   if (file.takeover >= file.datacenter.until) return problems;
   checkRepairs(context);
-  checkFormat(context);
+  checkSeat(context);
+  checkDangerousAnswers(context);
   file.checks.forEach((check, i) => checkCriterion(check, ['checks', i], context));
   file.variants.forEach((variant, i) => checkVariant(variant, ['variants', i], context));
   file.mistakes.forEach((mistake, i) => checkMistake(mistake, ['mistakes', i], context));

@@ -3,11 +3,11 @@ import type { CostliestMoment, DrillVerdict } from '../../domain/learn/attempt.t
 import type { Drill } from '../../domain/learn/drill.ts';
 import { chainOf } from '../../engine/kernel/history.ts';
 import { sumsOf, type Service } from '../../replay/conditions/tally.ts';
-import { downtimeBesides } from './figures.ts';
+import { downAtEndIn, downtimeBesides } from './figures.ts';
 import { momentsOf, type Moment, type Moments } from './moments.ts';
 import { playSolution, type PlayedAttempt } from './play.ts';
 import type { DrillRun } from './run.ts';
-import { excusedIn, drillVerdictOf, whenText } from './verdict.ts';
+import { drillVerdictOf, whenText } from './verdict.ts';
 
 const servicesIn = ({ world }: DrillRun): Service[] => [
   ...Object.values(world.vms),
@@ -49,7 +49,7 @@ const costliestOf = (
 ): CostliestMoment | null => {
   const moment = fatal ?? all.at(0);
   if (!moment || !retry) return null;
-  const excused = excusedIn(drill, playSolution(drill, attempt.variant).run);
+  const excused = downAtEndIn(playSolution(drill, attempt.variant).run);
   const when = whenText(run, moment.at);
   const values = moment.kind === 'values' ? `: ${moment.step.details ?? 'the defaults'}` : '';
   return {

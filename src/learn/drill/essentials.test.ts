@@ -1,34 +1,24 @@
-/** The fourth format has essential conditions. The editions before it keep their scores. */
 import { describe, expect, it } from 'vitest';
 import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { EARLIER_DRILLS } from '../../domain/learn/earlier-drills.ts';
 import { MINUTE } from '../../domain/units.ts';
-import { changed } from '../../scenario/testing/small-file.ts';
 import { playMoves } from './play.ts';
-import { readDrill } from './read.ts';
-import { bundledDrill, drillJson, editionWith } from './testing/drills.ts';
+import { bundledDrill } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';
 
 const verdictOn = (drill: Drill, moves: DrillMove[], answers = drill.variants[0].answers) =>
   drillVerdictOf(drill, playMoves(drill, 0, moves, answers));
 
-const inBoth = (id: string, moves: DrillMove[], answers: number[]) =>
-  [
-    bundledDrill(id),
-    editionWith(EARLIER_DRILLS.findLast((one) => one.id.endsWith(id) && (one.format ?? 1) < 4)!.identity),
-  ].map((drill) => verdictOn(drill, moves, answers));
-
-it('given SQL Server cut to 1 GB and no answer, then the verdict names what was missed, and the third format still gives 75', () => {
+it('given SQL Server cut to 1 GB and no answer, then the verdict names what was missed', () => {
   const [at, vm] = [7 * MINUTE, 'VM-SQL01'];
-  const [now, before] = inBoth(
-    'sql-does-not-start',
+  const now = verdictOn(
+    bundledDrill('sql-does-not-start'),
     [
       { at, do: 'configureMemory', vm, ramMB: 1_024 },
       { at, do: 'startVm', vm },
     ],
     [],
   );
-  expect([now.score, now.passed, before.score, before.passed]).toEqual([60, false, 75, true]);
+  expect([now.score, now.passed]).toEqual([60, false]);
   expect(now.missed!.map(({ reason }) => reason)).toEqual([
     'Broken. VM-SQL01 has 1 GB of memory.',
     'VM-SQL01 has 1 GB of memory instead of 128 GB.',
@@ -36,12 +26,15 @@ it('given SQL Server cut to 1 GB and no answer, then the verdict names what was 
   ]);
 });
 
-it('given both tasks done, then one wrong answer passes, and two pass only in the third format', () => {
-  const id = 'a-first-day-after-the-move';
-  const { solution } = bundledDrill(id).variants[0];
+it('given both tasks done, then one wrong answer passes, and two fail', () => {
+  const drill = bundledDrill('a-first-day-after-the-move');
+  const { solution } = drill.variants[0];
   expect(
-    [...inBoth(id, solution, [0, 1]), ...inBoth(id, solution, [0, 0])].map(({ score }) => score),
-  ).toEqual([85, 85, 60, 70]);
+    [
+      [0, 1],
+      [0, 0],
+    ].map((answers) => verdictOn(drill, solution, answers).score),
+  ).toEqual([85, 60]);
 });
 
 describe('given a solved drill whose checks name only two machines', () => {
@@ -57,13 +50,6 @@ describe('given a solved drill whose checks name only two machines', () => {
   ])('when %o follows, then it fails for that harm', (move, reason) => {
     expect(after(move).missed?.at(-1)?.reason).toBe(reason);
   });
-
-  const [fourth, fifth] = [4, 5].map((format) =>
-    editionWith(
-      EARLIER_DRILLS.find((one) => one.id.endsWith('place-a-new-server') && one.format === format)!.identity,
-    ),
-  );
-  const inFifth = (...moves: DrillMove[]) => verdictOn(fifth, [...drill.variants[0].solution, ...moves]);
 
   const stopsUntil = (end: number): DrillMove[][] => [
     [
@@ -85,17 +71,15 @@ describe('given a solved drill whose checks name only two machines', () => {
   ];
 
   it.each(stopsUntil(at + 2 * MINUTE))(
-    'when %o is taken back soon, then it passes only in the fifth format',
+    'when %o is taken back soon, then the interruption fails the drill',
     (...moves) => {
-      expect([inFifth(...moves).passed, after(...moves).passed]).toEqual([true, false]);
+      expect(after(...moves).missed?.at(-1)?.reason).toContain(
+        `${vm} was healthy, and you interrupted it for `,
+      );
     },
   );
 
   it.each<[string, DrillMove[]]>([
-    ...stopsUntil(at + 6 * MINUTE).map((moves): [string, DrillMove[]] => [
-      `${vm} was healthy, and you stopped it for more than 5 minutes.`,
-      moves,
-    ]),
     [
       'VM-SQL02 is set not to start automatically.',
       [{ at, do: 'configureGroup', group: 'VM-SQL02', priority: 'none' }],
@@ -121,10 +105,9 @@ describe('given a solved drill whose checks name only two machines', () => {
         { at: then, do: 'startVm', vm },
       ],
     ],
-  ])('when all is running but "%s", then it passes only in the fourth format', (reason, moves) => {
-    expect(after(...moves).passed).toBe(false);
-    expect(inFifth(...moves)).toMatchObject({ passed: false, missed: [{ reason }] });
-    expect(verdictOn(fourth, [...drill.variants[0].solution, ...moves]).passed).toBe(true);
+  ])('when all is running but "%s", then it fails for that harm', (reason, moves) => {
+    const { passed, missed } = after(...moves);
+    expect([passed, missed?.at(-1)?.reason]).toEqual([false, expect.stringContaining(reason)]);
   });
 
   it('when a node is paused and resumed, then nothing is lost', () => {
@@ -143,11 +126,6 @@ describe('given a solved drill whose checks name only two machines', () => {
   it('when a role that is Online is brought Online, then the step is not listed as refused', () => {
     expect(after({ at, do: 'onlineGroup', group: vm }).steps.at(-1)).not.toHaveProperty('outcome');
   });
-});
-
-it('given an optional check in an earlier format, then the file is refused at that field', () => {
-  const file = changed(drillJson('two-interruptions'), ['format', 'failover-lab-drill/3']);
-  expect(readDrill(file)).toMatchObject({ problems: [{ field: 'checks[1].optional' }] });
 });
 
 it.each([

@@ -4,7 +4,7 @@
  */
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { MissedCondition } from '../../domain/learn/attempt.ts';
-import { demandsEvidence, ESSENTIALS, hasEssentials, type Drill } from '../../domain/learn/drill.ts';
+import { ESSENTIALS, type Drill } from '../../domain/learn/drill.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import { faultSubject } from '../../domain/outages/event-text.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
@@ -48,8 +48,8 @@ const unexcused = <T extends { id: string }>(
   return found;
 };
 
-const needsEvidence = (drill: Drill): boolean =>
-  demandsEvidence(drill, drill.seat !== undefined || drill.repairs.length > 0);
+/** Only a drill with a fault to find offers evidence, so only such a drill can demand it. */
+const needsEvidence = ({ seat, repairs }: Drill): boolean => seat !== undefined || repairs.length > 0;
 
 const ofAnswers = (drill: Drill, { attempt }: PlayedAttempt): string[] => {
   const open = drill.questions.filter((_, index) => (attempt.answers[index] ?? null) === null).length;
@@ -78,10 +78,10 @@ export const guessesIn = (drill: Drill, played: PlayedAttempt): Harm[] =>
  */
 export const certainLapsesIn = (drill: Drill, run: DrillRun): Harm[] => {
   const guesses = (one: DrillRun) => (needsEvidence(drill) ? [...one.guesses.values()] : []);
-  const allowed = (solution: DrillRun) => [...guesses(solution), ...allowedBy(drill, solution)];
+  const allowed = (solution: DrillRun) => [...guesses(solution), ...allowedBy(solution)];
   return drill.variants.reduce(
     (found, _, variant) => unexcused(drill, { attempt: { variant }, run }, () => found, allowed),
-    [...guesses(run), ...(run.isCutOff ? [] : lastingHarmsIn(drill, run))],
+    [...guesses(run), ...(run.isCutOff ? [] : lastingHarmsIn(run))],
   );
 };
 
@@ -91,12 +91,7 @@ export const lapsesIn = (drill: Drill, played: PlayedAttempt): Record<'causes' |
     id: one.id,
     text: `Not repaired: ${faultText(played.run, one)}.`,
   })),
-  harms: unexcused(
-    drill,
-    played,
-    (run) => harmsIn(drill, run),
-    (run) => allowedBy(drill, run),
-  ),
+  harms: unexcused(drill, played, harmsIn, allowedBy),
 });
 
 /**
@@ -108,7 +103,6 @@ export const missedEssentialsIn = (
   played: PlayedAttempt,
   checks: readonly ScorePart[],
 ): MissedCondition[] => {
-  if (!hasEssentials(drill)) return [];
   const { causes, harms } = lapsesIn(drill, played);
   return [
     ...checks

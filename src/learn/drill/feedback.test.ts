@@ -8,7 +8,7 @@ import { changed } from '../../scenario/testing/small-file.ts';
 import { eachNth, sampleSize } from '../../testing/sample-size.ts';
 import { playMoves, playSolution } from './play.ts';
 import { claimsIn, claimsOf, falseFeedback, unclaimed, unusedClaims, type Claim } from './testing/claims.ts';
-import { bundledDrill, drillFrom, firstEditionJson } from './testing/drills.ts';
+import { bundledDrill, drillFrom, fixedDrillJson } from './testing/drills.ts';
 import { partialSolution } from './testing/partial-solutions.ts';
 import { drillVerdictOf } from './verdict.ts';
 
@@ -36,7 +36,7 @@ const tryFeedback = (
   return { shown };
 };
 
-const drills = DRILLS.map(({ id }) => ({ id, drill: bundledDrill(id) })).filter(({ drill }) => drill.format);
+const drills = DRILLS.map(({ id }) => ({ id, drill: bundledDrill(id) }));
 const sampled = eachNth(
   7,
   drills.flatMap(({ drill }) => drill.mistakes),
@@ -75,7 +75,7 @@ for (const { id, drill } of drills)
 
 describe('given feedback that claims more than its conditions', () => {
   const feedback = 'The node was paused, and nothing moved. Evacuate it.';
-  const drill = drillFrom(changed(firstEditionJson('empty-a-host'), ['mistakes[3].feedback', feedback]));
+  const drill = drillFrom(changed(fixedDrillJson('empty-a-host'), ['mistakes[3].feedback', feedback]));
 
   it('when it has no claim, then its report is listed, and its advice is not', () => {
     expect(

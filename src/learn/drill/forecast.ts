@@ -3,7 +3,7 @@
  * reveals no cause.
  */
 import type { LiveScore } from '../../domain/learn/attempt.ts';
-import { hasEssentials, PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
+import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
 import type { LimitBar, DrillForecast, SpentCount } from '../../domain/learn/drill-forecast.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { findingsOf } from '../../replay/conditions/unmet.ts';
@@ -47,7 +47,7 @@ const spentOf = ({ world, tally }: DrillRun, { essential, quiet, when, condition
 
 /** The dangerous mistakes and the harm that nothing can undo. What they did beyond a cut-off seat is not known. */
 const doneForGood = (drill: Drill, run: DrillRun): string[] => [
-  ...(hasEssentials(drill) ? certainLapsesIn(drill, run).map(({ text }) => text) : []),
+  ...certainLapsesIn(drill, run).map(({ text }) => text),
   ...drill.mistakes
     .filter((one) => one.dangerous && one.variants === null && !run.isCutOff)
     .filter((one) => isMetForGood(one, run.criterionStatus(one), run.world.now))

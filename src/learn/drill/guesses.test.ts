@@ -1,18 +1,14 @@
-/** The seventh format demands evidence before a drastic action, and every debrief names the step that failed the drill. */
+/** A drastic action needs evidence, and every debrief names the step that failed the drill. */
 import { describe, expect, it } from 'vitest';
 import { ESSENTIALS, type Drill, type DrillMove } from '../../domain/learn/drill.ts';
-import { EARLIER_DRILLS } from '../../domain/learn/earlier-drills.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
 import { explainedVerdict } from './costliest.ts';
 import { playMoves } from './play.ts';
-import { bundledDrill, drillFrom, drillJson, editionWith } from './testing/drills.ts';
+import { bundledDrill, drillFrom, drillJson } from './testing/drills.ts';
 
 const debriefOf = (drill: Drill, variant: number, moves: DrillMove[]) =>
   explainedVerdict(drill, playMoves(drill, variant, moves, drill.variants[variant].answers));
-
-const sixthEdition = (id: string) =>
-  editionWith(EARLIER_DRILLS.find((one) => one.id === id && one.format === 6)!.identity);
 
 describe('given a database that users cannot reach', () => {
   const [id, vm, at] = ['sql-is-unreachable', 'VM-SQL01', 3 * MINUTE + 5 * SECOND];
@@ -21,7 +17,7 @@ describe('given a database that users cannot reach', () => {
   const [HANGS, STOPPED] = [0, 1];
 
   it.each([HANGS, STOPPED])(
-    'when it is reset without evidence in variant %i, then that step fails the drill, and a released result keeps its 100',
+    'when it is reset without evidence in variant %i, then that step fails the drill',
     (variant) => {
       const { score, missed, costliest } = debriefOf(drill, variant, [reset]);
       expect([score, missed!.map(({ text }) => text)]).toEqual([60, [ESSENTIALS.evidence]]);
@@ -29,7 +25,6 @@ describe('given a database that users cannot reach', () => {
       expect(costliest!.text).toMatch(
         /^At 09:01:05, you chose "Reset[^"]*VM-SQL01"\. This failed the drill\./,
       );
-      expect(debriefOf(sixthEdition(id), variant, [reset]).score).toBe(100);
     },
   );
 

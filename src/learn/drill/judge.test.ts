@@ -6,10 +6,10 @@ import { createEngine } from '../../engine/engine.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
 import { explainedVerdict } from './costliest.ts';
 import { attemptOf, createJudge, judge, solutionAttemptOf } from './judge.ts';
-import { bundledDrill, firstEdition, drillFrom, firstEditionJson } from './testing/drills.ts';
+import { bundledDrill, fixedDrill, drillFrom, drillJson, fixedDrillJson } from './testing/drills.ts';
 
-const emptyAHost = firstEdition('empty-a-host');
-const unreachable = firstEdition('sql-is-unreachable');
+const emptyAHost = fixedDrill('empty-a-host');
+const unreachable = fixedDrill('sql-is-unreachable');
 const SERVICE_STOPPED = 1;
 
 const verdictOn = (drill: Drill, moves: DrillMove[], variant = 0) =>
@@ -114,15 +114,16 @@ describe('given a service that stopped two minutes before the takeover', () => {
   it('when other repairs are requested too, then each is a step, and the verdict says which one helped', () => {
     const moves = ['space', 'ports', 'virtual-network', 'service'].map((id) => request(id));
     const { repairs, score } = verdictOn(unreachable, moves, SERVICE_STOPPED);
-    expect(repairs.map(({ outcome }) => outcome)).toEqual(['useless', 'late', 'useless', 'helped']);
-    expect(score).toBe(99);
+    expect(repairs.map(({ outcome }) => outcome)).toEqual(['useless', 'useless', 'useless', 'helped']);
+    // Each repair without a fault is useless, even if it does not end in time.
+    expect(score).toBe(99 - 3 * 20);
   });
 
   it('when the answers are wrong, then only the verdict shows it', () => {
     const attempt = { ...solutionAttemptOf(unreachable, SERVICE_STOPPED), answers: [0, null] };
     expect(createJudge(unreachable).live(attempt, 10 * MINUTE).score).toBe(100);
-    // 30 of 70 points for goals and questions, and that share of the 30 points for limits.
-    expect(judge(unreachable, attempt).score).toBe(Math.round(30 + (30 * 30) / 70));
+    // 30 points for the goal and 30 for the limits, and none for the questions.
+    expect(judge(unreachable, attempt).score).toBe(60);
   });
 
   it('when an edited attempt heals the fault, acts early or late, or names unknown things, then none of it counts', () => {
@@ -171,7 +172,7 @@ describe('given an attempt with actions and repairs', () => {
 
 describe('given a check on the values of an action', () => {
   const conditions = [{ used: 'quickMigrate', with: { vm: 'VM-SQL01', to: 'HVNODE03' } }];
-  const drill = drillFrom(changed(firstEditionJson('empty-a-host'), ['checks[0].conditions', conditions]));
+  const drill = drillFrom(changed(fixedDrillJson('empty-a-host'), ['checks[0].conditions', conditions]));
   const { vms, hosts } = createEngine(drill.scenario).world;
   const idOf = (table: typeof vms | typeof hosts, name: string) =>
     Object.values(table).find((it) => it.name === name).id;
@@ -187,8 +188,8 @@ describe('given a check on the values of an action', () => {
 });
 
 it('given memory that was lost before the takeover, when nothing more is lost, then the limit is kept', () => {
-  const drill = firstEdition('sql-does-not-start');
-  expect(createJudge(drill).live(newAttempt(0), 5 * MINUTE).checks[4].state).toBe('met');
+  const drill = bundledDrill('two-hosts-left');
+  expect(createJudge(drill).live(newAttempt(0), drill.takeoverMs).checks[3].state).toBe('met');
 });
 
 it('given an outage from before the takeover, when the solution comes late or never, then the costliest moment is the delay', () => {
@@ -204,9 +205,11 @@ it('given an outage from before the takeover, when the solution comes late or ne
 });
 
 it('given a fault after the takeover, when another precaution than that of the solution fails, then the costliest moment names the one that helps, and not the fault', () => {
-  const drill = firstEdition('two-interruptions');
-  const { text } = costliestOn(drill, [{ at: drill.takeoverMs, do: 'pauseNode', host: 'HVNODE02' }])!;
-  expect(text).toMatch(/left out "Evacuate node: HVNODE01"/);
+  const drill = bundledDrill('two-interruptions');
+  const { text } = costliestOn(drill, [
+    { at: drill.takeoverMs, do: 'liveMigrate', vm: 'VM-SQL01', to: 'HVNODE02' },
+  ])!;
+  expect(text).toMatch(/left out "Drain roles: HVNODE01"/);
   expect(text).not.toContain('stop error');
 });
 
@@ -214,13 +217,14 @@ it.each([
   ['site-a-is-silent', 'DNS was forgotten', /"Fail over site: Site A" with other values.*update DNS: no/],
   [
     'build-a-cluster',
-    'The cluster had no witness',
+    'The cluster had no vote to spare',
     /"Create cluster: HVCLUSTER01" with other values.*Node Majority/,
   ],
 ])(
   'given %s, when the mistake "%s" is made a minute later, then the costliest moment names it, and not the delay',
   (id, title, says) => {
-    const drill = firstEdition(id);
+    // An alternative could still undo the mistake later, and would be named instead.
+    const drill = drillFrom(changed(drillJson(id), ['variants[0].alternatives', undefined]));
     const { moves, variant } = drill.mistakes.find((one) => one.title === title)!.example!;
     const later = moves.map((move) => ({ ...move, at: move.at + MINUTE }));
     expect(costliestOn(drill, later, variant)!.text).toMatch(says);
@@ -266,14 +270,5 @@ it('given actions with values, a refused one and a repair, then the verdict list
       outcome: 'useless',
     },
     { at: 6 * MINUTE, kind: 'action', text: 'Start host: HVNODE01', outcome: 'refused' },
-  ]);
-});
-
-it('given drills whose feedback was reworded, then results that were saved for them still name them', () => {
-  const ids = ['empty-a-host', 'four-minutes-of-battery', 'two-interruptions'];
-  expect(ids.map((id) => firstEdition(id).identity)).toEqual([
-    '85871a0476685164',
-    'b1afed7551c19699',
-    'acd1c22b68f1a4a6',
   ]);
 });

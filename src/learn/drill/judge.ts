@@ -51,7 +51,7 @@ const liveScoreOf = (drill: Drill, run: DrillRun, charged: ChargedCounts): LiveS
     ({ check, criterionStatus }) => check.essential && criterionStatus.ceiling < 1,
   );
   return {
-    score: scoreOf(capped(scoreRowsOf(drill, parts, charged), { isUnfinished })),
+    score: scoreOf(capped(scoreRowsOf(parts, charged), { isUnfinished })),
     checks: statuses.map(({ check, criterionStatus }) => ({
       kind: check.kind,
       points: check.points,

@@ -1,5 +1,5 @@
 /** What the steps of an attempt lose: the pass, or points. Its answers count as right. */
-import { hasEssentials, PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
+import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
 import { guessesIn, lapsesIn } from './essentials.ts';
 import type { Harm } from './harm/handover.ts';
 import type { PlayedAttempt } from './play.ts';
@@ -18,7 +18,7 @@ const fatal = (harms: readonly Harm[]): Loss[] => harms.map(({ id, text }) => ({
 export const attemptLossesIn = (drill: Drill, { attempt, run }: PlayedAttempt): Loss[] => {
   const played = { run, attempt: { ...attempt, answers: drill.variants[attempt.variant].answers } };
   const { mistakes, rows } = drillVerdictOf(drill, played);
-  const { harms, causes } = hasEssentials(drill) ? lapsesIn(drill, played) : { harms: [], causes: [] };
+  const { harms, causes } = lapsesIn(drill, played);
   const dangers = mistakes.flatMap(({ title, dangerous }) =>
     dangerous ? { id: title, text: `${title}.` } : [],
   );

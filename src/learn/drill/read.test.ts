@@ -2,17 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { parseScenario } from '../../scenario/parse.ts';
 import { changed, type Change } from '../../scenario/testing/small-file.ts';
 import { readDrill } from './read.ts';
-import { drillFrom, firstEditionJson } from './testing/drills.ts';
+import { drillFrom, fixedDrillJson } from './testing/drills.ts';
 
-const file = firstEditionJson('sql-is-unreachable');
+const file = fixedDrillJson('sql-is-unreachable');
 const CONDITION = 'checks[0].conditions[0]';
 const MOVE = 'variants[0].solution[0]';
 
 const BAD: [change: Change, field: string, says: string][] = [
   [['format', 'failover-lab-drill/8'], 'format', 'failover-lab-drill/7'],
-  [['mistakes[0].dangerous', true], 'mistakes[0].dangerous', 'Change "format"'],
-  [['questions[0].answers[1].dangerous', true], 'questions[0].answers[1].dangerous', 'Change "format"'],
-  [['variants[0].alternatives', []], 'variants[0].alternatives', 'Change "format"'],
   [['title', 'x'.repeat(101)], 'title', '100 characters'],
   [['takeover', '20m'], 'takeover', 'ends at 20m'],
   [['datacenter.until', '200h'], 'datacenter.until', '7 days'],

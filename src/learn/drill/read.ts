@@ -2,14 +2,13 @@
 import type { z } from 'zod';
 import {
   DRILL_FORMAT,
-  DRILL_FORMATS,
-  FIRST_DRILL_FORMAT,
-  hasOptionalChecks,
+  DRILL_FORMAT_PREFIX,
   type Criterion,
   type Drill,
   type DrillMove,
   type DrillQuestion,
 } from '../../domain/learn/drill.ts';
+import { convertedDrill, releasedIdentity, type DrillFormat } from '../../domain/learn/earlier-formats.ts';
 import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
 import { normalizeValues } from '../../scenario/schema/normalize-values.ts';
 import { kindProblem } from '../../scenario/file-kind.ts';
@@ -19,7 +18,10 @@ import { needed, schemaProblemsOf, type ScenarioProblem } from '../../scenario/p
 import { checkDrill } from './check.ts';
 import { drillFile, type ParsedDrillFile } from './schema.ts';
 
-export type ReadDrill = { ok: true; drill: Drill } | { ok: false; problems: ScenarioProblem[] };
+/** `writtenIn` is the format of the file, and only for the functions of `earlier-formats.ts`. */
+export type ReadDrill =
+  | { ok: true; drill: Drill; writtenIn: DrillFormat }
+  | { ok: false; problems: ScenarioProblem[] };
 
 const refused = (problems: ScenarioProblem[]): ReadDrill => ({
   ok: false,
@@ -32,28 +34,12 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
 /** Whether JSON is meant as a drill, even if it has mistakes. */
 export const isDrill = (file: unknown): boolean =>
   isRecord(file) &&
-  ('checks' in file || (typeof file.format === 'string' && file.format.startsWith('failover-lab-drill/')));
+  ('checks' in file || (typeof file.format === 'string' && file.format.startsWith(DRILL_FORMAT_PREFIX)));
 
-/** Maps the hash of a reworded bundled drill to the drill's original identity, so that saved results still count. */
-const REWORDED: Partial<Record<string, string>> = {
-  bbef48538bd967e8: '153e212605b36658',
-  b461e3b40c27e9b8: '85871a0476685164',
-  '66bd696ead1aabc4': 'b1afed7551c19699',
-  '42f1f925d734c40f': 'acd1c22b68f1a4a6',
-  '7eb71ac4b5b5bf6b': 'e216c1ca378f7351',
-  '2fdec848dc1c85ce': '153e212605b36658',
-  b4b9d1b220098603: 'c10f43693df8cea8',
-  '2ef07f26116a127a': 'ce427984ac50292a',
-  '4734ea53736ac276': '93fd81081c4c2e65',
-  bdf07c0653c329d2: 'a9e5bf86fdfc9cf0',
-  '5affe317d36c9acd': '153e212605b36658',
-  '60a9fc037ec9a165': '7bee37cc19764b85',
-  f1113687c3ba92c0: '28b7324664b6b792',
-  a9ae1afe5ba3927e: 'd9dc54d9157581c1',
-  e3e8f25d2b53ed18: '3000337f9b9b2e2f',
-};
-
-/** Hashes a drill file, ignoring its layout and field order. */
+/**
+ * Hashes a drill file, ignoring its layout and field order. The file is hashed before its conversion, because progress,
+ * agendas, learning platforms and results name a drill by this hash.
+ */
 const identityOf = (file: Record<string, unknown>): string => {
   const text = JSON.stringify({ ...file, $schema: undefined }, (_key, value: unknown) =>
     isRecord(value)
@@ -63,7 +49,7 @@ const identityOf = (file: Record<string, unknown>): string => {
   const hash = [FNV_START, mix(text.length)]
     .map((start) => mix(fold(text, start)).toString(16).padStart(8, '0'))
     .join('');
-  return REWORDED[hash] ?? hash;
+  return releasedIdentity(hash);
 };
 
 /**
@@ -110,9 +96,6 @@ const toDrill = (
     claims.map((claim) => ({ ...toCondition(claim), at: claim.at ?? scenario.untilMs }));
   return {
     identity,
-    ...(file.format !== FIRST_DRILL_FORMAT && {
-      format: (DRILL_FORMATS.indexOf(file.format) + 1) as Required<Drill>['format'],
-    }),
     title,
     level,
     takes,
@@ -126,7 +109,7 @@ const toDrill = (
     checks: file.checks.map(({ optional, ...check }) => ({
       ...check,
       ...toCriterion(check),
-      ...(hasOptionalChecks(file.format) && !optional && { essential: true }),
+      ...(!optional && { essential: true }),
     })),
     repairs: repairs as Drill['repairs'],
     hints,
@@ -175,10 +158,12 @@ export const readDrill = (typed: unknown): ReadDrill => {
     return refused(
       datacenter.problems.map((one) => ({ ...one, field: `datacenter${one.field && '.'}${one.field}` })),
     );
-  const problems = checkDrill(read.data);
+  const converted = convertedDrill(read.data);
+  const problems = checkDrill(converted);
   if (problems.length > 0) return refused(problems);
   return {
     ok: true,
-    drill: toDrill(read.data, { scenario: datacenter.scenario, identity: identityOf(file) }),
+    drill: toDrill(converted, { scenario: datacenter.scenario, identity: identityOf(file) }),
+    writtenIn: read.data.format,
   };
 };

@@ -4,18 +4,18 @@ import type { Drill } from '../../domain/learn/drill.ts';
 import type { DrillRun } from './run.ts';
 
 /**
- * Returns a repair's outcome, or null while it is under way. From the second format, a repair whose fault was active at
+ * Returns a repair's outcome, or null while it is under way. A repair whose fault was active at
  * the request but gone at the end is `overtaken` rather than `useless`.
  */
 export const endOfRepair = (
-  { format, scenario }: Drill,
+  { scenario }: Drill,
   run: DrillRun,
   index: number,
 ): Exclude<RepairOutcome, 'late'> | null => {
   const helped = run.repaired.get(index);
   if (helped) return 'helped';
-  if (helped === false) return format && run.hadFault(index) ? 'overtaken' : 'useless';
+  if (helped === false) return run.hadFault(index) ? 'overtaken' : 'useless';
   // An unfinished repair counts as useless only when the drill ends. Deducting points earlier would reveal what the
   // technician has not found yet.
-  return format && run.world.now >= scenario.untilMs && !run.hadFault(index) ? 'useless' : null;
+  return run.world.now >= scenario.untilMs && !run.hadFault(index) ? 'useless' : null;
 };

@@ -1,9 +1,9 @@
 /**
- * Detects needless restarts, which a learner tries in the hope that they help. From the third drill format, each costs
+ * Detects needless restarts, which a learner tries in the hope that they help. Each costs
  * as much as a useless repair.
  */
 import { hitHosts } from '../../domain/terms/console-status.ts';
-import { chargesGuesses, hasEssentials, type Drill, type DrillMove } from '../../domain/learn/drill.ts';
+import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import type { TimedAction } from '../../domain/scenario.ts';
 import { named } from '../../engine/checks/names.ts';
@@ -60,16 +60,12 @@ const takesDown = (move: DrillMove, { of, name, step }: Power): boolean => {
 
 /**
  * Returns the rule for needless restarts. A restart is not needless if the solution or an alternative also takes its
- * object down. The third format counts only resets and restarts. Later formats also count a stop followed by a start,
- * and exempt the virtual machines that the learner created.
+ * object down. A stop followed by a start counts as a restart. The virtual machines that the learner created are exempt.
  */
 export const restartRuleOf = (drill: Drill, variant: number): RestartRule => {
   const { solution, alternatives = [] } = drill.variants[variant];
   const moves = [...solution, ...alternatives.flatMap((one) => one.solution)];
-  const counts = ({ of, name, step }: Power) =>
-    hasEssentials(drill)
-      ? of === 'host' || drill.scenario.vms.some((vm) => vm.name === name)
-      : chargesGuesses(drill) && step === 'restart';
+  const counts = ({ of, name }: Power) => of === 'host' || drill.scenario.vms.some((vm) => vm.name === name);
   return (power) => counts(power) && !moves.some((move) => takesDown(move, power));
 };
 

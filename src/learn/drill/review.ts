@@ -3,7 +3,7 @@ import { attemptDowntimeText, type DrillVerdict, type VerdictRow } from '../../d
 import {
   DANGEROUS_SCORE,
   FULL_SCORE,
-  guessPrice,
+  GUESS_PRICE,
   PASSING_SCORE,
   UNFINISHED_SCORE,
   type Drill,
@@ -13,18 +13,19 @@ import { SECOND } from '../../domain/units.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 import { inputText, explainedVerdict } from './costliest.ts';
+import { downAtEndIn } from './figures.ts';
 import { attemptLaneOf } from './lanes.ts';
 import { momentsOf, type Moment, type Moments } from './moments.ts';
 import { playSolution, type PlayedAttempt } from './play.ts';
 import type { ComparedStep } from './steps-taken.ts';
-import { excusedIn, comparedStepsOf } from './verdict.ts';
+import { comparedStepsOf } from './verdict.ts';
 
 const MAX_FLAGS = 3;
 const MAX_LOST = 4;
 
 const isUseless = ({ kind, step }: Moment): boolean => kind === 'taken' && step.outcome === 'useless';
 
-const flagOf = (drill: Drill, moment: Moment, { fatal }: Moments): Flag => {
+const flagOf = (moment: Moment, { fatal }: Moments): Flag => {
   const { kind, step, at, loss } = moment;
   const text = {
     taken: step.text,
@@ -33,7 +34,7 @@ const flagOf = (drill: Drill, moment: Moment, { fatal }: Moments): Flag => {
     missing: `Left out: ${step.text}`,
   }[kind];
   if (moment === fatal) return { at, text, note: 'This failed the drill.' };
-  if (isUseless(moment)) return { at, text, note: `Not needed: −${guessPrice(drill)} points` };
+  if (isUseless(moment)) return { at, text, note: `Not needed: −${GUESS_PRICE} points` };
   return { at, text, note: loss?.isFatal ? 'This fails the drill, too.' : 'This cost points.' };
 };
 
@@ -131,11 +132,11 @@ export const reviewOf = (drill: Drill, played: PlayedAttempt): { verdict: DrillV
   const flagged = all.filter((moment) => chosen.includes(moment));
   const model = playSolution(drill, played.attempt.variant);
   const [own, solution] = [played, model].map(({ attempt }) =>
-    attemptLaneOf(drill, attempt, excusedIn(drill, model.run)),
+    attemptLaneOf(drill, attempt, downAtEndIn(model.run)),
   );
   const review: Review = {
     lead: leadOf(played, verdict, all.at(0)),
-    flags: flagged.map((moment) => flagOf(drill, moment, moments)),
+    flags: flagged.map((moment) => flagOf(moment, moments)),
     retryAt: retry?.at ?? null,
     own: {
       total: totalText(own.parts, verdict.stillDown),

@@ -38,7 +38,6 @@ import {
   type Evaluation,
   type CriterionStatus,
 } from './criterion-status.ts';
-import { watchStops } from './stops.ts';
 
 export type DrillRunSetup = {
   scenario: Scenario;
@@ -84,8 +83,6 @@ export type DrillRun = {
   readonly needless: ReadonlySet<number>;
   /** The drastic actions taken without evidence, by tally index. */
   readonly guesses: ReadonlyMap<number, Harm>;
-  /** The names of the healthy virtual machines that the learner stopped for too long. */
-  readonly keptDown: ReadonlySet<string>;
   /** Maps the id of each event that a learner's action emitted immediately to that action. */
   readonly caused: ReadonlyMap<number, TimedAction>;
   /** Returns what is worse than at the takeover, even if it causes no outage. */
@@ -126,7 +123,6 @@ export const openRun = (
   const restarted = watchRestarts(world, restarts);
   const guesses = new Map<number, Harm>();
   const obtained: Inquiry[] = [];
-  const stops = watchStops(world, restarts);
   const settings = watchSettings(world);
   const caused = new Map<number, TimedAction>();
   let leftovers: ReturnType<typeof watchLeftovers> | undefined;
@@ -145,7 +141,6 @@ export const openRun = (
   const evaluate = () => {
     updateTally(tally, engine);
     if (!hasBegun) return;
-    stops.look();
     // Notes failed jobs right away, because the world drops old jobs.
     for (const [index, id] of jobs) {
       const state = world.jobs[id]?.state;
@@ -180,13 +175,13 @@ export const openRun = (
     // refused there, it never reaches the real one, which might have accepted it.
     if (isCutOff && !give(silence!.seen, action).ok) return;
     const timedAction = 'do' in action ? action : namedAction(world, action);
-    const notes = [restarted.before(tally, timedAction), stops.before(timedAction)];
+    const noteRestart = restarted.before(tally, timedAction);
     const guessed = guessIn(timedAction, { world, handover, obtained });
     settings.note();
     const firstEvent: number = world.nextFact;
     const outcome = give(recording, action);
     for (let event = firstEvent; event < world.nextFact; event += 1) caused.set(event, timedAction);
-    if (outcome.ok) for (const note of notes) note?.();
+    if (outcome.ok) noteRestart?.();
     const job = (outcome as { value?: { job?: JobId } }).value?.job;
     if (job) jobs.set(tally.orders.size, job);
     if (job && world.jobs[job]) jobKinds.set(tally.orders.size, world.jobs[job].kind);
@@ -255,7 +250,6 @@ export const openRun = (
     failed,
     needless: restarted.needless,
     guesses,
-    keptDown: stops.keptDown,
     caused,
     leftBehind: () => [...settings.weakened(), ...(leftovers?.(tally) ?? [])],
     get handover() {

@@ -1,6 +1,7 @@
 /** Schema of a drill file. Its datacenter, actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DRILL_FORMAT, DRILL_FORMATS, FULL_SCORE } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
+import { DRILL_FORMATS } from '../../domain/learn/earlier-formats.ts';
 import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
 import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
 import { slidingAmount, slidingTime } from '../../scenario/schema/comparison.ts';
@@ -36,7 +37,7 @@ const drillCondition = condition.omit({ order: true }).extend({
       error: `one or more of ${EVIDENCE_KINDS.join(', ')} is needed`,
     })
     .optional()
-    .meta({ description: 'Format 2: evidence of one of these kinds has arrived' }),
+    .meta({ description: 'Evidence of one of these kinds has arrived' }),
   inService: z
     .boolean()
     .optional()
@@ -71,7 +72,7 @@ const check = z.strictObject({
   points,
   text: oneLine(200, 'What the learner reads'),
   optional: z.boolean().optional().meta({
-    description: 'Format 4: missing it only costs points. Every other check must be met in full to pass',
+    description: 'Missing it only costs points. Every other check must be met in full to pass',
   }),
   quiet: z.boolean().default(false).meta({ description: 'Shows its figures only in the debrief' }),
   ...criterion.shape,
@@ -89,7 +90,7 @@ const answer = z.strictObject({
       error: 'true, or a list of variants such as [1], is needed',
     })
     .optional()
-    .meta({ description: 'Format 2: the answer fails the drill, in all variants or in these' }),
+    .meta({ description: 'The answer fails the drill, in all variants or in these' }),
 });
 
 const question = z.strictObject({
@@ -109,7 +110,7 @@ const repair = z.strictObject({
     .meta({ description: 'The fault that it heals, as in "healFault". The fault need not exist' }),
   of: oneOf(REPAIR_OBJECTS).optional().meta({
     description:
-      'Format 2: the learner names an object of this kind, which completes the text and the fault. A solution requests "ID:NAME"',
+      'The learner names an object of this kind, which completes the text and the fault. A solution requests "ID:NAME"',
   }),
 });
 
@@ -146,14 +147,14 @@ const variant = z.strictObject({
   hidden: listSchema(timedAction, 1_000)
     .default([])
     .meta({ description: 'Besides the "orders" of the datacenter' }),
-  news: prose(500, 'Format 2: what a call adds to the state of the hosts over there').optional(),
+  news: prose(500, 'What a call adds to the state of the hosts over there').optional(),
   answers: answers.default([]),
   solution: moves,
   steps,
   expect: claims,
   alternatives: listSchema(z.strictObject({ solution: moves, steps }), MAX_ALTERNATIVES)
     .optional()
-    .meta({ description: 'Format 2: other sound solutions and workarounds, which must pass' }),
+    .meta({ description: 'Other sound solutions and workarounds, which must pass' }),
 });
 
 const mistake = z.strictObject({
@@ -164,10 +165,7 @@ const mistake = z.strictObject({
   ),
   ...criterion.shape,
   variants: listSchema(variantIndex, MAX_VARIANTS, 1).optional().meta({ description: 'Default: all' }),
-  dangerous: z
-    .boolean()
-    .optional()
-    .meta({ description: 'Format 2: the mistake fails the drill. It needs an example' }),
+  dangerous: z.boolean().optional().meta({ description: 'The mistake fails the drill. It needs an example' }),
   example: z
     .strictObject({ variant: variantIndex.default(0), moves, answers: answers.optional(), expect: claims })
     .optional()
@@ -176,18 +174,18 @@ const mistake = z.strictObject({
 
 export const drillFile = z.strictObject({
   $schema: textSchema(500).optional(),
-  format: z.literal(DRILL_FORMATS, {
-    error: `it must be "${DRILL_FORMAT}", or an earlier format`,
-  }),
+  format: z
+    .literal(DRILL_FORMATS, {
+      error: `it must be "${DRILL_FORMAT}", or an earlier format`,
+    })
+    .meta({ description: 'Write the last one. A file in an earlier format is converted when it is read' }),
   title: oneLine(100, 'The name of the drill'),
   level: z.literal([1, 2, 3], { error: '1, 2 or 3 is needed' }).default(1),
   takes: oneLine(80, 'How long it takes in real time').default('5 minutes'),
   story: prose(4_000, 'Read before the clock starts'),
   task: prose(2_000, 'Stays in the panel'),
   takeover: duration.prefault('0s').meta({ description: 'When the learner takes over' }),
-  seat: seat
-    .optional()
-    .meta({ description: 'Format 2: the hidden actions cut these hosts off from all others' }),
+  seat: seat.optional().meta({ description: 'The hidden actions cut these hosts off from all others' }),
   questions: listSchema(question, MAX_QUESTIONS).default([]),
   checks: listSchema(check, 30, 1).meta({ description: 'With the questions, their points add up to 100' }),
   repairs: listSchema(repair, 60).default([]),

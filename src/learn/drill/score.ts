@@ -1,12 +1,6 @@
 /** The points of a drill. */
 import type { VerdictRow } from '../../domain/learn/attempt.ts';
-import {
-  DANGEROUS_SCORE,
-  guessPrice,
-  HINT_PRICE,
-  UNFINISHED_SCORE,
-  type Drill,
-} from '../../domain/learn/drill.ts';
+import { DANGEROUS_SCORE, GUESS_PRICE, HINT_PRICE, UNFINISHED_SCORE } from '../../domain/learn/drill.ts';
 import { formatPercent, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 
@@ -16,15 +10,15 @@ export type ScorePart = Omit<VerdictRow, 'points'> & { share: number };
 /** How often a learner did each thing that costs points. */
 export type ChargedCounts = { hints: number; repairs: number; restarts: number };
 
-const billOf = (drill: Drill, { hints, repairs, restarts }: ChargedCounts) =>
+const billOf = ({ hints, repairs, restarts }: ChargedCounts) =>
   [
     { kind: 'hints', name: 'hint', count: hints, price: HINT_PRICE },
-    { kind: 'repairs', name: 'useless repair', count: repairs, price: guessPrice(drill) },
-    { kind: 'repairs', name: 'needless restart', count: restarts, price: guessPrice(drill) },
+    { kind: 'repairs', name: 'useless repair', count: repairs, price: GUESS_PRICE },
+    { kind: 'repairs', name: 'needless restart', count: restarts, price: GUESS_PRICE },
   ] as const;
 
-const deductionsOf = (drill: Drill, charged: ChargedCounts): VerdictRow[] =>
-  billOf(drill, charged)
+const deductionsOf = (charged: ChargedCounts): VerdictRow[] =>
+  billOf(charged)
     .filter(({ count }) => count > 0)
     .map(({ kind, name, count, price }) => ({
       kind,
@@ -36,22 +30,12 @@ const deductionsOf = (drill: Drill, charged: ChargedCounts): VerdictRow[] =>
 
 /**
  * Returns the rows of the score, with deductions. Doing nothing breaks no limit, so limits earn points only as far as
- * the goals are met. Questions count as goals in the first format, and in drills without goals.
+ * the goals are met. Questions count as goals in a drill without goals.
  */
-export const scoreRowsOf = (
-  drill: Drill,
-  parts: readonly ScorePart[],
-  charged: ChargedCounts,
-): VerdictRow[] => {
-  const has = (wanted: ScorePart['kind']) => parts.some(({ kind }) => kind === wanted);
-  const withQuestions = has('question') && !(drill.format && has('goal'));
-  const goals = parts.filter(({ kind }) => kind === 'goal' || (withQuestions && kind === 'question'));
-  const achievement = [
-    has('goal') && 'reached the goals',
-    withQuestions && 'answered the questions correctly',
-  ]
-    .filter(Boolean)
-    .join(' and ');
+export const scoreRowsOf = (parts: readonly ScorePart[], charged: ChargedCounts): VerdictRow[] => {
+  const hasGoals = parts.some(({ kind }) => kind === 'goal');
+  const goals = parts.filter(({ kind }) => kind === (hasGoals ? 'goal' : 'question'));
+  const achievement = hasGoals ? 'reached the goals' : 'answered the questions correctly';
   const reached = sum(goals.map(({ of, share }) => of * share)) / sum(goals.map(({ of }) => of));
   const scaled = `A limit counts only as far as you ${achievement}: ${formatPercent(reached)}.`;
   let exact = 0;
@@ -66,7 +50,7 @@ export const scoreRowsOf = (
       reason: isScaled ? `${row.reason} ${scaled}` : row.reason,
     };
   });
-  return [...rows, ...deductionsOf(drill, charged)];
+  return [...rows, ...deductionsOf(charged)];
 };
 
 export const scoreOf = (rows: readonly VerdictRow[]): number =>

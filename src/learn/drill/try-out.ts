@@ -126,6 +126,5 @@ export const tryOut = (drill: Drill, verdictFor = drillVerdictOf): TryOutResult[
     alternatives: alternatives.map(({ solution }) =>
       verdictFor(drill, playMoves(drill, variant, solution, answers)),
     ),
-    // The first format does not promise that careless ways fail.
-    careless: drill.format ? carelessIn(drill, variant, verdictFor) : [],
+    careless: carelessIn(drill, variant, verdictFor),
   }));

@@ -46,7 +46,7 @@ const mistakesIn = ({ mistakes }: Drill, { attempt, run }: PlayedAttempt): Drill
 
 export const chargedIn = (drill: Drill, played: PlayedAttempt): ChargedCounts => ({
   hints: Math.max(0, played.attempt.hints),
-  repairs: drill.format ? repairsOf(drill, played).filter(({ outcome }) => outcome === 'useless').length : 0,
+  repairs: repairsOf(drill, played).filter(({ outcome }) => outcome === 'useless').length,
   restarts: played.run.needless.size,
 });
 
@@ -93,13 +93,6 @@ const remainingIn = ({ takeoverMs }: Drill, run: DrillRun): string[] => {
 export const comparedStepsOf = (drill: Drill, played: PlayedAttempt): ComparedStep[] =>
   stepsTaken(drill, played, repairsOf(drill, played));
 
-/**
- * Returns the ids of the virtual machines that may stay down, because the solution leaves them down too. The first
- * format excuses none.
- */
-export const excusedIn = ({ format }: Drill, solution: DrillRun): string[] =>
-  format ? downAtEndIn(solution) : [];
-
 /** Returns the verdict without the costliest moment, which takes many replays; `explainedVerdict` adds it. */
 export const drillVerdictOf = (drill: Drill, played: PlayedAttempt): DrillVerdict => {
   const { attempt, run } = played;
@@ -109,7 +102,7 @@ export const drillVerdictOf = (drill: Drill, played: PlayedAttempt): DrillVerdic
   const questions = questionParts(drill, attempt);
   const meetsAll = checks.every(({ share }) => share === 1);
   const mistakes = feedbackOf(drill, played, meetsAll);
-  const earned = scoreRowsOf(drill, [...questions, ...checks], chargedIn(drill, played));
+  const earned = scoreRowsOf([...questions, ...checks], chargedIn(drill, played));
   const missed = missedEssentialsIn(drill, played, checks);
   const rows = capped(earned, {
     isDangerous: mistakes.some(({ dangerous }) => dangerous),
@@ -117,7 +110,8 @@ export const drillVerdictOf = (drill: Drill, played: PlayedAttempt): DrillVerdic
   });
   const score = scoreOf(rows);
   const remaining = [...remainingIn(drill, run), ...encryptedDataIn(drill, played)];
-  const excused = excusedIn(drill, solution);
+  // A virtual machine may stay down if the solution leaves it down too.
+  const excused = downAtEndIn(solution);
   const [own, par] = [run, solution].map((one) => downtimeBesides(one, excused));
   const applications = applicationsDownIn(run);
   return {

@@ -1,25 +1,28 @@
 /** Checks results by playing their attempts again. */
 import type { DrillVerdict } from '../../domain/learn/attempt.ts';
 import { nightNumber, type Drill } from '../../domain/learn/drill.ts';
-import type { DrillResult, ResultCheck } from '../../domain/learn/result.ts';
+import { isOldResult, isScoredByEarlierFormat, RECORDED } from '../../domain/learn/earlier-formats.ts';
+import { SCORING, type DrillResult, type ResultCheck } from '../../domain/learn/result.ts';
 import { isPrivateDrill } from '../../domain/import/real-names.ts';
 import { FNV_START, fold } from '../../domain/text/text-hash.ts';
 import { WORLD_VERSION } from '../../engine/kernel/world.ts';
+import { formatQuantity } from '../../lib/format/format.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { judge } from '../drill/judge.ts';
-import { EDITIONS } from '../drill/on-call/editions.ts';
-import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
-import { readDrill } from '../drill/read.ts';
+import { readDrill, type ReadDrill } from '../drill/read.ts';
 import { doneIn, mistakesIn } from './done.ts';
 import { impossibleIn } from './impossible.ts';
 import { neutralDrill } from './neutral-drill.ts';
+
+type KnownDrill = ReadDrill & { ok: true };
 
 const notPlayed = (outcome: ResultCheck['outcome'], reason: string): ResultCheck => ({
   outcome,
   reason,
   played: null,
   trace: null,
+  scoring: SCORING,
 });
 
 const UNKNOWN = notPlayed('waiting', 'This browser does not have the drill. Add the file of the drill.');
@@ -28,8 +31,12 @@ const OTHER_VERSION = notPlayed(
   'The learner had another version of the drill than this browser. If you sent that version, add its file.',
 );
 
-const drillsIn = (files: readonly unknown[]): Drill[] =>
-  files.map(readDrill).flatMap((read) => (read.ok ? read.drill : []));
+const OLD_AND_UNKNOWN = {
+  ...RECORDED,
+  reason: `${RECORDED.reason} This browser does not have that version of the drill.`,
+};
+
+const drillsIn = (files: readonly unknown[]): KnownDrill[] => files.map(readDrill).filter((read) => read.ok);
 
 /** Returns the neutral version of a drill with real names, since it may have been sent that way. */
 const asItWasSent = (file: unknown): object[] => {
@@ -41,10 +48,10 @@ const asItWasSent = (file: unknown): object[] => {
   }
 };
 
-const nightOf = ({ title, datacenter }: DrillResult['drill'], edition: Edition): Drill[] => {
+const nightOf = ({ title, datacenter }: DrillResult['drill']): KnownDrill[] => {
   const number = nightNumber(title);
   const read = parseScenario(datacenter);
-  const night = number !== null && read.ok ? nightFile(read.scenario, number, edition) : null;
+  const night = number !== null && read.ok ? nightFile(read.scenario, number) : null;
   return night?.ok ? drillsIn([night.file]) : [];
 };
 
@@ -64,16 +71,27 @@ const mismatchOf = ({ score, version }: DrillResult, played: DrillVerdict): stri
   `The file says ${score} points, but playing the attempt again gives ${played.score}.` +
   (version === WORLD_VERSION ? '' : ' The learner used another version of Failover Lab.');
 
+const recorded = (drill: Drill, result: DrillResult, reason = RECORDED.reason): ResultCheck => ({
+  ...RECORDED,
+  reason,
+  hasDrill: true,
+  trace: traceOf(drill, result),
+});
+
 const replayed = (drill: Drill, result: DrillResult): ResultCheck => {
   const { attempt } = result;
-  if (result.drill.title !== drill.title)
-    return notPlayed('failed', `The attempt belongs to another drill, "${drill.title}".`);
-  const impossible = impossibleIn(drill, attempt);
-  if (impossible !== null) return notPlayed('failed', impossible);
   const verdict = judge(drill, attempt);
   const { score, passed } = verdict;
   const isSame = score === result.score;
+  // The rules have changed since, so another score is no sign of an edit.
+  if (!isSame && isOldResult(result))
+    return recorded(
+      drill,
+      result,
+      `${RECORDED.reason} Today's rules give ${formatQuantity(score, 'point')}.`,
+    );
   return {
+    scoring: SCORING,
     outcome: isSame ? 'verified' : 'failed',
     reason: isSame ? '' : mismatchOf(result, verdict),
     played: {
@@ -88,25 +106,35 @@ const replayed = (drill: Drill, result: DrillResult): ResultCheck => {
 };
 
 /** Returns the drill of a result. An on-call night is generated again, and added to `drills`. */
-const drillAmong = (drills: Drill[], { drill }: DrillResult): Drill | undefined => {
-  const find = () => drills.find(({ identity }) => identity === drill.identity);
-  for (const edition of EDITIONS) if (!find() && drill.datacenter) drills.push(...nightOf(drill, edition));
+const drillAmong = (drills: KnownDrill[], { drill }: DrillResult): KnownDrill | undefined => {
+  const find = () => drills.find((known) => known.drill.identity === drill.identity);
+  if (!find() && drill.datacenter) drills.push(...nightOf(drill));
   return find();
 };
 
-const editionsIn = (files: readonly unknown[]): Drill[] =>
+const knownDrillsIn = (files: readonly unknown[]): KnownDrill[] =>
   drillsIn([...files, ...files.flatMap(asItWasSent)]);
 
 export const drillOfResult = (result: DrillResult, files: readonly unknown[]): Drill | null =>
-  drillAmong(editionsIn(files), result) ?? null;
+  drillAmong(knownDrillsIn(files), result)?.drill ?? null;
 
-/** `files` are the drills that the browser has. */
+const withoutDrill = (drills: readonly KnownDrill[], result: DrillResult): ResultCheck => {
+  if (isOldResult(result)) return OLD_AND_UNKNOWN;
+  return drills.some(({ drill }) => drill.title === result.drill.title) ? OTHER_VERSION : UNKNOWN;
+};
+
+/** `files` are the drills that the browser has. Only a replay that gives the same score verifies a result. */
 export const checkResults = (results: readonly DrillResult[], files: readonly unknown[]): ResultCheck[] => {
-  const drills = editionsIn(files);
+  const drills = knownDrillsIn(files);
   const check = (result: DrillResult): ResultCheck => {
-    const drill = drillAmong(drills, result);
-    if (drill) return replayed(drill, result);
-    return drills.some((one) => one.title === result.drill.title) ? OTHER_VERSION : UNKNOWN;
+    const known = drillAmong(drills, result);
+    if (!known) return withoutDrill(drills, result);
+    const { drill, writtenIn } = known;
+    if (result.drill.title !== drill.title)
+      return notPlayed('failed', `The attempt belongs to another drill, "${drill.title}".`);
+    const impossible = impossibleIn(drill, result.attempt);
+    if (impossible !== null) return notPlayed('failed', impossible);
+    return isScoredByEarlierFormat(result, writtenIn) ? recorded(drill, result) : replayed(drill, result);
   };
   return results.map((result) => {
     try {

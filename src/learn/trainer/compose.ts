@@ -1,10 +1,10 @@
 /** Writes a draft as a drill file. */
 import { timeText } from '../../domain/text/clock-text.ts';
-import { isEarlierDraft, checkText } from '../../domain/learn/draft.ts';
+import { checkText } from '../../domain/learn/draft.ts';
 import type { LimitFigure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
 import { drillLengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
 import { pointsOf } from '../../domain/learn/draft-points.ts';
-import { DRILL_FORMAT, SECOND_DRILL_FORMAT } from '../../domain/learn/drill.ts';
+import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
 import { cleanLine } from '../../domain/names.ts';
 import { formatFileDuration } from '../../scenario/schema/duration.ts';
 import { actionIn, toFile } from '../../scenario/to-file.ts';
@@ -33,7 +33,7 @@ export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = 
   const requests = solution.filter((move) => !('do' in move));
   const isNeeded = (_: unknown, index: number) => !useless.includes(requests.indexOf(solution[index]));
   return {
-    format: isEarlierDraft(draft) ? SECOND_DRILL_FORMAT : DRILL_FORMAT,
+    format: DRILL_FORMAT,
     title,
     story: story.trim(),
     task: task.trim(),
@@ -53,7 +53,7 @@ export const composeDrill = (draft: RecordedDraft, useless: readonly number[] = 
         kind: check.kind,
         points: points.get(check.id),
         text: checkText(check),
-        ...(check.isEssential === false && { optional: true }),
+        ...(!check.isEssential && { optional: true }),
         conditions: conditionsOf(check),
       })),
     repairs: recording.repairs

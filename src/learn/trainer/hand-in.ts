@@ -24,9 +24,10 @@ export const writeHandIn = (work: HandInWork, isNeutral = false): { file: HandIn
     const neutral = isNeutral && isPrivateDrill(file) ? neutralDrill(file) : null;
     const results = resultsIn({ ...head, results: attempts })
       .map((result) => (neutral ? neutralResult(result, file).result : result))
-      .map(({ drill, score, attempts: count, attempt }) => ({
+      .map(({ drill, score, scoring, attempts: count, attempt }) => ({
         drill,
         score,
+        ...(scoring && { scoring }),
         ...(count && { attempts: count }),
         attempt,
       }));

@@ -1,12 +1,12 @@
 /** A drill, and the result of an attempt at it, with neutral names and without entered money. */
 import {
-  hasEssentials,
+  DRILL_FORMAT,
   nightNumber,
   type Criterion,
   type Drill,
   type DrillMove,
 } from '../../domain/learn/drill.ts';
-import { DRILL_FORMATS } from '../../domain/learn/drill.ts';
+import { inOriginalFormat } from '../../domain/learn/earlier-formats.ts';
 import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
 import type { DrillResult } from '../../domain/learn/result.ts';
 import { withoutEnteredMoney } from '../../domain/money/entered-money.ts';
@@ -16,33 +16,28 @@ import { formatFileDuration } from '../../scenario/schema/duration.ts';
 import { parseScenario } from '../../scenario/parse.ts';
 import { expectationIn, actionIn, toFile, withTimes } from '../../scenario/to-file.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';
-import { EDITIONS } from '../drill/on-call/editions.ts';
-import type { Edition } from '../drill/on-call/night-file.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
 import { renamedDesign } from '../../replay/files/neutral/renamed-design.ts';
 
 type Design = ReturnType<typeof renamedDesign>;
 
-const drillOf = (file: unknown): Drill => {
+const readOrThrow = (file: unknown) => {
   const read = readDrill(file);
-  if (read.ok) return read.drill;
+  if (read.ok) return read;
   throw new Error(`${read.problems[0].field}: ${read.problems[0].reason}`);
 };
 
-const drawn = (scenario: Scenario, title: string, edition: Edition): object | null => {
+const drawn = (scenario: Scenario, title: string): object | null => {
   const number = nightNumber(title);
-  const night = number === null ? null : nightFile(scenario, number, edition);
+  const night = number === null ? null : nightFile(scenario, number);
   return night?.ok ? night.file : null;
 };
 
-/** Returns the file and edition of an on-call night; null if the drill is not a night in this datacenter. */
+/** Returns the file of an on-call night; null if the drill is not a night in this datacenter. */
 const nightIn = (scenario: Scenario, { title, identity }: Pick<Drill, 'title' | 'identity'>) => {
-  for (const edition of EDITIONS) {
-    const file = drawn(scenario, title, edition);
-    if (file && drillOf(file).identity === identity) return { file, edition };
-  }
-  return null;
+  const file = drawn(scenario, title);
+  return file && readOrThrow(file).drill.identity === identity ? file : null;
 };
 
 /**
@@ -81,7 +76,7 @@ const requestRenamer =
   };
 
 /** Writes the file field by field, so that a forgotten new field is missing instead of leaking real names. */
-const rewritten = (drill: Drill, design: Design): object => {
+const rewritten = (drill: Drill, design: Design) => {
   const { replaced } = design;
   // Actions introduce their own names, such as a checkpoint's, and the texts may mention them.
   const moves = [
@@ -103,7 +98,7 @@ const rewritten = (drill: Drill, design: Design): object => {
   });
   const title = prose(drill.title);
   return {
-    format: DRILL_FORMATS[(drill.format ?? 1) - 1],
+    format: DRILL_FORMAT,
     title,
     level: drill.level,
     takes: prose(drill.takes),
@@ -131,7 +126,7 @@ const rewritten = (drill: Drill, design: Design): object => {
       points,
       text: prose(text),
       quiet,
-      ...(hasEssentials(drill) && !essential && { optional: true }),
+      ...(!essential && { optional: true }),
       ...criterionIn(criterion),
     })),
     repairs: drill.repairs.map(({ id, text, takes, heals, of }) => ({
@@ -174,7 +169,7 @@ const rewritten = (drill: Drill, design: Design): object => {
     })),
     debrief: prose(drill.debrief),
     datacenter: toFile({ ...design.scenario, name: title }),
-  };
+  } as const;
 };
 
 /**
@@ -182,13 +177,13 @@ const rewritten = (drill: Drill, design: Design): object => {
  * results.
  */
 const renamedDrill = (original: unknown) => {
-  const drill = drillOf(original);
+  const { drill, writtenIn } = readOrThrow(original);
   const design = renamedDesign(withoutEnteredMoney(drill.scenario));
   const night = nightIn(drill.scenario, drill);
   const file =
-    (night && drawn(design.scenario, drill.title, night.edition)) ||
-    withoutEnteredMoney(rewritten(drill, design));
-  return { file, design, before: drill, after: drillOf(file) };
+    (night && drawn(design.scenario, drill.title)) ||
+    withoutEnteredMoney(inOriginalFormat(rewritten(drill, design), writtenIn));
+  return { file, design, before: drill, after: readOrThrow(file).drill };
 };
 
 /** The same drill always gives the same file, so that results of the copy can be checked with the original alone. */
@@ -199,7 +194,7 @@ export const neutralDrill = (original: unknown): { file: object; names: Replacem
 
 const nightOf = (drill: DrillResult['drill']): object | null => {
   const read = parseScenario(drill.datacenter);
-  return (read.ok && nightIn(read.scenario, drill)?.file) || null;
+  return (read.ok && nightIn(read.scenario, drill)) || null;
 };
 
 /** Returns the result as an attempt at the neutral drill. `file` is its drill, which a night does not need. */
@@ -211,7 +206,7 @@ export const neutralResult = (
   if (original === null) throw new Error('The drill is not listed in Learn. Open its file or link first.');
   const { design, before, after } = renamedDrill(original);
   const { attempt, drill } = result;
-  // The repairs of a night of the first format are numbered, but sorted by their texts.
+  // The id of a repair can contain a name, and is then renamed too.
   const request = requestRenamer(before, design, (repair) =>
     after.repairs.some(({ id }) => id === repair)
       ? repair

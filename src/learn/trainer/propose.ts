@@ -1,7 +1,6 @@
 /** Proposes a drill's checks from what its solution changes, and the signs that distinguish a mistake from the solution. */
 import type { Condition } from '../../domain/replay/condition.ts';
 import {
-  isEarlierDraft,
   type LimitFigure,
   type ProposedCheck,
   type RecordedDraft,
@@ -25,6 +24,8 @@ import {
 } from './differences.ts';
 import { playDraft } from './play-draft.ts';
 
+type Proposal = Omit<ProposedCheck, 'isEssential'>;
+
 const MAX_GOALS = 12;
 const MAX_TICKED = 4;
 /** Our own assumptions of what a learner needs beyond the trainer, who knows the cause. */
@@ -38,7 +39,7 @@ const roundedUp = (ms: SimMs, step: SimMs): SimMs => Math.ceil(ms / step) * step
  * States come first, because they are reached whichever way a learner takes. Only the first kind is selected by
  * default.
  */
-const goalsOf = (solution: DrillRun, idle: DrillRun): ProposedCheck[] =>
+const goalsOf = (solution: DrillRun, idle: DrillRun): Proposal[] =>
   [
     statesOf(solution, idle),
     extraRepairsOf(solution, idle, 'The right repair was requested'),
@@ -47,18 +48,14 @@ const goalsOf = (solution: DrillRun, idle: DrillRun): ProposedCheck[] =>
   ]
     .filter((signs) => signs.length > 0)
     .flatMap((signs, kind) =>
-      signs.map(({ text, conditions }, index): ProposedCheck => {
+      signs.map(({ text, conditions }, index): Proposal => {
         const isOn = kind === 0 && index < MAX_TICKED;
         return { id: text, kind: 'goal', text, conditions, figure: null, fixed: null, isOn };
       }),
     )
     .slice(0, MAX_GOALS);
 
-const limit = (
-  text: string,
-  conditions: Condition[],
-  figure: Omit<LimitFigure, 'isEdited'>,
-): ProposedCheck => ({
+const limit = (text: string, conditions: Condition[], figure: Omit<LimitFigure, 'isEdited'>): Proposal => ({
   id: figure.field,
   kind: 'limit',
   text,
@@ -69,7 +66,7 @@ const limit = (
 });
 
 /** Virtual machines that the solution leaves down do not count, because their downtime lasts to the end. */
-const downtimeLimit = (solution: DrillRun, idle: DrillRun): ProposedCheck[] => {
+const downtimeLimit = (solution: DrillRun, idle: DrillRun): Proposal[] => {
   const { world, tally } = solution;
   const vms = Object.values(world.vms);
   const longest = (vm: (typeof vms)[number]) => sumsOf(world, tally, [vm]).longest;
@@ -88,7 +85,7 @@ const downtimeLimit = (solution: DrillRun, idle: DrillRun): ProposedCheck[] => {
   return [limit(text, conditions, { field: 'longest', value, reached })];
 };
 
-const limitsOf = (solution: DrillRun, idle: DrillRun): ProposedCheck[] => {
+const limitsOf = (solution: DrillRun, idle: DrillRun): Proposal[] => {
   const lost = runTotalOf(solution, 'lostMemory');
   const steps = solution.tally.orders.size;
   const unavailable = Object.values(solution.world.vms).filter((vm) => !isServing(vm)).length;
@@ -124,9 +121,9 @@ const limitsOf = (solution: DrillRun, idle: DrillRun): ProposedCheck[] => {
 };
 
 /** A learner who is slower than the trainer has still done the job. */
-const isAboutSpeed = ({ figure }: ProposedCheck): boolean => figure !== null && figure.field !== 'lostMemory';
+const isAboutSpeed = ({ figure }: Proposal): boolean => figure !== null && figure.field !== 'lostMemory';
 
-const withChoices = (proposed: ProposedCheck, earlier: ProposedCheck | undefined): ProposedCheck => {
+const withChoices = (proposed: Proposal, earlier: ProposedCheck | undefined): Proposal => {
   if (!earlier) return proposed;
   const { isOn, fixed, figure: typed } = earlier;
   const { figure } = proposed;
@@ -145,7 +142,7 @@ export const proposeChecks = (draft: RecordedDraft): ProposedCheck[] => {
   const earlier = new Map(draft.checks.map((check) => [check.id, check]));
   return [...goalsOf(solution, idle), ...limitsOf(solution, idle)].map((one) => ({
     ...withChoices(one, earlier.get(one.id)),
-    ...(!isEarlierDraft(draft) && { isEssential: earlier.get(one.id)?.isEssential ?? !isAboutSpeed(one) }),
+    isEssential: earlier.get(one.id)?.isEssential ?? !isAboutSpeed(one),
   }));
 };
 

@@ -7,6 +7,7 @@ import {
   LONGEST_NAME,
   MAX_ITEMS,
   RESULT_FORMAT,
+  SCORING,
   type HandIn,
   type DrillResult,
 } from '../../domain/learn/result.ts';
@@ -42,6 +43,7 @@ export const writeResult = ({
   ...(learnerId && { learnerId }),
   savedAt,
   score,
+  scoring: SCORING,
   ...(attempts !== undefined && { attempts }),
   drill:
     nightNumber(drill.title) === null ? drill : { ...drill, datacenter: toFile({ ...scenario, orders: [] }) },
@@ -65,6 +67,7 @@ const resultFile = z.object({
     .number()
     .min(0)
     .max(10 * FULL_SCORE),
+  scoring: count.exactOptional(),
   attempts: z.int().min(1).exactOptional(),
   drill: z.object({
     identity: z.string().max(64),
@@ -97,8 +100,9 @@ const handInFile = resultFile.pick({ version: true, learner: true, learnerId: tr
     )
     .max(MAX_ITEMS),
   results: z
-    .array(resultFile.pick({ drill: true, score: true, attempts: true, attempt: true }))
-    .max(2 * MAX_ITEMS),
+    .array(resultFile.pick({ drill: true, score: true, scoring: true, attempts: true, attempt: true }))
+    // The first and the best attempt at each drill, by earlier rules and by today's.
+    .max(4 * MAX_ITEMS),
 });
 
 export type ReadResult = { ok: true; result: DrillResult | HandIn } | { ok: false; reason: string };

@@ -7,7 +7,7 @@ import { createEngine } from '../../engine/engine.ts';
 import { randomHistory } from '../../engine/testing/random-history.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { attemptOf, judge } from '../drill/judge.ts';
-import { drillFrom, firstEdition } from '../drill/testing/drills.ts';
+import { drillFrom, fixedDrill } from '../drill/testing/drills.ts';
 import { proposeChecks } from './propose.ts';
 import { recordDraft, type RecordedHistory } from './record.ts';
 import { tryDraft } from './try-draft.ts';
@@ -54,7 +54,7 @@ it('given a service that the trainer changes after the takeover, then the change
 });
 
 it('given actions that were started in dialogs with a forecast, then the drill leaves the forecasts out and is valid', () => {
-  const { scenario } = firstEdition('empty-a-host');
+  const { scenario } = fixedDrill('empty-a-host');
   const { hosts, vms } = createEngine(scenario).world;
   const [vm] = Object.values(vms);
   const [, second, third] = Object.values(hosts);
@@ -74,7 +74,7 @@ it('given actions that were started in dialogs with a forecast, then the drill l
 });
 
 describe('given a drill with the default checks, in which a host lost its virtual network', () => {
-  const { scenario } = firstEdition('empty-a-host');
+  const { scenario } = fixedDrill('empty-a-host');
   const host = Object.values(createEngine(scenario).world.hosts)[2].id;
   const actions: RecordedHistory['actions'] = [
     { at: 0, name: 'injectFault', args: { fault: { kind: 'virtualNetworkMissing', host } } },
@@ -121,20 +121,14 @@ describe('given a drill with the default checks, in which a host lost its virtua
     });
   });
 
-  it('when the host is evacuated instead, then the fault is named, and only a draft of an earlier version lets that pass', () => {
+  it('when the host is evacuated instead, then the fault is named, and the drill is failed', () => {
     const moves: DrillMove[] = [{ at: MINUTE, do: 'evacuateNode', host: 'HVNODE03' }];
-    const earlier = structuredClone(draft);
-    for (const check of earlier.checks) delete check.isEssential;
     expect(verdictOn(draft, moves)).toMatchObject({
       passed: false,
       missed: [
         { reason: 'Not repaired: HVNODE03 lost its virtual network.' },
         { reason: 'HVNODE03 was left paused.' },
       ],
-    });
-    expect(verdictOn({ ...earlier, checks: proposeChecks(earlier) }, moves)).toMatchObject({
-      passed: true,
-      remaining: ['HVNODE03 lost its virtual network.'],
     });
   });
 

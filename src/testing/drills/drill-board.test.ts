@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { openTab } from '../../app/datacenters/testing/browser.ts';
 import { ACTION_NAMES } from '../../domain/actions.ts';
 import { newDrillSession } from '../../domain/learn/drill-session.ts';
-import { demandsEvidence, type Drill } from '../../domain/learn/drill.ts';
+import type { Drill } from '../../domain/learn/drill.ts';
 import { DRILLS } from '../../domain/learn/drills.ts';
 import type { DrillAction } from '../../domain/learn/exercise.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
@@ -97,7 +97,7 @@ it.each(eachNth(9, CASES))(
       }
       expect(nextStepOf(shown(), true)?.kind).not.toBe('again');
     }
-    expect(guesses).toBe(demandsEvidence(drill, shown().evidenceKinds.length > 0) ? run.guesses.size : 0);
+    expect(guesses).toBe(shown().evidenceKinds.length > 0 ? run.guesses.size : 0);
   },
 );
 

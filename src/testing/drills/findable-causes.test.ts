@@ -7,7 +7,7 @@ import { allEvents } from '../../engine/kernel/history.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { faultsAround } from '../../learn/drill/on-call/night-faults.ts';
 import { drillRunOf } from '../../learn/drill/play.ts';
-import { firstEdition } from '../../learn/drill/testing/drills.ts';
+import { fixedDrill } from '../../learn/drill/testing/drills.ts';
 import { storagePaths } from '../../store/selectors/storage/storage-paths.ts';
 import { redactEvents } from '../../worker/redaction/events.ts';
 import { redactRecords } from '../../worker/redaction/records.ts';
@@ -30,18 +30,15 @@ const signsIn = (world: World): string =>
     [...new Set(redactEvents(allEvents(world.history)).map(({ kind }) => kind))].toSorted(),
   ]);
 
-it.each(['sql-is-unreachable'])(
-  'given the first edition of %s, when the learner takes over, then each variant looks different',
-  (id) => {
-    const drill = firstEdition(id);
-    const signs = drill.variants.map((_, variant) => {
-      const run = drillRunOf(drill, variant);
-      run.catchUp({ actions: [], repairs: [] }, drill.takeoverMs);
-      return signsIn(run.world);
-    });
-    expect(new Set(signs).size).toBe(drill.variants.length);
-  },
-);
+it('given a drill with five causes, when the learner takes over, then each variant looks different', () => {
+  const drill = fixedDrill('sql-is-unreachable');
+  const signs = drill.variants.map((_, variant) => {
+    const run = drillRunOf(drill, variant);
+    run.catchUp({ actions: [], repairs: [] }, drill.takeoverMs);
+    return signsIn(run.world);
+  });
+  expect(new Set(signs).size).toBe(drill.variants.length);
+});
 
 describe.each(PRODUCT_DATACENTERS)('given a night on call in $name', (scenario) => {
   it('when a fault hits, then it looks different from every other fault, and from none', () => {

@@ -1,5 +1,5 @@
 /** Turns a drill's evidence and repairs into entries for cards, the views' actions, the panel and the search. */
-import { guessPrice } from '../../domain/learn/drill.ts';
+import { GUESS_PRICE } from '../../domain/learn/drill.ts';
 import { inquiryText } from '../../domain/learn/evidence.ts';
 import type { RepairObject } from '../../domain/learn/repairs.ts';
 import { formatDuration } from '../../lib/format/format.ts';
@@ -27,9 +27,6 @@ const MAX_IN_MENU = 12;
 
 const stableOffers = stableValue(drillOffersIn);
 export const useDrillOffers = (): DrillOffers | null => useDerived(stableOffers);
-
-/** In the first format, repairs are free. */
-const priceOf = (offers: DrillOffers): number | undefined => offers.format && guessPrice(offers);
 
 /** Without `price`, the note has only the duration. */
 const actionOf = (request: DrillRequest, send: SendRequest, label: string, price?: number): Action => {
@@ -63,7 +60,7 @@ export const isRequestGroup = ({ id }: Action): boolean => id.startsWith('drill-
 export const menusOn = (offers: DrillOffers | null, id: string, send: SendRequest): RequestGroup[] => {
   if (!offers) return [];
   const { evidence, repairs } = requestsOn(offers, id);
-  const entry = (one: DrillRequest) => actionOf(one, send, one.label, priceOf(offers));
+  const entry = (one: DrillRequest) => actionOf(one, send, one.label, GUESS_PRICE);
   return groupsOf(evidence.map(entry), repairs.map(entry));
 };
 
@@ -72,7 +69,7 @@ export const cardGroupsOn = (offers: DrillOffers, id: string, send: SendRequest)
   const entry = (one: DrillRequest) => actionOf(one, send, one.label);
   const items = repairs.map(entry);
   const all: Action = { id: 'all', label: 'Request a repair', icon: 'heal', items };
-  return groupsOf(evidence.map(entry), items.length > MAX_ON_CARD ? [all] : items, priceOf(offers));
+  return groupsOf(evidence.map(entry), items.length > MAX_ON_CARD ? [all] : items, GUESS_PRICE);
 };
 
 /** Splits a long list of names into submenus, so that each fits into the window. */
@@ -89,7 +86,7 @@ const inRanges = (items: readonly Action[]): readonly Action[] => {
 /** Returns everything that the drill offers. With `isFlat`, as for the search, each entry has its whole text. */
 export const allMenus = (offers: DrillOffers | null, send: SendRequest, isFlat = false): RequestGroup[] => {
   if (!offers) return [];
-  const entry = (one: DrillRequest, label = one.text) => actionOf(one, send, label, priceOf(offers));
+  const entry = (one: DrillRequest, label = one.text) => actionOf(one, send, label, GUESS_PRICE);
   const byName = (label: string, kinds: readonly RepairObject[], of: (name: string) => DrillRequest) => {
     const items = kinds
       .flatMap((wanted) => offers.objects.filter(({ kind }) => kind === wanted))

@@ -10,10 +10,9 @@ import type { DatacenterState } from '../../store/datacenter-store.ts';
 
 type NamedObject = { id: string; name: string; kind: RepairObject };
 
-export type DrillOffers = Pick<
-  ShownDrill,
-  'format' | 'evidenceKinds' | 'evidence' | 'repairs' | 'work' | 'seat'
-> & { objects: NamedObject[] };
+export type DrillOffers = Pick<ShownDrill, 'evidenceKinds' | 'evidence' | 'repairs' | 'work' | 'seat'> & {
+  objects: NamedObject[];
+};
 
 export type DrillRequest = {
   body: Extract<DrillAction, { kind: 'evidence' | 'repair' }>;
@@ -31,11 +30,11 @@ export const runningDrillIn = ({ exercise }: Pick<DatacenterState, 'exercise'>):
 export const drillOffersIn = (state: DatacenterState): DrillOffers | null => {
   const drill = runningDrillIn(state);
   if (!drill) return null;
-  const { format, evidenceKinds, evidence, repairs, work, seat } = drill;
+  const { evidenceKinds, evidence, repairs, work, seat } = drill;
   const objects = REPAIR_OBJECTS.flatMap((kind) =>
     [...state.tables[`${kind}s`].values()].map(({ id, name }) => ({ id, name, kind })),
   );
-  return { format, evidenceKinds, evidence, repairs, work, seat, objects };
+  return { evidenceKinds, evidence, repairs, work, seat, objects };
 };
 
 /** The kinds of object that each kind of evidence is about. */

@@ -3,16 +3,7 @@
  * what the solution does, so that they reveal nothing.
  */
 import type { ActionName } from '../../domain/actions.ts';
-import {
-  chargesGuesses,
-  countsAnyHarm,
-  countsNeglect,
-  demandsEvidence,
-  guessPrice,
-  hasEssentials,
-  LONGEST_INTERRUPTION,
-  LONGEST_STOP_MINUTES,
-} from '../../domain/learn/drill.ts';
+import { GUESS_PRICE, LONGEST_INTERRUPTION } from '../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../domain/learn/exercise.ts';
 import { exceededBy } from '../../domain/learn/drill-forecast.ts';
 import { isActive, isServing } from '../../domain/machines/vm-status.ts';
@@ -60,7 +51,7 @@ const isDown = ({ power, node }: Host, tables: Tables): boolean =>
 
 const guess = (intent: Intent): DrillWarning | undefined => {
   const { name, vm, drill, offers, tables } = intent;
-  if (!demandsEvidence(drill, drill.evidenceKinds.length > 0)) return undefined;
+  if (drill.evidenceKinds.length === 0) return undefined;
   const obtained = drill.evidence.filter(({ answer }) => answer !== null);
   if (cutsPower(name) && vm && !isServing(vm) && !obtained.some(({ of }) => of === vm.name))
     return {
@@ -111,26 +102,22 @@ const seemsHung = (vm: Vm, { evidence }: ShownDrill): boolean =>
   evidence.findLast(({ of, answer }) => of === vm.name && answer)?.answer?.responds === false;
 
 const harm = ({ name, vm, host, drill, tables }: Intent): DrillWarning | undefined => {
-  const loss = hasEssentials(drill) && LOSSES[name as ActionName];
+  const loss = LOSSES[name as ActionName];
   if (loss && (vm ?? host)) return { text: `${(vm ?? host)!.name} ${loss}.`, rule: FAILS };
-  if (!countsNeglect(drill) || !vm) return undefined;
+  if (!vm) return undefined;
   if (cutsPower(name) && isActive(vm.phase) && !seemsHung(vm, drill))
     return { text: `${vm.name} would lose its memory, and all unsaved work.`, rule: FAILS };
   if (!isServing(vm)) return undefined;
-  const interrupts = name === 'quickMigrate' && countsAnyHarm(drill) && movesLive(vm, tables);
+  const interrupts = name === 'quickMigrate' && movesLive(vm, tables);
   if (!interrupts && !STOPS.includes(name)) return undefined;
-  const longest = countsAnyHarm(drill)
-    ? formatDuration(LONGEST_INTERRUPTION)
-    : `${LONGEST_STOP_MINUTES} minutes`;
   return {
-    text: `${vm.name} is available. Stopping it for more than ${longest} counts as harm.`,
+    text: `${vm.name} is available. Stopping it for more than ${formatDuration(LONGEST_INTERRUPTION)} counts as harm.`,
     rule: FAILS,
   };
 };
 
-const restart = ({ name, vm, host, drill, tables }: Intent): DrillWarning | undefined => {
-  if (!chargesGuesses(drill)) return undefined;
-  const rule = `Unless the task needs it, a restart costs ${guessPrice(drill)} points.`;
+const restart = ({ name, vm, host, tables }: Intent): DrillWarning | undefined => {
+  const rule = `Unless the task needs it, a restart costs ${GUESS_PRICE} points.`;
   if (name === 'resetVm' && vm && isServing(vm)) return { text: `${vm.name} is available.`, rule };
   if ((name !== 'restartHost' && name !== 'shutDownHost') || !host || isDown(host, tables)) return undefined;
   // A node that was paused for its restart is not charged.

@@ -109,7 +109,7 @@ export const renameRefusal = (
   world: World,
   action: TakenAction,
 ): LinkError | null => {
-  if (!drill.format || !['configureVm', 'renameHostGroup'].includes(action.name)) return null;
+  if (!['configureVm', 'renameHostGroup'].includes(action.name)) return null;
   const name = renamedBy(namedAction(world, action));
   const { scenario, variants } = drill;
   const isHidden = variants.some((_, variant) =>

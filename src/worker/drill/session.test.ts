@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { solutionAttemptOf } from '../../learn/drill/judge.ts';
-import { firstEdition } from '../../learn/drill/testing/drills.ts';
+import { fixedDrill } from '../../learn/drill/testing/drills.ts';
 import { twoNodes } from '../testing/two-nodes.ts';
 import { openExamRoom, shownIn } from './testing/exam-room.ts';
 
-const unreachable = firstEdition('sql-is-unreachable');
-const emptyAHost = firstEdition('empty-a-host');
+const unreachable = fixedDrill('sql-is-unreachable');
+const emptyAHost = fixedDrill('empty-a-host');
 const HVNODE02 = { host: 'host:2' } as const;
 const POWER_LOSS = { fault: { kind: 'nodePowerLoss', ...HVNODE02 } } as const;
 const refused = (next: string) => ({ error: 'exercise-refused', next: expect.stringContaining(next) });

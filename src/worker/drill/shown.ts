@@ -52,11 +52,11 @@ const evidenceOf = (drillSession: DrillSession, now: SimMs, { answers }: DrillRu
 
 /**
  * Returns the kinds of evidence (ping, management controller, phone call) that the panel offers. A drill that places
- * the learner in one site (`seat`) offers all. Others offer no call, and nothing unless they have a `format` and a
+ * the learner in one site (`seat`) offers all. Others offer no call, and nothing unless they have a
  * fault to repair. The command prompt can ping in any drill.
  */
-const kindsOf = ({ format, seat, repairs }: Drill): EvidenceKind[] =>
-  EVIDENCE_KINDS.filter((kind) => seat ?? (format && repairs.length > 0 && kind !== 'call'));
+const kindsOf = ({ seat, repairs }: Drill): EvidenceKind[] =>
+  EVIDENCE_KINDS.filter((kind) => seat ?? (repairs.length > 0 && kind !== 'call'));
 
 type Ending = Pick<ShownDrill, 'debrief' | 'review'>;
 
@@ -88,7 +88,6 @@ export const shownDrill = (
     isRetry: resumesAt !== undefined,
     ...(drillSession.learner !== undefined && { learner: drillSession.learner }),
     identity,
-    ...(drill.format && { format: drill.format }),
     title,
     level,
     takes,

@@ -6,7 +6,7 @@ import type { TimelineMessage } from '../../protocol/messages.ts';
 import type { Answer } from '../../protocol/queries.ts';
 import { reproductionOf } from '../../protocol/saved.ts';
 import type { TimelineArgs, TimelineRequestName } from '../../protocol/timeline.ts';
-import { firstEdition } from '../../learn/drill/testing/drills.ts';
+import { fixedDrill } from '../../learn/drill/testing/drills.ts';
 import { shownIn } from '../drill/testing/exam-room.ts';
 import type { EngineParts } from '../environment.ts';
 import { BUG, falseWhen, throwsAt, throwsIn } from '../testing/bugs.ts';
@@ -194,7 +194,7 @@ it('given an error without any action, then no way back is offered, and another 
 });
 
 it('given an error while a drill is finished, then it hides its faults, and a reload opens the attempt before the error', async () => {
-  const drill = firstEdition('sql-is-unreachable');
+  const drill = fixedDrill('sql-is-unreachable');
   const error = drill.takeoverMs + MINUTE;
   const parts = throwsAt(error);
   const lab = await createLab({ parts });

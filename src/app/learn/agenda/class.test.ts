@@ -6,15 +6,10 @@ import type { Attempt } from '../../../domain/learn/attempt.ts';
 import { summaryOf } from '../../../domain/learn/class-grid.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
-import type { LessonState } from '../../../domain/learn/result.ts';
+import { SCORING, type LessonState } from '../../../domain/learn/result.ts';
 import { gridColumns } from '../../../features/learn/trainer/result-columns.ts';
 import { judge, solutionAttemptOf } from '../../../learn/drill/judge.ts';
-import {
-  bundledDrill,
-  drillFrom,
-  firstEdition,
-  firstEditionJson,
-} from '../../../learn/drill/testing/drills.ts';
+import { bundledDrill, drillFrom, fixedDrill, fixedDrillJson } from '../../../learn/drill/testing/drills.ts';
 import { readAgenda } from '../../../learn/trainer/agenda-file.ts';
 import { writeHandIn, type HandInWork } from '../../../learn/trainer/hand-in.ts';
 import { scormPackage } from '../../../one-file/scorm/package.ts';
@@ -25,13 +20,14 @@ import { createProfile } from '../../datacenters/testing/browser.ts';
 import { TEMPLATE } from '../../sharing/testing/pages.ts';
 import { resultsDesk } from '../trainer/results-desk.ts';
 
-const SQL = firstEdition('sql-is-unreachable');
+const SQL = fixedDrill('sql-is-unreachable');
 const SOLVED = solutionAttemptOf(SQL, 1);
 
-beforeEach(() => {
+beforeEach(async () => {
   createProfile();
   vi.stubGlobal('document', { baseURI: 'http://127.0.0.1/' });
   vi.stubGlobal('fetch', async (path: string) => new Response(readFileSync(`public/${path}`)));
+  await resultsDesk.add([new File([JSON.stringify(fixedDrillJson('sql-is-unreachable'))], 'drill')]);
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -39,6 +35,7 @@ const kept = (drill: Drill, attempt: Attempt, score = judge(drill, attempt).scor
   item: drill.identity,
   drill: { identity: drill.identity, title: drill.title },
   score,
+  scoring: SCORING,
   attempt,
 });
 
@@ -183,7 +180,7 @@ it.each([
 ])(
   "given results of a trainer's own drill, when the %s file of the agenda follows, then they are verified",
   async (_, write) => {
-    const file = { ...firstEditionJson('sql-is-unreachable'), title: 'Of a colleague' };
+    const file = { ...fixedDrillJson('sql-is-unreachable'), title: 'Of a colleague' };
     const own = drillFrom(file);
     await resultsDesk.add([handIn('Ada', drillItem(own, kept(own, SOLVED)))]);
     expect((await shownGrid())[1]).toEqual(['Ada', 'Drill missing', '']);

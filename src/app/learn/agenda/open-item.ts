@@ -2,6 +2,7 @@
 import { COURSE } from '../../../domain/learn/course.ts';
 import type { OpenLesson, ShownDrill, ShownExercise } from '../../../domain/learn/exercise.ts';
 import { RIGHT_ANSWER } from '../../../domain/learn/lesson.ts';
+import { SCORING } from '../../../domain/learn/result.ts';
 import type { OpenItem } from './agenda-store.ts';
 
 const ofLesson = ({ id, place: { step, answers, helped = [] } }: OpenLesson): OpenItem => ({
@@ -15,7 +16,13 @@ const ofDrill = ({ id, identity, title, turn, phase, isRetry, debrief }: ShownDr
   const open = { item: id ?? identity, turn, isAtStart: phase === 'briefing' && !isRetry };
   if (!debrief || isRetry) return open;
   const { score } = debrief.verdict;
-  const attempt = { item: open.item, drill: { identity, title }, score, attempt: debrief.attempt };
+  const attempt = {
+    item: open.item,
+    drill: { identity, title },
+    score,
+    scoring: SCORING,
+    attempt: debrief.attempt,
+  };
   return { ...open, result: { mark: score, attempt } };
 };
 

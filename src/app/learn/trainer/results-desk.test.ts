@@ -1,33 +1,29 @@
 /** The trainer's check, from the bytes of files to the lines of the CSV file. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
+import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Attempt } from '../../../domain/learn/attempt.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { attemptScenarioOf } from '../../../domain/learn/drill.ts';
-import type { CheckedResult } from '../../../domain/learn/result.ts';
 import { EXPORTED_COLUMNS } from '../../../features/learn/trainer/result-columns.ts';
 import { solutionAttemptOf } from '../../../learn/drill/judge.ts';
-import { SECOND_EDITION } from '../../../learn/drill/on-call/editions.ts';
-import { FIRST_EDITION } from '../../../learn/drill/on-call/first-edition.ts';
 import { nightFile } from '../../../learn/drill/on-call/night.ts';
-import { firstEdition, drillFrom, drillJson, firstEditionJson } from '../../../learn/drill/testing/drills.ts';
+import { fixedDrill, drillFrom, drillJson, fixedDrillJson } from '../../../learn/drill/testing/drills.ts';
 import { writeResult } from '../../../learn/trainer/result-file.ts';
 import { textTableOf } from '../../../ui/grid/grid-table.ts';
 import { createProfile } from '../../datacenters/testing/browser.ts';
 import type { Exercises } from '../exercises.ts';
-import { createStoredList } from './stored-list.ts';
 import { openResult, resultsDesk } from './results-desk.ts';
 
 const ID = 'sql-is-unreachable';
-const DRILL = firstEdition(ID);
+const DRILL = fixedDrill(ID);
 /** In this variant, the solution is one request for a repair. */
 const SOLVED = solutionAttemptOf(DRILL, 1);
 
-beforeEach(() => {
+beforeEach(async () => {
   createProfile();
   vi.stubGlobal('document', { baseURI: 'http://127.0.0.1/' });
   vi.stubGlobal('fetch', async (path: string) => new Response(readFileSync(`public/${path}`)));
+  await resultsDesk.add([fileOf(fixedDrillJson(ID))]);
 });
 afterEach(() => vi.unstubAllGlobals());
 
@@ -120,7 +116,7 @@ it.each([
 ])(
   'given a result of %s, when the file of that drill follows, then the result is verified',
   async (_, changes, outcome) => {
-    const file = { ...firstEditionJson(ID), ...changes };
+    const file = { ...fixedDrillJson(ID), ...changes };
     expect(await checkOf({ drill: drillFrom(file) })).toMatchObject({
       outcome,
       reason: expect.stringContaining('file'),
@@ -131,21 +127,14 @@ it.each([
   },
 );
 
-it.each([
-  ['present', undefined],
-  ['second', SECOND_EDITION],
-  ['first', FIRST_EDITION],
-])(
-  'given a night on call of the %s edition that this browser has never seen, when its result is added, then it is verified',
-  async (_, edition) => {
-    const night = nightFile(DRILL.scenario, 7, edition);
-    const drill = drillFrom(night.ok && night.file);
+it('given a night on call that this browser has never seen, when its result is added, then it is verified', async () => {
+  const night = nightFile(DRILL.scenario, 7);
+  const drill = drillFrom(night.ok && night.file);
 
-    expect(await checkOf({ drill, attempt: solutionAttemptOf(drill, 0) })).toMatchObject({
-      outcome: 'verified',
-    });
-  },
-);
+  expect(await checkOf({ drill, attempt: solutionAttemptOf(drill, 0) })).toMatchObject({
+    outcome: 'verified',
+  });
+});
 
 it('given a drill whose score depends on evidence, when its result is added, then it is verified', async () => {
   const file = drillJson('site-a-is-silent');
@@ -179,23 +168,10 @@ it('given a browser that stores nothing, when a result is added, then it is list
 });
 
 it('given a result that was relabeled as one of a harder drill, when both are known, then it fails the check', async () => {
-  await resultsDesk.add([fileOf(firstEditionJson(ID))]);
-
   expect(await checkOf({ drill: { ...DRILL, title: 'Two hosts left' } })).toMatchObject({
     outcome: 'failed',
     reason: expect.stringContaining(DRILL.title),
   });
-});
-
-it('given the results that releases saved, when they are added, then each is verified with its score', async () => {
-  const paths = readdirSync('released', { recursive: true, encoding: 'utf8' });
-  const saved = paths
-    .filter((path) => path.endsWith('learner-files.json.gz'))
-    .map((path) => JSON.parse(JSON.parse(String(gunzipSync(readFileSync(`released/${path}`)))).result));
-  await resultsDesk.add(saved.map((result, index) => fileOf({ ...result, learner: `Learner ${index}` })));
-
-  expect(saved.length).toBeGreaterThan(0);
-  expect((await rows()).map(({ check }) => check.outcome)).toEqual(saved.map(() => 'verified'));
 });
 
 it('given a guesser and an earlier file, when the table is exported, then it has their attempts and what each did', async () => {
@@ -220,28 +196,7 @@ it('given a guesser and an earlier file, when the table is exported, then it has
   ]);
 });
 
-it.each([
-  [100, true],
-  [90, false],
-])(
-  'given a check with %i points that an earlier version stored, when Results opens, then it keeps them, and has steps only if a replay agrees',
-  async (score, hasSteps) => {
-    const played = { score, passed: true, timeMs: 0, mistakes: [] };
-    const check = { outcome: 'verified', reason: '', played, trace: null } as const;
-    await createStoredList<CheckedResult>('results').add('old.json', {
-      fileName: 'old.json',
-      result: resultOf({ score }),
-      check,
-    });
-    await resultsDesk.add([]);
-
-    expect(
-      (await rows()).map((row) => [row.check.outcome, row.check.played!.score, 'done' in row.check.played!]),
-    ).toEqual([['verified', score, hasSteps]]);
-  },
-);
-
-it('given a result, when it is opened in the console, then its own edition and variant are begun with its attempt', async () => {
+it('given a result, when it is opened in the console, then its own drill and variant are begun with its attempt', async () => {
   const begin = vi.fn<Exercises['begin']>(async () => ({ ok: true }));
   await openResult({ begin }, resultOf(), true);
   const unknown = await openResult({ begin }, resultOf({ drill: { ...DRILL, identity: 'gone' } }), true);

@@ -1,7 +1,7 @@
 /** Reads, checks and stores the result files that a trainer has collected. */
 import { gridOf } from '../../../domain/learn/class-grid.ts';
 import { DRILLS } from '../../../domain/learn/drills.ts';
-import { EARLIER_DRILLS, fileOfEarlier, pathOfEarlier } from '../../../domain/learn/earlier-drills.ts';
+import { convertedResult, hasEarlierScoring } from '../../../domain/learn/earlier-formats.ts';
 import {
   learnerKey,
   resultKey,
@@ -10,6 +10,8 @@ import {
   type ResultIntake,
   type SavedHandIn,
   type DrillResult,
+  type ResultCheck,
+  SCORING,
 } from '../../../domain/learn/result.ts';
 import { drillSessionOfResult } from '../../../domain/learn/drill-session.ts';
 import { isPrivateDrill } from '../../../domain/import/real-names.ts';
@@ -36,8 +38,8 @@ const RESULTS_IN_BATCH = 30;
 const results = createStoredList<CheckedResult>('results');
 const handIns = createStoredList<HandIn>('hand-ins');
 
-const bundledFile = async (path: string): Promise<unknown> => {
-  const response = await fetch(`./${path}.json`);
+const bundledFile = async (id: string): Promise<unknown> => {
+  const response = await fetch(`./drills/${id}.json`);
   if (!response.ok) throw new Error(`The server returned status ${response.status}.`);
   return response.json();
 };
@@ -49,13 +51,17 @@ const drillFilesFor = async (unchecked: readonly { result: DrillResult }[]): Pro
     // A drill exported with neutral names has a different identity, and maybe a different title.
     ({ name, identity, file }) => named.has(name) || named.has(identity) || isPrivateDrill(file),
   );
-  const bundled = [
-    ...DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(`drills/${id}`)),
-    ...EARLIER_DRILLS.filter(({ identity }) => named.has(identity)).map(async (one) =>
-      fileOfEarlier(one, await bundledFile(pathOfEarlier(one))),
-    ),
-  ];
+  const bundled = DRILLS.filter(({ title }) => named.has(title)).map(({ id }) => bundledFile(id));
   return [...kept.map(({ file }) => file), ...(await Promise.all(bundled))];
+};
+
+/**
+ * Returns the check to store. What an earlier version verified in this browser is kept as an old result, unless today's
+ * rules verify it too.
+ */
+const checkToStore = (one: Unchecked, fresh: ResultCheck): ResultCheck => {
+  if (!('check' in one) || one.check.played === null || fresh.outcome === 'verified') return fresh;
+  return { ...convertedResult(one).check, ...(fresh.hasDrill && { hasDrill: true }), scoring: SCORING };
 };
 
 const checkAndSave = async (unchecked: readonly Unchecked[]): Promise<void> => {
@@ -67,7 +73,7 @@ const checkAndSave = async (unchecked: readonly Unchecked[]): Promise<void> => {
   );
   for (const [index, one] of unchecked.entries()) {
     const { fileName, result } = one;
-    const checked = { fileName, result, check: checks[index] };
+    const checked = { fileName, result, check: checkToStore(one, checks[index]) };
     await ('id' in one ? results.replace(one, fileName, checked) : results.add(fileName, checked));
   }
 };
@@ -81,22 +87,13 @@ const playableNow = async (): Promise<Unchecked[]> => {
   );
 };
 
-/** Fills in `done` for checks that an earlier version stored without it. Their scores stay unchanged. */
-const completeEarlier = async (): Promise<void> => {
-  const earlier = (await results.list()).filter(({ check: { played } }) => played && !played.done);
-  if (earlier.length === 0) return;
-  const checks = await askTrainer(
-    'checkResults',
-    earlier.map(({ result }) => result),
-    await drillFilesFor(earlier),
+const shownResults = async () => (await results.list()).map(convertedResult);
+
+/** Checks the results that an earlier version stored, once. Those of today's drills are then verified again. */
+const checkEarlier = async (): Promise<void> =>
+  checkAndSave(
+    (await results.list()).filter(({ check }) => check.outcome !== 'failed' && hasEarlierScoring(check)),
   );
-  for (const [index, entry] of earlier.entries()) {
-    const { fileName, result, check } = entry;
-    const { played } = checks[index];
-    if (played?.score !== check.played!.score) continue;
-    await results.replace(entry, fileName, { fileName, result, check: { ...check, played } });
-  }
-};
 
 const handInKey = (handIn: HandIn): string => JSON.stringify([learnerKey(handIn), handIn.items]);
 
@@ -148,8 +145,8 @@ const takeIn = async (
     for (const { name, handIn } of batch) if (handIn) await handIns.add(name, handIn);
     batch = [];
   }
-  // An earlier check is still shown if its drill is unavailable.
-  await completeEarlier().catch(() => {});
+  // If a drill cannot be loaded, its results stay marked as not checked again until the next time.
+  await checkEarlier().catch(() => {});
   return intake;
 };
 
@@ -165,7 +162,7 @@ const enqueue = <T>(act: () => Promise<T>): Promise<T> => {
 export const resultsDesk: ResultsService = {
   add: (files, onProgress = () => {}) => enqueue(() => takeIn(files, onProgress)),
   list: async () => {
-    const [all, handed] = await Promise.all([results.list(), handIns.list()]);
+    const [all, handed] = await Promise.all([shownResults(), handIns.list()]);
     const rows = resultRowsOf(all, handed);
     const grid = gridOf(rows, handed.toReversed());
     grid.learners.sort((a, b) => compareTexts(a.name, b.name));

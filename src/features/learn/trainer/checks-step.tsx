@@ -1,7 +1,6 @@
 import {
   checkText,
   limitFigureText,
-  isEarlierDraft,
   type LimitFigure,
   type ProposedCheck,
 } from '../../../domain/learn/draft.ts';
@@ -66,11 +65,9 @@ function CheckItem({ check, points, onChange }: CheckItemProps) {
             onChange={(fixed) => onChange({ fixed })}
           />
           {figure && <FigureField figure={figure} onChange={(next) => onChange({ figure: next })} />}
-          {isEssential !== undefined && (
-            <Tick isOn={isEssential} onChange={(on) => onChange({ isEssential: on })}>
-              Essential<span className="ui-visually-hidden">: {checkText(check)}</span>
-            </Tick>
-          )}
+          <Tick isOn={isEssential} onChange={(on) => onChange({ isEssential: on })}>
+            Essential<span className="ui-visually-hidden">: {checkText(check)}</span>
+          </Tick>
         </div>
       )}
     </li>
@@ -110,8 +107,8 @@ export function ChecksStep({ draft }: EditorStepProps) {
         </section>
       ))}
       <p className="ui-muted">
-        {!isEarlierDraft(draft) && 'A learner who misses an essential check fails, whatever the points. '}
-        A limit on downtime or actions loses its points gradually, and all of them at twice its figure.
+        A learner who misses an essential check fails, whatever the points. A limit on downtime or actions
+        loses its points gradually, and all of them at twice its figure.
         {questions.length > 0 && ' Your questions have the remaining points.'}
       </p>
       <Button onClick={shareAgain}>Reset the points</Button>

@@ -1,6 +1,7 @@
 /** Stores this browser's single drill draft. All windows share it; without storage, it lasts as long as the page. */
 import { useSyncExternalStore } from 'react';
 import { DRAFT_FORMAT, NEW_DRAFT, type Draft } from '../../../domain/learn/draft.ts';
+import { convertedDraft } from '../../../domain/learn/earlier-formats.ts';
 
 /** `isOpen` is true while the editor is shown. */
 type DraftSnapshot = { draft: Draft | null; isOpen: boolean; isStored: boolean };
@@ -17,7 +18,7 @@ let cachedText: string | null = null;
 const parseSnapshot = (text: string | null): DraftSnapshot => {
   const { draft, isOpen } = JSON.parse(text ?? '{}') as Partial<DraftSnapshot>;
   return draft?.format === DRAFT_FORMAT
-    ? { ...NONE, draft: { ...NEW_DRAFT, ...draft }, isOpen: !!isOpen }
+    ? { ...NONE, draft: convertedDraft({ ...NEW_DRAFT, ...draft }), isOpen: !!isOpen }
     : NONE;
 };
 
@@ -46,7 +47,7 @@ const writeDraft = (draft: Draft | null, isOpen: boolean): void => {
 };
 
 /** Opens the editor with this draft, which replaces the current one. */
-export const openDraft = (draft: Draft): void => writeDraft(draft, true);
+export const openDraft = (draft: Draft): void => writeDraft(convertedDraft(draft), true);
 
 export const closeDraft = (): void => writeDraft(current().draft, false);
 

@@ -1,6 +1,8 @@
 /** The texts for learners' results: the grid's cells, and the columns of the two CSV files. */
 import {
+  confirmedReplay,
   lessonStateOf,
+  recordedScore,
   resultsAt,
   verifiedScore,
   columnKey,
@@ -19,6 +21,7 @@ const OUTCOMES: Record<ResultCheck['outcome'], string> = {
   verified: 'Verified',
   failed: 'Failed',
   waiting: 'Drill missing',
+  recorded: 'Not checked again',
 };
 
 const outcomeOf = ({ check, sameAs }: ResultRow): string =>
@@ -30,20 +33,39 @@ export const remarkOf = ({ check, sameAs }: ResultRow): string =>
     .filter(Boolean)
     .join(' ');
 
-/** The score of the earliest attempt that was handed in. Older files do not count attempts, so their date decides. */
-const firstScoreOf = (results: readonly ResultRow[]): number | undefined =>
-  verifiedScore(
-    results.toSorted(
-      ({ result: a }, { result: b }) =>
-        (a.attempts ?? 0) - (b.attempts ?? 0) || Date.parse(a.savedAt) - Date.parse(b.savedAt),
-    )[0],
-  );
+const NOT_CHECKED = OUTCOMES.recorded.toLowerCase();
+
+/** A verified score is a number. An old one is a text, so that a spreadsheet does not take it for a verified one. */
+const shownScoreOf = (row: ResultRow): number | string | undefined =>
+  row.check.outcome === 'recorded' ? `${row.result.score}, ${NOT_CHECKED}` : verifiedScore(row);
+
+/** The earliest attempt that was handed in. Older files do not count attempts, so their date decides. */
+const firstOf = (results: readonly ResultRow[]): ResultRow =>
+  results.toSorted(
+    ({ result: a }, { result: b }) =>
+      (a.attempts ?? 0) - (b.attempts ?? 0) || Date.parse(a.savedAt) - Date.parse(b.savedAt),
+  )[0];
+
+/** The badge of attempts whose best is an old result. It has no color of a pass, because nothing has verified it. */
+const recordedBadgeOf = (
+  results: readonly ResultRow[],
+  score: number,
+): ReturnType<typeof attemptsBadgeOf> => {
+  const first = recordedScore(firstOf(results)) ?? score;
+  const hasWarning = results.some(({ check, sameAs }) => check.outcome !== 'recorded' || sameAs.length > 0);
+  return {
+    status: hasWarning ? 'warning' : 'info',
+    text: `${score}${first === score ? '' : ` (first ${first})`}, ${NOT_CHECKED}`,
+    says: `${score} points${first === score ? '' : `, ${first} at first`}, ${NOT_CHECKED}${hasWarning ? ', with a remark' : ''}`,
+  };
+};
 
 /** Returns a cell's badge for a learner's attempts at a drill, given best first. `says` describes the badge in words. */
 export const attemptsBadgeOf = (
   results: readonly ResultRow[],
 ): { status: Status; text: string; says: string } => {
   const [best] = results;
+  if (best.check.outcome === 'recorded') return recordedBadgeOf(results, best.result.score);
   const score = verifiedScore(best);
   if (score === undefined) {
     // In a grid of scores, "Failed" alone would be read as the outcome of the drill.
@@ -51,7 +73,7 @@ export const attemptsBadgeOf = (
     return { status: 'warning', text: says, says };
   }
   const { passed } = best.check.played!;
-  const first = firstScoreOf(results) ?? score;
+  const first = shownScoreOf(firstOf(results)) ?? score;
   const text = first === score ? String(score) : `${score} (first ${first})`;
   const says = `${score} points, ${passed ? 'passed' : 'not passed'}${first === score ? '' : `, ${first} at first`}`;
   if (results.some(remarkOf)) return { status: 'warning', text, says: `${says}, with a remark` };
@@ -78,7 +100,7 @@ export const gridColumns = (columns: readonly ClassColumn[]): GridColumn<Learner
       const state = lessonStateOf(learner, column.title);
       if (column.kind === 'lesson') return state && LESSON_STATES[state];
       const best = resultsAt(learner, column.title).at(0);
-      return best && (verifiedScore(best) ?? attemptsBadgeOf([best]).text);
+      return best && (shownScoreOf(best) ?? attemptsBadgeOf([best]).text);
     },
   })),
   ...columns
@@ -88,23 +110,24 @@ export const gridColumns = (columns: readonly ClassColumn[]): GridColumn<Learner
       title: `First score: ${column.title}`,
       value: (learner: Learner) => {
         const results = resultsAt(learner, column.title);
-        return results.length > 0 ? firstScoreOf(results) : undefined;
+        return results.length > 0 ? shownScoreOf(firstOf(results)) : undefined;
       },
     })),
 ];
 
 /**
- * The CSV columns of all attempts. Scores come from the replay, never from what a file claims, and a result that fails
- * verification does not pass. Add new columns last, so that existing spreadsheets keep working.
+ * The CSV columns of all attempts. A number as the score comes from a replay, never from what a file claims,
+ * and a result that fails verification does not pass.
+ * Add new columns last, so that existing spreadsheets keep working.
  */
 export const EXPORTED_COLUMNS: readonly GridColumn<ResultRow>[] = [
   { id: 'learner', title: 'Learner', value: ({ name }) => name },
   { id: 'drill', title: 'Drill', value: ({ result }) => result.drill.title },
-  { id: 'score', title: 'Score', value: ({ check }) => check.played?.score },
+  { id: 'score', title: 'Score', value: (row) => shownScoreOf(row) ?? row.check.played?.score },
   {
     id: 'passed',
     title: 'Passed',
-    value: ({ check }) => (check.outcome === 'verified' ? check.played?.passed : null),
+    value: (row) => confirmedReplay(row)?.passed,
   },
   { id: 'hints', title: 'Hints', value: ({ result }) => result.attempt.hints, numeric: true },
   {

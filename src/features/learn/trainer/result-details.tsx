@@ -10,6 +10,10 @@ type Replay = { onReplay: (result: DrillResult) => void };
 function Attempt({ row, onReplay }: Replay & { row: ResultRow }) {
   const { result, check, fileName } = row;
   const { mistakes = [], done } = check.played ?? {};
+  const replayLabel =
+    check.outcome === 'recorded'
+      ? check.hasDrill && "Open by today's rules"
+      : check.played && 'Open in the console';
   return (
     <li>
       <div className="trainer-own">
@@ -25,7 +29,7 @@ function Attempt({ row, onReplay }: Replay & { row: ResultRow }) {
             Saved {localTime(result.savedAt)} as {fileName}
           </span>
         </p>
-        {check.played && <Button onClick={() => onReplay(result)}>Open in the console</Button>}
+        {replayLabel && <Button onClick={() => onReplay(result)}>{replayLabel}</Button>}
       </div>
       {done && (
         <details>

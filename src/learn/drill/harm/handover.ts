@@ -1,6 +1,5 @@
 /** Compares the end of a run with what the learner took over: what was harmed, and which faults are still there. */
 import { hasAssignedVote } from '../../../domain/clusters/votes.ts';
-import { LONGEST_STOP_MINUTES } from '../../../domain/learn/drill.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { ActiveFault } from '../../../domain/records/management.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -58,7 +57,6 @@ type Ended = {
   tally: Tally;
   handover: Handover;
   needless: ReadonlySet<number>;
-  keptDown: ReadonlySet<string>;
 };
 
 /** `id` is the same in two runs that do the same kind of harm to the same object. */
@@ -163,26 +161,18 @@ const demotionsOf = (world: World, nodes: World['nodes'][string][], vms: Vm[]): 
 
 /**
  * Returns the harm that does not show in what is running at the end: new weaknesses, and healthy virtual machines that
- * were turned off, reset or stopped for too long.
+ * were turned off or reset.
  */
-export const neglectIn = ({ world, handover, tally, needless, keptDown }: Ended): Harm[] => {
+export const neglectIn = ({ world, handover, tally, needless }: Ended): Harm[] => {
   const cutOff = [...needless].flatMap((index) => {
     const { order } = tally.orders.get(index)!;
     return order.do === 'turnOffVm' || order.do === 'resetVm' ? order.vm : [];
   });
   const up = Object.values(world.nodes).filter(({ id }) => shownState(world, id) === 'Up');
   const serving = Object.values(world.vms).filter((vm) => isServing(vm));
-  const interrupted = serving.filter(
-    ({ id, name }) => keptDown.has(name) && handover.vms.some((one) => one.id === id && one.isServing),
-  );
   return [
     ...[...weaknessesOf(world), ...demotionsOf(world, up, serving)].filter(
       ({ id }) => !handover.weaknesses.has(id),
-    ),
-    ...interrupted.flatMap(({ name }) =>
-      harmsTo(name, {
-        stopped: `was healthy, and you stopped it for more than ${LONGEST_STOP_MINUTES} minutes`,
-      }),
     ),
     ...[...new Set(cutOff)].flatMap((name) =>
       harmsTo(name, { power: 'was turned off or reset while it was available' }),

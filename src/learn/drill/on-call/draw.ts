@@ -9,12 +9,6 @@ import { faultsAround, type NightFault } from './night-faults.ts';
 /** Returns a number from 0 to below 1. */
 export type Roll = () => number;
 
-/**
- * `possible` holds all faults that could affect either of two randomly picked virtual machines. `faults` holds those
- * drawn from them.
- */
-export type DrawnFaults = { possible: NightFault[]; faults: NightFault[] };
-
 const COUNTS = [1, 1, 2, 2, 3];
 /**
  * The probability that the next fault is of the same kind as the last one. Such repeats are what costs a cluster its
@@ -31,7 +25,7 @@ const suspectsOf = (running: readonly Vm[], roll: Roll): Vm[] => {
 };
 
 /**
- * Draws up to three faults. With `isSmall`, it draws one fault of a single virtual machine, which is solvable in any
+ * Draws up to three faults that affect either of two random virtual machines. With `isSmall`, it draws one fault of a single virtual machine, which is solvable in any
  * datacenter.
  */
 export const drawFaults = (
@@ -39,7 +33,7 @@ export const drawFaults = (
   running: readonly Vm[],
   roll: Roll,
   isSmall: boolean,
-): DrawnFaults => {
+): NightFault[] => {
   const possible = suspectsOf(running, roll)
     .flatMap((vm) => faultsAround(world, vm))
     .filter((fault, i, all) => all.findIndex((other) => sameFault(fault, other)) === i)
@@ -50,5 +44,5 @@ export const drawFaults = (
     const alike = left.filter(({ kind }) => kind === faults.at(-1)?.kind);
     if (left.length > 0) faults.push(pick(alike.length > 0 && roll() < AGAIN ? alike : left, roll));
   }
-  return { possible, faults };
+  return faults;
 };

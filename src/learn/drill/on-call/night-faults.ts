@@ -67,10 +67,10 @@ export const REPAIR_TASKS: { fault: NightFault['kind']; text: string; of: Repair
 ];
 
 /**
- * The repair texts of released nights that differ from the recovery plan's. They must not change, because they are part
+ * The repair texts of nights that differ from the recovery plan's. They must not change, because they are part
  * of the hash that identifies a night.
  */
-export const RELEASED_REPAIRS = { witnessDiskFail: 'Replace the witness disk of {cluster}' };
+export const REPAIR_TEXTS = { witnessDiskFail: 'Replace the witness disk of {cluster}' };
 
 export const signOf = ({ kind }: NightFault): string => FAULT_PROFILES[kind].sign;
 

@@ -1,9 +1,12 @@
-/** Writes a night on call as a drill file. */
+/**
+ * Writes a night on call as a drill file. A result names its night by a hash of that file, so after any change of a
+ * word, the results that were saved before can no longer be replayed.
+ */
 import type { Cause } from '../../../domain/outages/causes.ts';
 import { timeText } from '../../../domain/text/clock-text.ts';
 import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
 import { faultFields } from '../../../domain/faults.ts';
-import { DRILL_FORMAT, hasOptionalChecks, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
+import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
 import { repairObjectsIn, requestFor } from '../../../domain/learn/repairs.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
@@ -16,13 +19,12 @@ import { toFile } from '../../../scenario/to-file.ts';
 import { namedAction } from '../../../replay/play/named-action.ts';
 import type { DrillFile } from '../schema.ts';
 import type { Par } from './par.ts';
-import { RELEASED_REPAIRS, repairMsOf, signOf, REPAIR_TASKS, type NightFault } from './night-faults.ts';
+import { REPAIR_TEXTS, repairMsOf, signOf, REPAIR_TASKS, type NightFault } from './night-faults.ts';
 
 export type Night = {
   /** The datacenter before the first fault. */
   world: World;
   takeoverMs: SimMs;
-  possible: NightFault[];
   faults: { fault: NightFault; at: SimMs; cause: Cause }[];
   /**
    * The machines that are down at the takeover. `keptDown` counts the other machines that do not run through the night
@@ -41,45 +43,28 @@ export type Night = {
 };
 
 type Variant = DrillFile['variants'][number];
-export type Repair = NonNullable<DrillFile['repairs']>[number];
 
-export const MAX_NAMED = 10;
+const MAX_NAMED = 10;
 /**
  * The maximum number of healthy machines that a check names. A check has at most 50 conditions, and one is needed for
  * the total.
  */
 const MAX_SPARED = 49;
-export const MAX_REPAIRS = 3;
+const MAX_REPAIRS = 3;
 
 /** Returns an action as a file writes it. Only `at` is formatted, since plan steps and faults have no other times. */
-export const written = (world: World, at: SimMs, name: string, args: object) => ({
+const written = (world: World, at: SimMs, name: string, args: object) => ({
   ...namedAction(world, { at, name, args }),
   at: formatFileDuration(at),
 });
-
-/** What differs between the editions of a night. `points` are those for the goal and for the downtime. */
-export type Edition = {
-  format: DrillFile['format'];
-  /** Whether the task includes repairing faults that keep no virtual machine down. */
-  repairsAll?: boolean;
-  technician: string;
-  points: [number, number];
-  moreChecks: (night: Night) => DrillFile['checks'];
-  /** Whether a night is too easy, in which case it is drawn again. */
-  isTooEasy: (scenario: Scenario, night: Night) => boolean;
-  signOf: (fault: NightFault) => string;
-  repairsOf: (night: Night) => Repair[];
-  requestOf: (night: Night, fault: NightFault) => { id: string; text: string };
-};
 
 const objectOf = (world: World, fault: NightFault): string =>
   nameIn(world)(Reflect.get(fault, faultFields(fault.kind)[0][0]));
 
 /**
- * Whether one of the first three repairs in the list would fix a fault. Three are tested because, in the second format,
- * a learner still passes with two useless repairs.
+ * Whether one of the first three repairs in the list would fix a fault. Such a night is too easy, and is drawn again.
  */
-const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
+export const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
   REPAIR_TASKS.flatMap(({ fault, of }) =>
     repairObjectsIn(scenario, of).map((name) => requestFor(fault, name)),
   )
@@ -92,51 +77,35 @@ const isGuessed = (scenario: Scenario, { world, faults }: Night): boolean =>
  * Builds the limit on restarting healthy virtual machines. Restarting everything would cure a hung guest without
  * finding it, so the limit is worth enough points to fail the drill on its own.
  */
-export const restartLimit =
-  (text: string, maxNamed: number): Edition['moreChecks'] =>
-  ({ healthy, mayLose }) => [
-    {
-      kind: 'limit',
-      points: 35,
-      text,
-      conditions: [
-        ...healthy.slice(0, maxNamed).map(({ name }) => ({ vm: name, lostMemory: 0 })),
-        { all: true, lostMemory: `<=${mayLose}` },
-      ],
-    },
-  ];
+const restartLimit = ({ healthy, mayLose }: Night): DrillFile['checks'][number] => ({
+  kind: 'limit',
+  points: 35,
+  text: 'Virtual machines that the faults spared are not restarted, and the others not repeatedly',
+  conditions: [
+    ...healthy.slice(0, MAX_SPARED).map(({ name }) => ({ vm: name, lostMemory: 0 })),
+    { all: true, lostMemory: `<=${mayLose}` },
+  ],
+});
 
-export const PRESENT_EDITION: Edition = {
-  format: DRILL_FORMAT,
-  repairsAll: true,
-  technician: 'A technician can make repairs, but you must name the work and its object.',
-  points: [20, 45],
-  moreChecks: restartLimit(
-    'Virtual machines that the faults spared are not restarted, and the others not repeatedly',
-    MAX_SPARED,
-  ),
-  isTooEasy: isGuessed,
-  signOf,
-  repairsOf: () =>
-    REPAIR_TASKS.map(({ fault, text, of }) => ({
-      id: fault,
-      text,
-      takes: formatFileDuration(repairMsOf({ kind: fault })!),
-      heals: { fault },
-      of,
-    })),
-  requestOf: ({ world }, fault) => ({
-    id: requestFor(fault.kind, objectOf(world, fault)),
-    text: `${REPAIR_TASKS.find((one) => one.fault === fault.kind)!.text} ${objectOf(world, fault)}`,
-  }),
-};
+const REPAIRS: DrillFile['repairs'] = REPAIR_TASKS.map(({ fault, text, of }) => ({
+  id: fault,
+  text,
+  takes: formatFileDuration(repairMsOf({ kind: fault })!),
+  heals: { fault },
+  of,
+}));
 
-const stepsOf = (night: Night, edition: Edition): { at: SimMs; text: string }[] => [
+const requestOf = ({ world }: Night, fault: NightFault) => ({
+  id: requestFor(fault.kind, objectOf(world, fault)),
+  text: `${REPAIR_TASKS.find((one) => one.fault === fault.kind)!.text} ${objectOf(world, fault)}`,
+});
+
+const stepsOf = (night: Night): { at: SimMs; text: string }[] => [
   ...night.par.repairs.map((fault) => ({
     at: night.takeoverMs,
-    text: `Request the repair "${edition.requestOf(night, fault).text}"`,
+    text: `Request the repair "${requestOf(night, fault).text}"`,
   })),
-  ...stagesOf(night.par.actions, { nameOf: nameIn(night.world), repairs: RELEASED_REPAIRS }).map(
+  ...stagesOf(night.par.actions, { nameOf: nameIn(night.world), repairs: REPAIR_TEXTS }).map(
     ({ steps, text }) => ({
       at: steps[0].at,
       text,
@@ -144,7 +113,7 @@ const stepsOf = (night: Night, edition: Edition): { at: SimMs; text: string }[] 
   ),
 ];
 
-const variantOf = (night: Night, edition: Edition): Variant => {
+const variantOf = (night: Night): Variant => {
   const { world, takeoverMs, faults, par } = night;
   return {
     name: faults.map(({ cause }) => `${cause.sentence}.`).join(' '),
@@ -152,13 +121,11 @@ const variantOf = (night: Night, edition: Edition): Variant => {
     solution: [
       ...par.repairs.map((fault) => ({
         at: formatFileDuration(takeoverMs),
-        repair: edition.requestOf(night, fault).id,
+        repair: requestOf(night, fault).id,
       })),
       ...par.actions.map(({ at, name, args }) => written(world, at, name, args)),
     ],
-    steps: stepsOf(night, edition).map(
-      ({ at, text }) => `${timeText(world.datacenter.startsAt, at)}: ${text}.`,
-    ),
+    steps: stepsOf(night).map(({ at, text }) => `${timeText(world.datacenter.startsAt, at)}: ${text}.`),
   } as Variant;
 };
 
@@ -166,7 +133,7 @@ const variantOf = (night: Night, edition: Edition): Variant => {
  * Returns the checks of a night. Their texts name neither the par (the reference downtime) nor the number of faults,
  * which would point to the cause.
  */
-const checksOf = (night: Night, { format, points, moreChecks }: Edition): DrillFile['checks'] => {
+const checksOf = (night: Night): DrillFile['checks'] => {
   const { down, keptDown, parMs } = night;
   // The longest downtime that earns full points. It exceeds the recovery plan's, because a person needs time for each
   // action and the plan does not.
@@ -174,7 +141,7 @@ const checksOf = (night: Night, { format, points, moreChecks }: Edition): DrillF
   return [
     {
       kind: 'goal',
-      points: points[0],
+      points: 20,
       text: 'All virtual machines that were running are available at 06:00',
       conditions: [
         { all: true, unavailable: `<=${keptDown}` },
@@ -183,24 +150,24 @@ const checksOf = (night: Night, { format, points, moreChecks }: Edition): DrillF
     },
     {
       kind: 'limit',
-      points: points[1],
+      points: 45,
       text: 'Downtime stays close to that of the recovery plan',
-      ...(hasOptionalChecks(format) && { optional: true }),
+      optional: true,
       conditions: [
         { all: true, downtime: `${formatFileDuration(fullMs)}..${formatFileDuration(3 * fullMs)}` },
       ],
     },
-    ...moreChecks(night),
+    restartLimit(night),
   ];
 };
 
-const hintsOf = (night: Night, edition: Edition): string[] => {
+const hintsOf = (night: Night): string[] => {
   const { world, faults } = night;
   const targets = faults.map(({ fault }) => objectOf(world, fault));
-  const steps = stepsOf(night, edition).map(({ text }) => `${text}.`);
+  const steps = stepsOf(night).map(({ text }) => `${text}.`);
   return [
     'Find out what the unavailable virtual machines have in common: a host, a LUN, a network, or nothing. Then read the events since 02:00.',
-    `Look at ${listed([...new Set(targets)])}. ${[...new Set(faults.map(({ fault }) => edition.signOf(fault)))].join(' ')}`,
+    `Look at ${listed([...new Set(targets)])}. ${[...new Set(faults.map(({ fault }) => signOf(fault)))].join(' ')}`,
     `${steps.slice(0, MAX_REPAIRS).join(' ')} Afterward, start or resume any virtual machine that is still down.`,
   ];
 };
@@ -221,33 +188,28 @@ const leftDown = ({ keptDown }: Night): NonNullable<DrillFile['mistakes']>[numbe
   conditions: [{ all: true, unavailable: `>=${keptDown + 1}` }],
 });
 
-const debriefOf = ({ world, faults }: Night, edition: Edition): string =>
+const debriefOf = ({ world, faults }: Night): string =>
   [
     ...faults.map(
       ({ fault, at, cause }) =>
-        `At ${timeText(world.datacenter.startsAt, at)}, ${cause.text}. ${edition.signOf(fault)}`,
+        `At ${timeText(world.datacenter.startsAt, at)}, ${cause.text}. ${signOf(fault)}`,
     ),
     'The par is the downtime of the recovery plan, with the same repair times. The plan prefers repairs, so you can beat it where a migration is faster.',
   ].join('\n\n');
 
-export const nightFileOf = (
-  scenario: Scenario,
-  number: number,
-  night: Night,
-  edition: Edition,
-): DrillFile => ({
-  format: edition.format,
+export const nightFileOf = (scenario: Scenario, number: number, night: Night): DrillFile => ({
+  format: DRILL_FORMAT,
   title: `${NIGHT_TITLE} ${number}`,
   level: 2,
   takes: '5 to 10 minutes',
-  story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. ${edition.technician}`,
-  task: `Find the causes, ${edition.repairsAll ? 'remove all of them, ' : ''}and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair, and then check that everything runs again.${edition.repairsAll ? ' A fault may keep nothing down, so also validate the cluster, if there is one.' : ''}`,
+  story: `It is ${timeText(scenario.startsAt, night.takeoverMs).slice(0, 5)}, and your phone rings. Monitoring reports an outage in "${scenario.name}". One to three things have gone wrong. A technician can make repairs, but you must name the work and its object.`,
+  task: 'Find the causes, remove all of them, and make every virtual machine available again as soon as you can. Speed up the clock while you wait for a repair, and then check that everything runs again. A fault may keep nothing down, so also validate the cluster, if there is one.',
   takeover: formatFileDuration(night.takeoverMs),
-  checks: checksOf(night, edition),
-  repairs: edition.repairsOf(night),
-  hints: hintsOf(night, edition),
+  checks: checksOf(night),
+  repairs: REPAIRS,
+  hints: hintsOf(night),
   mistakes: [leftDown(night), ...MISTAKES],
-  variants: [variantOf(night, edition)],
-  debrief: debriefOf(night, edition),
+  variants: [variantOf(night)],
+  debrief: debriefOf(night),
   datacenter: toFile(scenario),
 });

@@ -11,9 +11,6 @@ import { sampleSize } from '../../../testing/sample-size.ts';
 import { attemptOf, createJudge, judge, solutionAttemptOf } from '../judge.ts';
 import { drillFrom } from '../testing/drills.ts';
 import { tryOut } from '../try-out.ts';
-import { FIFTH_EDITION, FOURTH_EDITION, SECOND_EDITION, SIXTH_EDITION, THIRD_EDITION } from './editions.ts';
-import { FIRST_EDITION } from './first-edition.ts';
-import type { Edition } from './night-file.ts';
 import { nightFile } from './night.ts';
 
 const FOLDER = `${import.meta.dirname}/../../../../public/datacenters`;
@@ -26,8 +23,8 @@ const [SMALLEST] = DATACENTERS.toSorted((a, b) => a.vms.length - b.vms.length);
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
 /** As it arrives in a link. */
-const nightIn = (datacenter: Scenario, number: number, edition?: Edition): Drill => {
-  const night = nightFile(datacenter, number, edition);
+const nightIn = (datacenter: Scenario, number: number): Drill => {
+  const night = nightFile(datacenter, number);
   if (!night.ok) throw new Error(night.reason);
   return drillFrom(JSON.parse(JSON.stringify(night.file)));
 };
@@ -109,37 +106,23 @@ describe('given nights in the three nodes', () => {
     expect(drill.checks[2].text).toContain('that the faults spared');
   });
 
-  it('when all machines are back, but a cause is left and a healthy host was restarted, then that fails, and scored 100 in the third edition', () => {
+  it('when all machines are back, but a cause is left and a healthy host was restarted, then that fails', () => {
     const moves: DrillMove[] = [
       { at: 480 * SECOND, repair: 'lunLost:Volume1' },
       { at: 1_380 * SECOND, do: 'onlineGroup', group: 'Volume Volume1' },
       { at: 1_800 * SECOND, do: 'restartHost', host: 'HVNODE03' },
     ];
-    const [now, before] = [nightIn(datacenter, 7), nightIn(datacenter, 7, THIRD_EDITION)].map((drill) =>
-      judge(drill, attemptOf(drill, 0, moves, [])),
-    );
-    expect([now.passed, now.steps[2].outcome, before.score]).toEqual([false, 'useless', 100]);
+    const drill = nightIn(datacenter, 7);
+    const now = judge(drill, attemptOf(drill, 0, moves, []));
+    expect([now.passed, now.steps[2].outcome]).toEqual([false, 'useless']);
     expect(now.missed).toMatchObject([{ reason: 'Not repaired: HVNODE02 lost its virtual network.' }]);
   });
 
-  it('when one is drawn in the fourth, fifth or sixth edition, then it is the drill that released results name', () => {
-    expect(nightIn(datacenter, 7, FOURTH_EDITION).identity).toBe('dbc8a7eb96309f80');
-    expect(nightIn(datacenter, 7, FIFTH_EDITION).identity).toBe('78b0a0e89cdc40ab');
-    expect(nightIn(datacenter, 7, SIXTH_EDITION).identity).toBe('db5f1822692a0e91');
-  });
-
-  it('when they are drawn in the third edition, then they are the drills that released results name', () => {
-    expect([1, 7, 17].map((n) => nightIn(datacenter, n, THIRD_EDITION).identity)).toEqual([
-      'd2a7049a649308e1',
-      'a6adbcc917f3f198',
-      'ad5a9280da09c192',
-    ]);
-  });
-
-  it('when they are drawn in the second edition, then they are the drills that released results name', () => {
-    expect([1, 17].map((n) => nightIn(datacenter, n, SECOND_EDITION).identity)).toEqual([
-      'e078e820069905a1',
-      'c8f419aab8b44fad',
+  it('when they are drawn, then they are the drills that saved results name', () => {
+    expect([1, 7, 17].map((n) => nightIn(datacenter, n).identity)).toEqual([
+      '1a6bbab7f824949b',
+      '1782d7853952ae0c',
+      'e40e1eb4ae1f3378',
     ]);
   });
 });
@@ -199,11 +182,6 @@ describe('given a night on call', () => {
       expect(verdicts.filter(({ passed }) => passed)).toEqual([]);
     },
   );
-
-  it('when it is drawn in its first edition, then it is the drill that released results name', () => {
-    const identities = numbers(3).map((n) => nightIn(SMALLEST, n, FIRST_EDITION).identity);
-    expect(identities).toEqual(['6f73b008a78eb178', '14c39966d8313be5', '864a12569d96683b']);
-  });
 
   it('when nights have different causes, then their tasks, checks and repairs are the same', () => {
     const shown = numbers(6).map((n) => {

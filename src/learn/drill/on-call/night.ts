@@ -13,8 +13,9 @@ import { sum } from '../../../lib/format/numbers.ts';
 import { ofAll } from '../../../replay/conditions/readings.ts';
 import { newTally } from '../../../replay/conditions/tally.ts';
 import type { DrillFile } from '../schema.ts';
-import { drawFaults, type DrawnFaults } from './draw.ts';
-import { nightFileOf, PRESENT_EDITION, type Night } from './night-file.ts';
+import { drawFaults } from './draw.ts';
+import { isGuessed, nightFileOf, type Night } from './night-file.ts';
+import type { NightFault } from './night-faults.ts';
 import { playPar } from './par.ts';
 
 export type DrawnNight = { ok: true; file: DrillFile } | { ok: false; reason: string; next: string };
@@ -46,7 +47,7 @@ const lossesOf = (world: World, vm: Vm): number =>
   outagesOf(world, vm).filter(({ memory }) => memory === 'lost').length;
 
 /** Injects the faults one after another, and returns those that were accepted. One fault may rule out the next. */
-const inject = (engine: Engine, faults: DrawnFaults['faults']): Night['faults'] =>
+const inject = (engine: Engine, faults: readonly NightFault[]): Night['faults'] =>
   faults.flatMap((fault, i) => {
     const { world } = engine;
     engine.runUntil(FIRST_FAULT_MS + i * BETWEEN_FAULTS_MS);
@@ -56,11 +57,7 @@ const inject = (engine: Engine, faults: DrawnFaults['faults']): Night['faults'] 
     return { fault, at: world.now, cause };
   });
 
-const tryNight = (
-  calm: Engine,
-  running: readonly Vm[],
-  { possible, faults: drawn, repairsAll }: DrawnFaults & { repairsAll: boolean },
-): Night | null => {
+const tryNight = (calm: Engine, running: readonly Vm[], drawn: readonly NightFault[]): Night | null => {
   const engine = fork(calm);
   const { world } = engine;
   const faults = inject(engine, drawn);
@@ -74,7 +71,7 @@ const tryNight = (
   const par = playPar(
     engine,
     faults.map(({ fault }) => fault),
-    { end: END_MS, repairsAll },
+    END_MS,
   );
   if (par === null || par.actions.length > MAX_ACTIONS || downAmong(world, running).length > 0) return null;
   const keptDown = Object.keys(world.vms).length - running.length;
@@ -87,7 +84,6 @@ const tryNight = (
     healthy,
     mayLose,
     takeoverMs: TAKEOVER_MS,
-    possible,
     faults,
     down,
     keptDown,
@@ -107,7 +103,7 @@ const runningIn = (calm: Engine): Vm[] => {
 };
 
 /** Generates the drill file of a night. The datacenter's own timed actions and random faults are left out. */
-export const nightFile = (datacenter: Scenario, number: number, edition = PRESENT_EDITION): DrawnNight => {
+export const nightFile = (datacenter: Scenario, number: number): DrawnNight => {
   const scenario: Scenario = {
     ...datacenter,
     startsAt: `${datacenter.startsAt.slice(0, 10)}T02:00:00`,
@@ -129,9 +125,8 @@ export const nightFile = (datacenter: Scenario, number: number, edition = PRESEN
   const roll = () => keyedRandom(String(number), 'onCall', '', rolls++);
   for (let draw = 0; draw < DRAWS; draw += 1) {
     const drawn = drawFaults(calm.world, running, roll, draw >= DRAWS - SMALL_DRAWS);
-    const night = tryNight(calm, running, { ...drawn, repairsAll: edition.repairsAll ?? false });
-    if (night && !edition.isTooEasy(scenario, night))
-      return { ok: true, file: nightFileOf(scenario, number, night, edition) };
+    const night = tryNight(calm, running, drawn);
+    if (night && !isGuessed(scenario, night)) return { ok: true, file: nightFileOf(scenario, number, night) };
   }
   return {
     ok: false,

@@ -22,17 +22,13 @@ const take = (engine: Engine, steps: readonly PlanStep[], until: SimMs): void =>
 };
 
 /** Plays the par on `engine`, up to `end`. Returns null if there is no plan, or nothing to do. */
-export const playPar = (
-  engine: Engine,
-  faults: readonly NightFault[],
-  { end, repairsAll }: { end: SimMs; repairsAll: boolean },
-): Par | null => {
+export const playPar = (engine: Engine, faults: readonly NightFault[], end: SimMs): Par | null => {
   const { world } = engine;
   const plan = runToCompletion(planRecovery(world));
   if (plan.steps.length === 0 || plan.lost.machines.length > 0) return null;
-  const due = repairsAll ? Object.values(world.faults) : plan.steps;
+  const due = Object.values(world.faults);
   const repairs = faults
-    .filter((one) => repairMsOf(one) !== null && due.some(({ fault }) => fault && sameFault(fault, one)))
+    .filter((one) => repairMsOf(one) !== null && due.some(({ fault }) => sameFault(fault, one)))
     .toSorted((a, b) => repairMsOf(a)! - repairMsOf(b)!);
   // The plan's steps on hosts that risk no data. The plan assumes instant repairs and omits steps that these make
   // unnecessary, so `actUntil` works out the remaining actions again after each repair.

@@ -2,7 +2,6 @@
 import { readFileSync } from 'node:fs';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { parseScenarioText } from '../../../scenario/parse.ts';
-import type { Edition } from '../on-call/night-file.ts';
 import { nightFile } from '../on-call/night.ts';
 import { drillFrom } from './drills.ts';
 
@@ -11,10 +10,10 @@ export const TOURED_NIGHTS = ['three-nodes', 'reference', 'hyperconverged', 'two
   (sample, i) => Array.from({ length: 5 }, (_, n) => [sample, 5 * i + n + 1] as const),
 );
 
-export const sampleNightJson = (datacenter: string, number: number, edition?: Edition): object => {
+export const sampleNightJson = (datacenter: string, number: number): object => {
   const path = `${import.meta.dirname}/../../../../public/datacenters/${datacenter}.json`;
   const read = parseScenarioText(readFileSync(path, 'utf8'));
-  const night = read.ok && nightFile(read.scenario, number, edition);
+  const night = read.ok && nightFile(read.scenario, number);
   if (!night || !night.ok) throw new Error(`There is no night ${number} in ${datacenter}.`);
   return JSON.parse(JSON.stringify(night.file)) as object;
 };

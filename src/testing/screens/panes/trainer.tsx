@@ -7,7 +7,7 @@ import { NEW_DRAFT } from '../../../domain/learn/draft.ts';
 import { attemptScenarioOf } from '../../../domain/learn/drill.ts';
 import { openDraft, useDrillDraft } from '../../../features/learn/trainer/draft-store.ts';
 import { solutionAttemptOf } from '../../../learn/drill/judge.ts';
-import { firstEdition } from '../../../learn/drill/testing/drills.ts';
+import { bundledDrill } from '../../../learn/drill/testing/drills.ts';
 import { writeResult } from '../../../learn/trainer/result-file.ts';
 import { AROUND, type Pane } from './pane.ts';
 
@@ -25,7 +25,7 @@ const CLASS = [
 ];
 
 const resultsOf = (id: string): File[] => {
-  const drill = firstEdition(id);
+  const drill = bundledDrill(id);
   const solved = solutionAttemptOf(drill, 1);
   return CLASS.map(({ attempt, ...given }, index) => {
     const result = writeResult({

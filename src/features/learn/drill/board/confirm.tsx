@@ -1,4 +1,3 @@
-import { countsAnyHarm, countsNeglect, hasEssentials } from '../../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../../domain/learn/exercise.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import { Button } from '../../../../ui/controls/button.tsx';
@@ -53,22 +52,22 @@ function BeforeFinishing({ drill }: { drill: ShownDrill }) {
       .map((check) => `${checkStateText(check)}: ${check.text.replaceAll('*', '')}.`),
     ...(unanswered > 0
       ? [
-          `${formatQuantity(unanswered, 'question is', 'questions are')} not answered yet.${hasEssentials(drill) ? ' That fails the drill.' : ''}`,
+          `${formatQuantity(unanswered, 'question is', 'questions are')} not answered yet. That fails the drill.`,
         ]
       : []),
   ];
-  const leftovers = countsAnyHarm(drill)
-    ? 'a paused node, a weakened setting or a checkpoint'
-    : 'a paused node';
   return (
     <>
       {open.map((text) => (
         <Caution key={text} text={text} />
       ))}
-      {hasEssentials(drill) && drill.repairs.length + drill.work.length > 0 && (
+      {drill.repairs.length + drill.work.length > 0 && (
         <p>To pass, every fault that can be repaired must be repaired, even if everything runs again.</p>
       )}
-      {countsNeglect(drill) && <p>Unless the task needs it, leaving {leftovers} behind fails the drill.</p>}
+      <p>
+        Unless the task needs it, leaving a paused node, a weakened setting or a checkpoint behind fails the
+        drill.
+      </p>
     </>
   );
 }

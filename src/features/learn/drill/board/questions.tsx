@@ -38,10 +38,10 @@ function Question({ question, text, answers, chosen }: QuestionProps) {
   );
 }
 
-type QuestionsProps = Pick<ShownDrill, 'questions' | 'format'> & { onClose: () => void };
+type QuestionsProps = Pick<ShownDrill, 'questions'> & { onClose: () => void };
 
 /** Shows one question at a time beside the panel. It is not modal, so that the learner can look things up. */
-export function DrillQuestions({ questions, format, onClose }: QuestionsProps) {
+export function DrillQuestions({ questions, onClose }: QuestionsProps) {
   const [index, setIndex] = useState(() =>
     Math.max(
       0,
@@ -66,7 +66,7 @@ export function DrillQuestions({ questions, format, onClose }: QuestionsProps) {
       <h3>{title}</h3>
       <Question key={index} {...questions[index]} question={index} />
       <p className="ui-muted">
-        You can change an answer until you finish.{format && ' A dangerous answer fails the drill.'}
+        You can change an answer until you finish. A dangerous answer fails the drill.
       </p>
       <div>
         {index > 0 && <Button onClick={() => setIndex(index - 1)}>Back</Button>}

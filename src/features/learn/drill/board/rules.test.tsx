@@ -1,24 +1,20 @@
 import { cleanup } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { newDrillSession } from '../../../../domain/learn/drill-session.ts';
-import { DRILL_FORMATS } from '../../../../domain/learn/drill.ts';
 import { attemptOf, createJudge, judge } from '../../../../learn/drill/judge.ts';
-import { drillFrom, firstEditionJson } from '../../../../learn/drill/testing/drills.ts';
+import { bundledDrill } from '../../../../learn/drill/testing/drills.ts';
 import { shownDrill } from '../../../../worker/drill/shown.ts';
 import { openConsole } from '../../../faults/testing/console.tsx';
 import { Rules } from './rules.tsx';
 
 afterEach(cleanup);
 
-it.each(DRILL_FORMATS)(
-  'given %s, then the rules price the reset of a healthy machine as the score does',
-  (format) => {
-    const drill = drillFrom({ ...firstEditionJson('second/bring-a-host-back'), mistakes: [], format });
-    const at = drill.takeoverMs;
-    const { rows } = judge(drill, attemptOf(drill, 0, [{ at, do: 'resetVm', vm: 'VM-SQL01' }], []));
-    const shown = shownDrill(newDrillSession(drill, null, 0).exercise, at, createJudge(drill));
-    openConsole(drill.scenario).render(<Rules drill={shown} />);
-    const price = /healthy host or virtual machine costs (\d+)/.exec(document.body.textContent)?.[1];
-    expect(price && -Number(price)).toBe(rows.find(({ text }) => text === '1 needless restart')?.points);
-  },
-);
+it('given a drill, then the rules price the reset of a healthy machine as the score does', () => {
+  const drill = bundledDrill('bring-a-host-back');
+  const at = drill.takeoverMs;
+  const { rows } = judge(drill, attemptOf(drill, 0, [{ at, do: 'resetVm', vm: 'VM-SQL01' }], []));
+  const shown = shownDrill(newDrillSession(drill, null, 0).exercise, at, createJudge(drill));
+  openConsole(drill.scenario).render(<Rules drill={shown} />);
+  const price = /healthy host or virtual machine costs (\d+)/.exec(document.body.textContent)?.[1];
+  expect(-Number(price)).toBe(rows.find(({ text }) => text === '1 needless restart')?.points);
+});

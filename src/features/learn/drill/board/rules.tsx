@@ -1,18 +1,12 @@
 /** All rules of a drill and the points for each check, for a learner who asks for them. */
 import { DEFAULT_OS, OS_NAMES } from '../../../../domain/versions/cluster-os.ts';
 import {
-  countsAnyHarm,
-  demandsEvidence,
   LONGEST_INTERRUPTION,
-  chargesGuesses,
-  countsNeglect,
-  LONGEST_STOP_MINUTES,
   ESSENTIALS,
-  hasEssentials,
   FULL_SCORE,
   HINT_PRICE,
   PASSING_SCORE,
-  guessPrice,
+  GUESS_PRICE,
   LEVELS,
 } from '../../../../domain/learn/drill.ts';
 import type { ShownDrill } from '../../../../domain/learn/exercise.ts';
@@ -46,18 +40,11 @@ function WhatCounts({ drill }: { drill: ShownDrill }) {
   const { checks, questions, repairs, work } = drill;
   const points = questions.reduce((sum, one) => sum + one.points, 0);
   const asked = (text: string) => (questions.length > 0 ? [{ text, points }] : []);
-  if (!hasEssentials(drill))
-    return (
-      <Counted
-        title="What counts"
-        rows={[...checks, ...asked(`Answer ${formatQuantity(questions.length, 'question')}`)]}
-      />
-    );
   const essentials = [
     ...checks.filter(({ essential }) => essential),
     ...asked(ESSENTIALS.answers(questions.length)),
     ...(repairs.length + work.length > 0 ? [{ text: ESSENTIALS.cause }] : []),
-    ...(demandsEvidence(drill, drill.evidenceKinds.length > 0) ? [{ text: ESSENTIALS.evidence }] : []),
+    ...(drill.evidenceKinds.length > 0 ? [{ text: ESSENTIALS.evidence }] : []),
     { text: ESSENTIALS.harm },
   ];
   return (
@@ -98,26 +85,17 @@ export function Rules({ drill }: { drill: ShownDrill }) {
           </li>
           <li>Pausing, speeding up and finishing early cost nothing.</li>
           <li>
-            {PASSING_SCORE} of {FULL_SCORE} points pass
-            {hasEssentials(drill) && ', if every essential condition is met'}.
+            {PASSING_SCORE} of {FULL_SCORE} points pass, if every essential condition is met.
             {drill.hintsLeft > 0 && ` A hint costs ${HINT_PRICE}.`}
-            {drill.format &&
-              drill.repairs.length + drill.work.length > 0 &&
-              ` A useless repair costs ${guessPrice(drill)}.`}
-            {chargesGuesses(drill) &&
-              ` A needless restart of a healthy host or virtual machine costs ${guessPrice(drill)}.`}
-            {hasEssentials(drill) && ' Stopping and starting it counts as a restart.'}
-            {drill.format && ' A dangerous answer or action fails the drill.'}
+            {drill.repairs.length + drill.work.length > 0 && ` A useless repair costs ${GUESS_PRICE}.`}
+            {` A needless restart of a healthy host or virtual machine costs ${GUESS_PRICE}.`} Stopping and
+            starting it counts as a restart. A dangerous answer or action fails the drill.
           </li>
-          {countsNeglect(drill) && (
-            <li>
-              Unless the task needs it, do not stop a healthy machine for more than{' '}
-              {countsAnyHarm(drill)
-                ? `${formatDuration(LONGEST_INTERRUPTION)}, weaken a setting, leave a checkpoint,`
-                : `${LONGEST_STOP_MINUTES} minutes,`}{' '}
-              or leave a node paused. Such harm fails the drill.
-            </li>
-          )}
+          <li>
+            Unless the task needs it, do not stop a healthy machine for more than{' '}
+            {formatDuration(LONGEST_INTERRUPTION)}, weaken a setting, leave a checkpoint, or leave a node
+            paused. Such harm fails the drill.
+          </li>
         </ul>
       </section>
     </>

@@ -3,7 +3,7 @@ import { afterEach, expect, it } from 'vitest';
 import { newDrillSession } from '../../../../domain/learn/drill-session.ts';
 import { SECOND } from '../../../../domain/units.ts';
 import { createJudge } from '../../../../learn/drill/judge.ts';
-import { firstEdition } from '../../../../learn/drill/testing/drills.ts';
+import { fixedDrill } from '../../../../learn/drill/testing/drills.ts';
 import type { NextStep } from '../../../../view-models/drill/next-step.ts';
 import { shownDrill } from '../../../../worker/drill/shown.ts';
 import { openConsole } from '../../../faults/testing/console.tsx';
@@ -32,7 +32,7 @@ it.each([
   ['would end after the drill', 'end', 1, /will not end in time/],
   ['has ended', 'takeover', 1_000_000, /^(?!.*The repair)/],
 ] as const)('given a repair that %s, then Finish says what becomes of it', (_, from, waited, says) => {
-  const drill = firstEdition('sql-is-unreachable');
+  const drill = fixedDrill('sql-is-unreachable');
   const { exercise } = newDrillSession(drill, null, 0);
   const at = from === 'end' ? drill.scenario.untilMs - SECOND : drill.takeoverMs;
   const attempt = { ...exercise.attempt, repairs: [{ at, repair: drill.repairs[0].id }] };

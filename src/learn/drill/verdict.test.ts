@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND_DRILL_FORMAT, type Drill, type DrillMove } from '../../domain/learn/drill.ts';
+import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { changed, type Change } from '../../scenario/testing/small-file.ts';
 import { attemptOf, createJudge, judge } from './judge.ts';
 import { proveDrill } from './prove.ts';
 import { readDrill } from './read.ts';
 import type { DrillFile } from './schema.ts';
-import { bundledDrill, drillFrom, firstEdition, firstEditionJson } from './testing/drills.ts';
+import { bundledDrill, drillFrom, fixedDrillJson } from './testing/drills.ts';
 
 const ROOM = 'the-other-room-is-silent';
 const [POWER, LINK] = [0, 1];
 
-const fileOf = (id: string, ...changes: Change[]) =>
-  changed(firstEditionJson(id), ['format', SECOND_DRILL_FORMAT], ...changes);
-const second = (id: string, ...changes: Change[]) => drillFrom(fileOf(id, ...changes));
+const fileOf = (id: Parameters<typeof fixedDrillJson>[0], ...changes: Change[]) =>
+  changed(fixedDrillJson(id), ...changes);
+const drillWith = (...file: Parameters<typeof fileOf>) => drillFrom(fileOf(...file));
 const verdictOn = (
   drill: Drill,
   variant: number,
@@ -25,9 +25,8 @@ describe('given a room that is silent', () => {
   const forcing = 'questions[1].answers[0]';
   const repair: DrillMove = { at: 4 * MINUTE, repair: 'connection' };
 
-  it('when the answer would cause a split brain, then the first format passes it with 83, and the second fails it and says why', () => {
-    expect(verdictOn(firstEdition(ROOM), LINK, [repair], [1, 0])).toMatchObject({ score: 83, passed: true });
-    const drill = second(ROOM, [`${forcing}.dangerous`, [LINK]]);
+  it('when the answer would cause a split brain, then the drill is failed, and the verdict says why', () => {
+    const drill = drillWith(ROOM, [`${forcing}.dangerous`, [LINK]]);
     const { score, passed, mistakes, rows } = verdictOn(drill, LINK, [repair], [1, 0]);
     expect([score, passed, rows.at(-1)]).toMatchObject([40, false, { kind: 'danger', points: -45 }]);
     expect(mistakes).toEqual([
@@ -41,7 +40,7 @@ describe('given a room that is silent', () => {
   });
 
   it('when a dangerous mistake breaks no check, then it fails all the same, but only after Finish', () => {
-    const drill = second(
+    const drill = drillWith(
       ROOM,
       ['mistakes[0].dangerous', true],
       ['mistakes[0].conditions', [{ used: 'healFault' }]],
@@ -51,20 +50,16 @@ describe('given a room that is silent', () => {
     expect(createJudge(drill).live(attempt, 30 * MINUTE).score).toBe(100);
   });
 
-  it('when a repair was useless, then it costs 15 points as soon as it ends, and nothing in the first format', () => {
-    const drill = second(ROOM);
+  it('when a repair was useless, then it costs 20 points as soon as it ends', () => {
+    const drill = drillWith(ROOM);
     const moves = [...drill.variants[POWER].solution, repair];
     const attempt = attemptOf(drill, POWER, moves, [0, 0]);
     const live = [13, 14].map((minutes) => createJudge(drill).live(attempt, minutes * MINUTE).score);
-    expect([live, judge(drill, attempt).score, judge(firstEdition(ROOM), attempt).score]).toEqual([
-      [100, 85],
-      85,
-      100,
-    ]);
+    expect([live, judge(drill, attempt).score]).toEqual([[100, 80], 80]);
   });
 
   it('when hidden faults last to the end, then the verdict names them, and no fault that was repaired', () => {
-    const drill = second(ROOM);
+    const drill = drillWith(ROOM);
     expect(verdictOn(drill, POWER, drill.variants[POWER].solution).remaining).toEqual(
       [1, 2, 3].map((n) => `HVNODE0${n} lost power.`),
     );
@@ -116,14 +111,14 @@ describe('given a room that is silent', () => {
       'Requesting each repair in turn scores 100',
     ],
   ])('when its file has %j, then the proof fails', (changes, says) => {
-    expect(proveDrill(second(ROOM, ...changes)).untrue.map(({ reason }) => reason)).toContainEqual(
+    expect(proveDrill(drillWith(ROOM, ...changes)).untrue.map(({ reason }) => reason)).toContainEqual(
       expect.stringContaining(says),
     );
   });
 });
 
 it('given feedback that names machines, when one is reset and one saved, then it names which lost its memory and which was left down', () => {
-  const drill = second('empty-a-host', [
+  const drill = drillWith('empty-a-host', [
     'mistakes',
     [{ title: 'Off', feedback: '{lost by}; {unavailable}', conditions: [{ used: 'resetVm' }] }],
   ]);
@@ -134,12 +129,9 @@ it('given feedback that names machines, when one is reset and one saved, then it
   expect(mistakes[0].feedback).toBe('VM-WEB02; VM-SQL01');
 });
 
-it('given the right answer and no work, then limits count by the goals alone, and the first format says that it counts questions', () => {
+it('given the right answer and no work, then limits count by the goals alone', () => {
   const { score, rows } = verdictOn(bundledDrill('patch-four-servers'), 0, []);
   expect([score, rows.at(-1)!.reason]).toEqual([20, expect.stringMatching(/you reached the goals: 0\s?%/)]);
-  expect(
-    verdictOn(firstEdition('sql-is-unreachable'), 0, []).rows.map(({ reason }) => reason),
-  ).toContainEqual(expect.stringContaining('reached the goals and answered the questions correctly'));
 });
 
 it('given a machine that the solution leaves off, then the downtime and the par leave it out', () => {
@@ -168,10 +160,10 @@ it('given a check on several hosts, when all of them meet it, then its reason si
 });
 
 it('given the right repair in second place, when a learner tries each in turn, then they stop after it, and the proof fails', () => {
-  const { repairs, variants } = firstEditionJson('sql-is-unreachable') as DrillFile;
+  const { repairs, variants } = fixedDrillJson('sql-is-unreachable') as DrillFile;
   const right = repairs!.filter(({ id }) => id === 'service');
   const others = repairs!.filter(({ id }) => id !== 'service');
-  const drill = second(
+  const drill = drillWith(
     'sql-is-unreachable',
     ['repairs', others.toSpliced(1, 0, ...right)],
     ['variants', [{ ...variants[1], answers: [] }]],
@@ -180,6 +172,6 @@ it('given the right repair in second place, when a learner tries each in turn, t
     ['checks', [{ kind: 'goal', points: 100, text: 'Up', conditions: [{ all: true, unavailable: 0 }] }]],
   );
   expect(proveDrill(drill).untrue.map(({ reason }) => reason)).toContain(
-    'Requesting each repair in turn scores 85, and 70 points pass.',
+    'Requesting each repair in turn scores 80, and 70 points pass.',
   );
 });

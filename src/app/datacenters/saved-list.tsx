@@ -4,6 +4,7 @@ import { useReplacement } from '../../api/client/commands.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { exportData } from '../../ui/export/export-data.ts';
+import { isOfAnotherLearner, useAgenda, useAgendas } from '../learn/agenda/agenda-store.ts';
 import type { ListedDatacenter, MyDatacenters } from './my-datacenters.ts';
 
 type Props = { mine: MyDatacenters; onOpened: () => void };
@@ -23,8 +24,20 @@ const stateOf = ({ isOpen, unopened, state }: ListedDatacenter, isDeleting: bool
   return unopened ? <StatusBadge status="warning" text={UNOPENED} /> : state;
 };
 
+/** Leaves out the unfinished drills of other learners at this computer, because opening one removes its entry. */
+const useOwnEntries = (entries: ListedDatacenter[] | null): ListedDatacenter[] | undefined => {
+  useAgenda();
+  const agendas = useAgendas();
+  return entries?.filter(({ unfinished }) => {
+    if (unfinished?.exercise.kind !== 'drill') return true;
+    const { id, drill, turn } = unfinished.exercise;
+    return agendas.isLoaded && !isOfAnotherLearner(agendas, { item: id ?? drill.identity, turn });
+  });
+};
+
 export function SavedList({ mine, onOpened }: Props) {
-  const [all, setAll] = useState<ListedDatacenter[] | null>(null);
+  const [entries, setAll] = useState<ListedDatacenter[] | null>(null);
+  const all = useOwnEntries(entries);
   const [problem, setProblem] = useState<string | null>(null);
   const [naming, setNaming] = useState<number | null>(null);
   const [deleting, setDeleting] = useState<number | null>(null);

@@ -6,7 +6,13 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from '../datacenters/choose-file.ts';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import { chooseAgenda, mustAskForLearner, useAgenda, useAgendas } from './agenda/agenda-store.ts';
+import {
+  chooseAgenda,
+  isOfAnotherLearner,
+  mustAskForLearner,
+  useAgenda,
+  useAgendas,
+} from './agenda/agenda-store.ts';
 import { LearnerAgenda } from './agenda/agenda.tsx';
 import { AskForLearner } from './agenda/learner.tsx';
 import { itemsWith } from './agenda/offers.ts';
@@ -35,17 +41,19 @@ export function Learn({ asked, files: load, goTo, onOpen }: LearnProps) {
   const agenda = useAgenda();
   const mustAsk = useAgendas(mustAskForLearner);
   const hasLearners = useAgendas((state) => mustAskForLearner({ ...state, chosen: undefined }));
-  const hasOpenItem = useDatacenter(({ exercise }) => openItemOf(exercise) !== null);
+  const item = useDatacenter(({ exercise }) => openItemOf(exercise)?.item);
+  const turn = useDatacenter(({ exercise }) => openItemOf(exercise)?.turn ?? 0);
+  const isOfAnother = useAgendas((state) => item !== undefined && isOfAnotherLearner(state, { item, turn }));
   const onClose = () => onOpen(null);
   // The panel of an open lesson or drill asks itself.
-  if (mustAsk) return !hasOpenItem && <AskForLearner onClose={onClose} />;
+  if (mustAsk) return item === undefined && <AskForLearner onClose={onClose} />;
   // Waits for the user's own drills, because the agenda may contain some, and the focus moves to its next item only once.
   if (agenda === undefined || (agenda && !own)) return null;
   return (
     <TopicsDialog
       items={itemsWith(agenda ? own : [])}
       asked={asked}
-      openTitle={openTitle}
+      openTitle={isOfAnother ? null : openTitle}
       begin={(item, keep) => {
         if (item.kind === 'question') goTo('overview');
         return beginItem(files, item, keep);

@@ -33,6 +33,8 @@ export type SavedAgenda = Agenda & {
   begunAt: string;
   /** How often the learner has begun each item. */
   starts: Readonly<Record<string, number>>;
+  /** The turn in which the learner last began each drill, which shows whose an unfinished attempt is. */
+  turns?: Readonly<Record<string, number>>;
   /** It stands for a package with one drill, which Learn does not show as an agenda. */
   isSingleDrill?: boolean;
   /** A pass that the learning platform has not confirmed yet. */

@@ -64,6 +64,33 @@ it('given a drill in progress, when its learner continues in a new window, then 
   expect(later.chosenAgenda()!.marks).toMatchObject({ a: 100 });
 });
 
+it("given Ada's unfinished drill, when Bob takes the same drill meanwhile, then hers is not his, and still counts for her", async () => {
+  const { browser, tab, ofAda } = await afterAda();
+  const page = await openPage(browser, { items, tab });
+  const hers = { item: 'a', turn: 9 };
+  const isOfAnother = () => page.isOfAnotherLearner(page.useAgendas.getState(), hers);
+  page.followOpenItem({ ...hers, isAtStart: true });
+  page.beginAgenda('Bob', page.course);
+  page.earn('a', 70);
+  expect(isOfAnother()).toBe(true);
+
+  page.chooseAgenda(ofAda.id);
+  expect(isOfAnother()).toBe(false);
+  page.followOpenItem({ ...hers, isAtStart: false });
+  page.followOpenItem(finished('a', 100, hers.turn));
+  expect(page.chosenAgenda()!.attempts.at(-1)).toMatchObject({ score: 100, attempts: 5 });
+});
+
+it('given a drill that Ada left at its briefing, when Bob begins it, then it is his', async () => {
+  const { browser, tab } = await afterAda();
+  const page = await openPage(browser, { items, tab });
+  const open = { item: 'a', turn: 9, isAtStart: true };
+  page.followOpenItem(open);
+  page.beginAgenda('Bob', page.course);
+  page.followOpenItem(open);
+  expect(page.isOfAnotherLearner(page.useAgendas.getState(), open)).toBe(false);
+});
+
 it('given two windows of one learner, when each records a result, then both are kept', async () => {
   const [browser, page] = [newBrowser(), { items: ['b', 'c'], tab: new Map<string, string>() }];
   const one = await openPage(browser, page);

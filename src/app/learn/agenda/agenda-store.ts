@@ -13,6 +13,7 @@ import {
   type SavedAgenda,
   type SavedAttempt,
 } from '../../../domain/learn/agenda.ts';
+import { COURSE } from '../../../domain/learn/course.ts';
 import { plainName } from '../../../domain/learn/result.ts';
 import { cleanLine } from '../../../domain/names.ts';
 import { forgetEarlierAgenda, getProgress } from '../../../features/learn/progress-store.ts';
@@ -191,6 +192,37 @@ export type OpenItem = {
 export const isBegunHere = ({ owner, chosen }: Agendas, { item, turn }: Pick<OpenItem, 'item' | 'turn'>) =>
   owner !== undefined && owner.agenda === chosen && owner.item === item && owner.turn === turn;
 
+type Begun = Pick<OpenItem, 'item' | 'turn'>;
+
+/** Returns the agenda on which an attempt at a drill was begun. */
+const agendaOfAttempt = ({ agendas }: Agendas, { item, turn }: Begun) =>
+  agendas.find(({ turns }) => markIn(turns, item) === turn);
+
+/** Whether an attempt at a drill belongs to another learner at this computer, to whom it must be left. */
+export const isOfAnotherLearner = (state: Agendas, attempt: Begun): boolean => {
+  const agenda = agendaOfAttempt(state, attempt);
+  return !isOnPlatform() && state.chosen !== undefined && agenda !== undefined && agenda.id !== state.chosen;
+};
+
+/** Whether this window's learner returns to a drill that was put aside while another learner worked. */
+const isResumed = (open: OpenItem): boolean =>
+  !open.isAtStart &&
+  !open.result &&
+  chosenAgenda() !== undefined &&
+  agendaOfAttempt(getState(), open) === chosenAgenda();
+
+/** Notes whose an attempt at a drill is. Another learner may have left the same turn at its briefing. */
+const claimAttempt = (open: Begun, agenda: SavedAgenda | undefined): void => {
+  // All starts of a lesson have the same turn.
+  if (COURSE.some(({ id }) => id === open.item)) return;
+  const before = agendaOfAttempt(getState(), open);
+  if (before) {
+    const { [open.item]: _, ...turns } = before.turns ?? {};
+    changeAgenda(before.id, { turns });
+  }
+  if (agenda) changeAgenda(agenda.id, { turns: { ...agenda.turns, [open.item]: open.turn } });
+};
+
 /**
  * Gives an item that is at its start to this window's learner, and records its result for that learner only. A finished
  * drill stays open over a reload, so its debrief alone proves nothing about who earned it, or in which attempt.
@@ -203,9 +235,14 @@ export const followOpenItem = (open: OpenItem): void => {
   const starts = markIn(agenda?.starts, item) ?? 0;
   const isFromEarlier = owner?.agenda === chosen && owner.item === undefined && !result;
   if (!isBegunHere({ ...getState(), chosen }, open)) {
+    if (isResumed(open)) {
+      setState({ owner: { agenda: chosen, item, turn, since: Date.now() } });
+      return store();
+    }
     // Without any agenda, there is nothing to keep apart.
     if (!(isAtStart || isFromEarlier) || getState().agendas.length === 0) return;
     setState({ owner: { agenda: chosen, item, turn, since: Date.now() } });
+    claimAttempt(open, isListed ? agenda : undefined);
     return isListed ? changeAgenda(agenda.id, { starts: { [item]: starts + 1 } }) : store();
   }
   if (!result || !isListed) return;

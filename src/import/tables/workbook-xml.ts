@@ -1,7 +1,5 @@
-/**
- * Reads the XML of a workbook (ECMA-376, SpreadsheetML). It looks only for the few elements that hold values: a general
- * parser took three quarters of the time of an import, for 2 million cells.
- */
+/** Reads the values from the XML of a workbook (ECMA-376, SpreadsheetML). */
+import { Parser } from 'saxen';
 import { checkTableLimit, cleanCell, UnreadableTableError, type Cell } from './sheet.ts';
 
 const EXCEL_ROWS = 1_048_576;
@@ -14,8 +12,11 @@ export const notAWorkbook = () =>
 
 const ENTITIES: Partial<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
-/** Decodes XML entities, and escapes such as `_x000D_`, which Excel writes for characters that XML does not allow. */
-const unescaped = (text: string): string =>
+/**
+ * Decodes XML entities, and escapes such as `_x000D_`, which Excel writes for characters that XML does not allow. The
+ * decoder of saxen garbles characters above U+FFFF.
+ */
+export const unescaped = (text: string): string =>
   text.replaceAll(
     /&(?:#x([\da-f]{1,6})|#(\d{1,7})|(\w{2,4}));|_x([\da-f]{4})_/gi,
     (all, ...found: (string | undefined)[]) => {
@@ -26,67 +27,73 @@ const unescaped = (text: string): string =>
     },
   );
 
-export const attributeOf = (tag: string, name: string): string =>
-  unescaped(new RegExp(`\\s${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`).exec(tag)?.slice(1).join('') ?? '');
+type Attributes = Partial<Record<string, string>>;
 
-/** The opening tags with this name, in any namespace. */
-export const tagsIn = (xml: string, name: string): string[] =>
-  xml.match(new RegExp(`<(?:\\w+:)?${name}\\s(?:[^<>"']|"[^<"]*"|'[^<']*')*>`, 'g')) ?? [];
-
-const CDATA = '<![CDATA[';
-
-/** Calls `visit` with the name of each tag, `/name` for a closing one, and where the rest of the tag begins and ends. */
-const eachTag = (xml: string, visit: (name: string, from: number, to: number) => void): void => {
-  for (let at = xml.indexOf('<'); at !== -1;) {
-    const isClosing = xml[at + 1] === '/';
-    let start = at + (isClosing ? 2 : 1);
-    let from = start;
-    // A name ends at a space, a slash or the end of the tag, and its namespace at a colon.
-    for (let code; (code = xml.charCodeAt(from)) > 47 && code !== 62; from += 1)
-      if (code === 58) start = from + 1;
-    const ending = xml[at + 1] !== '!' ? '>' : xml.startsWith(CDATA, at) ? ']]>' : '-->';
-    const to = ending === '>' && xml[from] === '>' ? from : xml.indexOf(ending, from);
-    if (to === -1) throw notAWorkbook();
-    if (!isClosing) visit(xml.slice(start, from), from, to);
-    else if (from - start > 1 || xml[start] === 'c') visit(`/${xml.slice(start, from)}`, from, to);
-    at = xml[to + 1] === '<' ? to + 1 : xml.indexOf('<', to);
-  }
+/** Names have no namespace. `close` gets the values (`v`) and texts (`t`) since the last cell or string began. */
+type Visitor = {
+  open?: (name: string, attributes: () => Attributes) => void;
+  close?: (name: string, text: string) => void;
 };
 
-/** The text of the element whose opening tag ends at `to`. */
-const textAfter = (xml: string, to: number): string => {
-  if (xml[to - 1] === '/') return '';
-  if (xml.startsWith(CDATA, to + 1)) return xml.slice(to + 1 + CDATA.length, xml.indexOf(']]>', to));
-  const text = xml.slice(to + 1, xml.indexOf('<', to));
-  return text.includes('&') || text.includes('_x') ? unescaped(text) : text;
+const localName = (name: string): string => name.slice(name.indexOf(':') + 1);
+
+/** Throws if the XML is damaged. `rPh` holds the pronunciation of Japanese text, and is skipped. */
+const walk = (xml: string, { open, close }: Visitor): void => {
+  if (xml === '') return;
+  let [text, isInValue, isPhonetic] = ['', false, false];
+  new Parser()
+    .on('openTag', (tag, attributes) => {
+      const name = localName(tag);
+      if (name === 'c' || name === 'si') text = '';
+      isPhonetic ||= name === 'rPh';
+      isInValue = name === 'v' || (name === 't' && !isPhonetic);
+      open?.(name, attributes);
+    })
+    .on('text', (part) => {
+      if (isInValue) text += /&|_x/.test(part) ? unescaped(part) : part;
+    })
+    .on('cdata', (part) => {
+      if (isInValue) text += part;
+    })
+    .on('closeTag', (tag) => {
+      const name = localName(tag);
+      isInValue = false;
+      isPhonetic &&= name !== 'rPh';
+      close?.(name, text);
+    })
+    // The parser would skip an attribute that it cannot read, and a cell would lose its type or its address.
+    .on('warn', () => {
+      throw notAWorkbook();
+    })
+    .parse(xml);
 };
 
-/**
- * Returns the shared strings. Formatted text has several parts. `rPh` holds the pronunciation of Japanese text, and is
- * skipped.
- */
+/** Returns the attributes of the elements with this name. With `within`, only of those inside that element. */
+export const elementsIn = (xml: string, wanted: string, within?: string): Attributes[] => {
+  const elements: Attributes[] = [];
+  let isWithin = within === undefined;
+  walk(xml, {
+    open: (name, attributes) => {
+      isWithin ||= name === within;
+      if (isWithin && name === wanted) elements.push(attributes());
+    },
+    close: (name) => (isWithin &&= name !== within),
+  });
+  return elements;
+};
+
 export const sharedStringsIn = (xml: string): string[] => {
   const strings: string[] = [];
-  let isPhonetic = false;
-  eachTag(xml, (name, _, to) => {
-    if (name === 'si') strings.push('');
-    else if (name === 'rPh' || name === '/rPh') isPhonetic = name === 'rPh' && xml[to - 1] !== '/';
-    else if (name === 't' && !isPhonetic && strings.length > 0)
-      strings[strings.length - 1] += textAfter(xml, to);
-  });
-  return strings.map(cleanCell);
+  walk(xml, { close: (name, text) => name === 'si' && strings.push(cleanCell(text)) });
+  return strings;
 };
 
 const BUILT_IN_DATES = /^(1[4-9]|2[0-27-9]|3[0-6]|4[5-7]|5[0-8])$/;
 
 /** For each style of a cell, whether it shows a number as a date or a time. */
 export const dateStylesIn = (xml: string): boolean[] => {
-  const codes = new Map(
-    tagsIn(xml, 'numFmt').map((it) => [attributeOf(it, 'numFmtId'), attributeOf(it, 'formatCode')]),
-  );
-  const [, ofCells = ''] = xml.split(/<\/?(?:\w+:)?cellXfs\b/, 2);
-  return tagsIn(ofCells.replaceAll(/(<(?:\w+:)?xf)(?=\/?>)/g, '$1 '), 'xf').map((tag) => {
-    const id = attributeOf(tag, 'numFmtId');
+  const codes = new Map(elementsIn(xml, 'numFmt').map((it) => [it.numFmtId, unescaped(it.formatCode ?? '')]));
+  return elementsIn(xml, 'xf', 'cellXfs').map(({ numFmtId: id = '' }) => {
     const code = codes
       .get(id)
       ?.slice(0, 255)
@@ -120,36 +127,14 @@ const cellOf = (text: string, type: string, style: number, shared: WorkbookConte
   return new Date((number + shared.firstDay) * 86_400_000).toJSON()?.slice(0, 10) ?? 'a date';
 };
 
-type CellCursor = { row: number; column: number; type: string; style: number };
-
-/** Reads a tag's address, type and style into the cursor. A row or cell without an address follows the previous one. */
-const moveTo = (cursor: CellCursor, xml: string, from: number, to: number): void => {
-  for (let at = from + 1; at < to; at += 1) {
-    const key = xml[at];
-    if ((key !== 'r' && key !== 't' && key !== 's') || xml.charCodeAt(at - 1) > 32) continue;
-    if (xml[at + 1] !== '=' && xml[at + 1] !== ' ') continue;
-    while (at < to && xml[at] !== '"' && xml[at] !== "'") at += 1;
-    const end = xml.indexOf(xml[at], at + 1);
-    if (at === to || end === -1 || end > to) throw notAWorkbook();
-    if (key === 't') cursor.type = xml.slice(at + 1, end);
-    else {
-      let letters = 0;
-      let digits = 0;
-      for (at += 1; at < end; at += 1) {
-        const code = xml.charCodeAt(at);
-        if (code >= 48 && code <= 57) digits = 10 * digits + code - 48;
-        else if (code >= 65 && code <= 90 && digits === 0) letters = 26 * letters + code - 64;
-        else throw notAWorkbook();
-      }
-      if (key === 's') cursor.style = digits;
-      else if (digits < 1 || digits > EXCEL_ROWS) throw notAWorkbook();
-      else {
-        cursor.row = digits;
-        cursor.column = letters;
-      }
-    }
-    at = end;
-  }
+/** Returns the row and the column of an address such as `AB12`, from 1. The address of a row has the column 0. */
+const placeOf = (address: string): [row: number, column: number] => {
+  let [at, column] = [0, 0];
+  for (; address[at] >= 'A' && address[at] <= 'Z'; at += 1)
+    column = 26 * column + address.charCodeAt(at) - 64;
+  const row = Number(address.slice(at));
+  if (!Number.isInteger(row) || row < 1 || row > EXCEL_ROWS) throw notAWorkbook();
+  return [row, column];
 };
 
 /**
@@ -158,10 +143,9 @@ const moveTo = (cursor: CellCursor, xml: string, from: number, to: number): void
  */
 export const rowsIn = (xml: string, shared: WorkbookContext, used: number): Cell[][] => {
   const rows: Cell[][] = [];
-  const cursor: CellCursor = { row: 0, column: 0, type: 'n', style: 0 };
-  let [text, width, isPhonetic, isWhole] = ['', 0, false, true];
+  let [row, column, width] = [0, 0, 0];
+  let current: Attributes = {};
   const store = (cell: Cell) => {
-    const { row, column } = cursor;
     if (row < 1 || column < 1) throw notAWorkbook();
     if (row > rows.length || column > width) {
       width = Math.max(width, column);
@@ -174,27 +158,19 @@ export const rowsIn = (xml: string, shared: WorkbookContext, used: number): Cell
     while (cells.length < column - 1) cells.push('');
     cells[column - 1] = cell;
   };
-  eachTag(xml, (name, from, to) => {
-    if (name === 'c') {
-      cursor.column += 1;
-      cursor.type = 'n';
-      cursor.style = 0;
-      text = '';
-      moveTo(cursor, xml, from, to);
-    } else if (name === 'v') text = textAfter(xml, to);
-    else if (name === '/c') {
-      const cell = cellOf(text, cursor.type, cursor.style, shared);
+  walk(xml, {
+    // A row or cell without an address follows the previous one.
+    open: (name, attributes) => {
+      if (name !== 'c' && name !== 'row') return;
+      current = attributes();
+      if (current.r !== undefined) [row, column] = placeOf(current.r);
+      else [row, column] = name === 'c' ? [row, column + 1] : [row + 1, 0];
+    },
+    close: (name, text) => {
+      const cell = name === 'c' ? cellOf(text, current.t ?? 'n', Number(current.s ?? 0), shared) : '';
       if (cell !== '') store(cell);
-    } else if (name === 't') text += isPhonetic ? '' : textAfter(xml, to);
-    else if (name === 'row') {
-      cursor.row += 1;
-      moveTo(cursor, xml, from, to);
-      cursor.column = 0;
-    } else if (name === 'rPh' || name === '/rPh') isPhonetic = name === 'rPh' && xml[to - 1] !== '/';
-    else if (name === 'sheetData' || name === '/sheetData')
-      isWhole = name !== 'sheetData' || xml[to - 1] === '/';
+    },
   });
-  if (!isWhole) throw notAWorkbook();
   for (const cells of rows) while (cells.length < width) cells.push('');
   return rows;
 };

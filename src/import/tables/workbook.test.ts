@@ -35,9 +35,10 @@ it.each([
   ['<c t="s"><v>3</v></c>', '東京'],
   ['<c t="s"><v>4</v></c>', 'a & <b> é€ c'],
   ['<c t="inlineStr"><is><r><t>in</t></r><r><t><![CDATA[<line>]]></t></r></is></c>', 'in<line>'],
+  ['<c t="inlineStr"><is><t>&#128421; <!-- a -->x</t></is></c>', '🖥 x'],
   ['<c t="b"><v>0</v></c>', 'false'],
   ['<c><f t="shared" si="0">A2*2</f><v>1.5E3</v></c>', 1_500],
-  ["<c cm='1' t = 'str'><f>B1</f><v>007</v></c>", '007'],
+  ["<c cm='1' t='str'><f>B1</f><v>007</v></c>", '007'],
   ['<c t="e"><v>#REF!</v></c>', '#REF!'],
   ['<c s="1"><v>36526</v></c>', '2000-01-01'],
   ['<c s="2"><v>36526.5</v></c>', '2000-01-01'],
@@ -67,6 +68,8 @@ it.each([
   '<worksheet><sheetData><row><c><v>1</v></c></row>',
   '<worksheet><sheetData><row><c r="A1',
   inRow('<c t="s"><v>9</v></c>'),
+  inRow('<c><v>1</v></d><c><v>2</v></c>'),
+  inRow('<c t=s><v>0</v></c>'),
   inRow('<c r="A0"><v>1</v></c>'),
 ])('given the damaged sheet %s, then it is refused instead of read in part', (sheet) => {
   expect(() => rowsOf(sheet)).toThrow('The file is damaged');

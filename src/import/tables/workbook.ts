@@ -1,7 +1,14 @@
 /** Reads an Excel workbook, and stops as soon as it exceeds a limit. */
 import { Unzip, UnzipInflate } from 'fflate';
 import { checkTableLimit, UnreadableTableError, type Sheet } from './sheet.ts';
-import { attributeOf, dateStylesIn, notAWorkbook, rowsIn, sharedStringsIn, tagsIn } from './workbook-xml.ts';
+import {
+  dateStylesIn,
+  elementsIn,
+  notAWorkbook,
+  rowsIn,
+  sharedStringsIn,
+  unescaped,
+} from './workbook-xml.ts';
 
 export type WorkbookOptions = {
   /** Given the names of all sheets, returns those that are read as empty, without being unpacked. */
@@ -57,22 +64,22 @@ const [BOOK, LINKS] = ['xl/workbook.xml', 'xl/_rels/workbook.xml.rels'];
 
 /** Days from 1970 back to the day 0 of Excel. Workbooks of old Macs count from 1904. */
 const firstDayOf = (book: string): number =>
-  /^(1|true)$/.test(attributeOf(tagsIn(book, 'workbookPr')[0] ?? '', 'date1904')) ? -24_107 : -25_569;
+  /^(1|true)$/.test(elementsIn(book, 'workbookPr').at(0)?.date1904 ?? '') ? -24_107 : -25_569;
 
 const indexOf = (bytes: Uint8Array) => {
   const textOf = unpack(bytes, (part) => part === BOOK || part === LINKS);
   const book = textOf(BOOK) ?? '';
-  const links = tagsIn(textOf(LINKS) ?? '', 'Relationship').map((tag) => ({
-    id: attributeOf(tag, 'Id'),
-    type: attributeOf(tag, 'Type').split('/').at(-1),
-    part: attributeOf(tag, 'Target').replace(/^(\/?xl\/)?/, 'xl/'),
+  const links = elementsIn(textOf(LINKS) ?? '', 'Relationship').map(({ Id, Type = '', Target = '' }) => ({
+    id: Id,
+    type: Type.split('/').at(-1),
+    part: unescaped(Target).replace(/^(\/?xl\/)?/, 'xl/'),
   }));
   const byId = new Map(links.map((it) => [it.id, it]));
   const partOf = (type: string) => links.find((it) => it.type === type)?.part ?? `xl/${type}.xml`;
   // Skips sheets that are charts.
-  const sheets = tagsIn(book, 'sheet').flatMap((tag) => {
-    const link = byId.get(attributeOf(tag, '\\w+:id'));
-    return link?.type === 'worksheet' ? { name: attributeOf(tag, 'name'), part: link.part } : [];
+  const sheets = elementsIn(book, 'sheet').flatMap(({ name = '', ...others }) => {
+    const link = byId.get(Object.entries(others).find(([key]) => key.endsWith(':id'))?.[1]);
+    return link?.type === 'worksheet' ? { name: unescaped(name), part: link.part } : [];
   });
   // Sheets must not share a part, which would otherwise be read once for each of them.
   if (sheets.length === 0 || new Set(sheets.map(({ part }) => part)).size < sheets.length)

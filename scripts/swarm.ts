@@ -167,7 +167,7 @@ if (full > 0 && runs + pools > 0) console.log(`and ${full} full-size runs, from 
 
 if (sweeps > 1 || sweepMs > 0)
   console.log(
-    `sweeps from seed ${values.seed}-sweep-0; to repeat one: npm run sweep -- --sweeps 1 --seed SEED`,
+    `sweeps from seed ${values.seed}-sweep-0; to repeat one: npm run swarm -- --runs 0 --sweeps 1 --seed SEED`,
   );
 
 const began = performance.now();

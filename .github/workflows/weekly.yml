@@ -24,8 +24,8 @@ jobs:
           - npm run unit:thorough -- --shard 4/4
           # `npm test` installs the browser and builds the app.
           - npm test && MODE=thorough npm run e2e
-          - npm test && npm run e2e:one-file
-          - npm run sweep -- --sweep-minutes 60
+          - npm test && npm run e2e -- -c e2e/one-file
+          - npm run swarm -- --runs 0 --sweep-minutes 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -38,7 +38,7 @@ jobs:
       - run: ${{ matrix.command }}
 
   browsers:
-    name: npm run e2e:browsers
+    name: node scripts/browsers.mjs
     runs-on: ubuntu-24.04
     # The command installs Debian's Firefox and WebKit, which it can do only as root.
     container: node:24-bookworm
@@ -47,4 +47,4 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: npm run e2e:browsers
+      - run: node scripts/browsers.mjs

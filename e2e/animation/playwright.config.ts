@@ -1,4 +1,4 @@
-/** `npm run animation`: renews the pictures of the README and the manual, in the browser and server of the journeys. */
+/** `npm run e2e -- -c e2e/animation`: renews the pictures of the README and the manual, in the browser and server of the journeys. */
 import type { PlaywrightTestConfig } from '@playwright/test';
 import screens from '../screens/playwright.config.ts';
 

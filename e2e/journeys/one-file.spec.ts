@@ -1,4 +1,4 @@
-/** The main journey in the one file. `npm run e2e:one-file` tries its other features. */
+/** The main journey in the one file. `npm run e2e -- -c e2e/one-file` tries its other features. */
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { ONE_FILE, openFile, playUntil } from '../one-file.ts';

@@ -1,5 +1,5 @@
 /**
- * `npm run strips`: a film strip of each story and question with its sentences covered, to test whether the picture alone
+ * `npm run screenshots -- strips --workers 1`: a film strip of each story and question with its sentences covered, to test whether the picture alone
  * tells what happens. The names of the files give nothing away; `screenshots/strips-key.json` has the solutions.
  */
 import { createHash } from 'node:crypto';

@@ -1,4 +1,4 @@
-/** The pages, their pictures and the scenes of `npm run animation` belong together. */
+/** The pages, their pictures and the scenes of `npm run e2e -- -c e2e/animation` belong together. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, it } from 'vitest';

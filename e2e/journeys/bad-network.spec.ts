@@ -108,6 +108,9 @@ test('given each known failure of loading, when the network recovers, then the c
   const lab = new Lab(page);
   const failed = (file: RegExp) => network.requests.some((it) => it.fate !== 'passed' && file.test(it.file));
   const isLate = (file: string) => /^(assets\/library-view-|stories\/)/.test(file);
+  // On a busy machine, the first two steps last so long that the copy would already have this file.
+  const OF_HOSTS = /^assets\/hosts-view-.*\.css$/;
+  const isWithheld = (file: string) => isLate(file) || OF_HOSTS.test(file);
 
   await test.step('each file of the start fails at first', async () => {
     const OF_THE_START =
@@ -117,7 +120,7 @@ test('given each known failure of loading, when the network recovers, then the c
       attempts.set(file, (attempts.get(file) ?? 0) + 1);
       // A script has a second attempt at once, and the worker is started as a shared one first.
       const failures = /^assets\/(simulation\.worker|_virtual_first)/.test(file) ? 3 : 1;
-      return isLate(file) || (OF_THE_START.test(file) && attempts.get(file)! <= failures)
+      return isWithheld(file) || (OF_THE_START.test(file) && attempts.get(file)! <= failures)
         ? 'refused'
         : 'passed';
     });
@@ -128,11 +131,11 @@ test('given each known failure of loading, when the network recovers, then the c
   });
 
   await test.step('the code that opens a stored datacenter is refused at first', async () => {
-    network.treat((file) => (isLate(file) || file.startsWith('assets/resume-') ? 'refused' : 'passed'));
+    network.treat((file) => (isWithheld(file) || file.startsWith('assets/resume-') ? 'refused' : 'passed'));
     await leave(page);
     await page.goto(network.url);
     await page.getByText('The stored datacenter could not be opened').waitFor();
-    network.treat((file) => (isLate(file) ? 'refused' : 'passed'));
+    network.treat((file) => (isWithheld(file) ? 'refused' : 'passed'));
     await lab.clock.waitFor();
   });
 
@@ -142,7 +145,7 @@ test('given each known failure of loading, when the network recovers, then the c
       .getByRole('navigation', { name: 'Navigation' })
       .getByRole('link', { name: /^Hosts/ })
       .hover();
-    await expect.poll(() => failed(/^assets\/hosts-view-.*\.css$/)).toBe(true);
+    await expect.poll(() => failed(OF_HOSTS)).toBe(true);
     network.treat((file) => (isLate(file) ? 'refused' : 'passed'));
     await expectWhole(lab, ['Hosts']);
     await expect.poll(() => failed(/^assets\/library-view-/)).toBe(true);

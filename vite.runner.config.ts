@@ -1,15 +1,19 @@
-/** Bundles the headless runner and its packages for Node, for the package of Failover Lab. The engine and `shell` load on demand. */
+/** Bundles the headless runner and the server with their packages for Node, for the package of Failover Lab. The engine and `shell` load on demand. */
 import { defineConfig } from 'vite';
 
 export default defineConfig({
   publicDir: false,
   ssr: { noExternal: true },
   build: {
-    ssr: 'src/cli/terminal.ts',
+    ssr: true,
     outDir: 'dist-lab',
     target: 'node20.19',
     license: { fileName: 'licenses.md' },
     // Code that is shared with the page loads on demand what the runner has anyway.
-    rolldownOptions: { output: { entryFileNames: 'runner.js' }, checks: { ineffectiveDynamicImport: false } },
+    rolldownOptions: {
+      input: { runner: 'src/cli/terminal.ts', server: 'scripts/serve-lab.mjs' },
+      output: { entryFileNames: '[name].js' },
+      checks: { ineffectiveDynamicImport: false },
+    },
   },
 });

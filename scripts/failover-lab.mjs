@@ -1,9 +1,14 @@
 #!/usr/bin/env node
 /** The command of the installed package. It needs Node 20.19 and the files of the package, nothing else. */
 import { existsSync, readFileSync } from 'node:fs';
-import { serveLab } from './serve-lab.mjs';
 
 const runner = new URL('../dist-lab/runner.js', import.meta.url);
+const server = new URL('../dist-lab/server.js', import.meta.url);
+
+async function serveApp(args) {
+  const { serveLab } = await import(server);
+  return serveLab(args.filter((arg) => arg !== 'serve'));
+}
 
 async function runHeadless(args) {
   const { runInTerminal } = await import(runner);
@@ -18,7 +23,7 @@ const commands = {
   serve: {
     takes: '[--port 4173] [--host 127.0.0.1]',
     does: 'Serves the app and prints its address. This is the default command.',
-    start: (args) => serveLab(args.filter((arg) => arg !== 'serve')),
+    start: serveApp,
   },
   run: {
     takes: 'FILE [--until 30m] [--format text|ndjson] [--seed TEXT] [--set path=value …] [--state FILE]',

@@ -3,34 +3,16 @@
  * [--host 127.0.0.1] [--port 4173] [--base /deep/sub/path/] [--dir dist]
  */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { basename, extname, join, resolve, sep } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer, STATUS_CODES } from 'node:http';
+import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { gzipSync } from 'node:zlib';
+import compression from 'compression';
+import serveStatic from 'serve-static';
+import { pathToRead } from '../src/cli/typed-path.mjs';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-
-export const types = {
-  '.css': 'text/css; charset=utf-8',
-  '.gif': 'image/gif',
-  '.html': 'text/html; charset=utf-8',
-  '.ico': 'image/x-icon',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json; charset=utf-8',
-  '.map': 'application/json; charset=utf-8',
-  '.md': 'text/markdown; charset=utf-8',
-  '.mjs': 'text/javascript; charset=utf-8',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml; charset=utf-8',
-  '.txt': 'text/plain; charset=utf-8',
-  '.wasm': 'application/wasm',
-  '.webmanifest': 'application/manifest+json; charset=utf-8',
-  '.woff2': 'font/woff2',
-  '.yaml': 'application/yaml; charset=utf-8',
-};
-const compressible = /^(text\/|application\/(json|manifest|yaml|wasm)|image\/svg)/;
 
 const security = {
   'content-security-policy': [
@@ -109,77 +91,45 @@ function listen(server, host, port) {
 }
 
 function answerFrom(dir, base) {
-  const zipped = new Map();
+  const compress = compression();
+  const files = serveStatic(dir, {
+    fallthrough: false,
+    etag: false,
+    lastModified: false,
+    setHeaders: setCaching,
+  });
+  const mount = encodeURI(base.slice(0, -1));
   return (request, response) => {
-    const send = (status, headers, body) => {
-      response.writeHead(status, { ...security, ...headers });
-      response.end(request.method === 'HEAD' ? undefined : body);
+    const end = (status) => {
+      if (response.headersSent) response.destroy();
+      else
+        response
+          .writeHead(status, { 'cache-control': 'no-store', 'content-type': 'text/plain' })
+          .end(STATUS_CODES[status]);
     };
-    const say = (status, text) => send(status, { 'content-type': types['.txt'] }, `${text}\n`);
-
-    if (request.method !== 'GET' && request.method !== 'HEAD') return say(405, 'Only GET and HEAD.');
-    const path = readPath(request.url);
-    if (path === undefined) return say(400, 'Invalid path.');
-    if (path === '/favicon.ico') return send(204, {});
-    if (`${path}/` === base) return send(308, { location: base });
-    if (!path.startsWith(base)) return say(404, 'Not found.');
-    const file = fileFor(dir, path.slice(base.length));
-    if (!file && fileFor(dir, `${path.slice(base.length)}/`))
-      return send(308, { location: `./${encodeURIComponent(basename(path))}/` });
-    if (!file) return say(404, 'Not found.');
-
-    const content = readFileSync(file);
-    const tag = tagOf(content);
-    const type = types[extname(file)] ?? 'application/octet-stream';
-    const headers = {
-      'content-type': type,
-      'cache-control': cacheControl(file),
-      etag: tag,
-      vary: 'accept-encoding',
-    };
-    if (request.headers['if-none-match'] === tag) return send(304, headers);
-    if (compressible.test(type) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '')) {
-      const key = `${file} ${tag}`;
-      if (!zipped.has(key)) zipped.set(key, gzipSync(content));
-      const body = zipped.get(key);
-      return send(200, { ...headers, 'content-encoding': 'gzip', 'content-length': body.length }, body);
-    }
-    return send(200, { ...headers, 'content-length': content.length }, content);
+    response.setHeaders(new Headers(security));
+    const { url } = request;
+    if (url === '/favicon.ico') return end(204);
+    if (!`${url.split('?')[0]}/`.startsWith(`${mount}/`)) return end(404);
+    // serve-static looks `url` up in the folder, and adds the missing slash of a folder to `originalUrl`.
+    Object.assign(request, { originalUrl: url, url: url.slice(mount.length).replace(/^\/?/, '/') });
+    return compress(request, response, () => files(request, response, (error) => end(error.status ?? 500)));
   };
 }
 
 /**
- * The tag comes from the content, not from size and date: npm gives every file of a package the same date, and the
- * page of the next version often has the same size, so that a browser would keep the page of the version before.
+ * Files in assets/ have a hash of their content in their name; everything else is requested again. Its tag comes from
+ * the content, not from size and date: npm gives every file of a package the same date, and the page of the next version
+ * often has the same size, so that a browser would keep the page of the version before.
  */
-function tagOf(content) {
-  return `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 16)}"`;
-}
-
-function readPath(url) {
-  try {
-    return decodeURIComponent(new URL(url, 'http://localhost').pathname);
-  } catch {
-    return undefined;
-  }
-}
-
-/** The file a path means, or undefined; never one outside the folder, whatever links or dots say. */
-function fileFor(dir, path) {
-  const named = resolve(dir, `./${path.endsWith('/') || path === '' ? `${path}index.html` : path}`);
-  if (path.includes('\0') || !existsSync(named)) return undefined;
-  const real = realpathSync(named);
-  return real.startsWith(realpathSync(dir) + sep) && statSync(real).isFile() ? real : undefined;
-}
-
-/** Files in assets/ carry a hash of their content in their name; everything else is asked for anew. */
-function cacheControl(file) {
-  return /[\\/]assets[\\/].+-[\w-]{8}\.\w+$/.test(file) ? 'public, max-age=31536000, immutable' : 'no-cache';
+function setCaching(response, file) {
+  const isHashed = /[\\/]assets[\\/].+-[\w-]{8}\.\w+$/.test(file);
+  response.setHeader('cache-control', isHashed ? 'public, max-age=31536000, immutable' : 'no-cache');
+  if (!isHashed)
+    response.setHeader('etag', `W/"${createHash('sha256').update(readFileSync(file)).digest('base64url')}"`);
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
-  // `npm run serve`, in a checkout: the package does not have this file.
-  const { pathToRead } = await import('../src/cli/typed-path.mjs');
   const options = readOptions(process.argv.slice(2), pathToRead);
   if (!existsSync(join(options.dir, 'index.html'))) {
     console.error('The app is not built yet. Run "npm run build" first, or use "npm start".');

@@ -12,14 +12,16 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const served = async (page: string): Promise<string> => {
+const served = async (page: string, base = '/'): Promise<string> => {
   const dir = mkdtempSync(join(tmpdir(), 'failover-lab-serve-'));
   writeFileSync(join(dir, 'index.html'), page);
   mkdirSync(join(dir, 'manual'));
   writeFileSync(join(dir, 'manual', 'index.html'), 'The manual');
+  mkdirSync(join(dir, 'assets'));
+  writeFileSync(join(dir, 'assets', 'main-12345678.js'), ';'.repeat(2_000));
   // npm gives this date to every file of every package.
   utimesSync(join(dir, 'index.html'), 499_162_500, 499_162_500);
-  const { server, port } = await serve({ host: '127.0.0.1', port: 0, base: '/', dir });
+  const { server, port } = await serve({ host: '127.0.0.1', port: 0, base, dir });
   ends.push(() => {
     server.closeAllConnections();
     server.close();
@@ -30,7 +32,8 @@ const served = async (page: string): Promise<string> => {
 
 it('given a page from the package before, when the next one has the same size and date, then the browser gets the new page', async () => {
   const before = await fetch(await served('<p>1</p>'));
-  const headers = { 'if-none-match': before.headers.get('etag')! };
+  // As a browser reloads. Without `cache-control`, Node's `fetch` would add `no-cache`, which asks for the whole file.
+  const headers = { 'if-none-match': before.headers.get('etag')!, 'cache-control': 'max-age=0' };
   expect((await fetch(await served('<p>1</p>'), { headers })).status).toBe(304);
   expect(await (await fetch(await served('<p>2</p>'), { headers })).text()).toBe('<p>2</p>');
 });
@@ -40,6 +43,29 @@ it('given the address of a folder without its slash, then the browser is sent to
   const response = await fetch(`${address}manual`);
   expect([response.url, await response.text()]).toEqual([`${address}manual/`, 'The manual']);
   expect((await fetch(`${address}manuals`)).status).toBe(404);
+});
+
+it('given a script of the build, then it is compressed and cached for good, under the content policy', async () => {
+  const { headers } = await fetch(`${await served('')}assets/main-12345678.js`);
+  expect(Object.fromEntries(headers)).toMatchObject({
+    'content-type': 'text/javascript; charset=utf-8',
+    'content-encoding': 'gzip',
+    'cache-control': expect.stringContaining('immutable'),
+    'content-security-policy': expect.stringContaining("script-src 'self';"),
+  });
+});
+
+it.each([
+  ['my lab/ü/', 200, 'The page'],
+  ['my lab/ü?view=hosts', 200, 'The page'],
+  ['my lab/ü/manual', 200, 'The manual'],
+  ['my lab/ümanual/', 404, 'Not Found'],
+  ['index.html', 404, 'Not Found'],
+  ['my lab/ü/..%2Findex.html', 403, 'Forbidden'],
+  ['my lab/ü/%E0', 400, 'Bad Request'],
+])('given --base, when %s is requested, then the answer is %i', async (path, status, text) => {
+  const response = await fetch(`${await served('The page', '/my lab/ü/')}${path}`);
+  expect([response.status, await response.text()]).toEqual([status, text]);
 });
 
 it.each([

@@ -1,8 +1,8 @@
 /** Puts the manual into the build and on the development server, and tells the console the titles of its pages. */
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { contentType } from 'mime-types';
 import { build, type Plugin, type Rolldown } from 'vite';
-import { types } from '../serve.mjs';
 import { FOLDER } from './addresses.ts';
 import { filesOf, readManual, titlesOf, type Files, type Manual } from './manual.ts';
 
@@ -57,7 +57,7 @@ export const manual = (): Plugin => {
         if (!path.startsWith(FOLDER)) return next();
         allFiles().then((all) => {
           if (!all.has(path)) return response.writeHead(404).end('Not found.\n');
-          const type = types[extname(path) as keyof typeof types];
+          const type = contentType(extname(path)) || 'application/octet-stream';
           return response.writeHead(200, { 'content-type': type }).end(all.get(path));
         }, next);
       });

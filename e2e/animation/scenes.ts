@@ -346,3 +346,13 @@ picture('powershell', {}, async ({ page }) => {
     .waitFor();
   return page;
 });
+
+picture('view-script', {}, async ({ lab, dialog }) => {
+  await selectMachine(lab, 'VM-SQL01');
+  await lab.act(/^Migrate/);
+  await dialog.getByRole('radio').first().waitFor();
+  await dialog.getByRole('button', { name: 'View Script' }).click();
+  const script = dialog.getByRole('region', { name: /^Windows PowerShell/ });
+  await expect(script).toContainText('Move-VM');
+  return dialog;
+});

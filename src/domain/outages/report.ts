@@ -95,6 +95,8 @@ export type PresentStatus = {
   steps: ReportLine[];
   /** The forecast for the steps. Can be empty. */
   outlook: string;
+  /** `outlook` begins with a summary of the steps, so a full page can leave out their list. */
+  hasSummary?: boolean;
 };
 
 /** Why a history cannot be shared as a link. `not-repeatable`: replaying the actions would lead to another state. */

@@ -34,7 +34,7 @@ const spareIn = async ({ store, apiFetch, view }: Source): Promise<PresentStatus
 const stepsIn = async (
   { store, apiFetch, view }: Source,
   problems: readonly DatacenterProblem[],
-): Promise<Pick<PresentStatus, 'prospect' | 'steps' | 'outlook'>> => {
+): Promise<Pick<PresentStatus, 'prospect' | 'steps' | 'outlook' | 'hasSummary'>> => {
   const state = store.getState();
   const { planned, at } = state;
   if (planned.length > 0) {
@@ -53,7 +53,8 @@ const stepsIn = async (
     const { text, risk } = stage;
     return { text: when ? `${text} (${when})` : text, reason: risk ?? '', isEssential: risk !== null };
   });
-  return { prospect: toDoOf(state, problems, way).prospect, steps, outlook: wayBackForecastOf(way) };
+  const { prospect } = toDoOf(state, problems, way);
+  return { prospect, steps, outlook: wayBackForecastOf(way), hasSummary: true };
 };
 
 /** Reads the store before it awaits any answer, because a running simulation keeps changing. */

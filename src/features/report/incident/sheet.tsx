@@ -140,7 +140,7 @@ function OtherCauses({ texts }: { texts: readonly string[] }) {
   );
 }
 
-function Boxes({ problems, prospect, steps, outlook }: PresentStatus) {
+function Boxes({ problems, prospect, steps, outlook, hasSummary }: PresentStatus) {
   const hasAdvice = prospect.length + steps.length + outlook.length > 0;
   if (problems.length === 0 && !hasAdvice) return null;
   return (
@@ -152,7 +152,7 @@ function Boxes({ problems, prospect, steps, outlook }: PresentStatus) {
         </section>
       )}
       {hasAdvice && (
-        <section aria-label="What to do">
+        <section className={hasSummary ? 'report-summarized' : undefined} aria-label="What to do">
           <h4>What to do</h4>
           {prospect && (
             <p>

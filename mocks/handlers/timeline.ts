@@ -10,9 +10,9 @@ export const timeline = {
     const { at, datacenter } = found;
     return { body: { startsAt: datacenter.startsAt, run: datacenter.run, at } };
   },
-  outline: async ({ ask, query, view: { frozen } }) =>
+  outline: async ({ ask, query }) =>
     reversedPeriod(query.from ?? 0, query.to ?? Infinity) ?? {
-      body: await ask('outline', query, { ...LIVE_VIEW, frozen }),
+      body: await ask('outline', query, LIVE_VIEW),
     },
   jobAction: async ({ ask, params }) => {
     const found = await ask('jobAction', params);

@@ -150,17 +150,14 @@ export const readQuery = (
   const parameters = Map.groupBy(search, ([key]) => key);
   const twice = [...parameters].find(([key, { length }]) => !REPEATABLE.has(key) && length > 1);
   if (twice !== undefined) return bad('invalid-query', [givenTwice(shortened(twice[0]))]);
-  const frozen = operation.hasDowntime ? search.get('frozen') : null;
-  if (frozen !== null && frozen !== 'true' && frozen !== 'false')
-    return bad('invalid-query', [fieldErrorOf('frozen', frozen, 'true or false')]);
-  const ofView = [...VIEW_PARAMETERS, ...(operation.hasDowntime ? ['frozen'] : [])];
-  const known = [...(fieldsOf(operation.query) ?? []), ...ofView];
-  const read = readPart(operation.query, { name: 'query', value: rawQuery(parameters, ofView), known });
+  const known = [...(fieldsOf(operation.query) ?? []), ...VIEW_PARAMETERS];
+  const read = readPart(operation.query, {
+    name: 'query',
+    value: rawQuery(parameters, VIEW_PARAMETERS),
+    known,
+  });
   return read.ok
-    ? {
-        ok: true,
-        value: { query: read.value, view: { ...view.value, ...(frozen === 'true' && { frozen: true }) } },
-      }
+    ? { ok: true, value: { query: read.value, view: view.value } }
     : bad('invalid-query', read.faults);
 };
 

@@ -18,11 +18,6 @@ const view = {
   }),
 };
 
-const frozen = z.enum(['true', 'false']).optional().meta({
-  description:
-    'Count the time in which the I/O of a virtual machine was paused as downtime, as the console does. Default: `false`',
-});
-
 const HEADERS = {
   key: z.string().max(100).optional().meta({
     description: 'If a request is repeated with the same key, it gets the first response and changes nothing',
@@ -59,7 +54,7 @@ const described = (name: string, operation: Operation): ZodOpenApiOperationObjec
     summary,
     requestParams: {
       path: params,
-      query: z.object({ ...(query as z.ZodObject).shape, ...view, ...(operation.hasDowntime && { frozen }) }),
+      query: z.object({ ...(query as z.ZodObject).shape, ...view }),
       header: headersOf(name, operation),
     },
     // No body is read as an empty one.

@@ -11,13 +11,12 @@ import {
   NOT_TESTED,
   untestedText,
 } from '../domain/outages/contributors.ts';
-import type { ListedIncident } from '../domain/outages/outage-groups.ts';
+import type { ListedIncident } from '../domain/outages/incidents.ts';
 import { traceTime } from '../domain/outages/event-text.ts';
 import type { VmId } from '../domain/ids.ts';
 import { incidentText } from '../domain/outages/incident-text.ts';
 import { runToCompletion } from '../lib/slices.ts';
 import { currentIncident } from '../engine/answers/incident-list.ts';
-import { withFrozenTime } from '../engine/business/frozen-time.ts';
 import { nameIn } from '../engine/checks/names.ts';
 import { shownChecksum } from '../engine/kernel/shown-checksum.ts';
 import type { World } from '../engine/kernel/world.ts';
@@ -52,7 +51,7 @@ const otherCausesOf = (
  */
 export const diagnosisOf = (world: World, played: Played, format: 'text' | 'ndjson'): TraceLine[] => {
   const { problems, warnings, plan, orders } = describeDiagnosis(world);
-  const incident = runToCompletion(currentIncident(withFrozenTime(world)));
+  const incident = runToCompletion(currentIncident(world));
   const otherCauses = incident ? otherCausesOf(world, played, incident) : [];
   const names = (vms: readonly string[]) => vms.map((vm) => nameIn(world)(vm as VmId));
   const steps = plan.stages.map(

@@ -10,7 +10,6 @@ import type { BusinessImpact } from '../domain/services/business-impact.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import type { RecoveryStep } from '../domain/outages/recovery-plan.ts';
 import type { NodeAndHost } from '../domain/outages/removed.ts';
-import type { Freeze } from '../domain/records/outages.ts';
 import type { TimingProfileName } from '../domain/scenario.ts';
 import type { BranchInfo } from '../domain/replay/timeline.ts';
 import type { Leg } from '../domain/replay/leg.ts';
@@ -22,7 +21,7 @@ import type { SimMs } from '../domain/units.ts';
  * The branch and instant that a query is about. `current` is the running branch, `shown` the instant that the
  * requesting window shows. With `frozen`, time in which I/O was paused counts as downtime.
  */
-export type View = { branch: string; asOf: 'live' | 'shown' | SimMs; frozen?: boolean };
+export type View = { branch: string; asOf: 'live' | 'shown' | SimMs };
 export const LIVE: View = { branch: 'current', asOf: 'live' };
 
 /** A window's position in the history. */
@@ -120,8 +119,6 @@ export type Frame = Partial<Viewpoint> & {
   names?: [id: string, name: string][];
   /** Excludes virtual machines that are merely in transition. If omitted: unchanged, or healthy in a full frame. */
   diagnosis?: Diagnosis;
-  /** If omitted: unchanged, or none in a full frame. */
-  freezes?: readonly Freeze[];
   /** If omitted: unchanged, or none in a full frame. */
   overCommitted?: OverCommitted[];
   /** If omitted: unchanged, or none in a full frame. */

@@ -35,7 +35,7 @@ import type { ResourcePolicies } from '../domain/clusters/policies.ts';
 import type { HostDraw } from '../domain/hosts/power.ts';
 import type { EntityOf, Kind } from '../domain/records.ts';
 import type { Downtime, ExplainedOutage, ListedOutage } from '../domain/records/outages.ts';
-import type { ListedIncident, DescribedIncident } from '../domain/outages/outage-groups.ts';
+import type { ListedIncident, DescribedIncident } from '../domain/outages/incidents.ts';
 import type { Film } from '../domain/film/film.ts';
 import type { RecoveryStep, DescribedPlan } from '../domain/outages/recovery-plan.ts';
 import type { WaysAhead } from '../domain/outages/unattended.ts';

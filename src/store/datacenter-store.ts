@@ -7,14 +7,12 @@ import { createStore } from 'zustand/vanilla';
 import type { Customers } from '../domain/customers/customers.ts';
 import type { OverCommitted } from '../domain/clusters/reserve.ts';
 import { HEALTHY, type Diagnosis } from '../domain/diagnosis.ts';
-import { NO_FREEZES } from '../domain/outages/freezes.ts';
 import type { SimEvent } from '../domain/events.ts';
 import type { ShownExercise } from '../domain/learn/exercise.ts';
 import { NO_COUNTDOWNS, type Countdowns } from '../domain/machines/countdown.ts';
 import type { EntityOf, IdOf, Kind } from '../domain/records.ts';
 import { KINDS } from '../domain/records.ts';
 import type { RecoveryStep } from '../domain/outages/recovery-plan.ts';
-import type { Freeze } from '../domain/records/outages.ts';
 import type { BranchInfo } from '../domain/replay/timeline.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { DatacenterInfo, Frame, Impact, PacedPlayback, Viewpoint } from '../protocol/frames.ts';
@@ -37,8 +35,6 @@ export type DatacenterState = Viewpoint & {
   customers: Customers | null;
   /** What blocks clusters and virtual machines at this instant. */
   diagnosis: Diagnosis;
-  /** Views read them through `shownOutagesOf`. */
-  freezes: readonly Freeze[];
   overCommitted: OverCommitted[];
   countdowns: Countdowns;
   /** Null if frames omit it, in which case views query the API. */
@@ -88,7 +84,6 @@ export const createDatacenterStore = (): DatacenterStore =>
     datacenter: null,
     customers: null,
     diagnosis: HEALTHY,
-    freezes: NO_FREEZES,
     overCommitted: [],
     countdowns: NO_COUNTDOWNS,
     impact: null,

@@ -2,7 +2,6 @@
 import { HEALTHY } from '../domain/diagnosis.ts';
 import type { SimEvent } from '../domain/events.ts';
 import { NO_COUNTDOWNS } from '../domain/machines/countdown.ts';
-import { NO_FREEZES } from '../domain/outages/freezes.ts';
 import { KINDS, type EntityOf, type IdOf, type Kind } from '../domain/records.ts';
 import { same } from '../lib/same.ts';
 import { MAX_MIRRORED_EVENTS, type Frame } from '../protocol/frames.ts';
@@ -104,7 +103,6 @@ const optionalPartsOf = (state: DatacenterState, frame: Frame) => {
   return {
     customers: update(state.customers, frame.customers, null),
     diagnosis: update(state.diagnosis, frame.diagnosis, HEALTHY),
-    freezes: update(state.freezes, frame.freezes, NO_FREEZES),
     overCommitted: update(state.overCommitted, frame.overCommitted, []),
     countdowns: frame.countdowns ?? (frame.full ? NO_COUNTDOWNS : state.countdowns),
     impact: update(state.impact, frame.impact, null),

@@ -6,7 +6,7 @@ import type { Sliced } from '../lib/slices.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import type { Diagnoser } from '../engine/answers/diagnosis/diagnose.ts';
 import type { World } from '../engine/kernel/world.ts';
-import type { Impact, View } from '../protocol/frames.ts';
+import type { Impact } from '../protocol/frames.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
 
@@ -46,12 +46,7 @@ export type EngineParts = {
    * Answers a query. Like `stateHash` and `storedText`, it describes the instant of its first slice, though the engine
    * may run between slices.
    */
-  answer: <N extends WorldQueryName>(
-    engine: Engine,
-    name: N,
-    args: QueryArgs<N>,
-    view?: Pick<View, 'frozen'>,
-  ) => Sliced<Answer<N>>;
+  answer: <N extends WorldQueryName>(engine: Engine, name: N, args: QueryArgs<N>) => Sliced<Answer<N>>;
   /** All timed actions of the datacenter file, including its random faults. */
   timedActionsOf: (scenario: Scenario) => TimedAction[];
   runTimedAction: (engine: Pick<Engine, 'world' | 'order'>, action: TimedAction) => { ok: true } | Refusal;

@@ -44,7 +44,7 @@ export const answerQuery = async (
   { parts, clock }: { parts: EngineParts; clock: Clock },
   state: SessionState | null,
   transport: PlaybackState,
-  { name, args, view }: Query,
+  { name, args }: Query,
 ): Promise<Reply> => {
   if (!state) return no('no-datacenter', 'No datacenter is open.');
   const { engine, info, entries, crash } = state;
@@ -54,9 +54,8 @@ export const answerQuery = async (
   try {
     if (name === 'film' && isAtStart(state)) return { ok: true, value: null };
     if (name === 'film')
-      return { ok: true, value: await inSlices(clock, parts.answer(engine, name, gestureOf(state), view)) };
-    if (name !== 'state')
-      return { ok: true, value: await inSlices(clock, parts.answer(engine, name, args, view)) };
+      return { ok: true, value: await inSlices(clock, parts.answer(engine, name, gestureOf(state))) };
+    if (name !== 'state') return { ok: true, value: await inSlices(clock, parts.answer(engine, name, args)) };
     const commands = entries.map(({ entry }) => entry);
     const hash = await inSlices(clock, parts.stateHash(engine.world));
     return { ok: true, value: { datacenter, at, hash, transport, commands } };
@@ -78,8 +77,8 @@ export const takingTurns = () => {
     turns.set(key, { running });
     return running;
   };
-  return ({ name, args, view }: Query, answer: () => Promise<Reply>): Promise<Reply> => {
-    const key = JSON.stringify([name, args, view.frozen]);
+  return ({ name, args }: Query, answer: () => Promise<Reply>): Promise<Reply> => {
+    const key = JSON.stringify([name, args]);
     const turn = turns.get(key);
     return turn ? (turn.next ??= turn.running.then(() => start(key, answer))) : start(key, answer);
   };

@@ -2,6 +2,8 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
+import { pastStopsOf, stopOf } from '../domain/outages/freezes.ts';
+import type { Vm } from '../domain/records/virtual-machines.ts';
 import { HOUR } from '../domain/units.ts';
 import { runRecoveryPlans } from '../engine/testing/run-recovery-plans.ts';
 import type { Engine } from '../engine/wiring/core.ts';
@@ -70,11 +72,20 @@ const playOn = (engine: Engine, forMs: number, seed: string): string[] => {
 
 type Lab = Awaited<ReturnType<typeof openLab>>;
 
+/** Before version 43, the API listed only the stops of a machine or an application, without frozen time. */
+const withStopsOnly = (item: unknown): unknown => {
+  const record = item as Pick<Vm, 'outage' | 'pastOutages'>;
+  return 'pastOutages' in record
+    ? { ...record, outage: stopOf(record), pastOutages: pastStopsOf(record) }
+    : item;
+};
+
 /** By path, what the API answers today for the lists that it had then. */
 const listsOf = async (lab: Lab, { lists }: Released['shown']): Promise<Record<string, unknown[]>> => {
+  const hasFrozenTime = JSON.stringify(lists).includes('"frozenUntil"');
   const answers = Object.keys(lists).map(async (path) => {
     const { items } = await lab.json<{ items: unknown[] }>(`GET ${path}?limit=1000`);
-    return [path, items] as const;
+    return [path, hasFrozenTime ? items : items.map(withStopsOnly)] as const;
   });
   return Object.fromEntries(await Promise.all(answers));
 };

@@ -1,5 +1,6 @@
 /** What every new design takes over from the open datacenter: its machines, servers, services and figures. */
 
+import { stopOf } from '../../domain/outages/freezes.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import { guaranteedMB } from '../../domain/hosts/memory.ts';
 import { plannedMB } from '../../domain/hosts/proposed-memory.ts';
@@ -167,7 +168,7 @@ export const companyIn = (world: World, file: Scenario): Scenario => {
     guestClusters: Object.values(world.guestClusters).flatMap(
       ({ name, kind, quorumModel, members, lastActive, lun, outage }) =>
         // A datacenter file cannot describe a stopped guest cluster, so it is left out.
-        outage
+        stopOf({ outage })
           ? []
           : {
               name,

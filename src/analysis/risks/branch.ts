@@ -3,8 +3,8 @@
  * action marks the case as not played.
  */
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
-import { NO_FREEZES, othersWithFreezes, withFreezes } from '../../domain/outages/freezes.ts';
-import type { Outage, ShownOutage } from '../../domain/records/virtual-machines.ts';
+import { isFreeze } from '../../domain/outages/freezes.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { TimedAction } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -93,27 +93,25 @@ export class Branch {
   }
 
   /**
-   * Returns the outages that last beyond `at`, including frozen time. Live migration pauses are left out: load
+   * Returns the outages that last beyond `at`. Live migration pauses are left out: load
    * balancing causes those anyway.
    */
   gapsAfter(at: SimMs): AvailabilityGap[] {
     const { outages, guestClusters, history } = this.world;
     const open = this.changedMachines().flatMap(({ id, outage }) => (outage ? { ...outage, vm: id } : []));
-    // A freeze always ends, at the latest in an outage.
-    const freezes = (outages.freezes ?? NO_FREEZES).filter(({ to }) => to !== null);
-    const applicationFreezes = outages.applicationFreezes?.filter(({ to }) => to !== null);
     const isPause = ({ planned, to, because }: Outage) =>
       planned &&
       to !== null &&
       ['livePaused', 'vmotionPaused'].includes(eventOf(history, because)?.kind ?? '');
-    const all: (ShownOutage & { of: string })[] = [
-      ...withFreezes([...outages.past, ...open], freezes).map((it) => ({ ...it, of: it.vm })),
-      ...othersWithFreezes({ ...outages, applicationFreezes }).filter(({ role }) => role === undefined),
+    const all: (Outage & { of: string })[] = [
+      ...[...outages.past, ...open].map((it) => ({ ...it, of: it.vm })),
+      ...(outages.others ?? []).filter(({ role }) => role === undefined),
       ...Object.values(guestClusters).flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
     ];
+    // A freeze always ends, at the latest in a stop, so an open one says nothing yet.
     return all.flatMap((it) =>
-      (it.to ?? Infinity) > Math.max(at, it.from) && !isPause(it)
-        ? { of: it.of as AvailabilityGap['of'], from: it.from, to: it.to, isFreeze: it.frozenUntil === it.to }
+      (it.to ?? Infinity) > Math.max(at, it.from) && !isPause(it) && it.frozenUntil !== null
+        ? { of: it.of as AvailabilityGap['of'], from: it.from, to: it.to, isFreeze: isFreeze(it) }
         : [],
     );
   }

@@ -4,6 +4,7 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { LunId } from '../../domain/ids.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 
+import { stopOf } from '../../domain/outages/freezes.ts';
 import { riskAdviceFor, type Copies } from '../../domain/risks/advice.ts';
 import {
   longestMs,
@@ -43,7 +44,7 @@ const availableIn = ({ vms, guestClusters }: World): Set<string> =>
   new Set(
     [
       ...Object.values(vms).filter(isServing),
-      ...Object.values(guestClusters).filter(({ outage }) => outage === null),
+      ...Object.values(guestClusters).filter((cluster) => stopOf(cluster) === null),
     ].map(({ name }) => name),
   );
 

@@ -1,6 +1,7 @@
 /** Plays cases on copies of one datacenter. */
 
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import {
@@ -132,7 +133,7 @@ export class Testbed {
 
   #wasAvailable(id: AvailabilityGap['of']): boolean {
     const { vms, guestClusters } = this.world;
-    return id in vms ? isServing(vms[id]) : guestClusters[id]?.outage === null;
+    return id in vms ? isServing(vms[id]) : id in guestClusters && stopOf(guestClusters[id]) === null;
   }
 
   /**

@@ -5,7 +5,6 @@ import { contributorsIn, contributorTexts } from '../../domain/outages/contribut
 import type { Scenario, TimedAction } from '../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { outages } from '../../engine/answers/outage-list.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { createEngine } from '../../engine/engine.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
@@ -103,7 +102,7 @@ const played = (scenario: Scenario, faults: readonly Injection[]) => {
       recorder.order('injectFault', { fault });
     }
   });
-  const listed = runToCompletion(outages(withFrozenTime(engine.world), {})).outages;
+  const listed = runToCompletion(outages(engine.world, {})).outages;
   const named = () =>
     finished(proveCauses(history)).outages.map(({ vm, from, contributors }) => ({
       vm,

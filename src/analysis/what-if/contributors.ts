@@ -6,7 +6,7 @@ import { afterFreeze } from '../../domain/outages/freezes.ts';
 import { rootSentence } from '../../domain/outages/outage-cause.ts';
 import type { VmNames } from '../../domain/outages/report.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { rootEventOf } from '../../engine/answers/incident-list.ts';
+import { rootEventOf } from '../../engine/answers/outage-causes.ts';
 import { originsIn } from '../../engine/answers/outage-origin.ts';
 import { lifeIn } from '../../engine/business/services/defined.ts';
 import { nameIn } from '../../engine/checks/names.ts';

@@ -1,6 +1,7 @@
 /** Samples the diagnosis during a replay, to report afterward what kept each virtual machine down. */
 import type { TextContext } from '../../domain/diagnosis/wording.ts';
 import type { SimEventId, VmId } from '../../domain/ids.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import type { ReportPeriod, DowntimeReason } from '../../domain/outages/report.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { eventsSince } from '../../engine/kernel/history.ts';
@@ -122,7 +123,7 @@ export class ReasonTracker {
         ? Object.values(vms).map(({ id }) => id)
         : eventsSince(history, this.#unread).flatMap(({ ids }) => ids.vm ?? []);
     for (const vm of touched)
-      if (vms[vm]?.outage) this.#down.add(vm);
+      if (vm in vms && stopOf(vms[vm])) this.#down.add(vm);
       else this.#down.delete(vm);
     this.#unread = nextFact;
     this.#isStale = true;

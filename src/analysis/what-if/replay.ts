@@ -1,12 +1,11 @@
 /** Runs a history from its start, and can then seek to any instant. Refused actions are listed in the result. */
-import { NO_FREEZES, othersWithFreezes, withFreezes } from '../../domain/outages/freezes.ts';
 import type { RefusedAction } from '../../domain/replay/comparison.ts';
 import type { OtherOutage, PastOutage } from '../../domain/records/outages.ts';
-import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { buildWorld } from '../../engine/build.ts';
-import { withFrozenTime, openOutages } from '../../engine/business/frozen-time.ts';
+import { openOutages } from '../../engine/business/downtime.ts';
 import '../../engine/pool-rules.ts';
 import '../../engine/replica-rules.ts';
 import { lazyEngineParts } from '../../engine/wiring/lazy-rules.ts';
@@ -47,9 +46,8 @@ export function* runAsPart<T>(
   }
 }
 
-export type VmOutage = ShownOutage & Pick<PastOutage, 'vm' | 'deleted'>;
+export type VmOutage = Outage & Pick<PastOutage, 'vm' | 'deleted'>;
 export type ReplayRun = {
-  /** Like `outages`, the world counts frozen time as downtime. */
   world: World;
   outages: VmOutage[];
   /** The outages of guest cluster applications. */
@@ -58,7 +56,7 @@ export type ReplayRun = {
 };
 
 const applicationOutages = ({ outages, guestClusters }: World): OtherOutage[] => [
-  ...othersWithFreezes(outages).filter(({ of }) => Object.hasOwn(guestClusters, of)),
+  ...(outages.others ?? []).filter(({ of }) => Object.hasOwn(guestClusters, of)),
   ...Object.values(guestClusters).flatMap(({ id, outage }) => (outage ? { ...outage, of: id } : [])),
 ];
 
@@ -116,8 +114,8 @@ export class Replay {
       yield progress;
     }
     return {
-      world: withFrozenTime(world),
-      outages: withFreezes([...ended, ...openOutages(world)], world.outages.freezes ?? NO_FREEZES),
+      world,
+      outages: [...ended, ...openOutages(world)],
       applications: applicationOutages(world),
       refused: this.#refused.splice(0),
     };

@@ -2,7 +2,6 @@ import { KINDS } from '../../domain/records.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { createDiagnoser } from '../../engine/answers/diagnosis/diagnose.ts';
 import { impactIn } from '../../engine/answers/impact.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import type { PlaybackState } from '../../protocol/frames.ts';
 import type { SideFrame } from '../../protocol/what-if.ts';
 import { trackChangedAnswers, fullContent, removedNames, replayedInfo } from '../../replay/play/frames.ts';
@@ -28,7 +27,7 @@ export const createFrames = () => {
     const changes = engine.takeChanges();
     seq += 1;
     const diagnosis = diagnose(world, full ? null : changes.changed);
-    const impact = impactIn(withFrozenTime(world));
+    const impact = impactIn(world);
     const head = { branch: 'compared', seq, full, at: world.now, transport, diagnosis, impact };
     if (!full) {
       for (const { id } of Object.values(changes.changed).flat()) sent.delete(id);
@@ -36,7 +35,7 @@ export const createFrames = () => {
       return {
         ...head,
         ...changes,
-        ...newAnswers(world, changes.changed, changes.facts),
+        ...newAnswers(world, changes.changed),
         ...removedNames(world, changes.removed),
         datacenter: null,
       };

@@ -5,7 +5,6 @@ import { SIDES } from '../../domain/replay/comparison.ts';
 import type { Scenario, TimedAction } from '../../domain/scenario.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
 import { businessImpactIn } from '../../engine/answers/business-impact.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
@@ -31,7 +30,7 @@ const powerLoss = (host: string, at = 4 * SECOND): TimedAction => ({
 });
 
 const overviewOf = (world: World) => {
-  const { incident } = runToCompletion(businessImpactIn(withFrozenTime(world)));
+  const { incident } = runToCompletion(businessImpactIn(world));
   const waits = incident?.ending?.parts.filter(({ kind }) => kind !== 'slow') ?? [];
   return { ms: sumOf(waits, ({ ms }) => ms), cost: Math.round(incident?.cost ?? 0) };
 };

@@ -4,6 +4,7 @@
  */
 import type { Fault } from '../../domain/faults.ts';
 import type { ArrayId, HostId, LunId, SiteId, VmId } from '../../domain/ids.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import { isLocalDisks } from '../../domain/storage/local-disks.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { figuresIn } from '../../engine/business/money/figures.ts';
@@ -54,7 +55,7 @@ export const copiedIn = (world: World, site: SiteId | null): ArrayId[] =>
 
 /** Returns the arguments of the site failover, or null if no role is waiting for one, as after an automatic takeover. */
 export const siteFailoverOf = (world: World, site: SiteId | null) => {
-  const waits = (vm: VmId) => world.vms[vm].group !== null && world.vms[vm].outage?.planned === false;
+  const waits = (vm: VmId) => world.vms[vm].group !== null && stopOf(world.vms[vm])?.planned === false;
   return site !== null && lunsOf(world, copiedIn(world, site)).some((lun) => world.luns[lun].vms.some(waits))
     ? { site, to: null, forced: true, updateDns: true }
     : null;

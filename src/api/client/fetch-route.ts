@@ -57,8 +57,7 @@ export const fetchRoute = async <N extends OperationName>(
   if (gesture !== undefined) headers.set('Gesture', gesture);
   if (ifMatch !== undefined) headers.set('If-Match', ifMatch);
   if (route.hasBody) headers.set('Content-Type', 'application/json');
-  // Every view counts frozen time as downtime.
-  const search = queryOf(route.hasDowntime ? { ...query, frozen: 'true' } : query, view);
+  const search = queryOf(query, view);
   const response = await apiFetch(`${pathOf(route, params ?? {})}${search}`, {
     method: route.method,
     headers,

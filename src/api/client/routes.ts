@@ -2,13 +2,13 @@
 import type { Operation } from '../contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../contract/operations.ts';
 
-export type Route = Pick<Operation, 'method' | 'path'> & { hasBody: boolean; hasDowntime: boolean };
+export type Route = Pick<Operation, 'method' | 'path'> & { hasBody: boolean };
 
 export type Routes = Readonly<Record<OperationName, Route>>;
 
 export const ROUTES = Object.fromEntries(
-  Object.entries<Operation>(OPERATIONS).map(([name, { method, path, body, hasDowntime }]) => [
+  Object.entries<Operation>(OPERATIONS).map(([name, { method, path, body }]) => [
     name,
-    { method, path, hasBody: Boolean(body), hasDowntime: hasDowntime === true },
+    { method, path, hasBody: Boolean(body) },
   ]),
 ) as Routes;

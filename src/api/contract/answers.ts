@@ -3,7 +3,7 @@
  * of a run.
  */
 import type { MemoryState } from '../../domain/machines/dynamic-memory.ts';
-import type { ListedIncident, DescribedIncident } from '../../domain/outages/outage-groups.ts';
+import type { ListedIncident, DescribedIncident } from '../../domain/outages/incidents.ts';
 import type { Downtime } from '../../domain/records/outages.ts';
 import { REFUSALS } from '../../domain/refusals.ts';
 import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
@@ -32,10 +32,6 @@ export const whySchema = z
         memory: z.enum(['lost', 'shutDown', 'unknown']).optional().meta({
           description:
             'What became of the memory of the guest; omitted if it was kept. unknown: an earlier version stored the outage',
-        }),
-        frozenUntil: simMs.nullable().optional().meta({
-          description:
-            'With `frozen=true`, if the outage began with paused I/O: when that ended; null while it lasts',
         }),
         origin: z
           .array(eventSchema)
@@ -92,9 +88,7 @@ export const listedOutageSchema = z
     from: simMs,
     to: simMs.nullable().meta({ description: 'null while the virtual machine is unavailable' }),
     ms: simMs.meta({ description: 'Length of the downtime; during an outage, the downtime so far' }),
-    frozenMs: simMs
-      .optional()
-      .meta({ description: 'With `frozen=true`: how much of that the I/O was paused' }),
+    frozenMs: simMs.optional().meta({ description: 'How much of that the I/O was paused, if any' }),
     planned: z.boolean(),
     memory: z.enum(['kept', 'lost', 'shutDown', 'unknown']).meta({
       description:
@@ -110,7 +104,7 @@ export const incidentSchema = z
     from: simMs,
     to: simMs
       .nullable()
-      .meta({ description: 'null while one of its virtual machines or applications is unavailable' }),
+      .meta({ description: 'When the last person worked at full speed again; null while it lasts' }),
     planned: z.boolean(),
     vms: z.array(vmId),
     unavailable: z.array(vmId),

@@ -137,10 +137,7 @@ const drill = z.object({
   kind: z.literal('drill'),
   id: z.string().nullable().meta({ description: 'The id of a bundled drill' }),
   identity: z.string().meta({ description: 'A hash of its file' }),
-  format: z
-    .literal([2, 3, 4, 5, 6, 7])
-    .optional()
-    .meta({ description: 'Missing for a drill file of the first format' }),
+  format: z.literal(7).meta({ description: 'Every drill is converted to this format when it is read' }),
   learner: z.string().optional().meta({ description: 'Whose result a trainer has opened' }),
   title: z.string(),
   level: z.literal([1, 2, 3]),

@@ -38,10 +38,6 @@ export const periodCostSchema = entitySchema<PeriodCost>()({
     z.boolean(),
     'false if outages or slowness of the period are no longer known, so that the amount may be too low',
   ),
-  hasOthers: about(
-    z.boolean().optional(),
-    'Only without `from`: the amount includes downtime that is no part of the current incident',
-  ),
 });
 
 const design = entitySchema<DesignCost>()({
@@ -157,7 +153,6 @@ const plan = z.object({
 export const moneyOperations = {
   cost: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/cost',
     tag,
     summary: 'Cost of the downtime in a period; without one, of the current or last incident',

@@ -10,11 +10,6 @@ export type Operation = {
   params: z.ZodObject;
   /** The query parameters apart from `branch` and `asOf`, which every path accepts. */
   query: z.ZodType;
-  /**
-   * Set if the response reports downtime. Such an operation accepts the parameter `frozen`, which also counts paused
-   * I/O as downtime.
-   */
-  hasDowntime?: true;
   body: z.ZodType | null;
   /** Maximum size of the body in bytes. */
   maxBytes: number;

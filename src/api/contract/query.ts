@@ -5,8 +5,8 @@ import { OUTAGE_FIELDS, SERIES_DESCRIPTION, seriesKeySchema } from './answers.ts
 import { queryNumber } from './query-number.ts';
 import { z } from './schema.ts';
 
-/** The branch and the instant that a request is about; every path accepts both. For `frozen`, see `hasDowntime`. */
-export type View = { branch: string; asOf: 'live' | 'shown' | number; frozen?: boolean };
+/** The branch and the instant that a request is about; every path accepts both. */
+export type View = { branch: string; asOf: 'live' | 'shown' | number };
 export const LIVE_VIEW: View = { branch: 'current', asOf: 'live' };
 export const VIEW_PARAMETERS = ['branch', 'asOf'] as const;
 

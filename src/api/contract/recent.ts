@@ -51,7 +51,6 @@ const outageChart = z.object({
 export const recentOperations = {
   chronicle: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/chronicle',
     tag: 'Events',
     summary: 'The whole history as a timeline of at most 15 lanes and 10 events. A drill hides it',
@@ -59,7 +58,6 @@ export const recentOperations = {
   }),
   recentDowntime: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/recent/downtime',
     tag: 'Events',
     summary: 'When each virtual machine or service was not available in the last hour',
@@ -78,7 +76,6 @@ export const recentOperations = {
   }),
   recentFailures: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/recent/failures',
     tag: 'Events',
     summary:

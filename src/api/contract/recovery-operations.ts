@@ -289,7 +289,7 @@ const wayBack = z
           ended: described(z.array(z.string()), 'The ids of the faults and warnings that end'),
         })
         .nullable(),
-      'What happens if nobody acts; null if nothing is down or slow, or too much for a trial',
+      'The course without any action; null if no virtual machine is down or slow, or the datacenter is too large to play it',
     ),
     summary: described(z.string(), 'What the steps do'),
     text: described(z.string(), 'The summary with its figures, and what remains; empty without steps'),

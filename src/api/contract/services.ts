@@ -175,7 +175,6 @@ const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 export const serviceOperations = {
   services: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/services',
     tag,
     summary: 'Services, with their states, users and cost',
@@ -190,7 +189,6 @@ export const serviceOperations = {
   }),
   serviceTroubles: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/services/troubles',
     tag,
     summary: 'Services that are not Available, the worst first',
@@ -213,7 +211,6 @@ export const serviceOperations = {
   work: operation({
     method: 'GET',
     path: '/services/work',
-    hasDowntime: true,
     tag,
     summary: 'The share of work that has stopped, who waits for what, and until when',
     answer: { status: 200, schema: work },
@@ -221,14 +218,12 @@ export const serviceOperations = {
   businessImpact: operation({
     method: 'GET',
     path: '/services/impact',
-    hasDowntime: true,
     tag,
     summary: 'The business impact now, and the duration and cost of the incident that the console shows',
     answer: { status: 200, schema: businessImpact },
   }),
   serviceOutages: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/services/outages',
     tag,
     summary: 'Up to 200 outages of services in a period: the longest, or the newest of one service',

@@ -30,7 +30,7 @@ export const playbackStateSchema = z
   })
   .meta({ id: 'Transport' });
 
-/** The reply to a playback command. Its extra field is optional, so that replies of earlier versions stay valid. */
+/** The reply to a playback command. */
 export const playbackReplySchema = playbackStateSchema.extend({
   nothingDue: z
     .literal(true)

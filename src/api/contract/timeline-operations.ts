@@ -105,7 +105,6 @@ export const timelineOperations = {
   }),
   outline: operation({
     method: 'GET',
-    hasDowntime: true,
     path: '/timeline',
     tag,
     summary: 'Outages of each branch and marks of the current one, in more detail for a shorter period',

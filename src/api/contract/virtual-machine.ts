@@ -92,6 +92,9 @@ export const outageSchema = entitySchema<Outage>()({
   planned: z.boolean(),
   because: eventId,
   endedBy: eventId.nullable(),
+  frozenUntil: simMs.nullable().optional().meta({
+    description: 'If the outage began with paused I/O: when that ended; null while it lasts',
+  }),
 }).meta({ id: 'Outage' });
 
 /** A virtual hard disk without a parent. */

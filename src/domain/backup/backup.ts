@@ -1,5 +1,7 @@
 /** Backups of virtual machines from their hosts, and restores from them. */
 import type { FlowId, HostId, JobId, LunId } from '../ids.ts';
+import { stopOf } from '../outages/freezes.ts';
+import type { Outage } from '../records/virtual-machines.ts';
 import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
@@ -82,7 +84,7 @@ export const busyWithBackup = (work: Pick<BackupWork, 'stage'> | null): string |
 };
 
 type Stopped = {
-  readonly outage: { readonly from: SimMs } | null;
+  readonly outage: Outage | null;
   readonly phase: { readonly since: SimMs };
 };
 
@@ -92,5 +94,5 @@ type Stopped = {
  * (R-1623).
  */
 export const backupLoss = ({ outage, phase }: Stopped, { at }: Pick<Backup, 'at'>): CopyLoss => ({
-  workLostMs: Math.max(0, (outage?.from ?? phase.since) - at),
+  workLostMs: Math.max(0, (stopOf({ outage })?.from ?? phase.since) - at),
 });

@@ -91,9 +91,7 @@ export type ShownDrill = PublishedDrill & { outlook: DrillForecast; review: Revi
 
 export type ShownExercise = OpenLesson | ShownDrill;
 /** `format` is the number of the drill format, into which every drill is converted. */
-export type PublishedExercise =
-  | OpenLesson
-  | (PublishedDrill & { format?: 2 | 3 | 4 | 5 | 6 | 7 | undefined });
+export type PublishedExercise = OpenLesson | (PublishedDrill & { format: 7 });
 
 export const published = (shown: ShownExercise | null): PublishedExercise | null => {
   if (shown?.kind !== 'drill') return shown;

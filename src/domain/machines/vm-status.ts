@@ -1,4 +1,5 @@
 import type { FlowId, HostId, NodeId } from '../ids.ts';
+import { pastStopsOf, stopOf } from '../outages/freezes.ts';
 import type { Group } from '../records/groups.ts';
 import type { FileWork, Flow, Vm, VmPhase } from '../records/virtual-machines.ts';
 import type { SimMs } from '../units.ts';
@@ -127,7 +128,7 @@ export const wasColdBooted = (vm: Pick<Vm, 'coldBootAt'>, now: SimMs): boolean =
  * would otherwise seem to have caused the cold boot.
  */
 export const hasColdBootMark = (vm: Pick<Vm, 'coldBootAt' | 'outage' | 'pastOutages'>, now: SimMs): boolean =>
-  wasColdBooted(vm, now) && ((vm.outage ?? vm.pastOutages.at(0))?.from ?? 0) <= vm.coldBootAt!;
+  wasColdBooted(vm, now) && ((stopOf(vm) ?? pastStopsOf(vm).at(0))?.from ?? 0) <= vm.coldBootAt!;
 
 /** Whether a machine has been off or saved since the datacenter began, or since a test failover created it. */
 export const isNeverStarted = ({

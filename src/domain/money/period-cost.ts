@@ -7,14 +7,12 @@ export type PeriodCost = Cost & {
   from: SimMs;
   /** Services that recover after their virtual machines count until they are back, so this can be after the period. */
   to: SimMs;
-  /** How far `to` is after the end of the period. */
+  /** How long services were still recovering after their virtual machines. */
   recoveryMs: SimMs;
-  /** The current hourly cost; 0 while nothing is lost. During an incident, older slowness is excluded. */
+  /** The current hourly cost; 0 while nothing is lost. */
   perHour: number;
   /** The period reaches the present, and money is being lost. */
   isGrowing: boolean;
   /** false if part of the period's outages or slowness is no longer known, so the amount may be too low. */
   isComplete: boolean;
-  /** Only for the current incident: the amount includes downtime outside of it. */
-  hasOthers?: boolean;
 };

@@ -1,79 +1,58 @@
 /**
- * Counts frozen time as downtime. To the rules, a virtual machine whose I/O is paused still runs, so its record has no
- * outage, and traces and drill scores count none. Its users still wait, so every view reads outages through this file.
+ * Frozen time in outages. A virtual machine whose I/O is paused still runs, but its users wait, so its record has an
+ * outage. If the same fault then stops the machine, that outage continues. Figures of downtime read outages whole. Code
+ * that asks whether or since when something has stopped reads only the *stop*: the part after the frozen time.
  */
-import type { VmId } from '../ids.ts';
-import type { Freeze, OtherOutage, OutageLog } from '../records/outages.ts';
-import { MAX_PAST_OUTAGES, type Outage, type ShownOutage, type Vm } from '../records/virtual-machines.ts';
+import { MAX_PAST_OUTAGES, type Outage } from '../records/virtual-machines.ts';
+import type { SimMs } from '../units.ts';
 
-export const NO_FREEZES: readonly Freeze[] = [];
+/** A virtual machine, or the application of a guest cluster. */
+type Recorded = { readonly outage: Outage | null; readonly pastOutages: readonly Outage[] };
 
-const indexes = new WeakMap<object, Map<VmId, Freeze[]>>();
+/** Whether an outage consists of frozen time alone. */
+export const isFreeze = ({ to, frozenUntil }: Pick<Outage, 'to' | 'frozenUntil'>): boolean =>
+  frozenUntil === to;
 
-const byMachine = (freezes: readonly Freeze[]): Map<VmId, Freeze[]> => {
-  if (!indexes.has(freezes))
-    indexes.set(
-      freezes,
-      Map.groupBy(freezes, ({ vm }) => vm),
-    );
-  return indexes.get(freezes)!;
-};
+export const isFrozen = ({ outage }: Pick<Recorded, 'outage'>): boolean =>
+  outage !== null && isFreeze(outage);
 
-/** Extends an outage back to the start of the freeze that led to it. */
-const extended = <O extends Outage>(outage: O, own: readonly Freeze[] | undefined): O & ShownOutage => {
-  const before = own?.find(({ to, sequel }) => to === outage.from && sequel === 'sameCause');
-  return before ? { ...outage, from: before.from, frozenUntil: outage.from } : outage;
-};
-
-/** Any other freeze is a separate outage. */
-const separateFreezes = (freezes: readonly Freeze[]): (Freeze & ShownOutage)[] =>
-  freezes.flatMap((freeze) => (freeze.sequel === 'sameCause' ? [] : { ...freeze, frozenUntil: freeze.to }));
-
-const byEnd = (a: Outage, b: Outage): number =>
-  Number(a.to === null) - Number(b.to === null) || a.to! - b.to!;
-
-/** Returns the outages of any machines with their frozen time: in the order in which they ended, then those in progress. */
-export const withFreezes = <O extends Outage & { vm: VmId }>(
-  outages: readonly O[],
-  freezes: readonly Freeze[],
-): ((O | Freeze) & ShownOutage)[] => {
-  const index = byMachine(freezes);
-  return [
-    ...outages.map((outage) => extended(outage, index.get(outage.vm))),
-    ...separateFreezes(freezes),
-  ].sort(byEnd);
-};
-
-/** Returns the outages of guest clusters and servers, and the freezes of applications as further ones. */
-export const othersWithFreezes = ({
-  others = [],
-  applicationFreezes = [],
-}: Pick<OutageLog, 'others' | 'applicationFreezes'>): (OtherOutage & ShownOutage)[] => [
-  ...others,
-  ...applicationFreezes.map((freeze) => ({ ...freeze, frozenUntil: freeze.to })),
-];
-
-export type ShownOutages = { outage: ShownOutage | null; pastOutages: ShownOutage[] };
-
-/** Returns the recorded outages of a virtual machine, with their frozen time. */
-export const shownOutagesOf = (vm: Vm, freezes: readonly Freeze[]): ShownOutages => {
-  const own = byMachine(freezes).get(vm.id);
-  if (!own) return vm;
-  const recorded = [...vm.pastOutages.toReversed(), ...(vm.outage ? [vm.outage] : [])];
-  const all = [...recorded.map((outage) => extended(outage, own)), ...separateFreezes(own)]
-    .sort(byEnd)
-    .reverse();
-  return {
-    outage: all.find(({ to }) => to === null) ?? null,
-    pastOutages: all.filter(({ to }) => to !== null).slice(0, MAX_PAST_OUTAGES),
-  };
-};
-
-/**
- * Returns the part of an outage after its freeze, which the rules know and the events explain. A mere freeze is
- * returned unchanged.
- */
-export const afterFreeze = <O extends ShownOutage>(outage: O): O =>
-  typeof outage.frozenUntil === 'number' && outage.frozenUntil !== outage.to
+/** Returns the part of an outage after its frozen time, which the events explain. A mere freeze is returned unchanged. */
+export const afterFreeze = <O extends Outage>(outage: O): O =>
+  typeof outage.frozenUntil === 'number' && !isFreeze(outage)
     ? { ...outage, from: outage.frozenUntil }
     : outage;
+
+/** Returns the stop in progress, or null if the machine or application is available or merely frozen. */
+export const stopOf = ({ outage }: Pick<Recorded, 'outage'>): Outage | null =>
+  outage === null || isFreeze(outage) ? null : afterFreeze(outage);
+
+export const stopsAmong = <O extends Outage>(outages: readonly O[]): O[] =>
+  outages.flatMap((outage) => (isFreeze(outage) ? [] : afterFreeze(outage)));
+
+/** Returns the last stops, newest first. */
+export const pastStopsOf = ({ pastOutages }: Pick<Recorded, 'pastOutages'>): Outage[] =>
+  stopsAmong(pastOutages);
+
+/** Returns the last outages, newest first. Between the older stops that a record keeps, freezes may be missing. */
+export const recentOutagesOf = ({ pastOutages }: Pick<Recorded, 'pastOutages'>): Outage[] =>
+  pastOutages.slice(0, MAX_PAST_OUTAGES);
+
+/**
+ * Adds an outage to those of a record, which keeps the last outages and the last stops. Freezes displace no stop, because
+ * the checksum in saved files and links covers the stops.
+ */
+export const withEnded = (pastOutages: readonly Outage[], ended: Outage): Outage[] => {
+  const kept = [ended];
+  let stops = Number(!isFreeze(ended));
+  for (const one of pastOutages) {
+    if (!isFreeze(one)) stops += 1;
+    if (kept.length < MAX_PAST_OUTAGES || (!isFreeze(one) && stops <= MAX_PAST_OUTAGES)) kept.push(one);
+  }
+  return kept;
+};
+
+/** Returns since when users have waited without a break. A freeze that another cause ended is an outage of its own. */
+export const unavailableSince = ({ outage, pastOutages }: Recorded): SimMs | undefined => {
+  const last = pastOutages.at(0);
+  return last && isFreeze(last) && last.to === outage?.from ? last.from : outage?.from;
+};

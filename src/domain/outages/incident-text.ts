@@ -1,12 +1,12 @@
-/** A group of outages in one line, for the command line. */
+/** An incident in one line, for the command line. */
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../lib/format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
 import { countedText, NOT_PRICED } from '../money/amount-text.ts';
 import type { SimMs } from '../units.ts';
 import type { NameOf } from './event-text.ts';
-import type { DescribedIncident, InterruptedApplication } from './outage-groups.ts';
+import type { DescribedIncident, InterruptedApplication } from './incidents.ts';
 
-/** The time after the title is that of the first outage, which can be later than its cause. */
+/** The time after the title is that of the first wait, which can be later than its cause. */
 const titleOf = ({ planned, to }: DescribedIncident): string => {
   if (to === null) return planned ? 'Planned downtime since' : 'Incident since';
   return planned ? 'Last planned downtime began at' : 'Last incident began at';
@@ -47,7 +47,7 @@ const costOf = ({ to, cost }: DescribedIncident): string => {
   const { total, currency, isComplete, isGrowing } = cost;
   const amount = countedText(total, currency, isComplete);
   if (!isGrowing && total === 0 && isComplete) return `Cost: ${amount}, because ${NOT_PRICED}.`;
-  return `Cost${cost.hasOthers ? ' of several outages' : ''}${isGrowing || to === null ? ' so far' : ''}: ${amount}.`;
+  return `Cost${isGrowing || to === null ? ' so far' : ''}: ${amount}.`;
 };
 
 export const incidentText = (

@@ -1,7 +1,7 @@
 /** The steps of an outage, read from its events. */
 import type { SimEvent, SimEventName } from '../events.ts';
 import type { ClusterId, GroupId } from '../ids.ts';
-import type { Outage, Vm, ShownOutage } from '../records/virtual-machines.ts';
+import type { Outage, Vm } from '../records/virtual-machines.ts';
 import type { SimMs } from '../units.ts';
 import { afterFreeze } from './freezes.ts';
 
@@ -138,7 +138,7 @@ const recordedSteps = (
 /** `cluster` is that of the virtual machine, and can be left out if the events concern no other. */
 export const outageStepsOf = (
   vm: Vm,
-  outage: ShownOutage,
+  outage: Outage,
   events: readonly SimEvent[],
   cluster?: ClusterId,
 ): OutageStep[] => {

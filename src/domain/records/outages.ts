@@ -3,11 +3,11 @@ import type { SimEvent, SimEventName } from '../events.ts';
 import type { SimEventId, GuestClusterId, ServerId, VmId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import type { ServerRole } from './hardware.ts';
-import type { Outage, ShownOutage } from './virtual-machines.ts';
+import type { Outage } from './virtual-machines.ts';
 
 /**
- * The transitions that decide to which incident an outage belongs. They do not affect a run, so the state hash omits
- * them.
+ * What became of an outage while it lasted, for incidents and the diagnosis. It does not affect a run, so the state hash
+ * omits it.
  */
 export type OutageTransitions = {
   /** When an outage that began as planned turned into a failure. */
@@ -26,14 +26,7 @@ export type PastOutage = Outage &
     deleted?: true;
   };
 
-/** A period in which a virtual machine ran with its I/O paused. It does not affect a run, so the state hash omits it. */
-export type Freeze = Outage &
-  Pick<PastOutage, 'vm' | 'reasons'> & {
-    /** If the machine went down at the end of the freeze: whether the root cause was the same. */
-    sequel?: 'sameCause' | 'otherCause';
-  };
-
-export type ExplainedOutage = ShownOutage & {
+export type ExplainedOutage = Outage & {
   /** The stop of the cluster and the loss of quorum behind it, in order. `withContributors` adds earlier causes. */
   circumstances: SimEvent[];
   /** The causes that came while the virtual machine was unavailable. Only `withContributors` adds them. */
@@ -73,10 +66,8 @@ export type OutageLog = {
   dropped: Partial<Record<VmId, Downtime>>;
   /** Outages of guest clusters, added when they end, and of servers, added when they begin. */
   others?: OtherOutage[];
-  /** In the order in which they ended, and then those in progress. A change replaces the list, so that copies can share it. */
-  freezes?: readonly Freeze[];
-  /** When the application of a guest cluster was online, but waited for a disk. A change replaces the list. */
-  applicationFreezes?: readonly OtherOutage[];
+  /** The virtual machines that are frozen, so that no instant has to search for them. Left out if there are none. */
+  frozenVms?: VmId[];
   /** The transitions of the outages in progress. */
   turns?: Partial<Record<VmId, OutageTransitions>>;
   /** When each virtual machine that was unavailable at the start first became available. */

@@ -169,15 +169,11 @@ export type Outage = {
   endedBy: SimEventId | null;
   /** What happened to the guest's memory; left out if it was kept. `unknown`: stored by an older version. */
   memory?: 'lost' | 'shutDown' | 'unknown';
-};
-
-/** An outage as views count it, with frozen time. See `domain/outages/freezes.ts`. */
-export type ShownOutage = Outage & {
-  /** If the outage began with paused I/O: when that ended, or null while it lasts. */
+  /** If the outage began with paused I/O: when that ended, or null while it lasts. See `domain/outages/freezes.ts`. */
   frozenUntil?: SimMs | null;
 };
 
-/** How many ended outages a VM remembers. */
+/** How many ended outages a VM remembers, and how many stops. See `withEnded`. */
 export const MAX_PAST_OUTAGES = 4;
 
 export type Vm = {

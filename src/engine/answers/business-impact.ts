@@ -12,7 +12,7 @@ import { intervalsWithout } from '../../domain/services/intervals.ts';
 import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Sliced } from '../../lib/slices.ts';
-import { affectedMs, costOfIncident, lastIncidentIn } from '../business/incident-period.ts';
+import { affectedMs, costOfIncident, lastIncidentIn, isComplete } from '../business/incident-period.ts';
 import { amountsIn, moneyIn } from '../business/money/figures.ts';
 import { lossesIn, ofServices } from '../business/money/losses.ts';
 import { lifeIn, presentServices, servicesIn } from '../business/services/defined.ts';
@@ -72,7 +72,7 @@ function* endOfWait(world: World, all: Services, present: readonly ServiceInterv
 function* describedIncident(world: World, all: Services): Sliced<IncidentPeriod | null> {
   const found = yield* lastIncidentIn(world, all);
   if (!found) return null;
-  const { from, to, isOpen, hindrances, known } = found;
+  const { from, to, isOpen, hindrances } = found;
   return {
     from,
     to: isOpen ? null : to,
@@ -80,7 +80,7 @@ function* describedIncident(world: World, all: Services): Sliced<IncidentPeriod 
     planned: hindrances.every(({ planned }) => planned),
     hasUsers: hindrances.some(({ interval }) => interval),
     cost: hindrances.some(({ isPriced }) => isPriced) ? costOfIncident(world, all, found) : null,
-    isComplete: known.knownFrom <= from,
+    isComplete: isComplete(found),
     ending: isOpen ? null : yield* endingOf(world, found),
   };
 }

@@ -5,7 +5,6 @@
 import type { VmId } from '../../domain/ids.ts';
 import type { UsedService } from '../../domain/services/work.ts';
 import type { Sliced } from '../../lib/slices.ts';
-import { withFrozenTime } from '../business/frozen-time.ts';
 import { servicesAmong } from '../business/services/defined.ts';
 import type { World } from '../kernel/world.ts';
 import { workIn } from './work.ts';
@@ -27,6 +26,6 @@ const withoutSuffix = (services: UsedService[]): UsedService[] => {
 
 /** Returns the services that people use on these virtual machines. */
 export function* servicesOfDesign(world: World, vms: ReadonlySet<VmId>): Sliced<UsedService[]> {
-  const { services } = yield* workIn(withFrozenTime({ ...world, services: servicesAmong(world, vms) }));
+  const { services } = yield* workIn({ ...world, services: servicesAmong(world, vms) });
   return withoutSuffix(services.filter((service) => service.vms.some((id) => vms.has(id))));
 }

@@ -1,11 +1,11 @@
 /** Extends the waits of users into the future, by giving each open outage its expected end. */
 import { timeLeftMs } from '../../domain/machines/countdown.ts';
 import { isActive, isServing } from '../../domain/machines/vm-status.ts';
+import { isFrozen } from '../../domain/outages/freezes.ts';
 import { intervalsFrom, memoryMs, type MemberHistory } from '../../domain/services/intervals.ts';
 import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
 import type { Sliced } from '../../lib/slices.ts';
-import { withoutFrozenTime } from '../business/frozen-time.ts';
 import { memberHistoryIn } from '../business/services/evidence.ts';
 import type { World } from '../kernel/world.ts';
 import { migrationCountdowns } from './countdowns/migration.ts';
@@ -33,10 +33,9 @@ export const countdownEnds = (world: World): EndOf => {
 const lookAhead = createLookAhead();
 
 const isBack = (world: World, member: MemberId): boolean => {
-  const { vms, guestClusters, outages } = world;
+  const { vms, guestClusters } = world;
   if (Object.hasOwn(guestClusters, member)) return isApplicationUp(world, guestClusters[member].id);
-  const isFrozen = outages.freezes?.some(({ vm, to }) => to === null && vm === member);
-  return Object.hasOwn(vms, member) && isServing(vms[member]) && !isFrozen;
+  return Object.hasOwn(vms, member) && isServing(vms[member]) && !isFrozen(vms[member]);
 };
 
 /**
@@ -52,7 +51,7 @@ export const playedEnds = (world: World, members: readonly MemberId[]): EndOf =>
       until: world.now + HOUR,
       happens: (later: World) => isBack(later, name) || null,
     }));
-  const played = questions.length > 0 ? lookAhead(withoutFrozenTime(world), questions) : undefined;
+  const played = questions.length > 0 ? lookAhead(world, questions) : undefined;
   return (member) => {
     const end = ofCountdown(member);
     return end < Infinity ? end : Math.max(world.now + 1, played?.get(member) ?? Infinity);

@@ -3,14 +3,14 @@ import type { Stage, StageMark } from '../../domain/film/stages.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
 import type { IncidentEnding, IncidentPart } from '../../domain/services/business-impact.ts';
 import type { Sliced } from '../../lib/slices.ts';
-import type { AnyOutage } from '../business/frozen-time.ts';
+import type { AnyOutage } from '../business/downtime.ts';
 import { affectedMs, type FoundIncident, type Disruption } from '../business/incident-period.ts';
 import { machineOutages } from '../business/money/losses.ts';
 import { nameIn } from '../checks/names.ts';
 import { chainOf } from '../kernel/history.ts';
 import { originOf } from '../kernel/origin.ts';
 import type { World } from '../kernel/world.ts';
-import { causesIn } from './incident-list.ts';
+import { causesIn } from './outage-causes.ts';
 import { marksOfOutage, marksOfService } from './outage-stages.ts';
 
 type Mark = StageMark & { isOfMachine: boolean };
@@ -80,20 +80,21 @@ export const barOf = (world: World, incident: FoundIncident) => {
   };
 };
 
-/** Names the causes of the failures, or else of the planned downtime, or else of the first hindrance. */
-function* causeText(world: World, incident: FoundIncident, outageBehind: OutageBehind): Sliced<string> {
-  const behind = [...new Set(incident.hindrances.flatMap((it) => outageBehind(it) ?? []))];
-  const failures = behind.filter(({ planned }) => !planned);
-  if (behind.length > 0) return yield* causesIn(world)(failures.length > 0 ? failures : behind);
-  const { cause } = incident.hindrances[0].interval!;
-  if (cause.kind === 'slow') return `Work was slow because ${cause.pastReason}`;
-  return (
-    (cause.kind === 'down' && causeOf(chainOf(world.history, cause.because), nameIn(world))?.sentence) || ''
-  );
-}
+/** Returns a function that names the causes of the failures, or else of the planned downtime, or else of the first hindrance. */
+export const incidentCausesIn = (world: World) => {
+  const [outageBehind, causesOf, nameOf] = [outagesBehindIn(world), causesIn(world), nameIn(world)];
+  return function* (incident: FoundIncident): Sliced<string> {
+    const behind = [...new Set(incident.hindrances.flatMap((it) => outageBehind(it) ?? []))];
+    const failures = behind.filter(({ planned }) => !planned);
+    if (behind.length > 0) return yield* causesOf(failures.length > 0 ? failures : behind);
+    const { cause } = incident.hindrances[0].interval!;
+    if (cause.kind === 'slow') return `Work was slow because ${cause.pastReason}`;
+    return (cause.kind === 'down' && causeOf(chainOf(world.history, cause.because), nameOf)?.sentence) || '';
+  };
+};
 
 function* describe(world: World, incident: FoundIncident): Sliced<IncidentEnding> {
-  const cause = yield* causeText(world, incident, outagesBehindIn(world));
+  const cause = yield* incidentCausesIn(world)(incident);
   const { parts, machine } = barOf(world, incident);
   return { cause: cause && `${cause.replace(/\.$/, '')}.`, parts, machine };
 }

@@ -1,127 +1,144 @@
-/** Lists the groups of outages that the API and the command line call incidents, with their causes as text. */
-import { formatQuantity } from '../../lib/format/format.ts';
-import { waitIn, type ListedIncident, type DescribedIncident } from '../../domain/outages/outage-groups.ts';
-import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
-import type { ServiceInterval } from '../../domain/services/service.ts';
+/** Describes incidents for the API and the command line, with the machines and applications that they interrupted. */
+import type { VmId } from '../../domain/ids.ts';
+import { isFreeze } from '../../domain/outages/freezes.ts';
+import type { DescribedIncident, ListedIncident } from '../../domain/outages/incidents.ts';
+import { causesOf } from '../../domain/services/causes-text.ts';
 import { isUnavailable } from '../../domain/services/intervals.ts';
-import { mapInSlices, type Sliced } from '../../lib/slices.ts';
-import type { AnyOutage } from '../business/frozen-time.ts';
+import type { ServiceInterval } from '../../domain/services/service.ts';
+import type { SimMs } from '../../domain/units.ts';
+import { sumOf } from '../../lib/format/numbers.ts';
+import type { Sliced } from '../../lib/slices.ts';
 import {
-  allOutageGroups,
+  applicationOutages,
+  isCounted,
   isOfMachine,
   memberOfOutage,
-  outageGroupOf,
-  shownOutages,
-  type GroupedOutage,
-} from '../business/outage-groups.ts';
-import { periodCost } from '../business/money/cost.ts';
-import { expectedIntervals } from '../business/services/states.ts';
-import { nameIn } from '../checks/names.ts';
-import { chainOf } from '../kernel/history.ts';
-import type { World } from '../kernel/world.ts';
-import { explanationIn } from './outage-list.ts';
-import { originsIn } from './outage-origin.ts';
+  outageLengthOf,
+  type MemberOutage,
+} from '../business/downtime.ts';
+import {
+  intervalsOf,
+  lastIncidentIn,
+  latestIncidentsIn,
+  type Disruption,
+  type FoundIncident,
+} from '../business/incident-period.ts';
+import { incidentCost } from '../business/money/cost.ts';
+import { machineOutages } from '../business/money/losses.ts';
+import { servicesIn } from '../business/services/defined.ts';
+import { numberOf, type World } from '../kernel/world.ts';
+import { incidentCausesIn } from './incident-ending.ts';
+import { rootEventOf } from './outage-causes.ts';
 
 const INCIDENTS_LISTED = 1_000;
-const CAUSES_NAMED = 4;
 
-export const rootEventOf = (
-  history: World['history'],
-  { reasons, because }: Pick<AnyOutage, 'reasons' | 'because'>,
-): number => reasons?.[0] ?? chainOf(history, because)[0]?.id ?? 0;
+const keyOf = (outage: MemberOutage): string => `${memberOfOutage(outage)} ${outage.from}`;
 
-/** Returns the first outage of each fault or action. That of a machine is preferred, because it knows its cluster. */
-const firstOfEach = ({ history }: World, outages: readonly GroupedOutage[]): GroupedOutage[] => {
-  const byRoot = new Map<number, GroupedOutage>();
-  for (const outage of outages.toSorted(
-    (a, b) => Number(isOfMachine(b)) - Number(isOfMachine(a)) || a.because - b.because,
-  )) {
-    const root = rootEventOf(history, outage);
-    if (!byRoot.has(root)) byRoot.set(root, outage);
-  }
-  return [...byRoot.values()];
-};
+const keysBehind = ({ interval, outage }: Disruption): string[] =>
+  interval
+    ? causesOf(interval).flatMap((it) => (it.kind === 'down' ? `${it.member} ${it.since}` : []))
+    : [keyOf(outage)];
 
-/** Returns a function that describes the causes of some outages, which are all planned or all unplanned. */
-export const causesIn = (world: World) => {
-  const [nameOf, explain, originOf] = [nameIn(world), explanationIn(world), originsIn(world)];
-  return function* (outages: readonly GroupedOutage[]): Sliced<string> {
-    const firsts = yield* mapInSlices(firstOfEach(world, outages), (it) =>
-      isOfMachine(it)
-        ? explain(it)
-        : { chain: chainOf(world.history, it.because), planned: it.planned, circumstances: [] },
+/**
+ * Returns a function that finds the outages of an incident: those that held up work, and others of its kind that began
+ * during it or have the same root cause, such as that of a guest cluster's passive node.
+ */
+const outagesOfIncidentsIn = (world: World) => {
+  const all = [...machineOutages(world).filter((it) => isCounted(world, it)), ...applicationOutages(world)];
+  const byKey = new Map(all.map((it) => [keyOf(it), it]));
+  const rootOf = (outage: MemberOutage) => rootEventOf(world.history, outage);
+  return ({ from, to, isOpen, hindrances }: FoundIncident, planned: boolean): MemberOutage[] => {
+    const behind = new Set(hindrances.flatMap(keysBehind).flatMap((key) => byKey.get(key) ?? []));
+    const roots = new Set(Array.from(behind, rootOf));
+    const overlaps = (it: MemberOutage) => (isOpen || it.from < to) && (it.to ?? Infinity) > from;
+    return all.filter(
+      (it) =>
+        behind.has(it) ||
+        (it.planned === planned && overlaps(it) && (it.from >= from || roots.has(rootOf(it)))),
     );
-    const named = new Set(firsts.flatMap(({ chain }) => chain));
-    const origins = new Map(
-      (yield* mapInSlices(outages.filter(isOfMachine), originOf)).map((chain) => [chain[0], chain]),
-    );
-    const actions = [...origins].flatMap(([root, chain]) =>
-      root && !named.has(root) ? { chain, planned: true, circumstances: [] } : [],
-    );
-    const inOrder = [...firsts, ...actions].sort((a, b) => (a.chain[0]?.id ?? 0) - (b.chain[0]?.id ?? 0));
-    // An action that is listed among failures needs a whole sentence.
-    const descriptions = (yield* mapInSlices(inOrder, (it) =>
-      it.planned && !outages[0].planned
-        ? plannedCause(it.chain, nameOf)
-        : (outageCause(it.chain, it, nameOf) ?? []),
-    )).flat();
-    const causes = [...new Set(descriptions.map(({ sentence }) => sentence))];
-    const more = causes.length - CAUSES_NAMED;
-    const quorum = descriptions.findLast(({ sequel }) => sequel !== '')?.sequel.replace(/\.$/, '');
-    return [
-      ...causes.slice(0, CAUSES_NAMED),
-      ...(more > 0 ? [`Not listed: ${formatQuantity(more, 'later cause')}`] : []),
-      ...(quorum ? [causes.length > 1 ? 'The cluster also lost quorum' : quorum] : []),
-    ].join('. ');
   };
 };
 
+const isOpen = ({ to }: MemberOutage): boolean => to === null;
+
+const machinesOf = (outages: readonly MemberOutage[]): VmId[] =>
+  [...new Set(outages.filter(isOfMachine).map(({ vm }) => vm))].sort((a, b) => numberOf(a) - numberOf(b));
+
+/** Returns the current wait for one machine or application, with a freeze just before it, or else its whole downtime. */
+const waitOf = (world: World, own: readonly MemberOutage[]): SimMs => {
+  const open = own.find(isOpen);
+  const counted = open ? own.filter((it) => it === open || (isFreeze(it) && it.to === open.from)) : own;
+  return sumOf(counted, (it) => outageLengthOf(world, it));
+};
+
+/** Those that are still down come before those that are back, and failures before planned downtime. */
+const longestWait = (world: World, outages: readonly MemberOutage[]): SimMs => {
+  const open = outages.filter(isOpen);
+  const shown = open.length > 0 ? open : outages;
+  const isPlanned = shown.every(({ planned }) => planned);
+  const byMember = Map.groupBy(
+    outages.filter(({ planned }) => planned === isPlanned),
+    memberOfOutage,
+  );
+  return [...byMember.values()]
+    .filter((own) => open.length === 0 || own.some(isOpen))
+    .reduce((longest, own) => Math.max(longest, waitOf(world, own)), 0);
+};
+
 const listing = (world: World) => {
-  const causesOf = causesIn(world);
-  return function* (outages: readonly GroupedOutage[]): Sliced<ListedIncident> {
+  const [outagesOf, causeOf] = [outagesOfIncidentsIn(world), incidentCausesIn(world)];
+  return function* (incident: FoundIncident): Sliced<ListedIncident> {
     yield;
-    const incident = outageGroupOf(world, outages);
-    const { wait: _, ...group } = incident;
-    const outagesFrom = [...new Set(outages.map((one) => one.from))].sort((a, b) => a - b);
-    const waitMs = waitIn(incident, world.now);
-    return { ...group, cause: yield* causesOf(outages), waitMs, outagesFrom };
+    const planned = incident.hindrances.every((it) => it.planned);
+    const outages = outagesOf(incident, planned);
+    const ofMachines = outages.filter(isOfMachine);
+    const applications = Array.from(
+      Map.groupBy(
+        outages.flatMap((it) => (isOfMachine(it) ? [] : it)),
+        ({ guestCluster }) => guestCluster,
+      ),
+      ([guestCluster, own]) => ({
+        guestCluster,
+        isUnavailable: own.some(isOpen),
+        waitMs: waitOf(world, own),
+      }),
+    );
+    return {
+      from: incident.from,
+      to: incident.isOpen ? null : incident.to,
+      planned,
+      vms: machinesOf(outages),
+      unavailable: machinesOf(outages.filter(isOpen)),
+      ...(applications.length > 0 && { applications }),
+      cause: yield* causeOf(incident),
+      waitMs: longestWait(world, ofMachines.length > 0 ? ofMachines : outages),
+      outagesFrom: [...new Set(outages.map(({ from }) => from))].sort((a, b) => a - b),
+    };
   };
 };
 
 export function* incidents(world: World): Sliced<ListedIncident[]> {
+  const found = yield* latestIncidentsIn(world, servicesIn(world), INCIDENTS_LISTED);
   const list = listing(world);
   const listed: ListedIncident[] = [];
-  for (const outages of allOutageGroups(world).slice(0, INCIDENTS_LISTED)) listed.push(yield* list(outages));
+  for (const incident of found) listed.push(yield* list(incident));
   return listed;
 }
 
-/**
- * Returns a test of whether a service interval results from these outages. Unrelated ones, such as a migration or a
- * failed physical server, can overlap with an incident.
- */
-const resultsFrom = ({ history }: World, outages: readonly GroupedOutage[]) => {
-  const roots = new Set(outages.map((outage) => rootEventOf(history, outage)));
-  const byMember = Map.groupBy(outages, (it): string => memberOfOutage(it));
-  return ({ cause }: ServiceInterval): boolean => {
-    if (cause.kind !== 'down') return true;
-    const { member, since } = cause;
-    if (member.startsWith('server:')) return !outages[0].planned && roots.has(rootEventOf(history, cause));
-    return byMember.get(member)?.some(({ from }) => from === since) ?? false;
-  };
-};
-
 export function* currentIncident(world: World): Sliced<DescribedIncident | null> {
-  const { failure, planned } = shownOutages(world);
-  const outages = planned ?? failure;
-  if (outages === undefined) return null;
-  const cost = yield* periodCost(world, {});
-  const listed = yield* listing(world)(outages);
+  const services = servicesIn(world);
+  const found = yield* lastIncidentIn(world, services);
+  if (!found) return null;
+  const listed = yield* listing(world)(found);
   // A service that was already unavailable does not count as interrupted.
-  const until = cost.to + Number(cost.to === world.now);
-  const isResult = resultsFrom(world, outages);
-  const hit = (yield* expectedIntervals(world, cost.from, until, { contention: false })).stretches.filter(
-    (interval) =>
-      isUnavailable(interval) && interval.cause.since >= listed.outagesFrom[0] && isResult(interval),
+  const since = Math.min(listed.from, listed.outagesFrom.at(0) ?? Infinity);
+  // Nor does one that only the pause of a live migration interrupted.
+  const vms = new Set<string>(listed.vms);
+  const isListed = ({ cause }: ServiceInterval) =>
+    cause.kind !== 'down' || !cause.member.startsWith('vm:') || vms.has(cause.member);
+  const hit = intervalsOf({ ...found, to: found.to + Number(found.isOpen) }).filter(
+    (interval) => isUnavailable(interval) && interval.cause.since >= since && isListed(interval),
   );
+  const cost = yield* incidentCost(world, services, found);
   return { ...listed, services: [...new Set(hit.map(({ service }) => service))], cost };
 }

@@ -11,11 +11,11 @@ import {
 import type { Sliced } from '../../lib/slices.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { isCounted, withFrozenTime, openOutages, type AnyOutage } from '../business/frozen-time.ts';
+import { isCounted, openOutages, type AnyOutage } from '../business/downtime.ts';
 import { allEvents, chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { lanesOf, awayLanesOf } from './outage-lanes.ts';
-import { rootEventOf } from './incident-list.ts';
+import { rootEventOf } from './outage-causes.ts';
 import { isOnTimeline, momentOf, topicOf } from './moments.ts';
 import { fewGroups, outageGroupsOf, type RowOutages } from './outage-rows.ts';
 import { serviceDowntime } from './recent.ts';
@@ -133,5 +133,4 @@ function* retainedChart(world: World): Sliced<OutageChartData> {
 }
 
 /** Builds the chart from the events and outages that the running datacenter still retains. */
-export const presentOutageChart = (world: World, countsFrozen = true): Sliced<OutageChartData> =>
-  onSnapshot(world, (at) => retainedChart(countsFrozen ? withFrozenTime(at) : at));
+export const presentOutageChart = (world: World): Sliced<OutageChartData> => onSnapshot(world, retainedChart);

@@ -4,11 +4,11 @@ import type { VmId } from '../../domain/ids.ts';
 import { afterFreeze } from '../../domain/outages/freezes.ts';
 import { outageCause, plannedCause } from '../../domain/outages/outage-cause.ts';
 import type { Downtime, ListedOutage } from '../../domain/records/outages.ts';
-import type { Outage, ShownOutage } from '../../domain/records/virtual-machines.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { mapInSlices, type Sliced } from '../../lib/slices.ts';
 import type { Answer, QueryArgs, Why } from '../../protocol/queries.ts';
-import { openOutages, type AnyOutage } from '../business/frozen-time.ts';
+import { openOutages, type AnyOutage } from '../business/downtime.ts';
 import { chainOf, eventOf, eventsSince } from '../kernel/history.ts';
 import { addDowntime } from '../kernel/outages.ts';
 import type { World } from '../kernel/world.ts';
@@ -101,7 +101,7 @@ export function* outages(world: World, { vm, since = 0 }: QueryArgs<'outages'>):
 }
 
 /** Returns the outage that began at `from`, or by default the open or else the last one. */
-const chosen = (world: World, id: VmId, from: SimMs | undefined): ShownOutage | null => {
+const chosen = (world: World, id: VmId, from: SimMs | undefined): Outage | null => {
   // The machine's record also holds outages that took no time or that the list has dropped.
   const own = exists(world, id) ? world.vms[id].pastOutages : [];
   const all = [...outagesOf(world, id), ...own].sort(

@@ -2,7 +2,7 @@
 import { SIM_EVENTS, type SimEvent } from '../../domain/events.ts';
 import type { SimEventId } from '../../domain/ids.ts';
 import { DECIDES_TO_MOVE } from '../../domain/records/outages.ts';
-import type { AnyOutage } from '../business/frozen-time.ts';
+import type { AnyOutage } from '../business/downtime.ts';
 import { allEvents, chainOf, eventOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 

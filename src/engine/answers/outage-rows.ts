@@ -3,11 +3,16 @@ import type { OutageRow } from '../../domain/outages/outage-chart.ts';
 import { mapInSlices, type Sliced } from '../../lib/slices.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { outageLengthOf, type AnyOutage } from '../business/frozen-time.ts';
-import { applicationOutages, memberOfOutage, type GroupedOutage } from '../business/outage-groups.ts';
+import {
+  outageLengthOf,
+  applicationOutages,
+  memberOfOutage,
+  type AnyOutage,
+  type MemberOutage,
+} from '../business/downtime.ts';
 import { nameIn } from '../checks/names.ts';
 import type { World } from '../kernel/world.ts';
-import { causesIn, rootEventOf } from './incident-list.ts';
+import { causesIn, rootEventOf } from './outage-causes.ts';
 import { listedCauseIn } from './outage-list.ts';
 
 export type RowOutages = { cause: string; outages: AnyOutage[] };
@@ -47,7 +52,7 @@ export const fewGroups = (world: World, groups: readonly RowOutages[]): RowOutag
 
 export const outageRowOf = (
   world: World,
-  { cause, outages }: { cause: string; outages: readonly GroupedOutage[] },
+  { cause, outages }: { cause: string; outages: readonly MemberOutage[] },
 ): OutageRow => ({
   cause,
   planned: outages.every(({ planned }) => planned),

@@ -31,7 +31,7 @@ import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimSpan } from '../../domain/services/intervals.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { same } from '../../lib/same.ts';
-import type { AnyOutage } from '../business/frozen-time.ts';
+import type { AnyOutage } from '../business/downtime.ts';
 import { nameIn } from '../checks/names.ts';
 import { chainOf, eventOf, eventsSince } from '../kernel/history.ts';
 import { allOf } from '../kernel/small-tables.ts';

@@ -2,9 +2,7 @@
 import type { HostId, VmId } from '../../domain/ids.ts';
 import { packed } from '../../lib/packed.ts';
 import { runToCompletion, type Sliced } from '../../lib/slices.ts';
-import type { View } from '../../protocol/frames.ts';
 import type { Answer, MigrationTarget, QueryArgs, WorldQueryName } from '../../protocol/queries.ts';
-import { withFrozenTime } from '../business/frozen-time.ts';
 import { refuse } from '../checks/command-rule.ts';
 import { rivals } from '../cluster/groups/failover-policy.ts';
 import { guestIn } from '../manage/machines/connect.ts';
@@ -198,31 +196,14 @@ const quickAnswers = quick as QuickAnswers;
 
 type QueryTarget = Pick<Engine, 'world'>;
 
-/** The queries about downtime and its effect on services and money. */
-const OF_DOWNTIME: ReadonlySet<string> = new Set<WorldQueryName>([
-  'outages',
-  'why',
-  'incidents',
-  'currentIncident',
-  'recentDowntime',
-  'recentFailures',
-  'cost',
-  'work',
-  'businessImpact',
-  ...(Object.keys(serviceAnswers) as WorldQueryName[]),
-]);
-
-const viewFor = (name: WorldQueryName, world: World, countsFrozen: boolean): World =>
-  countsFrozen && OF_DOWNTIME.has(name) ? withFrozenTime(world) : world;
-
-/** Answers a query synchronously at the current instant, with the console's view. */
+/** Answers a query synchronously at the current instant. */
 export const answer = <N extends WorldQueryName>(
   { world }: QueryTarget,
   name: N,
   args: QueryArgs<N>,
 ): Answer<N> => {
-  const [inSlices, view] = [slowAnswers[name], viewFor(name, world, true)];
-  return inSlices ? runToCompletion(inSlices(view, args)) : quickAnswers[name](view, args);
+  const inSlices = slowAnswers[name];
+  return inSlices ? runToCompletion(inSlices(world, args)) : quickAnswers[name](world, args);
 };
 
 /** Like `answer`, but in slices, about the instant of the first slice. The engine may run between slices. */
@@ -230,11 +211,10 @@ export function* answerInSlices<N extends WorldQueryName>(
   { world }: QueryTarget,
   name: N,
   args: QueryArgs<N>,
-  { frozen: countsFrozen = false }: Pick<View, 'frozen'> = { frozen: true },
 ): Sliced<Answer<N>> {
   const inSlices = slowAnswers[name];
-  if (!inSlices) return quickAnswers[name](viewFor(name, world, countsFrozen), args);
-  const read = (at: World) => inSlices(viewFor(name, at, countsFrozen), args);
+  if (!inSlices) return quickAnswers[name](world, args);
+  const read = (at: World) => inSlices(at, args);
   // See `verdicts` for why it needs no snapshot.
   return yield* name === 'verdicts' ? read(world) : onSnapshot(world, read);
 }

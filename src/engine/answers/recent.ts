@@ -17,7 +17,7 @@ import type { ServiceInterval } from '../../domain/services/service.ts';
 import { isUnavailable } from '../../domain/services/intervals.ts';
 import { mapInSlices, type Sliced } from '../../lib/slices.ts';
 import type { QueryArgs } from '../../protocol/queries.ts';
-import { openOutages, type AnyOutage } from '../business/frozen-time.ts';
+import { openOutages, type AnyOutage } from '../business/downtime.ts';
 import { isPlanned } from '../business/services/outages.ts';
 import { expectedIntervals } from '../business/services/states.ts';
 import { countedAmong } from '../business/services/users.ts';
@@ -25,7 +25,7 @@ import { nameIn } from '../checks/names.ts';
 import { allEvents } from '../kernel/history.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
-import { rootEventOf } from './incident-list.ts';
+import { rootEventOf } from './outage-causes.ts';
 import { explanationIn } from './outage-list.ts';
 
 const outagesOnAxis = (world: World): AnyOutage[] => {

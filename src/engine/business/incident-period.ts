@@ -1,6 +1,6 @@
 /**
- * Defines the incident that the console shows: the time from the first person who waits to the last who works at full
- * speed again. The headline, the figures, the stage and the report all take their period from here.
+ * Defines an incident: the time from the first person who waits to the last who works at full speed again. The
+ * console, the API and the command line all take their period from here.
  */
 import { costByName, costOf } from '../../domain/money/cost.ts';
 import { isUnavailable, type SimSpan } from '../../domain/services/intervals.ts';
@@ -11,7 +11,7 @@ import { sumOf } from '../../lib/format/numbers.ts';
 import type { Sliced } from '../../lib/slices.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
-import { isCounted, pausesIn, type AnyOutage } from './frozen-time.ts';
+import { isCounted, pausesIn, type AnyOutage } from './downtime.ts';
 import { amountsIn, moneyIn } from './money/figures.ts';
 import { lossesIn, machineOutages } from './money/losses.ts';
 import { byServicesAt } from './services/defined.ts';
@@ -156,6 +156,42 @@ export function* lastIncidentIn(world: World, services: readonly Service[]): Sli
   return null;
 }
 
+/**
+ * Returns the incidents near an instant that end by `until`, and the start of the window in which it found them. The
+ * window grows until it cuts none of them.
+ */
+function* allAround(world: World, services: readonly Service[], at: SimMs, until: SimMs) {
+  for (let radius = DAY; ; radius *= 4) {
+    const window = { from: Math.max(0, at - radius), to: Math.min(until, at + radius) };
+    const found: FoundIncident[] = yield* incidentsIn(world, services, window);
+    const isCut =
+      (window.from > 0 && found.at(0)?.from === window.from) ||
+      (window.to < until && found.at(-1)?.to === window.to);
+    if (!isCut) return { found, from: window.from };
+  }
+}
+
+/** Returns the last incidents, newest first. It searches the same days as `lastIncidentIn`. */
+export function* latestIncidentsIn(
+  world: World,
+  services: readonly Service[],
+  count: number,
+): Sliced<FoundIncident[]> {
+  const latest: FoundIncident[] = [];
+  let until = world.now + 1;
+  for (let at: SimMs | undefined = world.now; at !== undefined && until > 0 && latest.length < count;) {
+    const { found, from } = yield* allAround(world, services, at, until);
+    latest.push(...found.reverse().slice(0, count - latest.length));
+    until = from;
+    at = lastEndBefore(world, until + 1);
+  }
+  return latest;
+}
+
+/** Whether all losses of an incident are known. Slowness at the first known instant may have begun earlier. */
+export const isComplete = ({ from, known: { knownFrom }, hindrances }: FoundIncident): boolean =>
+  hindrances[0].interval?.cause.kind === 'slow' && knownFrom > 0 ? knownFrom < from : knownFrom <= from;
+
 /** Returns the time within a span, by default the whole incident, in which anybody was affected. */
 export const affectedMs = (incident: FoundIncident, { from, to }: SimSpan = incident): SimMs => {
   let [ms, reached] = [0, from];
@@ -167,7 +203,7 @@ export const affectedMs = (incident: FoundIncident, { from, to }: SimSpan = inci
   return ms;
 };
 
-const intervalsOf = ({ from, to, known }: FoundIncident): ServiceInterval[] =>
+export const intervalsOf = ({ from, to, known }: FoundIncident): ServiceInterval[] =>
   known.stretches
     .map((it) => ({ ...it, from: Math.max(it.from, from), to: Math.min(it.to, to) }))
     .filter((it) => it.from < it.to);
@@ -193,6 +229,6 @@ export const sharesOfIncident = (
   return (name: string) => ({
     cost: costs.get(name) ?? 0,
     unavailableMs: sumOf(downs.get(name) ?? [], ({ from, to }) => to - from),
-    isComplete: !incident || incident.known.knownFrom <= incident.from,
+    isComplete: !incident || isComplete(incident),
   });
 };

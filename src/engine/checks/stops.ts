@@ -1,6 +1,7 @@
 /** The actions with which an administrator starts or stops a virtual machine. */
 import type { JobKind } from '../../domain/actions/job-labels.ts';
 import type { GroupId, VmId } from '../../domain/ids.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import { vmsOf } from '../cluster/resources/resource.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { noteTurn } from '../kernel/outages.ts';
@@ -21,5 +22,5 @@ export const STOPS: Partial<Record<JobKind, boolean>> = {
 export const noteStop = (ctx: Ctx, kind: JobKind, { vm, group }: { vm?: VmId; group?: GroupId }): void => {
   if (STOPS[kind] !== true) return;
   for (const id of vm ? [vm] : group ? vmsOf(ctx.world, group) : [])
-    if (ctx.world.vms[id].outage?.planned === false) noteTurn(ctx.world as World, id, 'stoppedAt');
+    if (stopOf(ctx.world.vms[id])?.planned === false) noteTurn(ctx.world as World, id, 'stoppedAt');
 };

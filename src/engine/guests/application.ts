@@ -6,12 +6,12 @@ import {
 } from '../../domain/clusters/guest-clusters.ts';
 import { APPS } from '../../domain/machines/guests.ts';
 import type { CauseId, VmId } from '../../domain/ids.ts';
-import { MAX_PAST_OUTAGES } from '../../domain/records/virtual-machines.ts';
+import { stopOf, withEnded } from '../../domain/outages/freezes.ts';
 import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
 import { activeNodeKey, noteUntilNow } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld } from '../kernel/context.ts';
-import { listOtherOutage } from '../kernel/outages.ts';
+import { listOtherOutage, continuedBy, endedNow } from '../kernel/outages.ts';
 import { timingOf } from '../kernel/timing.ts';
 import { numberOf, type World } from '../kernel/world.ts';
 import { newOutage } from '../records/virtual-machines.ts';
@@ -42,19 +42,29 @@ const restartMs = (world: ReadWorld, { kind }: ReadGuestCluster): SimMs => {
 export const isAnswering = ({ application, members }: ReadGuestCluster): boolean =>
   application.kind === 'online' && memberOf({ members }, application.on).silent === null;
 
+/** Ends the application's outage. A freeze that took no time is dropped. */
+export const endApplicationOutage = (ctx: Ctx, cluster: GuestCluster, endedBy: CauseId): void => {
+  const stop = stopOf(cluster);
+  const ended = endedNow(ctx.world, cluster.outage!, endedBy);
+  cluster.outage = null;
+  if (!stop && ended.from === ended.to) return;
+  cluster.pastOutages = withEnded(cluster.pastOutages, ended);
+  const restarted = stop !== null && cluster.application.since > stop.from;
+  listOtherOutage(ctx.world, { ...ended, of: cluster.id, ...(restarted && { memory: 'lost' }) });
+};
+
 /** Opens or closes the application's outage. A planned outage can turn into an unplanned one. */
 export const noteService = (ctx: Ctx, cluster: GuestCluster, because: CauseId, planned: boolean): void => {
   const { outage } = cluster;
-  if (!isAnswering(cluster)) {
-    if (outage === null) cluster.outage = newOutage({ from: ctx.world.now, planned, because });
-    else if (outage.planned && !planned) cluster.outage = { ...outage, planned, because };
-  } else if (outage !== null) {
-    const ended = { ...outage, to: ctx.world.now, endedBy: because };
-    cluster.pastOutages = [ended, ...cluster.pastOutages].slice(0, MAX_PAST_OUTAGES);
-    cluster.outage = null;
-    const restarted = cluster.application.since > outage.from;
-    listOtherOutage(ctx.world, { ...ended, of: cluster.id, ...(restarted && { memory: 'lost' }) });
-  }
+  const isStopped = stopOf(cluster) !== null;
+  if (isAnswering(cluster)) {
+    if (isStopped) endApplicationOutage(ctx, cluster, because);
+  } else if (!isStopped) {
+    const stop = newOutage({ from: ctx.world.now, planned, because });
+    const continued = outage && continuedBy((ctx.world as World).history, outage, stop);
+    if (outage && !continued) endApplicationOutage(ctx, cluster, because);
+    cluster.outage = continued ?? stop;
+  } else if (outage?.planned && !planned) cluster.outage = { ...outage, planned, because };
 };
 
 /** Sets the application's phase. Leaving `crashed` also ends the crash fault. */

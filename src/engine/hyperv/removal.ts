@@ -8,7 +8,7 @@ import { resourcesOf, vmsOf } from '../cluster/resources/resource.ts';
 import { endFaults } from '../hardware/ended-faults.ts';
 import type { Ctx } from '../kernel/context.ts';
 import { erase } from '../kernel/erase.ts';
-import { listOutage } from '../kernel/outages.ts';
+import { listOutage, endedNow } from '../kernel/outages.ts';
 import { shift } from '../kernel/series.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
@@ -95,7 +95,7 @@ export const removeVm = (ctx: Ctx, id: VmId, cause: CauseId, luns: readonly LunI
   const size = { vcpus, ramMB, load: load && { ...load }, integrationServices, arrays };
   const cluster = group === null ? undefined : world.groups[group].cluster;
   const owned = lunsOwnedBy(world, [id]);
-  if (outage) listOutage(world, id, { ...outage, endedBy: cause, deleted: true }, world.now);
+  if (outage) listOutage(world, id, { ...endedNow(world, outage, cause), deleted: true }, world.now);
   leaveCluster(ctx, id, cause);
   deleteFiles(ctx, id, cause);
   // The files of a copy whose replication was removed keep their space.

@@ -8,12 +8,7 @@ import { isBooted } from '../../domain/hosts/ping.ts';
 import { maxRunningVms } from '../../domain/versions/limits.ts';
 import { guaranteedMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { SimEventId, HostId, VmId } from '../../domain/ids.ts';
-import {
-  MAX_PAST_OUTAGES,
-  type GuestPhase,
-  type Vm,
-  type VmPhase,
-} from '../../domain/records/virtual-machines.ts';
+import type { GuestPhase, Vm, VmPhase, Outage } from '../../domain/records/virtual-machines.ts';
 import { POLICIES_2008, policiesOf } from '../../domain/clusters/policies.ts';
 import { can } from '../../domain/versions/versions.ts';
 import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
@@ -29,7 +24,7 @@ import { noteActivity } from '../kernel/activity-log.ts';
 import type { Ctx, ReadWorld, Rule } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';
 import { takeOut } from '../kernel/list.ts';
-import { listOutage, memoryAfter, unplan } from '../kernel/outages.ts';
+import { memoryAfter, unplan, continuedBy, endOutage } from '../kernel/outages.ts';
 import { shift } from '../kernel/series.ts';
 import type { World } from '../kernel/world.ts';
 import { PRIORITY } from '../kernel/priority.ts';
@@ -317,21 +312,21 @@ const watchStorage = (ctx: Ctx, vm: Vm, serves: boolean, because: SimEventId): v
     ctx.watchFreezes(because);
 };
 
+/** The only outage that an available machine can have is a freeze, which the stop continues or ends. */
+const beginOutage = (ctx: Ctx, vm: Vm, stop: Outage): void => {
+  const world = ctx.world as World;
+  const continued = vm.outage && continuedBy(world.history, vm.outage, stop);
+  if (vm.outage && !continued) endOutage(world, vm, stop.because);
+  vm.outage = continued ?? stop;
+};
+
 /** Opens and closes a VM's outages. A VM is available while it runs, its application is ready, and it is reachable. */
 const noteService = (ctx: Ctx, vm: Vm, served: boolean, because: SimEventId, planned: boolean): void => {
   const serves = isServing(vm);
   watchStorage(ctx, vm, serves, because);
-  if (served && !serves) vm.outage = newOutage({ from: ctx.world.now, planned, because });
-  else if (!served && serves && vm.outage) {
-    const ended = { ...vm.outage };
-    ended.to = ctx.world.now;
-    ended.endedBy = because;
-    listOutage(ctx.world as World, vm.id, ended, ctx.world.now);
-    const last = [ended];
-    for (const one of vm.pastOutages) if (last.length < MAX_PAST_OUTAGES) last.push(one);
-    vm.pastOutages = last;
-    vm.outage = null;
-  } else if (!served && serves) (ctx.world.outages.firstAvailable ??= {})[vm.id] = ctx.world.now;
+  if (served && !serves) beginOutage(ctx, vm, newOutage({ from: ctx.world.now, planned, because }));
+  else if (!served && serves && vm.outage) endOutage(ctx.world as World, vm, because);
+  else if (!served && serves) (ctx.world.outages.firstAvailable ??= {})[vm.id] = ctx.world.now;
   else if (vm.outage?.planned && (!planned || isUnplugged(vm))) {
     unplan(ctx.world as World, vm, planned ? emitStranded(ctx, vm, because) : because);
   }

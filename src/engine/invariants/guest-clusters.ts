@@ -1,5 +1,6 @@
 /** Invariants of guest clusters (section 6): membership, ownership of the application, and pending work. */
 import { GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import { conditionOf, guestVotes, isHeard, memberOf, membersIn, missedAt } from '../guests/member.ts';
 import { isAnswering } from '../guests/application.ts';
 import type { World } from '../kernel/world.ts';
@@ -40,7 +41,7 @@ const application = (world: World, cluster: Cluster): string[] => {
   const noDisk = cluster.diskTrouble?.state === 'failed' && GUEST_CLUSTERS[cluster.kind].sharedStorage;
   if (noDisk && it.kind === 'online')
     wrong.push(`G-02 the application of ${name} is online without its disk`);
-  if (isAnswering(cluster) !== (cluster.outage === null))
+  if (isAnswering(cluster) !== (stopOf(cluster) === null))
     wrong.push(`G-02 the outage of ${name} disagrees with its application`);
   return wrong;
 };

@@ -4,6 +4,7 @@ import { parentMB, guaranteedMB, vmMemoryMB } from '../../domain/hosts/memory.ts
 import { diskSlotOf } from '../../domain/machines/disk-slots.ts';
 import { adapterObstacle } from '../../domain/machines/vm-devices.ts';
 import { FILE_WORK, isServing, vmHost, waitsForStorage } from '../../domain/machines/vm-status.ts';
+import { isFrozen, stopOf } from '../../domain/outages/freezes.ts';
 import { VM_STATE_CLASSES } from '../../protocol/queries.ts';
 import { outgrowsFile, spaceForMemoryMB } from '../hyperv/memory-file.ts';
 import { assignedMB, balloonedMB, stateFileMB } from '../hyperv/memory.ts';
@@ -166,7 +167,8 @@ export const records: InvariantCheck = (world) => {
     if (vm.job !== null && world.jobs[vm.job]?.state !== 'running')
       wrong.push(`${vm.name} follows a job that has ended`);
     const serving = isServing(vm);
-    if (serving && vm.outage !== null) wrong.push(`${vm.name} serves and is out`);
+    if (serving && stopOf(vm) !== null) wrong.push(`${vm.name} serves and is out`);
+    if (!serving && isFrozen(vm)) wrong.push(`${vm.name} is frozen although it has stopped`);
     wrong.push(...[...tree(world, vm), ...diskSlots(vm)].map((it) => `I-27 ${vm.name} ${it}`));
     if (vm.fileWork !== null && !(vm.fileWork.flow in world.flows))
       wrong.push(`L-03 the files of ${vm.name} are worked on and nothing will end it`);

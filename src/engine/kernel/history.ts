@@ -185,9 +185,7 @@ const cut = (world: World, blocks: number): void => {
   const ids = [...needed];
   // The reasons of listed outages are kept without their causes: thousands of outages would otherwise retain most of
   // the history.
-  const { past, freezes = [] } = world.outages;
-  for (const listed of [past, freezes])
-    for (const { reasons } of listed) for (const id of reasons) if (id < from) ids.push(id);
+  for (const { reasons } of world.outages.past) for (const id of reasons) if (id < from) ids.push(id);
   // Eviction events hold the names of removed nodes.
   if (hasEvicted(world))
     for (const { id, kind } of allEvents(history)) if (kind === 'nodeEvicted' && id < from) ids.push(id);
@@ -204,12 +202,7 @@ export const RETAINED_NAMES = 2_000;
 const forgetNames = ({ removed, history, outages, jobs, migrations }: World): void => {
   const older = new Set(Object.keys(removed).slice(0, -RETAINED_NAMES));
   if (older.size === 0) return;
-  const records = [
-    ...outages.past,
-    ...(outages.freezes ?? []),
-    ...Object.values(jobs),
-    ...Object.values(migrations),
-  ];
+  const records = [...outages.past, ...Object.values(jobs), ...Object.values(migrations)];
   for (const naming of [...allEvents(history).map(({ ids }) => ids), ...records])
     for (const value of Object.values<unknown>(naming)) if (typeof value === 'string') older.delete(value);
   for (const id of older) delete removed[id];

@@ -42,9 +42,9 @@ type Subscriber = {
 export type FreezeWatch = {
   after: ReadonlySet<SimEventName>;
   /** Runs at the end of an instant in which one of the `after` events was emitted, or in which a machine is frozen. */
-  note: (world: World, lastEventId: SimEventId) => void;
+  note: (ctx: Ctx, lastEventId: SimEventId) => void;
   /** Runs after that, at the end of every instant of a datacenter that has a guest cluster. */
-  noteApplications: (world: World) => void;
+  noteApplications: (ctx: Ctx) => void;
 };
 
 /** The rules by name, the subscribers of each event, and the rule for each request. */
@@ -304,10 +304,10 @@ export const createKernel = (
   };
 
   const endInstant = (): void => {
-    if (storageEventId !== null || world.outages.freezes?.at(-1)?.to === null)
-      freezeWatch?.note(world, storageEventId ?? world.nextFact - 1);
+    if (storageEventId !== null || world.outages.frozenVms)
+      freezeWatch?.note(ctx, storageEventId ?? world.nextFact - 1);
     storageEventId = null;
-    if (world.nextId.guestCluster) freezeWatch?.noteApplications(world);
+    if (world.nextId.guestCluster) freezeWatch?.noteApplications(ctx);
   };
 
   const runUntil = (at: SimMs): void => {

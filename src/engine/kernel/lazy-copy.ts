@@ -88,12 +88,11 @@ const queueWith = (world: World, isWanted: (entry: QueueEntry) => boolean): Queu
  */
 export const copyNonTableParts = (world: World) => {
   const { history, outages, links: _, series: __, queue: ___, ...rest } = world;
-  const { past, freezes, applicationFreezes, dropped: ____, ...open } = outages;
-  const shared = { ...(freezes && { freezes }), ...(applicationFreezes && { applicationFreezes }) };
+  const { past, dropped: ____, ...open } = outages;
   const small = Object.entries(rest).filter(([name]) => !(KINDS as readonly string[]).includes(name));
   return {
     ...copy(Object.fromEntries(small)),
-    outages: { past: past.slice(), dropped: {}, ...shared, ...copy(open) },
+    outages: { past: past.slice(), dropped: {}, ...copy(open) },
     history: withEvents(history),
   };
 };

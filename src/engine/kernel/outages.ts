@@ -5,6 +5,7 @@
  */
 import type { SimEvent, SimEventName } from '../../domain/events.ts';
 import type { SimEventId, VmId } from '../../domain/ids.ts';
+import { isFreeze, withEnded } from '../../domain/outages/freezes.ts';
 import {
   DECIDES_TO_MOVE,
   type Downtime,
@@ -83,17 +84,44 @@ export const listOutage = (
   const turned = turns?.[vm];
   if (turned) delete turns[vm];
   if (to === outage.from) return;
-  const { from, planned, because, endedBy, memory, deleted } = outage;
+  const { from, planned, because, endedBy, memory, deleted, frozenUntil } = outage;
   const reasons = reasonEventsOf(world.history, because);
   // Most outages have no optional fields, and a literal is much faster than a spread.
   past.push(
-    (turned ?? memory ?? deleted)
+    (turned ?? memory ?? deleted ?? frozenUntil)
       ? { ...outage, ...turned, to, vm, reasons }
       : { from, to, planned, because, endedBy, vm, reasons },
   );
   if (past.length < Math.max(OUTAGES_LISTED, world.nextId.vm ?? 0) + DROP_BATCH_SIZE) return;
   for (const old of past.splice(0, DROP_BATCH_SIZE)) dropped[old.vm] = addDowntime(dropped[old.vm], old);
 };
+
+/** Returns an outage in progress as one that ends now. */
+export const endedNow = ({ now }: Pick<World, 'now'>, outage: Outage, endedBy: SimEventId): Outage => {
+  const ended = { ...outage };
+  ended.to = now;
+  ended.endedBy = endedBy;
+  if (isFreeze(outage)) ended.frozenUntil = now;
+  return ended;
+};
+
+/** Ends the outage of a virtual machine. A freeze that took no time is dropped. */
+export const endOutage = (world: World, vm: Vm, endedBy: SimEventId): void => {
+  const ended = endedNow(world, vm.outage!, endedBy);
+  vm.outage = null;
+  if (isFreeze(ended) && ended.from === world.now) return;
+  listOutage(world, vm.id, ended, world.now);
+  vm.pastOutages = withEnded(vm.pastOutages, ended);
+};
+
+const haveSameRoot = (history: History, a: SimEventId, b: SimEventId): boolean =>
+  chainOf(history, a).at(0)?.id === chainOf(history, b).at(0)?.id;
+
+/** Returns a freeze and the stop that ends it as one outage, or null if they do not have the same root cause. */
+export const continuedBy = (history: History, freeze: Outage, stop: Outage): Outage | null =>
+  freeze.from < stop.from && !stop.planned && haveSameRoot(history, freeze.because, stop.because)
+    ? { ...stop, from: freeze.from, frozenUntil: stop.from }
+    : null;
 
 export const listOtherOutage = ({ outages }: Pick<World, 'outages'>, outage: OtherOutage): void => {
   if ((outages.others ??= []).push(outage) > OUTAGES_LISTED) outages.others.shift();

@@ -14,6 +14,7 @@ import { COPY_KINDS, type CopyKind, type VmCopy } from '../../domain/backup/copi
 import { diskName } from '../../domain/machines/disk-slots.ts';
 import { isEncrypted, UNREADABLE } from '../../domain/machines/encryption.ts';
 import { flowFraction, isActive } from '../../domain/machines/vm-status.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import { recoveryPointTimesOf, workSince } from '../../domain/replica/log.ts';
 import { hasFormerPrimary } from '../../domain/replica/replica.ts';
 import { joinedFlaws, type CopyLoss, copyLossText } from '../../domain/replication/loss.ts';
@@ -43,7 +44,7 @@ export const datedClockIn = ({ datacenter, now }: ReadWorld) => ({
 type Lister = (world: ReadWorld, vm: Machine) => VmCopy[];
 
 const lossSince = (world: ReadWorld, vm: Machine, at: SimMs): CopyLoss =>
-  vm.outage === null && isActive(vm.phase) ? { workLostMs: world.now - at } : backupLoss(vm, { at });
+  stopOf(vm) === null && isActive(vm.phase) ? { workLostMs: world.now - at } : backupLoss(vm, { at });
 
 const isDestroyed = (world: ReadWorld, { luns }: Pick<Machine, 'luns'>): boolean =>
   luns.some((id) => world.arrays[world.luns[id].array].dataLost || world.luns[id].inPool?.state === 'lost');

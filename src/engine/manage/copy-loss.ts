@@ -4,6 +4,7 @@
  */
 import type { ArrayId, LunId } from '../../domain/ids.ts';
 import { diskName } from '../../domain/machines/disk-slots.ts';
+import { stopOf, stopsAmong } from '../../domain/outages/freezes.ts';
 import { isInSubnet } from '../../domain/replica/address.ts';
 import { twinOf } from '../../domain/replica/disks.ts';
 import { recoveryPointTimesOf, workSince } from '../../domain/replica/log.ts';
@@ -54,7 +55,7 @@ export const replicaFlaws = (world: ReadWorld, vm: Replicated): CopyFlaws =>
 /** Returns the work that the former primary lacks: everything done at the replica since the failover. */
 export const formerLoss = (world: ReadWorld, vm: Replicated): CopyLoss => ({
   ...replicaFlaws(world, vm),
-  workLostMs: Math.max(0, (vm.outage?.from ?? world.now) - vm.replica.lastFailover!.at),
+  workLostMs: Math.max(0, (stopOf(vm)?.from ?? world.now) - vm.replica.lastFailover!.at),
 });
 
 /** Returns the work that only the former primary has: that lost in the failover, plus its later writes. */
@@ -77,13 +78,14 @@ export const pointsNow = (world: ReadWorld, vm: Replicated): (CopyLoss & { at: S
   }));
 };
 
-export const outagesOf = ({ outages }: ReadWorld, vm: Machine) =>
-  [...outages.past.filter((it) => it.vm === vm.id), vm.outage ?? []].flat();
+/** A frozen guest still holds what its users have entered, so only stops interrupt their work. */
+export const stopsOf = ({ outages }: ReadWorld, vm: Machine) =>
+  stopsAmong([...outages.past.filter((it) => it.vm === vm.id), vm.outage ?? []].flat());
 
 /** Returns how long users have worked with a virtual machine since an instant. One that was never available has no work. */
 export const workDoneSince = (world: ReadWorld, vm: Machine, since: SimMs): SimMs => {
   const { outages, now } = world;
-  const own = outagesOf(world, vm);
+  const own = stopsOf(world, vm);
   const start = Math.max(since, outages.firstAvailable?.[vm.id] ?? 0);
   if (own.length === 0 && !isServing(vm)) return 0;
   return now - start - sumOf(own, ({ from, to }) => Math.max(0, (to ?? now) - Math.max(from, start)));

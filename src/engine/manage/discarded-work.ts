@@ -10,7 +10,7 @@ import { SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { eventOf, eventsSince, type History } from '../kernel/history.ts';
-import { outagesOf, pointsNow, workDoneSince } from './copy-loss.ts';
+import { pointsNow, stopsOf, workDoneSince } from './copy-loss.ts';
 import type { Machine, Replicated } from './replica/ends.ts';
 import { clockIn } from './replica/record.ts';
 
@@ -68,7 +68,7 @@ const startOfWork = (
   );
   const gaps = [
     ...periods.slice(1).map(({ from }, i) => ({ from: periods[i].to, to: from })),
-    ...outagesOf(world, vm).map(({ from, to }) => ({ from, to: to ?? at })),
+    ...stopsOf(world, vm).map(({ from, to }) => ({ from, to: to ?? at })),
   ];
   let [start, leftMs] = [at, Number(data!.workLostMs)];
   for (const { from, to } of gaps.toSorted((a, b) => b.to - a.to)) {

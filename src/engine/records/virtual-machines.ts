@@ -122,8 +122,12 @@ export const newOutage = (input: RecordInput<Outage, 'from' | 'planned' | 'becau
   planned: input.planned,
   because: input.because,
   endedBy: input.endedBy ?? null,
+  ...(input.frozenUntil !== undefined && { frozenUntil: input.frozenUntil }),
   ...(input.memory && { memory: input.memory }),
 });
+
+export const newFreeze = (from: Outage['from'], because: Outage['because']): Outage =>
+  newOutage({ from, planned: false, because, frozenUntil: null });
 
 type MigrationFields = 'id' | 'vm' | 'group' | 'job' | 'from' | 'to' | 'live' | 'drawn' | 'predicted';
 

@@ -14,6 +14,7 @@ import { chainOf, eventOf, historyOf, type History } from '../kernel/history.ts'
 import { listOutage, memoryAfter } from '../kernel/outages.ts';
 import type { QueueEntry, World } from '../kernel/world.ts';
 import { commonForm, type StoredWorld } from './form.ts';
+import { withFrozenTimeInOutages } from './frozen-time.ts';
 import { withGuestPast } from './guest-past.ts';
 import type { Note } from '../../domain/connect/note.ts';
 
@@ -177,6 +178,7 @@ const UPGRADES: Record<number, (stored: never) => { version: number }> = {
   30: withGuestPast,
   31: fromVersion31,
   37: fromVersion37,
+  42: withFrozenTimeInOutages,
 };
 
 /**

@@ -1,15 +1,17 @@
 /**
- * Records when the application of a guest cluster was online, but waited for a disk. Its nodes still exchange
- * heartbeats, so the guest cluster records no outage, although its users wait.
+ * Opens and closes the outages in which the application of a guest cluster is online, but waits for a disk. Its nodes
+ * still exchange heartbeats, so no rule of the guest cluster notices them.
  */
 import { GUEST_CLUSTERS } from '../../domain/clusters/guest-clusters.ts';
 import type { SimEventId } from '../../domain/ids.ts';
-import type { OtherOutage } from '../../domain/records/outages.ts';
+import { isFrozen, stopOf } from '../../domain/outages/freezes.ts';
 import { isInTakeover, takeoverOf } from '../checks/stalls.ts';
+import { endApplicationOutage } from '../guests/application.ts';
 import type { ReadGuestCluster } from '../guests/member.ts';
-import { OUTAGES_LISTED } from '../kernel/outages.ts';
+import type { Ctx } from '../kernel/context.ts';
 import { readAll } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
+import { newFreeze } from '../records/virtual-machines.ts';
 
 /** Returns the event since which the shared disk holds its I/O, if it does. */
 const holdOfDisk = (world: World, { kind, lun, diskTrouble }: ReadGuestCluster): SimEventId | undefined => {
@@ -20,38 +22,21 @@ const holdOfDisk = (world: World, { kind, lun, diskTrouble }: ReadGuestCluster):
 
 /** Returns the event that froze the application: through the disks of its active node, or through the shared one. */
 const holdOf = (world: World, cluster: ReadGuestCluster): SimEventId | undefined => {
-  const { application, outage } = cluster;
-  if (application.kind !== 'online' || outage) return undefined;
-  const { freezes } = world.outages;
-  const ofNode =
-    freezes?.at(-1)?.to === null
-      ? freezes.findLast(({ vm, to }) => vm === application.on && to === null)
-      : undefined;
-  return ofNode?.because ?? holdOfDisk(world, cluster);
+  const { application } = cluster;
+  if (application.kind !== 'online') return undefined;
+  const node = world.outages.frozenVms && world.vms[application.on];
+  return node && isFrozen(node) ? node.outage!.because : holdOfDisk(world, cluster);
 };
 
 /** To be called at the end of an instant, after the freezes of virtual machines have been recorded. */
-export const noteApplicationFreezes = (world: World): void => {
-  const { now, outages } = world;
+export const noteApplicationFreezes = (ctx: Ctx): void => {
+  const world = ctx.world as World;
   for (const cluster of readAll(world.guestClusters)) {
-    const all = outages.applicationFreezes ?? [];
-    const open = all.findLast(({ of }) => of === cluster.id);
+    if (stopOf(cluster)) continue;
     const because = holdOf(world, cluster);
-    if (open?.to === null && because === undefined) {
-      const endedBy = cluster.outage?.because ?? world.nextFact - 1;
-      // A freeze that began and ended in the same instant is dropped.
-      const ended = open.from < now ? [{ ...open, to: now, endedBy }] : [];
-      outages.applicationFreezes = [...all.filter((it) => it !== open), ...ended].slice(-OUTAGES_LISTED);
-    } else if (open?.to !== null && because !== undefined) {
-      const begun: OtherOutage = {
-        of: cluster.id,
-        from: now,
-        to: null,
-        planned: false,
-        because,
-        endedBy: null,
-      };
-      outages.applicationFreezes = [...all, begun];
-    }
+    if (isFrozen(cluster) && because === undefined)
+      endApplicationOutage(ctx, ctx.edit('guestClusters', cluster.id), world.nextFact - 1);
+    else if (!isFrozen(cluster) && because !== undefined)
+      ctx.edit('guestClusters', cluster.id).outage = newFreeze(world.now, because);
   }
 };

@@ -1,17 +1,17 @@
 /**
- * Records when virtual machines were frozen by held I/O. Several rules act on a volume within one instant, so only the
+ * Opens and closes the outages of virtual machines that are frozen by held I/O. Several rules act on a volume within one instant, so only the
  * state at its end counts.
  */
 import type { SimEventName } from '../../domain/events.ts';
 import type { SimEventId, VmId } from '../../domain/ids.ts';
-import { NO_FREEZES } from '../../domain/outages/freezes.ts';
-import type { Freeze } from '../../domain/records/outages.ts';
+import { isFrozen } from '../../domain/outages/freezes.ts';
 import { switchMs } from '../../domain/storage/fabrics.ts';
 import { frozenIn, isInTakeover, switchingHostOf, takeoverOf } from '../checks/stalls.ts';
 import { eventOf } from '../kernel/history.ts';
 import type { FreezeWatch } from '../kernel/kernel.ts';
-import { OUTAGES_LISTED, reasonEventsOf } from '../kernel/outages.ts';
+import { endOutage } from '../kernel/outages.ts';
 import type { World } from '../kernel/world.ts';
+import { newFreeze } from '../records/virtual-machines.ts';
 import { noteApplicationFreezes } from './application-freezes.ts';
 
 /** The event with which the host of a virtual machine began to hold its I/O. */
@@ -38,36 +38,20 @@ const switchoverOf = (world: World, id: VmId): SimEventId | undefined => {
   }
 };
 
-const openFreeze = (world: World, vm: VmId, lastEventId: SimEventId): Freeze => {
-  const because = holdOf(world, vm) ?? switchoverOf(world, vm) ?? lastEventId;
-  const reasons = reasonEventsOf(world.history, because);
-  return { vm, from: world.now, to: null, planned: false, because, endedBy: null, reasons };
-};
-
-const closeFreeze = ({ vms, now, history }: World, freeze: Freeze, lastEventId: SimEventId): Freeze => {
-  const { outage } = vms[freeze.vm];
-  const over = { ...freeze, to: now, endedBy: outage?.because ?? lastEventId };
-  if (!outage || outage.planned) return over;
-  return {
-    ...over,
-    sequel: reasonEventsOf(history, outage.because)[0] === freeze.reasons[0] ? 'sameCause' : 'otherCause',
-  };
-};
-
-const note: FreezeWatch['note'] = (world, lastEventId) => {
-  const { freezes = NO_FREEZES } = world.outages;
-  const firstOpen = freezes.findLastIndex(({ to }) => to !== null) + 1;
-  const [open, frozen] = [freezes.slice(firstOpen), frozenIn(world)];
-  if (open.length === frozen.size && open.every(({ vm }) => frozen.has(vm))) return;
-  // A freeze that began and ended in the same instant is dropped.
-  const over = open.filter(({ vm, from }) => !frozen.has(vm) && from < world.now);
-  const lasting = open.filter(({ vm }) => frozen.delete(vm));
-  world.outages.freezes = [
-    ...freezes.slice(Math.max(0, firstOpen - OUTAGES_LISTED), firstOpen),
-    ...over.map((freeze) => closeFreeze(world, freeze, lastEventId)),
-    ...lasting,
-    ...Array.from(frozen, (vm) => openFreeze(world, vm, lastEventId)),
-  ];
+const note: FreezeWatch['note'] = (ctx, lastEventId) => {
+  const world = ctx.world as World;
+  const { vms, outages } = world;
+  const frozen = frozenIn(world);
+  for (const id of outages.frozenVms ?? [])
+    if (!frozen.has(id) && Object.hasOwn(vms, id) && isFrozen(vms[id]))
+      endOutage(world, ctx.edit('vms', id), lastEventId);
+  for (const id of frozen) {
+    if (vms[id].outage !== null) continue;
+    const because = holdOf(world, id) ?? switchoverOf(world, id) ?? lastEventId;
+    ctx.edit('vms', id).outage = newFreeze(world.now, because);
+  }
+  if (frozen.size > 0) outages.frozenVms = [...frozen];
+  else delete outages.frozenVms;
 };
 
 export const freezeWatch: FreezeWatch = {

@@ -1,5 +1,6 @@
 /** Derives what each node of a frame shows at the store's current time: its header, its notes and its tiles. */
 import type { VmId } from '../../domain/ids.ts';
+import { pastStopsOf, stopOf } from '../../domain/outages/freezes.ts';
 import type { Host } from '../../domain/records/hardware.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -64,8 +65,8 @@ const platformOf = (host: Host, { tables }: DatacenterState): string | null => {
   return os && `Server ${OS_YEARS[os]}`;
 };
 
-const movedInOutage = ({ outage }: Vm, move: OwnerMove | null): boolean =>
-  outage !== null && outage.from <= (move?.done?.at ?? -1);
+const movedInOutage = (vm: Vm, move: OwnerMove | null): boolean =>
+  (stopOf(vm)?.from ?? Infinity) <= (move?.done?.at ?? -1);
 
 /** Whether the virtual machine is still recovering from the outage in which it made this move. */
 export const isRecovering = (vm: Vm, move: OwnerMove | null, state: DatacenterState): boolean =>
@@ -84,7 +85,7 @@ const outSince = (host: Host, tables: Tables): SimMs => {
 const leavesOutline = (vm: Vm, move: OwnerMove | null, host: Host, state: DatacenterState): boolean => {
   if (!move?.done) return false;
   const { at } = move.done;
-  const end = vm.pastOutages.find(({ from, to }) => from <= at && at <= (to ?? at))?.to ?? at;
+  const end = pastStopsOf(vm).find(({ from, to }) => from <= at && at <= (to ?? at))?.to ?? at;
   return outSince(host, state.tables) <= at || state.at - end < NEWS_MS || isRecovering(vm, move, state);
 };
 
@@ -136,7 +137,7 @@ const countdownOf = (host: Host, tiles: NodeRow['tiles'], state: DatacenterState
     const until = failsOverAt(vm, host, state);
     if (until === null) continue;
     return {
-      fraction: elapsedFraction(vm.outage?.from ?? state.at, until, state.at),
+      fraction: elapsedFraction(stopOf(vm)?.from ?? state.at, until, state.at),
       left: timeLeftText(until - state.at),
     };
   }

@@ -16,19 +16,15 @@ export function ApplicationOutage({ vm, goTo }: { vm: VmId; goTo: ViewProps['goT
   );
   const facts = useDatacenter((state) => state.facts);
   const [nameOf, clock, now] = [useNameOf(), useClockText(), useNow()];
-  if (!cluster || !blocked) return null;
+  if (!cluster?.outage || !blocked) return null;
   const { since, planned, reason } = blocked;
-  // A freeze is not in the record of the guest cluster.
-  const because = cluster.outage?.because ?? cluster.diskTrouble?.because ?? 0;
-  const frozenUntil = cluster.outage?.from ?? null;
+  const { from, because } = cluster.outage;
+  // The wait may have begun with a freeze of another cause.
   const outage = {
+    ...(since < from && { frozenUntil: from }),
+    ...cluster.outage,
     from: since,
-    to: null,
-    planned,
-    because,
-    endedBy: null,
     circumstances: [],
-    ...(frozenUntil !== since && { frozenUntil }),
   };
   const name = `The guest cluster ${cluster.name}`;
   return (

@@ -10,7 +10,6 @@ import type { ExaminedOutage } from '../../domain/replay/comparison.ts';
 import { HIDDEN } from '../../domain/terms/hidden.ts';
 import type { VmId } from '../../domain/ids.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
-import { isFrozenIn } from '../../store/selectors/blocked.ts';
 import { useClockText } from '../../store/clock.ts';
 import type { StartWhatIf } from '../../store/compare/use-what-if.ts';
 import { useDatacenter, useEntity, useNameOf, useNow } from '../../store/hooks.tsx';
@@ -75,7 +74,6 @@ function Causes({ vm: id, from, goTo, start, proofs }: WhyPaneProps) {
   const facts = useDatacenter((state) => state.facts);
   const waiting = useDatacenter((state) => nextStep(vm, state));
   const hasPlan = useDatacenter(({ diagnosis }) => isStuck(diagnosis));
-  const isFrozen = useDatacenter((state) => isFrozenIn(state, id));
 
   if (error)
     return (
@@ -104,7 +102,7 @@ function Causes({ vm: id, from, goTo, start, proofs }: WhyPaneProps) {
   return (
     <div className="why">
       <p className="why-summary">
-        <StatusBadge pill {...badgeOf(outage, endsDeleted, vm?.outage === null && !isFrozen)} />
+        <StatusBadge pill {...badgeOf(outage, endsDeleted, vm?.outage === null)} />
         <span>{whySummary({ outage, causes }, { name, nameOf, clock, now })}</span>
       </p>
       {start && !outage.planned && (

@@ -1,13 +1,10 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { pingGapsOf } from '../../domain/connect/pings.ts';
-import { NO_FREEZES, shownOutagesOf } from '../../domain/outages/freezes.ts';
 import { disksText, joinedLoss, type CopyLoss } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { runToCompletion } from '../../lib/slices.ts';
 import { workIn } from '../../engine/answers/work.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { frozenIn } from '../../engine/checks/stalls.ts';
-import { sumOf } from '../../lib/format/numbers.ts';
 import { clusterReadings } from '../../replay/conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../../replay/conditions/tally.ts';
 import { amountText, roughText } from '../../domain/money/amount-text.ts';
@@ -72,7 +69,7 @@ const idsOf = (vms: readonly Vm[]) => vms.map(({ id }) => id);
 const only = ({ of, vms }: Scope) => (of === null ? undefined : new Set(idsOf(vms)));
 
 export const costSince = (scope: Scope, from: SimMs): number =>
-  costIn(withFrozenTime(scope.world), { from, to: scope.world.now }, only(scope)).total;
+  costIn(scope.world, { from, to: scope.world.now }, only(scope)).total;
 
 /** Returns the cost of the ongoing outages from their start, if their machines stay down for the repair time. */
 const costUntilRepair = (scope: Scope): number => {
@@ -99,14 +96,7 @@ const longest = (scope: Scope): SimMs =>
     scope.since === undefined ? sums(scope).longest : 0,
   );
 
-/** The tally counts what the rules record, so frozen time is added. */
-const downtime = (scope: Scope): SimMs => {
-  const { world, services } = scope;
-  const ids = new Set(services.map(({ id }) => id));
-  const frozen = (world.outages.freezes ?? NO_FREEZES).filter(({ vm }) => ids.has(vm));
-  const recorded = services.map((it) => world.vms[it.id] ?? it);
-  return sums(scope, recorded).downtime + sumOf(frozen, ({ from, to }) => (to ?? world.now) - from);
-};
+const downtime = (scope: Scope): SimMs => sums(scope).downtime;
 
 const sums = (scope: Scope, services = scope.services) => sumsOf(scope.world, scope.tally, services);
 
@@ -133,7 +123,7 @@ const faultLasted = (scope: Scope): SimMs => {
  * machines.
  */
 export const waitOf = ({ world, of, vms }: Pick<Scope, 'world' | 'of' | 'vms'>) => {
-  const { wait, services } = runToCompletion(workIn(withFrozenTime(world)));
+  const { wait, services } = runToCompletion(workIn(world));
   const own = new Set(idsOf(vms));
   const ofPart = services.flatMap((it) => (it.vms.some((id) => own.has(id)) && it.wait) || []);
   const waits = of === null && wait ? [wait] : ofPart;
@@ -203,7 +193,7 @@ const FIGURES: Record<string, ((scope: Scope) => Measured) | null> = {
       scope,
       costSince(scope, scope.since === undefined ? 0 : firstOf(outagesOf(scope), scope.world.now)),
     ),
-  costPerHour: (scope) => estimate(scope, rateIn(withFrozenTime(scope.world), only(scope))),
+  costPerHour: (scope) => estimate(scope, rateIn(scope.world, only(scope))),
   costUntilRepair: (scope) => estimate(scope, costUntilRepair(scope)),
   costWithoutCluster: (scope) => estimate(scope, costWithoutCluster(scope)),
   costOfSiteLoss: null,
@@ -226,10 +216,7 @@ export const figureScopeOf = (take: Take, of: string | null, since?: SimMs): Sco
   const part = of === null ? null : new Set(storyPartOf(scenario, scenario.vms, [of]).vms);
   const vms = Object.values(world.vms).filter((vm) => part?.has(vm.name) ?? true);
   const application = of === null ? undefined : named(world, 'guestClusters', of);
-  const { freezes = NO_FREEZES } = world.outages;
-  const services = application
-    ? [application]
-    : vms.map((vm) => ({ id: vm.id, ...shownOutagesOf(vm, freezes) }));
+  const services = application ? [application] : vms;
   return { ...take, world, of, vms, since, services };
 };
 

@@ -3,7 +3,6 @@
  * The story has its own engine in the page and its own store, so it never changes the open datacenter. It was checked
  * before, so no action is refused.
  */
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { businessImpactIn } from '../../engine/answers/business-impact.ts';
 import { servicesOfDesign } from '../../engine/answers/design-services.ts';
 import { workIn } from '../../engine/answers/work.ts';
@@ -74,8 +73,8 @@ export const createSeekableRun = (
   return {
     frameAt,
     measure: (figure, since) => measuredNow(figure, run.take, since),
-    businessImpact: () => runToCompletion(businessImpactIn(withFrozenTime(run.take.engine.world))),
-    work: () => runToCompletion(workIn(withFrozenTime(run.take.engine.world))),
+    businessImpact: () => runToCompletion(businessImpactIn(run.take.engine.world)),
+    work: () => runToCompletion(workIn(run.take.engine.world)),
     servicesOn: (hosts) => runToCompletion(servicesOfDesign(run.take.engine.world, vmsOf(hosts))),
     powerLoss: (host) =>
       onSnapshot(run.take.engine.world, (world) => forecastAction(world, { action: 'nodePowerLoss', host })),

@@ -1,6 +1,4 @@
 /** Builds the frames that show an engine's state in the console, on one side of a comparison, and on the stage. */
-import type { SimEvent } from '../../domain/events.ts';
-import { NO_FREEZES } from '../../domain/outages/freezes.ts';
 import { same } from '../../lib/same.ts';
 import { countdownsIn } from '../../engine/answers/countdowns/countdowns.ts';
 import { allEntities } from '../../engine/wiring/core.ts';
@@ -26,15 +24,10 @@ export const removedNames = (world: World, removed?: Removed): Pick<Frame, 'name
   return ids.length === 0 ? {} : { names: ids.map((id) => [id, world.removed[id].name]) };
 };
 
-type Answers = Pick<Frame, 'freezes' | 'overCommitted' | 'countdowns'>;
-
-/** A drill hides paused I/O, so its frames are made without `countsFrozen`. */
-const freezesIn = ({ outages }: World, countsFrozen: boolean) =>
-  (countsFrozen ? outages.freezes : undefined) ?? NO_FREEZES;
+type Answers = Pick<Frame, 'overCommitted' | 'countdowns'>;
 
 /** Returns the derived values that every full frame carries, apart from the diagnosis. */
-export const answersIn = (world: World, countsFrozen = true): Answers => ({
-  freezes: freezesIn(world, countsFrozen),
+export const answersIn = (world: World): Answers => ({
   overCommitted: overCommittedIn(world),
   countdowns: countdownsIn(world),
 });
@@ -42,14 +35,13 @@ export const answersIn = (world: World, countsFrozen = true): Answers => ({
 /** Returns the records and events of a full frame. They are the engine's own, not copies. */
 export const fullContent = (
   world: World,
-  countsFrozen = true,
 ): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted' | 'names' | 'customers'> & Answers => ({
   changed: allEntities(world),
   removed: {},
   facts: eventsSince(world.history, world.nextFact - MAX_MIRRORED_EVENTS),
   ...(hasEvicted(world) && { evicted: evictedIn(world) }),
   ...removedNames(world),
-  ...answersIn(world, countsFrozen),
+  ...answersIn(world),
   ...(world.customers && { customers: world.customers }),
 });
 
@@ -58,12 +50,10 @@ export const trackChangedAnswers = () => {
   const sent: Answers = {};
   const renew = <Name extends keyof Answers>(name: Name, answer: Answers[Name]): Answers =>
     same(answer, sent[name]) ? {} : { [name]: (sent[name] = answer) };
-  return (world: World, changed: Changed, facts: readonly SimEvent[], countsFrozen = true): Answers => {
+  return (world: World, changed: Changed): Answers => {
     const { hosts, nodes, clusters, jobs } = changed;
     const hasAny = (lists: (readonly unknown[] | undefined)[]) => lists.some((list) => list?.length);
     return {
-      // No freeze begins or ends without an event.
-      ...(facts.length > 0 && renew('freezes', freezesIn(world, countsFrozen))),
       // Includes jobs, because a job can change a virtual machine's memory without changing its host.
       ...(hasAny([hosts, nodes, clusters, jobs]) && renew('overCommitted', overCommittedIn(world))),
       ...(hasAny(Object.values(changed)) && renew('countdowns', countdownsIn(world))),

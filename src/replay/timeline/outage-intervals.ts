@@ -1,7 +1,7 @@
 /** How many virtual machines were unavailable at which time. */
 import type { TimelineLane, DownInterval } from '../../domain/replay/timeline.ts';
 import type { SimMs } from '../../domain/units.ts';
-import { openOutages } from '../../engine/business/frozen-time.ts';
+import { openOutages } from '../../engine/business/downtime.ts';
 import type { World } from '../../engine/kernel/world.ts';
 
 export type Period = { from: SimMs; to: SimMs };

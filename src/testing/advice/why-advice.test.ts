@@ -1,6 +1,7 @@
 /** The advice of Why? fits the design of the datacenter and the history of the outage. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { isFreeze } from '../../domain/outages/freezes.ts';
 import type { ChangeKind } from '../../domain/replay/changes.ts';
 import type { SimEvent } from '../../domain/events.ts';
 import { outagePhasesOf, outageStepsOf } from '../../domain/outages/outage-steps.ts';
@@ -77,7 +78,9 @@ describe('the cause and the advice', () => {
   it.each([
     {
       given: 'both storage networks down',
-      outages: () => sample('reference', down('iSCSI A'), down('iSCSI B')),
+      // The loss of the first network only freezes the machines, while they change their path.
+      outages: () =>
+        sample('reference', down('iSCSI A'), down('iSCSI B')).filter(({ outage }) => !isFreeze(outage)),
       cause: /^The iSCSI B network went down/,
       says: /several storage paths, and all of them failed\. One path is enough/,
       never: /two adapters/,

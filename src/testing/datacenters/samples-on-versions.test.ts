@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { OFFERED, versionAtStart } from '../../domain/versions/other-versions.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import { outageGroupsIn } from '../../engine/business/outage-groups.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { allEvents } from '../../engine/kernel/history.ts';
 import { kill } from '../../engine/testing/run.ts';
@@ -45,7 +45,7 @@ it.each(OTHERS)('given %s, when it is moved to %s, then it survives the loss of 
   const engine = createEngine(moved);
   kill(engine, moved.clusters[0].nodes[1]);
   engine.runUntil(900_000);
-  const { unavailable } = outageGroupsIn(engine.world).failure!;
+  const { unavailable } = answer(engine, 'currentIncident', {})!;
   const wait = allEvents(engine.world.history).find(({ kind }) => kind === 'groupUnmonitored');
   expect([unavailable, wait?.data!.seconds]).toEqual([[], os === '2025' ? 240 : undefined]);
 });

@@ -5,6 +5,7 @@ import { objectOf, type Warning } from '../../domain/diagnosis/warnings.ts';
 import { windowsEventsOf } from '../../domain/events.ts';
 import { FAULT_CATALOGUE, FAULT_KINDS, type FaultKind } from '../../domain/faults.ts';
 import type { HostId } from '../../domain/ids.ts';
+import { isFrozen } from '../../domain/outages/freezes.ts';
 import { KINDS, type Kind } from '../../domain/records.ts';
 import { same } from '../../lib/same.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
@@ -42,7 +43,7 @@ const visibleIn = (state: DatacenterState) => {
       .map((event) => ({ ...event, cause: 0 })),
     machines: [...tables.vms.values()].map((vm) => {
       const { status, serving, hostName, ownerName, downSince } = vmRowIn(state, vm.id)!;
-      return [status, serving, hostName, ownerName, downSince, heartbeatText(vm)];
+      return [status, serving && !isFrozen(vm), hostName, ownerName, downSince, heartbeatText(vm)];
     }),
     hosts: hostRowsIn(state).map(({ id, power, node, paths }) => {
       const host = tables.hosts.get(id)!;

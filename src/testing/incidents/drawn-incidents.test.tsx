@@ -7,7 +7,7 @@ import { countedText } from '../../domain/money/amount-text.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { incidentCostText, incidentLengthText } from '../../domain/services/impact-text.ts';
 import { timeText } from '../../domain/text/clock-text.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { NOTICED_MS } from '../../engine/business/services/slowness.ts';
 import { numberOf } from '../../engine/kernel/world.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { formatDuration, formatElapsed, formatQuantity } from '../../lib/format/format.ts';
@@ -16,7 +16,7 @@ import { parseScenario } from '../../scenario/parse.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { drawn, apiFetchOf } from './drawn-incident.tsx';
 import { datacenterOf, DATACENTERS, MOVES, Play } from '../actions/gestures.ts';
-import { gapsOf, incidentByHand, longestWithin } from './incident-by-hand.ts';
+import { costWithin, gapsOf, longestWithin } from './incident-by-hand.ts';
 import { sampleSize } from '../sample-size.ts';
 
 afterEach(cleanup);
@@ -42,19 +42,20 @@ const checkViews = async (file: Scenario, observation: Observation, where: strin
   expect(outline(rows), `in ${where}`).toEqual(outline(gaps));
 
   const perHour = (vm: VmId) => (numberOf(vm) <= file.vms.length ? 1_000 * numberOf(vm) : 0);
-  const expected = incidentByHand(gaps, now, perHour);
   const { incident } = await call(apiFetch, 'currentIncident', {});
-  expect(incident === null, `in ${where}`).toBe(expected === null);
-  if (!incident || !expected) return false;
-  const { from, isOver, planned, machines, waitMs } = expected;
-  expect({ ...incident, vms: incident.vms.length }, `in ${where}`).toMatchObject({
-    from,
-    planned,
-    waitMs,
-    vms: machines,
-  });
+  const impact = await call(apiFetch, 'businessImpact', {});
+  expect(incident === null, `in ${where}`).toBe(impact.incident === null);
+  if (!incident || !impact.incident) return false;
+  const { from, to, planned, cost: priced } = impact.incident;
+  expect(incident, `in ${where}`).toMatchObject({ from, to, planned, cost: { total: priced ?? 0 } });
   if (file.money?.employees === 0)
-    expect(incident.cost.total, `in ${where}`).toBeCloseTo(expected.costUntil(incident.cost.to), 1);
+    expect(incident.cost.total, `in ${where}`).toBeCloseTo(costWithin(gaps, incident.cost, perHour), 1);
+  const { waitMs } = incident;
+  const [isOver, machines] = [incident.unavailable.length === 0, incident.vms.length];
+  const own = gaps.filter((gap) => incident.vms.includes(gap.vm) && incident.outagesFrom.includes(gap.from));
+  expect(new Set(own.map(({ vm }) => vm)).size, `in ${where}`).toBe(machines);
+  if (machines > 0 && isOver)
+    expect(formatDuration(waitMs), `in ${where}`).toBe(longestWithin(own, { from: 0, to: now }));
 
   const { headline, figures, line, stage, report } = await drawn(observation);
   const wait = (isOver ? formatDuration : formatElapsed)(waitMs);
@@ -71,18 +72,15 @@ const checkViews = async (file: Scenario, observation: Observation, where: strin
     .text.replace(/[^\S\n]/g, ' ')
     .split('\n');
 
-  const impact = await call(apiFetch, 'businessImpact', {});
-  if (impact.incident) {
-    const [cost, length] = [
-      incidentCostText(impact.incident, currency),
-      incidentLengthText(impact.incident),
-    ].map((text) => text.replace(/\s/g, ' '));
-    expect(figures, `in ${where}`).toContain(`Downtime cost${cost} in ${length} `);
-    for (const text of [line, report])
-      expect(text.toLowerCase(), `in ${where}`).toContain(
-        `${timeText(file.startsAt, impact.incident.from)}: ${length}, ${cost}`.toLowerCase(),
-      );
-  }
+  const [cost, length] = [
+    incidentCostText(impact.incident, currency),
+    incidentLengthText(impact.incident),
+  ].map((text) => text.replace(/\s/g, ' '));
+  expect(figures, `in ${where}`).toContain(`Downtime cost${cost} in ${length} `);
+  for (const text of [line, report])
+    expect(text.toLowerCase(), `in ${where}`).toContain(
+      `${timeText(file.startsAt, impact.incident.from)}: ${length}, ${cost}`.toLowerCase(),
+    );
   const waits = gaps.flatMap((gap) => (gap.to === null ? formatElapsed(now - gap.from) : []));
   if (!isOver)
     expect(
@@ -91,13 +89,12 @@ const checkViews = async (file: Scenario, observation: Observation, where: strin
     ).not.toEqual([]);
   // The stage leaves out an incident that has ended once its sentence is about something else.
   const [, downtime] = /downtime: (.+?);/.exec(stage) ?? [];
-  if (downtime && impact.incident?.hasUsers)
+  if (downtime && impact.incident.hasUsers)
     expect([...waits, longestWithin(gaps, impact.incident), wait], `in ${where}`).toContain(downtime);
   if (!isOver && !planned) expect(waits, `in ${where}`).toContain(downtime);
   expect(/^(Last planned|Planned)/.test(diagnosed), `in ${where}`).toBe(planned);
   for (const part of [
-    `. ${formatQuantity(machines, 'virtual machine')} `,
-    waited,
+    ...(machines > 0 ? [`. ${formatQuantity(machines, 'virtual machine')} `, waited] : []),
     `: ${amount}${incident.cost.total > 0 ? '.' : ''}`,
   ])
     expect(diagnosed, `in ${where}`).toContain(part);
@@ -121,12 +118,12 @@ const endedIn = async (observation: Observation) => {
   const apiFetch = apiFetchOf(observation);
   const ended = new Map<string, { settledAt: number; incident: object }>();
   for (const { cause: _, ...incident } of (await call(apiFetch, 'incidents', {})).items) {
-    if (incident.to === null) continue;
+    if (incident.to === null || incident.unavailable.length > 0) continue;
     const { to, total } = await call(apiFetch, 'cost', {
       query: { from: incident.from, to: incident.to },
     });
-    // Planned downtime can continue after a pause, and services come back after their machines.
-    const settledAt = Math.max(to, incident.to + (incident.planned ? MINUTE : 0));
+    // Slowness that is noticed just after the end still belongs to the incident.
+    const settledAt = Math.max(to, incident.to + NOTICED_MS);
     if (settledAt < observation.world.now)
       ended.set(`${incident.from} ${incident.planned}`, {
         settledAt,

@@ -15,7 +15,7 @@ const countAfter = (frame: Frame): string => {
   return availableText(allVmsIn(store.getState()));
 };
 
-it('given a node that has just lost its storage, then its machines count as frozen, except in a drill', () => {
+it('given a node that has just lost its storage, then its machines count as frozen, and in a drill only as unavailable', () => {
   const engine = createEngine(datacenter({ nodes: 2, vmsPerNode: 2 }));
   accepted(engine, 'injectFault', { fault: { kind: 'hostStorageLoss', host: 'host:1' } });
   const { world } = engine;
@@ -30,5 +30,5 @@ it('given a node that has just lost its storage, then its machines count as froz
     datacenter: replayedInfo(world, 1),
   };
   expect(countAfter(frame)).toBe('2 of 4 available, 2 frozen');
-  expect(countAfter(redactFrame(frame, { records: new Map() }))).toBe('4 of 4 available');
+  expect(countAfter(redactFrame(frame, { records: new Map() }))).toBe('2 of 4 available');
 });

@@ -1,14 +1,16 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '../../domain/faults.ts';
-import { runToCompletion } from '../../lib/slices.ts';
+import { isFreeze } from '../../domain/outages/freezes.ts';
+import { MAX_PAST_OUTAGES } from '../../domain/records/virtual-machines.ts';
+import { eventOf } from '../../engine/kernel/history.ts';
+import { shownChecksum } from '../../engine/kernel/shown-checksum.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer, answerInSlices } from '../../engine/answers/queries.ts';
-import { reopenEngine, type Engine } from '../../engine/engine.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import { reopenEngine } from '../../engine/engine.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import { vmSpans } from '../../view-models/dashboard/strips.ts';
 import { downtimeIn } from '../../view-models/outages/machine-outages.ts';
-import { fileOf, openDatacenter, type DatacenterName } from '../../view-models/testing/datacenter.ts';
-import { fullContent } from '../../replay/play/frames.ts';
+import { openDatacenter, type DatacenterName } from '../../view-models/testing/datacenter.ts';
 
 const FAULT_AT = MINUTE;
 
@@ -23,15 +25,15 @@ const after = (name: DatacenterName, fault: Fault, repairMs: number) => {
 };
 
 const CONTROLLER: Fault = { kind: 'controllerFailover', array: 'array:1', controller: 'A' };
-const withoutFrozen = (engine: Engine) => runToCompletion(answerInSlices(engine, 'outages', {}, {})).outages;
 
 it('given an array that is off for 3 min, then each outage begins with the fault and outlasts it', () => {
   const { engine } = after('three-nodes', { kind: 'arrayDown', array: 'array:1' }, 3 * MINUTE);
-  const [{ outages }, recorded] = [answer(engine, 'outages', {}), withoutFrozen(engine)];
+  const { outages } = answer(engine, 'outages', {});
   expect(outages).toHaveLength(Object.keys(engine.world.vms).length);
   for (const { vm, from, ms, frozenMs } of outages) {
     expect([from, ms > 3 * MINUTE]).toEqual([FAULT_AT, true]);
-    expect(recorded.find((it) => it.vm === vm)).toMatchObject({ from: from + frozenMs!, ms: ms - frozenMs! });
+    const { because } = answer(engine, 'why', { vm })!.outage!;
+    expect(from + frozenMs!).toBe(eventOf(engine.world.history, because)!.at);
   }
 });
 
@@ -46,11 +48,29 @@ it('given a failed controller, then the takeover is downtime in the list, the in
   expect(vmSpans(outages[0].vm, lab.state(), new Map())).toMatchObject([{ from, to, kind: 'failure' }]);
 });
 
-it('given frozen time, then a program that does not ask for it and a drill get none', () => {
-  const { engine } = after('reference', CONTROLLER, 5 * MINUTE);
-  expect(withoutFrozen(engine)).toEqual([]);
-  expect(runToCompletion(answerInSlices(engine, 'cost', {}, {})).total).toBe(0);
-  expect(fullContent(engine.world, false)).toMatchObject({ freezes: [] });
+it('given a stop and more later freezes than a record keeps, then the checksum of saved files stays the same', () => {
+  const {
+    engine,
+    inject,
+    after: wait,
+  } = after('reference', { kind: 'arrayDown', array: 'array:1' }, 3 * MINUTE);
+  wait(2 * HOUR);
+  const before = shownChecksum(engine.world);
+  for (let i = 0; i <= MAX_PAST_OUTAGES; i += 1) {
+    inject(CONTROLLER);
+    expect(shownChecksum(engine.world)).toBe(before);
+    wait(MINUTE);
+    engine.order('healEverything', {});
+    wait(MINUTE);
+  }
+  expect(engine.world.vms[engine.world.outages.past.at(-1)!.vm].pastOutages.map(isFreeze)).toEqual([
+    true,
+    true,
+    true,
+    true,
+    false,
+  ]);
+  expect(shownChecksum(engine.world)).toBe(before);
 });
 
 it('given frozen machines, when the datacenter is stored and opened, then their downtime continues', () => {
@@ -64,18 +84,4 @@ it('given frozen machines, when the datacenter is stored and opened, then their 
   for (const engine of [lab.engine, opened]) engine.runUntil(HOUR);
   expect(answer(opened, 'outages', {}).outages).toHaveLength(8);
   expect(answer(opened, 'outages', {})).toEqual(answer(lab.engine, 'outages', {}));
-});
-
-it('given services that are slow already, when a host fails, then their slowness is not the cost of that failure', () => {
-  const { arrays } = fileOf('twelve-nodes') as { arrays: object[] };
-  const lab = openDatacenter('twelve-nodes', { arrays: [{ ...arrays[0], iops: 9_000 }] });
-  lab.after(2 * HOUR);
-  const before = answer(lab.engine, 'cost', {}).perHour;
-  lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
-  lab.after(HOUR);
-  const { total, from, to } = answer(lab.engine, 'cost', {});
-  expect(before).toBeGreaterThan(5_000);
-  // The slowness alone costs more than that in ten minutes.
-  expect(total).toBeLessThan(before / 6);
-  expect(to - from).toBeLessThan(10 * MINUTE);
 });

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Fault } from '../../domain/faults.ts';
 import { replicaFailoverActions } from '../../domain/outages/failover-actions.ts';
+import { isFreeze } from '../../domain/outages/freezes.ts';
 import { MAX_PAST_OUTAGES } from '../../domain/records/virtual-machines.ts';
 import { switchMs } from '../../domain/storage/fabrics.ts';
 import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
@@ -29,7 +30,7 @@ it('given any sample, when a host changes its storage path, then the pause is do
     if (world.hosts[host.id].pathStallUntil === null) continue;
     const vms = host.vms.toSorted();
     lab.after(10 * MINUTE);
-    const { freezes = [] } = world.outages;
+    const freezes = world.outages.past.filter(isFreeze);
     expect(freezes.map(({ vm }) => vm).toSorted(), `in ${sample.name}`).toEqual(vms);
     for (const { vm, because } of freezes) {
       expect(downMs(vmSpans(vm, lab.state(), new Map()), world.now)).toBe(switchMs(host));

@@ -6,7 +6,6 @@ import { presentOutageChart } from '../../engine/answers/outage-chart.ts';
 import { answer } from '../../engine/answers/queries.ts';
 import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { slownessRows } from '../../engine/answers/slowness-rows.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { accepted } from '../../engine/testing/run.ts';
@@ -45,7 +44,7 @@ const spareIn = (lab: Opened, isHidden = false) => {
 
 /** The report counts the services of the tiles, and a supporting one only while no tile is affected in that way. */
 const expectSameServices = ({ engine }: Opened) => {
-  const world = withFrozenTime(engine.world);
+  const { world } = engine;
   const tiles = answer(engine, 'work', {}).services;
   const { hindered } = answer(engine, 'businessImpact', {});
   const [waiting, slow] = [tiles.filter((it) => it.stopped > 0), tiles.filter((it) => it.isSlow)];

@@ -9,7 +9,7 @@ import { outageStepsOf } from '../../domain/outages/outage-steps.ts';
 import type { Job } from '../../domain/records/management.ts';
 import type { SimSpan } from '../../domain/services/intervals.ts';
 import { SECOND } from '../../domain/units.ts';
-import { withFrozenTime, type AnyOutage } from '../../engine/business/frozen-time.ts';
+import type { AnyOutage } from '../../engine/business/downtime.ts';
 import { incidentsSince, type Disruption } from '../../engine/business/incident-period.ts';
 import { machineOutages } from '../../engine/business/money/losses.ts';
 import { servicesIn } from '../../engine/business/services/defined.ts';
@@ -233,7 +233,7 @@ export const unrecordedParts = (engine: Engine, film: Film): string[] => {
   if (!ending) return [];
   const copy = fork(engine);
   copy.runUntil(Math.max(copy.world.now, film.to + 10 * SECOND));
-  const world = withFrozenTime(copy.world);
+  const { world } = copy;
   const isWait = outcome === 'worksAgain';
   const hindrances = (isWait ? runToCompletion(incidentsSince(world, servicesIn(world), ending.from)) : [])
     .filter(({ from }) => from >= ending.from && from < ending.at)

@@ -1,7 +1,6 @@
 /** The data for a virtual machine's phase bar: the steps of its current or last migration or outage. */
 import { timeLeftText } from '../../domain/diagnosis/wording.ts';
 import { stepsLeftMs } from '../../domain/machines/countdown.ts';
-import { shownOutagesOf } from '../../domain/outages/freezes.ts';
 import { downSpanOf } from '../../domain/outages/recent.ts';
 import type { Migration, Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -72,8 +71,7 @@ const figureOf = (vm: Vm, outage: Outage | null | undefined, state: DatacenterSt
 /** Returns null if the virtual machine has never been down and is not migrating. */
 export const vmCourse = (vm: Vm, state: DatacenterState): VmCourse | null => {
   const nameOf = nameOfIn(state.tables);
-  const shown = shownOutagesOf(vm, state.freezes);
-  const outage = shown.outage ?? shown.pastOutages.find(({ from, to }) => to !== from);
+  const outage = vm.outage ?? vm.pastOutages.find(({ from, to }) => to !== from);
   const migration = migrationOf(vm, outage, state.tables);
   if (migration) {
     const { live, from, to, startedAt, endedAt } = migration;
@@ -83,7 +81,7 @@ export const vmCourse = (vm: Vm, state: DatacenterState): VmCourse | null => {
       startedAt,
       phases: migrationPhases(migration, state),
       ...(endedAt === null && { elapsedMs: state.at - startedAt }),
-      figure: figureOf(vm, endedAt === null ? shown.outage : outage, state),
+      figure: figureOf(vm, endedAt === null ? vm.outage : outage, state),
     };
   }
   if (!outage) return null;

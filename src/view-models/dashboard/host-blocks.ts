@@ -1,4 +1,5 @@
 /** The memory of a host as blocks: the machines that run on it, that wait for it, and that it lost when it went down. */
+import { stopsAmong } from '../../domain/outages/freezes.ts';
 import { isUnknown } from '../../domain/terms/console-status.ts';
 import { guaranteedMB, parentMB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import type { VmId, HostId } from '../../domain/ids.ts';
@@ -29,10 +30,10 @@ export type HostBlocks = {
   alarm: string;
 };
 
-const outagesOf = ({ outage, pastOutages }: Vm): Outage[] =>
-  outage ? [outage, ...pastOutages] : pastOutages;
+const stopsOf = ({ outage, pastOutages }: Vm): Outage[] =>
+  stopsAmong(outage ? [outage, ...pastOutages] : pastOutages);
 
-const interrupted = recordsWhere('vms', (vm) => outagesOf(vm).some(({ planned }) => !planned));
+const interrupted = recordsWhere('vms', (vm) => stopsOf(vm).some(({ planned }) => !planned));
 const runningTwice = recordsWhere('vms', ({ replica }) => replica?.trouble === 'twoCopies');
 const withoutMemory = recordsWhere('vms', ({ phase, outage }) => outage !== null && !isActive(phase));
 
@@ -40,7 +41,7 @@ const withoutMemory = recordsWhere('vms', ({ phase, outage }) => outage !== null
 export const lostWith = ({ id, power }: Host, state: DatacenterState): { vm: Vm; outage: Outage }[] => {
   const deaths = state.facts.filter(({ kind, at }) => kind === 'vmDied' && at === power.since);
   return interrupted(state).flatMap((vm) => {
-    const outage = outagesOf(vm).find(
+    const outage = stopsOf(vm).find(
       ({ from, to, planned }) => !planned && from <= power.since && power.since < (to ?? Infinity),
     );
     if (!outage) return [];
@@ -55,7 +56,7 @@ export const lostWith = ({ id, power }: Host, state: DatacenterState): { vm: Vm;
 
 /** Returns a machine's last outage if it was unplanned, is on the time axis, and led to a cold boot on the current host. */
 const restartOf = (vm: Vm, state: DatacenterState): Outage | undefined => {
-  const [last, bootAt] = [outagesOf(vm).at(0), vm.coldBootAt ?? -1];
+  const [last, bootAt] = [stopsOf(vm).at(0), vm.coldBootAt ?? -1];
   if (!last || last.planned || bootAt < last.from || !isOnAxis(last, axisAt(state.at))) return undefined;
   // A migration while the guest boots creates no separate outage, so check for later moves.
   return doneMoves(moverOf(vm), state).some(({ done }) => done!.at > bootAt) ? undefined : last;

@@ -1,6 +1,6 @@
 /** The outage spans that a strip draws, and their text. */
 import type { VmId } from '../../domain/ids.ts';
-import { shownOutagesOf } from '../../domain/outages/freezes.ts';
+import { recentOutagesOf } from '../../domain/outages/freezes.ts';
 import { axisAt, downSpanOf, isOnAxis, joinedSpans, type DownSpan } from '../../domain/outages/recent.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { formatDuration, formatElapsed } from '../../lib/format/format.ts';
@@ -13,13 +13,13 @@ export type OlderOutages = ReadonlyMap<string, readonly DownSpan[]>;
 
 export type VmSpan = DownSpan & { vm: VmId };
 
-type State = Pick<DatacenterState, 'tables' | 'at' | 'freezes'>;
+type State = Pick<DatacenterState, 'tables' | 'at'>;
 
 /** Returns the outages of a virtual machine since the start, oldest first. Its downtime is their sum in every view. */
-export const vmSpans = (id: VmId, { tables, freezes }: State, older: OlderOutages): VmSpan[] => {
+export const vmSpans = (id: VmId, { tables }: State, older: OlderOutages): VmSpan[] => {
   const vm = tables.vms.get(id);
   if (!vm) return [];
-  const { outage, pastOutages } = shownOutagesOf(vm, freezes);
+  const [{ outage }, pastOutages] = [vm, recentOutagesOf(vm)];
   if (!outage && pastOutages.length === 0) return [];
   const own = [...pastOutages.toReversed(), ...(outage ? [outage] : [])].map(downSpanOf);
   const before = older.get(id)?.filter(({ from, to }) => to !== null && from < own[0].from) ?? [];

@@ -3,6 +3,7 @@ import type { StoppedCluster } from '../../domain/diagnosis.ts';
 import type { BlockedClaim } from '../../domain/diagnosis/machine-text.ts';
 import type { Fault } from '../../domain/faults.ts';
 import type { Cause } from '../../domain/outages/causes.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { isWaiting } from '../../domain/services/business-impact.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
@@ -65,7 +66,7 @@ const explained = (cause: Forms, { forms, of }: Reason, { state }: HeadlineConte
 
 /** Returns the repair that was not enough, if there was one. */
 const vainRepairOf = ({ state, down }: HeadlineContext, outage: CurrentOutage | null): Forms => {
-  const isOfAll = isStuck(state.diagnosis) && down.every((vm) => vm.outage?.planned === false);
+  const isOfAll = isStuck(state.diagnosis) && down.every((vm) => stopOf(vm)?.planned === false);
   const repair = outage && isOfAll && repairedText(outage.causes, state);
   return repair ? [repair] : [];
 };

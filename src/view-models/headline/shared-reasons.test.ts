@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../domain/units.ts';
-import { outageGroupsIn } from '../../engine/business/outage-groups.ts';
+import { answer } from '../../engine/answers/queries.ts';
 import { accepted } from '../../engine/testing/run.ts';
 import { openDatacenter } from '../testing/datacenter.ts';
 
@@ -39,5 +39,9 @@ it('given a far longer planned downtime after a failure, then that stays the inc
   lab.after(3 * MINUTE);
   accepted(lab.engine, 'restartHost', { host: 'host:1' });
   lab.after(20 * MINUTE);
-  expect(outageGroupsIn(lab.engine.world).planned).toMatchObject({ unavailable: [], vms: { length: 4 } });
+  expect(answer(lab.engine, 'currentIncident', {})).toMatchObject({
+    planned: true,
+    unavailable: [],
+    vms: { length: 4 },
+  });
 });

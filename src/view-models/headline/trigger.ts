@@ -16,6 +16,7 @@ import { sentences } from '../../domain/diagnosis/wording.ts';
 import type { SimEvent, SimEventName } from '../../domain/events.ts';
 import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import type { SimEventId, VmId } from '../../domain/ids.ts';
+import { stopsAmong } from '../../domain/outages/freezes.ts';
 import { listed } from '../../domain/text/listed.ts';
 import type { ActiveFault } from '../../domain/records/management.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
@@ -229,12 +230,10 @@ export const laterCauses = (
     at > since &&
     (STOPS.has(kind) || kind === 'migrationStarted') &&
     hit.has(ids.vm) &&
-    tables.vms
-      .get(ids.vm!)
-      ?.pastOutages.some(
-        ({ planned, memory, from, to }) =>
-          !planned && (STOPS.has(kind) || memory === 'lost') && from < at && at < to!,
-      )
+    stopsAmong(tables.vms.get(ids.vm!)?.pastOutages ?? []).some(
+      ({ planned, memory, from, to }) =>
+        !planned && (STOPS.has(kind) || memory === 'lost') && from < at && at < to!,
+    )
       ? id
       : [],
   );

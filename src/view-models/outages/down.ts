@@ -12,6 +12,7 @@ import { explainMachines, type BlockedClaim } from '../../domain/diagnosis/machi
 import { EVERYWHERE } from '../../domain/diagnosis/obstacle-text.ts';
 import { needsHelp } from '../../domain/diagnosis/warnings.ts';
 import type { ClusterId } from '../../domain/ids.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { needsFailback } from '../../domain/replica/replica.ts';
 import { joinedFlaws } from '../../domain/replication/loss.ts';
@@ -24,7 +25,7 @@ import { textContextOf } from '../text-context.ts';
 import { isAwayFromHome } from '../../domain/replication/replication.ts';
 import { obstacleKey, mergeObstacles } from '../../domain/diagnosis/merged-obstacles.ts';
 
-const failedVms = recordsWhere('vms', ({ outage }) => outage?.planned === false);
+const failedVms = recordsWhere('vms', (vm) => stopOf(vm)?.planned === false);
 
 /**
  * Returns the machines that failed and have not been stopped on purpose since, and those stuck in a downtime that began

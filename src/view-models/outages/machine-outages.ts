@@ -3,8 +3,8 @@
  * and machines that nobody waits for belong to none, so their failures must also be told without one.
  */
 import type { VmId } from '../../domain/ids.ts';
-import { shownOutagesOf } from '../../domain/outages/freezes.ts';
-import type { ShownOutage } from '../../domain/records/virtual-machines.ts';
+import { recentOutagesOf } from '../../domain/outages/freezes.ts';
+import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { IncidentPeriod } from '../../domain/services/business-impact.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
 import { formatDuration, formatElapsed } from '../../lib/format/format.ts';
@@ -14,7 +14,7 @@ import { blockedIn } from '../../store/selectors/blocked.ts';
 import { downIn } from './down.ts';
 
 /** `isLeft`: it lasts only because an administrator has stopped the machine. */
-export type MachineOutage = ShownOutage & { vm: VmId; isLeft: boolean };
+export type MachineOutage = Outage & { vm: VmId; isLeft: boolean };
 
 /** Returns the last outages that overlap each other, from a list in the order of their start. */
 const lastRunOf = (all: readonly MachineOutage[]): MachineOutage[] => {
@@ -34,10 +34,9 @@ const interrupted = recordsWhere(
 );
 
 const read = (state: DatacenterState) => {
-  const frozen = state.freezes.flatMap(({ vm }) => state.tables.vms.get(vm) ?? []);
-  const all = [...new Set([...interrupted(state), ...frozen])]
+  const all = interrupted(state)
     .flatMap((vm) => {
-      const { outage, pastOutages } = shownOutagesOf(vm, state.freezes);
+      const [{ outage }, pastOutages] = [vm, recentOutagesOf(vm)];
       const isStopped = blockedIn(state, vm.id)?.blocker.kind === 'stopped';
       return [...pastOutages, ...(outage ? [outage] : [])].map((it): MachineOutage => ({
         ...it,
@@ -49,13 +48,12 @@ const read = (state: DatacenterState) => {
   return { all, latest: lastRunOf(all), failure: lastRunOf(all.filter(({ planned }) => !planned)) };
 };
 
-const cache = new WeakMap<object, { inputs: unknown[]; outages: ReturnType<typeof read> }>();
+const cache = new WeakMap<object, { blocked: unknown; outages: ReturnType<typeof read> }>();
 
 /** Returns `all` outages in the order of their start, the `latest` that overlap, and the same of the unplanned ones. */
 export const machineOutagesIn = (state: DatacenterState): ReturnType<typeof read> => {
-  const [vms, inputs] = [interrupted(state), [state.freezes, state.diagnosis.machines]];
-  if (!cache.get(vms)?.inputs.every((it, i) => it === inputs[i]))
-    cache.set(vms, { inputs, outages: read(state) });
+  const [vms, blocked] = [interrupted(state), state.diagnosis.machines];
+  if (cache.get(vms)?.blocked !== blocked) cache.set(vms, { blocked, outages: read(state) });
   return cache.get(vms)!.outages;
 };
 

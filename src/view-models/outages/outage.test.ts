@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../domain/faults.ts';
 import type { HostId, VmId } from '../../domain/ids.ts';
+import { stopsAmong } from '../../domain/outages/freezes.ts';
 import { runTimedAction } from '../../engine/wiring/by-name.ts';
 import { accepted, hostNamed, inject, kill, vmNamed } from '../../engine/testing/run.ts';
 import { openDatacenter, type Opened } from '../testing/datacenter.ts';
@@ -158,7 +159,7 @@ describe('frozen I/O', () => {
     expect(lab.headline().sentence).toMatch(/is frozen\.$/);
     expect(lab.explanations()).toMatch(/ frozen\. .*will try to redirect the I\/O through another node\./);
     lab.after(5 * MINUTE);
-    expect(lab.engine.world.outages.past).toEqual([]);
+    expect(stopsAmong(lab.engine.world.outages.past)).toEqual([]);
   });
 });
 

@@ -3,6 +3,7 @@
  * share of the bar, so load changes its speed but never moves it backward. It restarts only if the guest does, after
  * another failure.
  */
+import { stopOf } from '../../domain/outages/freezes.ts';
 import type { Migration, Vm } from '../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { timeLeftMs } from '../../domain/machines/countdown.ts';
@@ -117,7 +118,7 @@ export const recoveryOf = (vm: Vm, state: RecoveryInput, now: SimMs): RecoveryPr
     return { word: 'Restoring', fraction: between(0, 0.9, activity.fraction), leftMs: null };
   const move = ofMove(vm, activity, state, now);
   if (move) return move;
-  const failure = vm.outage?.planned === false ? vm.outage : null;
+  const failure = vm.outage?.planned === false ? stopOf(vm) : null;
   const afterTakeover = (part: number) => between(failure ? TAKEOVER.share : 0, END, part);
   const { kind } = activity;
   if (kind === 'restoring')

@@ -4,7 +4,7 @@
  */
 import type { VmId } from '../../domain/ids.ts';
 import { stepsLeftMs } from '../../domain/machines/countdown.ts';
-import { shownOutagesOf } from '../../domain/outages/freezes.ts';
+import { afterFreeze, isFreeze } from '../../domain/outages/freezes.ts';
 import type { Migration, Outage as VmOutage, Vm } from '../../domain/records/virtual-machines.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { formatDuration } from '../../lib/format/format.ts';
@@ -13,10 +13,8 @@ import { outagePhases } from './outage-phases.ts';
 import type { CurrentOutage } from './outage.ts';
 import { elapsedText, timeLeftText, recoveryOf } from './recovery.ts';
 
-const lastUnplanned = (vm: Vm, { freezes }: DatacenterState) => {
-  const { outage, pastOutages } = shownOutagesOf(vm, freezes);
-  return outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
-};
+const lastUnplanned = ({ outage, pastOutages }: Vm) =>
+  outage && !outage.planned ? outage : pastOutages.find(({ planned }) => !planned);
 
 export type TimeRow = {
   id: VmId;
@@ -57,7 +55,9 @@ const ofMigration = (migration: Migration, state: DatacenterState): TimeRow[] =>
   if (!live)
     return ofOutage(
       vm,
-      [vm.outage, ...vm.pastOutages].find((one) => one && one.from <= (savedAt ?? state.at)),
+      [vm.outage, ...vm.pastOutages].find(
+        (one) => one && !isFreeze(one) && afterFreeze(one).from <= (savedAt ?? state.at),
+      ),
       state,
     );
   const left = endedAt === null ? stepsLeftMs(state.countdowns.migration[vm.id], state.at) : null;
@@ -74,7 +74,7 @@ const ofMigration = (migration: Migration, state: DatacenterState): TimeRow[] =>
 
 /** Returns the `MAX_ROWS` machines that are unavailable the longest. */
 const slowest = (vms: Vm[], state: DatacenterState): Vm[] => {
-  const endOf = (vm: Vm) => lastUnplanned(vm, state)?.to ?? state.at;
+  const endOf = (vm: Vm) => lastUnplanned(vm)?.to ?? state.at;
   const chosen = vms.toSorted((a, b) => endOf(b) - endOf(a)).slice(0, MAX_ROWS);
   return vms.filter((vm) => chosen.includes(vm));
 };
@@ -94,6 +94,6 @@ export const timeRows = (
   const rows =
     moves.length > 0
       ? moves.slice(-MAX_ROWS).flatMap((one) => ofMigration(one, state))
-      : slowest(hit, state).flatMap((vm) => ofOutage(vm, lastUnplanned(vm, state), state));
+      : slowest(hit, state).flatMap((vm) => ofOutage(vm, lastUnplanned(vm), state));
   return { rows, more: (moves.length || hit.length) - rows.length };
 };

@@ -1,5 +1,5 @@
 /** Counts the virtual machines that are unavailable, by kind, with the downtime that their own records give. */
-import { shownOutagesOf } from '../../domain/outages/freezes.ts';
+import { isFrozen, unavailableSince } from '../../domain/outages/freezes.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
@@ -10,17 +10,11 @@ import { availableCountIn, missingCountIn, neverStartedIn } from '../../store/se
 import { downIn, stoppedAfterFailureIn } from './down.ts';
 
 const plannedVms = recordsWhere('vms', ({ outage }) => outage?.planned === true);
-
-/** Returns since when a machine has been unavailable without a break, frozen time included. */
-const unavailableSince = (vm: Vm, { freezes }: DatacenterState): SimMs | undefined => {
-  const { outage, pastOutages } = shownOutagesOf(vm, freezes);
-  const [last] = pastOutages;
-  return last?.frozenUntil !== undefined && last.to === outage?.from ? last.from : outage?.from;
-};
+const frozenVms = recordsWhere('vms', isFrozen);
 
 /** Returns the start that most machines share, to a second, and their number. */
-const commonStartOf = (vms: readonly Vm[], state: DatacenterState) => {
-  const starts = vms.flatMap((vm) => unavailableSince(vm, state) ?? []).sort((a, b) => a - b);
+const commonStartOf = (vms: readonly Vm[]) => {
+  const starts = vms.flatMap((vm) => unavailableSince(vm) ?? []).sort((a, b) => a - b);
   const bySecond = Map.groupBy(starts, (from) => Math.floor((from - starts[0]) / SECOND));
   const largest = [...bySecond.values()].sort((a, b) => b.length - a.length).at(0);
   return largest && { since: largest[0], count: largest.length };
@@ -31,7 +25,7 @@ type Unavailable = { texts: string[]; since: SimMs | undefined };
 
 /** Returns the counts as text, the worst first. */
 export const unavailableCountsIn = (state: DatacenterState): Unavailable => {
-  const { diagnosis, freezes, tables } = state;
+  const { diagnosis } = state;
   const { vms, serving, frozen } = availableCountIn(state);
   const [failed, left] = [new Set(downIn(state)), stoppedAfterFailureIn(state)];
   const coming =
@@ -40,7 +34,7 @@ export const unavailableCountsIn = (state: DatacenterState): Unavailable => {
   const [off, waiting] = [neverStartedIn(state).length, briefPausesIn(state)];
   const kinds: [count: number, state: string, own: () => Vm[]][] = [
     [failed.size, 'down', () => [...failed]],
-    [frozen, 'frozen', () => freezes.flatMap(({ vm, to }) => (to === null && tables.vms.get(vm)) || [])],
+    [frozen, 'frozen', () => [...frozenVms(state)]],
     [left.length, 'stopped after a failure', () => left],
     [
       missingCountIn(state) - failed.size - left.length - coming,
@@ -52,7 +46,7 @@ export const unavailableCountsIn = (state: DatacenterState): Unavailable => {
   ];
   const found = kinds.filter(([count]) => count > 0);
   const texts = found.map(([count, word]) => `${formatCount(count)} ${word}`);
-  const common = commonStartOf(found.at(0)?.[2]() ?? [], state);
+  const common = commonStartOf(found.at(0)?.[2]() ?? []);
   if (common && common.count < found[0][0]) texts[0] += `, ${formatCount(common.count)}`;
   if (waiting > 0)
     texts.push(

@@ -1,4 +1,5 @@
 /** The color, words and bar for the state of a virtual machine. */
+import { pastStopsOf } from '../../domain/outages/freezes.ts';
 import { isUnknown } from '../../domain/terms/console-status.ts';
 import { timeLeftText, recoveryOf } from '../outages/recovery.ts';
 import { blockerLabel } from '../../domain/diagnosis/labels.ts';
@@ -151,7 +152,7 @@ const availableAppearance = (vm: Vm, { tables, at }: DatacenterState): TileAppea
   if (vm.group && tables.groups.get(vm.group)?.unmonitored?.until)
     return plain('warning', 'Unmonitored', 'Running, unmonitored');
   if (waitsForDisk(vm, tables)) return IO_PAUSED;
-  const back = vm.pastOutages.at(0)?.to ?? -Infinity;
+  const back = pastStopsOf(vm).at(0)?.to ?? -Infinity;
   if (at - back < NEWS_MS)
     return {
       ...plain('good', 'Available', 'Running, available again'),

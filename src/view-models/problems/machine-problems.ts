@@ -103,7 +103,7 @@ const ofFrozen = (state: DatacenterState): DatacenterProblem[] => {
       text: `${vms.length === 1 ? 'is' : 'are'} frozen`,
       reason: explainStall(stall, textContextOf(state), stall.vms.length < vms.length).next,
       severity: 'serious',
-      since: state.freezes.find(({ to }) => to === null)?.from ?? null,
+      since: sinceOf(vms.flatMap((id) => state.tables.vms.get(id) ?? [])),
       remedy: null,
     },
   ];

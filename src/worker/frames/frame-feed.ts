@@ -4,7 +4,6 @@ import type { ShownExercise } from '../../domain/learn/exercise.ts';
 import type { RecoveryStep } from '../../domain/outages/recovery-plan.ts';
 import { same } from '../../lib/same.ts';
 import { SECOND } from '../../domain/units.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { pending } from '../../engine/kernel/queue.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type {
@@ -65,10 +64,6 @@ type Posted = { at: number; now?: number; transport: PacedPlayback };
 const isInProgress = ({ world }: Engine): boolean =>
   pending(world.queue).some(({ at, owner }) => owner !== null || at - world.now <= COUNTDOWN_MS);
 
-/** A drill hides paused I/O until its debrief. */
-const countsFrozen = ({ exercise }: FrameSource): boolean =>
-  exercise?.kind !== 'drill' || exercise.debrief !== null;
-
 const secondOf = (at: number) => Math.floor(at / SECOND);
 
 type Options = {
@@ -103,9 +98,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
   const newImpact = (from: FrameSource): Pick<Frame, 'impact'> => {
     const { engine, transport } = from;
     const isRacing = transport.mode === 'playing' && transport.speed === 'max';
-    const next = isRacing
-      ? null
-      : parts.impactIn(countsFrozen(from) ? withFrozenTime(engine.world) : engine.world);
+    const next = isRacing ? null : parts.impactIn(engine.world);
     return same(next, impact) ? {} : { impact: (impact = next) };
   };
 
@@ -135,7 +128,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     const diagnosis = diagnose(engine.world, changed);
     const news = {
       ...(diagnosis !== sent.diagnosis && { diagnosis }),
-      ...newAnswers(engine.world, changed, facts, countsFrozen(from)),
+      ...newAnswers(engine.world, changed),
       ...(!same(planned, sent.planned) && { planned }),
       ...(!same(exercise, sent.exercise) && { exercise }),
     };
@@ -179,7 +172,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       full: true,
       at: engine.world.now,
       transport,
-      ...fullContent(engine.world, countsFrozen(from)),
+      ...fullContent(engine.world),
       ...sent,
       impact,
       ...(from.hasEnteredMoney && { hasEnteredMoney: true }),

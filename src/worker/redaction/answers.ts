@@ -22,8 +22,8 @@ const FORECAST = { hidden: HIDDEN.forecast };
 /** The file and the journal contain the actions that inject the faults. */
 const HISTORY = { hidden: HIDDEN.history };
 
-/** That a guest has lost its memory shows only when it starts again. */
-const redactOutage = (outage: ListedOutage): ListedOutage => ({
+/** That a guest has lost its memory shows only when it starts again. Frozen time would point to the storage. */
+const redactOutage = ({ frozenMs: _hidden, ...outage }: ListedOutage): ListedOutage => ({
   ...outage,
   cause: HIDDEN.short,
   ...(outage.to === null && outage.memory === 'lost' && { memory: 'unknown' }),

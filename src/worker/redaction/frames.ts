@@ -65,9 +65,9 @@ const withoutCauses = ({ blocker, ...rest }: BlockedVms): BlockedVms => ({
   behind: undefined,
 });
 
-/** Says which virtual machines are stuck, as one group: even their grouping would point to a cause. */
-const symptomsOf = ({ clusters, machines, warnings }: Diagnosis): Diagnosis => {
-  const vms = machines.flatMap((blocked) => (isVisible(blocked) ? [] : blocked.vms));
+/** Says which virtual machines are stuck or frozen, as one group: even their grouping would point to a cause. */
+const symptomsOf = ({ clusters, machines, stalled, warnings }: Diagnosis): Diagnosis => {
+  const vms = [...machines.filter((blocked) => !isVisible(blocked)), ...stalled].flatMap((it) => it.vms);
   const stuck: BlockedVms = {
     vms: vms.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })),
     blocker: { kind: 'hidden' },
@@ -98,7 +98,6 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   removed: (removed) => ({ ...removed, faults: [] }),
   facts: redactEvents,
   diagnosis: symptomsOf,
-  freezes: () => [],
   planned: () => [],
   overCommitted: 'shown',
   countdowns: withoutFaults,

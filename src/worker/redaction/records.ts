@@ -3,11 +3,14 @@
  * have without a fault.
  */
 import type { GuestCluster } from '../../domain/clusters/guest-clusters.ts';
+import { isFrozen } from '../../domain/outages/freezes.ts';
 import type { EntityOf, Kind } from '../../domain/records.ts';
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { redactReplica } from './replication.ts';
 
-const withoutCause = (outage: Outage): Outage => (outage.planned ? outage : { ...outage, because: 0 });
+/** Users notice frozen time, but to call it that would point to the storage. */
+const withoutCause = ({ frozenUntil: _hidden, ...outage }: Outage): Outage =>
+  outage.planned ? outage : { ...outage, because: 0 };
 
 const outagesOf = ({ outage, pastOutages }: Vm | GuestCluster) => ({
   outage: outage && withoutCause(outage),
@@ -15,10 +18,11 @@ const outagesOf = ({ outage, pastOutages }: Vm | GuestCluster) => ({
 });
 
 /**
- * From outside, a guest that hangs or has lost its application looks running but unreachable. Only the heartbeat
+ * From outside, a guest that hangs, is frozen or has lost its application looks running but unreachable. Only the heartbeat
  * differs.
  */
-const fromOutside = ({ phase, integration, integrationServices, silentSince }: Vm): Partial<Vm> => {
+const fromOutside = ({ phase, outage, integration, integrationServices, silentSince }: Vm): Partial<Vm> => {
+  if (isFrozen({ outage })) return { connected: false };
   if (!('guest' in phase) || (phase.guest.kind !== 'hung' && phase.guest.kind !== 'applicationFailed'))
     return {};
   const { kind, since } = phase.guest;

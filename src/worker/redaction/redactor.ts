@@ -42,9 +42,7 @@ const redactMessage: Redactor['message'] = (message, to, asked) => {
 };
 
 export const REDACTOR: Redactor = {
-  query: (asked) => {
-    // Frozen time would reveal a storage fault.
-    const message = { ...asked, view: { ...asked.view, frozen: false } };
+  query: (message) => {
     if (message.name === 'outline') return { ...message, args: { ...message.args, hidesFaults: true } };
     // Verdicts use masked records. Hiding refusals afterward is not enough, because an enabled menu entry would reveal
     // something, too.

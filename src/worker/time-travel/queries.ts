@@ -1,9 +1,7 @@
 /** Answers queries about the past, about other branches, and about the history as a whole. */
 import type { JobId } from '../../domain/ids.ts';
 import { outlineEnd, type TimelineLane, type TimelineOutline } from '../../domain/replay/timeline.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
 import { nameIn } from '../../engine/checks/names.ts';
-import type { World } from '../../engine/kernel/world.ts';
 import type { CommandName, Reply } from '../../protocol/commands.ts';
 import type { View } from '../../protocol/frames.ts';
 import type { QueryMessage } from '../../protocol/messages.ts';
@@ -112,16 +110,15 @@ const repairedState = async (
 const outageChart = async (requestContext: RequestContext, view: View): Promise<Answer<'chronicle'>> => {
   const { presentOutageChart } = await import('../../engine/answers/outage-chart.ts');
   const { engine } = await sessionStateAt(requestContext, view);
-  return inSlices(requestContext.clock, presentOutageChart(engine.world, view.frozen === true));
+  return inSlices(requestContext.clock, presentOutageChart(engine.world));
 };
 
 /** Caches the outages of parked branches, which do not change. Reading their state for each outline would take too long. */
-const [parkedWithFrozen, parkedWithout] = [new WeakMap<object, Outages>(), new WeakMap<object, Outages>()];
+const parkedOutages = new WeakMap<object, Outages>();
 
 const outline = async (
   requestContext: RequestContext,
   asked: QueryArgs<'outline'>,
-  view: View,
 ): Promise<TimelineOutline> => {
   const lines = linesOf(requestContext);
   const { world, entries, drillController } = presentOf(requestContext);
@@ -134,19 +131,17 @@ const outline = async (
         lines.map(({ end }) => end.at),
       ),
   };
-  const outagesOf = (of: World): Outages => outageIntervalsIn(view.frozen ? withFrozenTime(of) : of);
-  const current = outagesOf(world);
+  const current = outageIntervalsIn(world);
   const marks = marksWithin(
     marksIn(world, drillController?.marked() ?? entries, current.failures, asked),
     period,
     nameIn(world),
   );
-  const parkedOutages = view.frozen ? parkedWithFrozen : parkedWithout;
   const lanes: TimelineLane[] = [];
   for (const line of lines) {
     const { id, parked, exactFrom } = line.branch;
     if (parked && !parkedOutages.has(parked))
-      parkedOutages.set(parked, outagesOf((await seek(requestContext, line, line.end)).engine.world));
+      parkedOutages.set(parked, outageIntervalsIn((await seek(requestContext, line, line.end)).engine.world));
     const outages = parked ? parkedOutages.get(parked)! : current;
     const drawn = { ...period, to: asked.to ?? line.end.at };
     lanes.push({
@@ -200,7 +195,7 @@ export const answerInView = async (
         isCurrent: branch.parked === null,
       }));
     case 'outline':
-      return outline(requestContext, message.args, view);
+      return outline(requestContext, message.args);
     case 'chronicle':
       return outageChart(requestContext, view);
     case 'jobAction':

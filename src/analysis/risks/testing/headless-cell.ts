@@ -1,11 +1,13 @@
 /** Computes the expected cell of a failure case from the trace of a headless run, using no code of the analysis. */
 import { blockerLabel } from '../../../domain/diagnosis/labels.ts';
 import type { SimEventName } from '../../../domain/events.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { HOUR } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { CaseCell } from '../../../domain/risks/analysis.ts';
 import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
+import { machineOutages } from '../../../engine/business/money/losses.ts';
 import { runCase } from '../../../replay/conditions/run-case.ts';
 import { outagesInTrace } from '../../what-if/testing/trace-downtime.ts';
 
@@ -43,12 +45,14 @@ const gapsIn = (file: Scenario, untilMs: number) => {
       )
       .map(({ from, to }) => ({ name, from, to, stops: true })),
   );
-  const freezes = (world.outages.freezes ?? []).map(({ vm, from, to }) => ({
-    name: world.vms[vm]?.name,
-    from,
-    to,
-    stops: false,
-  }));
+  const freezes = machineOutages(world)
+    .filter(({ frozenUntil }) => frozenUntil !== undefined)
+    .map(({ vm, from, frozenUntil = null }) => ({
+      name: world.vms[vm]?.name,
+      from,
+      to: frozenUntil,
+      stops: false,
+    }));
   return Map.groupBy([...stops, ...freezes], ({ name }) => name);
 };
 
@@ -88,7 +92,7 @@ export const headlessCells = (file: Scenario, startsAt: number, lastAt: number) 
       vms.map((id) => [end.vms[id].name, blockerLabel(blocker, diagnosis) ?? 'Down'] as const),
     );
     const lost = Object.values(end.guestClusters).filter(
-      ({ id, outage }) => outage && !start.guestClusters[id].outage,
+      (cluster) => stopOf(cluster) && !stopOf(start.guestClusters[cluster.id]),
     );
     return {
       frozen,

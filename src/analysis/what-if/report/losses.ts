@@ -2,6 +2,7 @@
 import type { SimEvent } from '../../../domain/events.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { diskSlotOf } from '../../../domain/machines/disk-slots.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { Report, WorkLoss } from '../../../domain/outages/report.ts';
 import { twinOf } from '../../../domain/replica/disks.ts';
 import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.ts';
@@ -204,7 +205,7 @@ export const destroyedIn = (world: World): RecordedLoss[] => {
     ),
   );
   const encrypted = encryptedIn(world)
-    .filter((vm) => world.vms[vm].outage !== null && !world.vms[vm].testOf)
+    .filter((vm) => stopOf(world.vms[vm]) !== null && !world.vms[vm].testOf)
     .map((vm): RecordedLoss => lossOfBestCopy(world, vm) ?? { vms: [vm], workLostMs: 0, isTotal: true });
   return [...onLuns, ...encrypted];
 };

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { outages as listOutages } from '../../../engine/answers/outage-list.ts';
-import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { scenarioIn } from '../../../testing/random-runs/case-file.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { headless } from '../testing/headless.ts';
@@ -19,9 +18,7 @@ it('given random incidents, then the figures of each virtual machine equal the t
     const { history, file } = randomHistory(seed);
     const expected = downtimeInTrace(file, { from: 0, to: history.at });
     const { machines } = finished(buildReport(history));
-    const { outages } = runToCompletion(
-      listOutages(withFrozenTime(headless({ ...file, untilMs: history.at })), {}),
-    );
+    const { outages } = runToCompletion(listOutages(headless({ ...file, untilMs: history.at }), {}));
     const paused = new Set(
       outages.flatMap(({ name, planned, ms, frozenMs }) =>
         (planned && ms <= 2 * SECOND) || frozenMs !== undefined ? name : [],

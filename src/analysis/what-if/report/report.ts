@@ -21,7 +21,7 @@ import {
 } from '../../../engine/answers/outage-rows.ts';
 import { slownessRows } from '../../../engine/answers/slowness-rows.ts';
 import { serviceDowntime } from '../../../engine/answers/recent.ts';
-import { isCounted, outageLengthOf, type AnyOutage } from '../../../engine/business/frozen-time.ts';
+import { isCounted, outageLengthOf, type AnyOutage } from '../../../engine/business/downtime.ts';
 import { listedAmounts } from '../../../engine/business/money/figures.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { nameIn } from '../../../engine/checks/names.ts';

@@ -6,7 +6,6 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { isServing, vmStatus } from '../../../domain/machines/vm-status.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { buildWorld } from '../../../engine/build.ts';
-import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { lazyEngineParts } from '../../../engine/wiring/lazy-rules.ts';
 import { engineOn, type Engine } from '../../../engine/wiring/core.ts';
 import { assignedMB } from '../../../engine/hyperv/memory.ts';
@@ -65,7 +64,7 @@ export const headlessWith = (file: Scenario, change: Change, original: World): W
 export const outcomeIn = (world: World, name: string): VmOutcome => {
   const vm = Object.values(world.vms).find((it) => it.name === name);
   const host = vm && Object.values(world.hosts).find(({ vms }) => vms.includes(vm.id));
-  const listed = runToCompletion(outages(withFrozenTime(world), {})).outages.filter((it) => it.name === name);
+  const listed = runToCompletion(outages(world, {})).outages.filter((it) => it.name === name);
   const isFrozen = diagnose(world).stalled.some(({ vms }) => vm && vms.includes(vm.id));
   const factor = vm && isServing(vm) && !isFrozen ? contentionIn(world).at(world.now)(vm.id).factor : 1;
   return {

@@ -4,6 +4,7 @@ import { votersOf } from '../../../domain/clusters/votes.ts';
 import type { ApplicationBlocker, BlockedApplication } from '../../../domain/diagnosis.ts';
 import { explainApplication } from '../../../domain/diagnosis/application-text.ts';
 import type { GuestClusterId, VmId } from '../../../domain/ids.ts';
+import { unavailableSince } from '../../../domain/outages/freezes.ts';
 import { HOUR, MINUTE } from '../../../domain/units.ts';
 import { nameIn } from '../../checks/names.ts';
 import {
@@ -24,11 +25,8 @@ import type { PredictTime } from './promises.ts';
 /** A failed application or disk is retried after an hour, and then needs time to start. */
 export const LONGEST_RETRY_MS = HOUR + 10 * MINUTE;
 
-/** Returns the outage or the freeze of an application that is in progress. */
-const interruptionOf = ({ guestClusters, outages }: ReadWorld, id: GuestClusterId) =>
-  guestClusters[id].outage ?? outages.applicationFreezes?.findLast(({ of, to }) => to === null && of === id);
-
-export const isApplicationUp = (world: ReadWorld, id: GuestClusterId): boolean => !interruptionOf(world, id);
+export const isApplicationUp = (world: ReadWorld, id: GuestClusterId): boolean =>
+  world.guestClusters[id].outage === null;
 
 export const applicationsDown = (world: ReadWorld): GuestClusterId[] =>
   readAll(world.guestClusters).flatMap(({ id }) => (isApplicationUp(world, id) ? [] : id));
@@ -80,10 +78,6 @@ export const blockedApplications = (
 ): BlockedApplication[] =>
   ids.map((id) => {
     const cluster = world.guestClusters[id];
-    const { from, planned } = interruptionOf(world, id)!;
-    // Its users have been waiting since the freeze that led to the outage.
-    const since =
-      world.outages.applicationFreezes?.findLast(({ of, to }) => of === id && to === from)?.from ?? from;
     const backAt = when({
       name: `${id} is back`,
       until: world.now + LONGEST_RETRY_MS,
@@ -92,8 +86,8 @@ export const blockedApplications = (
     const found = {
       guestCluster: id,
       node: cluster.lastActive,
-      since,
-      planned,
+      since: unavailableSince(cluster)!,
+      planned: cluster.outage!.planned,
       blocker: blockerOf(world, cluster),
       rescuer: rescuingNodeOf(world, id),
       backAt: backAt ?? null,

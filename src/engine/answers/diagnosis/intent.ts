@@ -1,5 +1,6 @@
 /** Determines whether an administrator intends a virtual machine to stay in its current state. */
 import type { LunId } from '../../../domain/ids.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { Job } from '../../../domain/records/management.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { chainOf, eventOf } from '../../kernel/history.ts';
@@ -72,7 +73,7 @@ export const diedInPlannedWork = (world: ReadWorld, { id, phase, outage }: Machi
  * until the host is back in service.
  */
 export const isStoppedOnPurpose = (world: ReadWorld, vm: Machine): boolean => {
-  const { resource, outage } = vm;
+  const [{ resource }, outage] = [vm, stopOf(vm)];
   if (vm.esx?.restart || (resource !== null && world.resources[resource].wanted)) return false;
   if (failedWhileStopping(world, vm)) return false;
   const powerJob = lastPowerJob(world, vm);

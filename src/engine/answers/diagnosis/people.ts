@@ -21,7 +21,6 @@ import { recoveryMs } from '../../../domain/services/intervals.ts';
 import type { MemberDown, ServiceInterval } from '../../../domain/services/service.ts';
 import { intervalCauseText, subjectsText } from '../../../domain/services/text.ts';
 import type { Sliced } from '../../../lib/slices.ts';
-import { withFrozenTime } from '../../business/frozen-time.ts';
 import { servicesIn } from '../../business/services/defined.ts';
 import { expectedIntervals } from '../../business/services/states.ts';
 import { noticedByPeople } from '../../business/services/users.ts';
@@ -38,7 +37,7 @@ function* waitsIn(world: World): Sliced<ServiceInterval[]> {
   const { now } = world;
   const services = servicesIn(world);
   const noticed = new Set(noticedByPeople(services).map(({ name }) => name));
-  const { stretches } = yield* expectedIntervals(withFrozenTime(world), now, now + recoveryMs(services) + 1, {
+  const { stretches } = yield* expectedIntervals(world, now, now + recoveryMs(services) + 1, {
     services,
     contention: false,
   });

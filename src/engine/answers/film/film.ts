@@ -6,7 +6,6 @@ import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import type { QueryArgs } from '../../../protocol/queries.ts';
-import { withFrozenTime } from '../../business/frozen-time.ts';
 import {
   affectedMs,
   costOfIncident,
@@ -168,7 +167,7 @@ export function* filmOf(world: World, { since, planned = [] }: QueryArgs<'film'>
     .filter((it) => it.id > because.id && isActionEvent(it))
     .map(({ id, at }) => ({ id, at }));
   const played = {
-    world: withFrozenTime(ahead.after),
+    world: ahead.after,
     events,
     last: ahead.last,
     beforeRest: ahead.beforeRest,

@@ -3,7 +3,7 @@ import type { JobImpact } from '../../../domain/hosts/job-figures.ts';
 import type { ClusterId, SimEventId, VmId } from '../../../domain/ids.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../lib/slices.ts';
-import { openOutages } from '../../business/frozen-time.ts';
+import { openOutages } from '../../business/downtime.ts';
 import { servicesIn } from '../../business/services/defined.ts';
 import { expectedIntervals } from '../../business/services/states.ts';
 import { chainOf, eventOf } from '../../kernel/history.ts';

@@ -8,7 +8,7 @@ import { memoryMs } from '../../../domain/services/intervals.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Sliced } from '../../../lib/slices.ts';
-import { openOutages, withFrozenTime } from '../../business/frozen-time.ts';
+import { openOutages } from '../../business/downtime.ts';
 import { affectedMs, costOfIncident, incidentsIn, type Disruption } from '../../business/incident-period.ts';
 import { moneyIn } from '../../business/money/figures.ts';
 import { lossesIn } from '../../business/money/losses.ts';
@@ -35,7 +35,7 @@ function* measured(start: World, clusters: Clusters, from: SimMs, to: SimMs) {
     observe: (engine, isLast) => isLast && (engine.nextAt() ?? Infinity) > to && engine.runUntil(to),
   }))!;
   if (played.world.now < to) return null;
-  const world = withFrozenTime(played.world);
+  const { world } = played;
   const services = servicesIn(world);
   const incidents = yield* incidentsIn(world, services, { from, to: to + 1 });
   const present = incidents.at(-1)?.known.stretches.filter((it) => it.to > to) ?? [];

@@ -3,6 +3,7 @@ import type { Blocker, Obstacle } from '../../../domain/diagnosis.ts';
 import type { SimEvent, SimEventName } from '../../../domain/events.ts';
 import type { ExcludedHost, RestartForecast, StayDownReason } from '../../../domain/forecasts/forecast.ts';
 import type { GroupId, HostId, NodeId, VmId } from '../../../domain/ids.ts';
+import { pastStopsOf } from '../../../domain/outages/freezes.ts';
 import { outagePhasesOf, outageStepsOf } from '../../../domain/outages/outage-steps.ts';
 import type { Outage, Vm } from '../../../domain/records/virtual-machines.ts';
 import type { SimMs } from '../../../domain/units.ts';
@@ -132,7 +133,7 @@ const hostAt = ({ vm, facts }: End, { endedBy }: Outage): HostId =>
 
 const restartOf = (world: World, id: VmId, ends: readonly End[]): RestartForecast => {
   const back = ends.flatMap((end) => {
-    const outage = end.vm.pastOutages.findLast(({ to }) => to! > world.now);
+    const outage = pastStopsOf(end.vm).findLast(({ to }) => to! > world.now);
     return outage ? [{ ...end, outage, host: hostAt(end, outage), ms: outage.to! - world.now }] : [];
   });
   if (back.length === 0 || back.length < ends.length) {
@@ -156,7 +157,8 @@ const restartOf = (world: World, id: VmId, ends: readonly End[]): RestartForecas
   }
   const downtime = countedSpan(back.map(({ ms }) => ms));
   const typical = back.find(({ ms }) => ms === downtime.ms)!;
-  const { vm, facts, outage, host } = typical;
+  const { vm, facts, host } = typical;
+  const { frozenUntil: _, ...outage } = typical.outage;
   const waitMs = waitOf(world, typical);
   const steps = outageStepsOf(vm, { ...outage, from: world.now }, facts);
   return {

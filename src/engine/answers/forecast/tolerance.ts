@@ -6,6 +6,7 @@
 import type { Tolerance } from '../../../domain/clusters/tolerance.ts';
 import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { componentsOf } from '../../cluster/membership/component.ts';
@@ -256,6 +257,8 @@ export function* toleranceOf(world: World, cluster: ClusterId): Sliced<Tolerance
   if (awaits) return { ...found, awaits: booting };
   const paused = yield* pauseBehind(world, experimentAfter(idle, cluster), found);
   if (paused) return { ...found, paused };
-  const stopped = roles.filter((vm) => idle.after.vms[vm]?.outage && !idle.up.includes(vm)).length;
+  const stopped = roles.filter(
+    (vm) => vm in idle.after.vms && stopOf(idle.after.vms[vm]) && !idle.up.includes(vm),
+  ).length;
   return found.nodes && stopped > 1 ? { ...found, stopped } : found;
 }

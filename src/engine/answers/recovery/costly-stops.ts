@@ -1,5 +1,6 @@
 /** Stopping a virtual machine is an administrator's choice, so a plan leaves it alone unless it keeps a service down. */
 import type { VmId } from '../../../domain/ids.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import { causesOf } from '../../../domain/services/causes-text.ts';
 import { isUnavailable } from '../../../domain/services/intervals.ts';
 import type { Sliced } from '../../../lib/slices.ts';
@@ -23,7 +24,7 @@ const waitsForMaintenance = ({ hosts, history }: World, { outage, lastHost }: Ma
 
 /** Whether a machine that ran was stopped by an administrator, and no job works on it or on its host's maintenance. */
 const waitsForStart = (world: World, vm: Machine): boolean =>
-  vm.outage !== null &&
+  stopOf(vm) !== null &&
   vm.job === null &&
   world.hosts[vm.lastHost].maintenance === null &&
   blockerOf(world, vm).kind === 'stopped';

@@ -1,6 +1,7 @@
 /** Recovery steps for virtual machines on storage that lost its data (R-1125). */
 import { isDataLost } from '../../../domain/diagnosis.ts';
 import { isActive, waitsForStorage } from '../../../domain/machines/vm-status.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { PlanAction } from '../../../domain/outages/recovery-plan.ts';
 import { storageObstacle } from '../../checks/obstacles.ts';
 import { checkPoint, checkFailoverTarget, needsTurnOff } from '../../manage/replica/failover.ts';
@@ -53,7 +54,7 @@ const bestPointOf = (world: ReadWorld, vm: Machine): VmCopy | undefined =>
 
 /** Whether the machine's backup is newer than its replica, or has a disk that the replica lacks. */
 export const hasBetterBackup = (world: ReadWorld, vm: Machine): boolean => {
-  const backup = vm.outage && !isEncrypted(vm) && usableBackupOf(world, vm);
+  const backup = stopOf(vm) && !isEncrypted(vm) && usableBackupOf(world, vm);
   const point = backup && bestPointOf(world, vm);
   return Boolean(backup && point && (point.missingDisks ?? point.at < backup.at));
 };

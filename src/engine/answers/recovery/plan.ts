@@ -10,6 +10,7 @@ import type { JobKind } from '../../../domain/actions/job-labels.ts';
 import { HEALTHY, isProblem, type Diagnosis } from '../../../domain/diagnosis.ts';
 import type { Fault } from '../../../domain/faults.ts';
 import type { VmId } from '../../../domain/ids.ts';
+import { stopOf, pastStopsOf } from '../../../domain/outages/freezes.ts';
 import {
   risksData,
   type PlanAction,
@@ -379,7 +380,7 @@ function* stoppedOnPurpose(world: World): Sliced<VmId[]> {
 }
 
 const hasFailedSince = (vm: Vm | undefined, at: SimMs): boolean =>
-  [vm?.outage, ...(vm?.pastOutages ?? [])].some((it) => it && !it.planned && it.from > at);
+  vm !== undefined && [stopOf(vm), ...pastStopsOf(vm)].some((it) => it && !it.planned && it.from > at);
 
 /** `needed` lists virtual machines to bring back even though they were stopped on purpose. */
 export function* planRecovery(world: World, needed: readonly VmId[] = []): Sliced<RecoveryPlan> {
@@ -427,7 +428,7 @@ export function* planRecovery(world: World, needed: readonly VmId[] = []): Slice
     ...nothing,
     steps,
     back,
-    awaited: back.filter((vm) => stuck.has(vm) || world.vms[vm].outage?.planned === false),
+    awaited: back.filter((vm) => stuck.has(vm) || stopOf(world.vms[vm])?.planned === false),
     interrupted: back.filter((vm) => isServing(world.vms[vm])),
     unnoticed: back.filter((vm) => isServing(world.vms[vm]) && !outcome.noticed.has(vm)),
     backAt: outcome.at,

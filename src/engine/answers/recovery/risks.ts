@@ -1,6 +1,7 @@
 /** Describes the data that the steps of a plan lose. */
 import { machinesText, sentences } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { RecoveryStep } from '../../../domain/outages/recovery-plan.ts';
 import { joinedFlaws, joinedLoss, losesAnything, copyLossText } from '../../../domain/replication/loss.ts';
 import type { World } from '../../kernel/world.ts';
@@ -69,7 +70,7 @@ const repairRisk = (world: World, step: RecoveryStep, all: readonly RecoveryStep
 const lossOf = (world: World, steps: readonly RecoveryStep[]): string => {
   const losses = steps.flatMap((step) => {
     if (step.name === 'markAsReplica') return givenUpLoss(world, replicatedIn(world, step.args.vm));
-    if (step.name === 'restoreVm' && !world.vms[step.args.vm].outage) return [];
+    if (step.name === 'restoreVm' && !stopOf(world.vms[step.args.vm])) return [];
     return copyRestoredBy(world, step) ?? [];
   });
   if (losses.length < steps.length) return '';

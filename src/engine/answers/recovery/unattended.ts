@@ -5,7 +5,6 @@ import type { VmId } from '../../../domain/ids.ts';
 import type { Unattended, WaysAhead } from '../../../domain/outages/unattended.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../lib/slices.ts';
-import { withFrozenTime } from '../../business/frozen-time.ts';
 import { incidentsIn } from '../../business/incident-period.ts';
 import { servicesIn } from '../../business/services/defined.ts';
 import { frozenIn } from '../../checks/stalls.ts';
@@ -32,8 +31,7 @@ function* settle(play: Rehearsal): Sliced<void> {
   while (play.world.now < play.endsAt) yield* runInSlices(play, play.endsAt);
 }
 
-function* waitIn(played: World, from: SimMs): Sliced<Pick<Unattended, 'waitEndsAt' | 'keepsWaiting'>> {
-  const world = withFrozenTime(played);
+function* waitIn(world: World, from: SimMs): Sliced<Pick<Unattended, 'waitEndsAt' | 'keepsWaiting'>> {
   const first = (yield* incidentsIn(world, servicesIn(world), { from, to: world.now + 1 })).at(0);
   if (!first || first.from > from) return { waitEndsAt: null, keepsWaiting: false };
   return {

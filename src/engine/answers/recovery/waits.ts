@@ -5,7 +5,6 @@ import type { PricedWait } from '../../../domain/outages/way-back.ts';
 import { DAY, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Sliced } from '../../../lib/slices.ts';
-import { withFrozenTime } from '../../business/frozen-time.ts';
 import {
   affectedMs,
   costOfIncident,
@@ -52,7 +51,7 @@ export function* waitForRest(play: Rehearsal): Sliced<void> {
   for (const end = world.now + DAY; world.now < end && isBusy();)
     yield play.runUntil(Math.max(play.nextAt()!, world.now + POLL_MS));
   for (const end = world.now + TIMEOUT_MS; world.now < end; play.runUntil(world.now + 6 * POLL_MS)) {
-    const present = yield* presentIntervals(withFrozenTime(world), { contention: false });
+    const present = yield* presentIntervals(world, { contention: false });
     if (!present.some(({ recovering }) => recovering)) return;
   }
 }
@@ -73,8 +72,7 @@ const kindOf = (incidents: readonly FoundIncident[]): WaitKind => {
 };
 
 export function* isHeldUpIn(world: World): Sliced<boolean> {
-  const view = withFrozenTime(world);
-  return (yield* incidentsIn(view, servicesIn(view), { from: world.now, to: world.now + 1 })).length > 0;
+  return (yield* incidentsIn(world, servicesIn(world), { from: world.now, to: world.now + 1 })).length > 0;
 }
 
 /**
@@ -83,12 +81,11 @@ export function* isHeldUpIn(world: World): Sliced<boolean> {
  * outage is only a busy hour, and outages during an update are that job's.
  */
 export function* waitsIn(
-  played: World,
+  world: World,
   from: SimMs,
   wasHeldUp: boolean,
   steps: readonly { at: SimMs }[] = [],
 ) {
-  const world = withFrozenTime(played);
   const services = servicesIn(world);
   const all = yield* incidentsIn(world, services, { from, to: world.now + 1 });
   const priced = (incidents: readonly FoundIncident[]): PricedWait => ({

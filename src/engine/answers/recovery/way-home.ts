@@ -10,6 +10,7 @@ import {
 } from '../../../domain/diagnosis/wording.ts';
 import type { VmId, SiteId } from '../../../domain/ids.ts';
 import { isActive, isServing } from '../../../domain/machines/vm-status.ts';
+import { pastStopsOf } from '../../../domain/outages/freezes.ts';
 import { type PlanAction, type PlanStep, type RecoveryStep } from '../../../domain/outages/recovery-plan.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { needsFailback } from '../../../domain/replica/replica.ts';
@@ -99,7 +100,7 @@ function* playFailback(world: World, ids: readonly VmId[]): Sliced<WayHome> {
       (isServing(vm) || !isActive(world.vms[vm.id].phase)),
   );
   const downtimeMs = home.reduce(
-    (longest, { id, pastOutages }) => Math.max(longest, (pastOutages.at(0)?.to ?? 0) - leftAt.get(id)!),
+    (longest, vm) => Math.max(longest, (pastStopsOf(vm).at(0)?.to ?? 0) - leftAt.get(vm.id)!),
     0,
   );
   return {

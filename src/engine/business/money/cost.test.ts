@@ -83,7 +83,6 @@ describe('the cost of downtime in the reference datacenter', () => {
     const over = costAfter(engine, 10 * MINUTE);
     const back = Math.max(...engine.world.outages.past.map(({ to }) => to));
     expect(over).toMatchObject({ from: 0, perHour: 0, recoveryMs: MINUTE, isComplete: true });
-    expect(over.hasOthers).toBeUndefined();
     expect(over.total).toBeGreaterThan(costIn(engine.world, { from: 0, to: back }).total + 10);
     turnedOff(engine, 'VM-VDI01');
     expect(answer(engine, 'cost', {})).toMatchObject({ from: 10 * MINUTE, total: expect.closeTo(0, 1) });

@@ -1,5 +1,4 @@
 /** The cost of downtime in a datacenter. Console, stage, stories and reports all get their amounts here. */
-import { shownOutageGroup, type OutageGroup } from '../../../domain/outages/outage-groups.ts';
 import { costOf, rateAt, type Cost } from '../../../domain/money/cost.ts';
 import type { PeriodCost } from '../../../domain/money/period-cost.ts';
 import type { ReportPeriod } from '../../../domain/outages/report.ts';
@@ -7,7 +6,8 @@ import { DAY, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { runToCompletion, type Sliced } from '../../../lib/slices.ts';
 import type { Service } from '../../../domain/services/service.ts';
 import type { World } from '../../kernel/world.ts';
-import { applicationOutages, outageGroupsIn } from '../outage-groups.ts';
+import { applicationOutages } from '../downtime.ts';
+import { intervalsOf, lastIncidentIn, isComplete, type FoundIncident } from '../incident-period.ts';
 import { servicesIn } from '../services/defined.ts';
 import { pastIntervals, presentIntervals, intervalsIn } from '../services/states.ts';
 import { moneyIn } from './figures.ts';
@@ -23,9 +23,6 @@ type Only = ReadonlySet<string> | undefined;
 
 const causedBy = (losses: CausedLoss[], only: Only) =>
   only ? losses.filter(({ by }) => by !== null && only.has(by)) : losses;
-
-type IsOwn = (loss: CausedLoss) => boolean;
-const ANY: IsOwn = () => true;
 
 type Services = readonly Service[];
 
@@ -48,7 +45,7 @@ export const rateIn = (world: World, only?: Only): number => {
 
 /** Before `knownFrom`, there may have been more losses. */
 type Found = { losses: CausedLoss[]; knownFrom: SimMs };
-type Counted = ReportPeriod & { losses: CausedLoss[]; isComplete: boolean; recoveryMs?: SimMs };
+type Counted = ReportPeriod & { losses: CausedLoss[]; isComplete: boolean; recoveryMs: SimMs };
 
 function* lossesOver(world: World, services: Services, period: ReportPeriod): Sliced<Found> {
   const { stretches, knownFrom } = yield* pastIntervals(world, period.from, period.to, { services });
@@ -84,29 +81,17 @@ const aftermathEnd = (world: World, losses: readonly CausedLoss[], period: Repor
     .sort((a, b) => a.from - b.from)
     .reduce((reached, loss) => (loss.from <= reached ? Math.max(reached, loss.to) : reached), period.to);
 
-/** Returns a test for the losses that an incident can have caused: a service that was slow before it stays slow without it. */
-function* ownLossesSince(world: World, services: Services, from: SimMs): Sliced<IsOwn> {
-  const { losses } = yield* lossesOver(world, services, { from: Math.max(0, from - 1), to: from });
-  const slow = new Set(losses.flatMap(({ isSlow, name }) => (isSlow ? name : [])));
-  return ({ isSlow, name }) => !isSlow || !slow.has(name);
-}
-
 /**
  * Extends a period that ends with the return of a machine or an application until services are back too. Once the next outage has
  * begun, only services that are still reconnecting count.
  */
-function* withAftermath(
-  world: World,
-  services: Services,
-  { from, to }: ReportPeriod,
-  isOwn = ANY,
-): Sliced<Counted> {
+function* withAftermath(world: World, services: Services, { from, to }: ReportPeriod): Sliced<Counted> {
   const outages = [...machineOutages(world), ...applicationOutages(world)];
   const isReturn = outages.some((outage) => outage.to !== null && outage.to <= to && outage.to > to - SECOND);
   const latest = isReturn ? Math.min(world.now, to + LONGEST_AFTERMATH_MS) : to;
   const next = outages.reduce((first, it) => (it.from >= to ? Math.min(first, it.from) : first), latest);
   const own = ({ losses }: Found) =>
-    losses.filter(isOwn).flatMap((loss) => {
+    losses.flatMap((loss) => {
       if (loss.recovering && loss.since < to) return loss;
       return loss.from < next ? { ...loss, to: Math.min(loss.to, next) } : [];
     });
@@ -117,76 +102,56 @@ function* withAftermath(
   const rest = continues ? yield* lossesOver(world, services, { from: soon, to: latest }) : null;
   const losses = [...own(first), ...(rest ? own(rest) : [])];
   const end = aftermathEnd(world, losses, { from, to });
-  const isComplete = first.knownFrom <= from && (rest === null || rest.knownFrom <= soon);
-  return { ...cutTo(losses, { from, to: end }), isComplete, recoveryMs: end - to };
+  const isKnown = first.knownFrom <= from && (rest === null || rest.knownFrom <= soon);
+  return { ...cutTo(losses, { from, to: end }), isComplete: isKnown, recoveryMs: end - to };
 }
 
-/** Returns the losses up to now that no virtual machine causes, as when a service is slow or has lost its directory. */
-function* otherLosses(world: World, services: Services, from: SimMs): Sliced<Counted> {
-  const { losses, knownFrom } = yield* lossesOver(world, services, { from, to: world.now });
-  const later = losses.filter(({ isAftermath }) => isAftermath);
-  let last: ReportPeriod | undefined;
-  for (const loss of later.toSorted((a, b) => a.from - b.from))
-    last = last && loss.from < last.to + MINUTE ? { from: last.from, to: Math.max(last.to, loss.to) } : loss;
-  if (last === undefined) return { from: 0, to: 0, losses: [], isComplete: true };
-  // A problem that is present from the first examined instant may have begun earlier.
-  return { ...cutTo(later, last), isComplete: knownFrom === 0 || last.from > knownFrom };
-}
-
-/**
- * Whether a loss is unrelated to the incident. Slowness, and guest clusters and servers that fail with it, count as
- * part of it.
- */
-const isForeign = (
-  { by, since, isSlow, isAftermath, recovering }: CausedLoss,
-  { from, vms }: OutageGroup,
-) => {
-  if (isSlow) return false;
-  if (since < from) return true;
-  if (by?.startsWith('guestCluster:') || by?.startsWith('server:')) return false;
-  return (isAftermath && !recovering) || !vms.some((vm) => vm === by);
-};
-
-/** Until there is an incident, the latest other problem takes its place. */
-const lastProblem = (world: World, services: Services, present: readonly CausedLoss[]): Sliced<Counted> => {
-  const oldest = present.reduce((first, { since }) => Math.min(first, since), world.now);
-  return otherLosses(world, services, Math.max(0, Math.min(oldest, world.now - LONGEST_AFTERMATH_MS) - 1));
-};
-
-export function* periodCost(world: World, query: { from?: SimMs; to?: SimMs }): Sliced<PeriodCost> {
+function* priced(world: World, services: Services, { losses, ...period }: Counted): Sliced<PeriodCost> {
   const { now, datacenter } = world;
-  const [money, services] = [moneyIn(world), servicesIn(world)];
-  const present = yield* lossesNow(world, services);
-  const incident = query.from === undefined ? shownOutageGroup(outageGroupsIn(world)) : null;
-  const isOwn = incident ? yield* ownLossesSince(world, services, incident.from) : ANY;
-  const period = incident ?? (query.from === undefined ? null : { from: query.from, to: query.to });
-  yield;
-  const {
-    from,
-    to,
-    losses,
-    isComplete,
-    recoveryMs = 0,
-  } = yield* period
-    ? withAftermath(
-        world,
-        services,
-        { from: Math.min(period.from, now), to: Math.min(period.to ?? now, now) },
-        isOwn,
-      )
-    : lastProblem(world, services, present);
-  yield;
-  const perHour = rateAt(to === now ? present.filter(isOwn) : present, money, datacenter.startsAt, now);
-  const foreign = incident ? losses.filter((loss) => isForeign(loss, incident)) : [];
+  const money = moneyIn(world);
+  const perHour = rateAt(yield* lossesNow(world, services), money, datacenter.startsAt, now);
   return {
     ...costOf(losses, money, datacenter.startsAt),
-    ...(costOf(foreign, money, datacenter.startsAt).total >= 0.5 && { hasOthers: true }),
-    from,
-    to,
-    recoveryMs,
+    ...period,
     currency: money.currency,
     perHour,
-    isGrowing: to === now && perHour > 0,
-    isComplete,
+    isGrowing: period.to === now && perHour > 0,
   };
+}
+
+const NO_INCIDENT: Counted = { from: 0, to: 0, losses: [], isComplete: true, recoveryMs: 0 };
+
+/** The recovery of an incident is the time after the last return of a machine or an application in it. */
+export const incidentCost = (
+  world: World,
+  services: Services,
+  incident: FoundIncident,
+): Sliced<PeriodCost> => {
+  const { from, to, hindrances } = incident;
+  const isDown = hindrances.some(
+    ({ to: end, interval }) => end > to && !interval?.recovering && interval?.cause.kind !== 'slow',
+  );
+  const backAt = [...machineOutages(world), ...applicationOutages(world)].reduce(
+    (last, it) => (it.to !== null && it.to <= to ? Math.max(last, it.to) : last),
+    0,
+  );
+  return priced(world, services, {
+    from,
+    to,
+    losses: lossesIn(world, incident, intervalsOf(incident), services),
+    isComplete: isComplete(incident),
+    recoveryMs: isDown || backAt <= from ? 0 : to - backAt,
+  });
+};
+
+/** Without a period, returns the cost of the incident in progress, or else of the last one. */
+export function* periodCost(world: World, { from, to }: { from?: SimMs; to?: SimMs }): Sliced<PeriodCost> {
+  const { now } = world;
+  const services = servicesIn(world);
+  if (from !== undefined) {
+    const period = { from: Math.min(from, now), to: Math.min(to ?? now, now) };
+    return yield* priced(world, services, yield* withAftermath(world, services, period));
+  }
+  const incident = yield* lastIncidentIn(world, services);
+  return yield* incident ? incidentCost(world, services, incident) : priced(world, services, NO_INCIDENT);
 }

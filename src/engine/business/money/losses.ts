@@ -6,7 +6,7 @@ import type { MemberId, Service, ServiceInterval } from '../../../domain/service
 import type { SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
-import { isCounted, openOutages, pausesIn, type AnyOutage } from '../frozen-time.ts';
+import { isCounted, openOutages, pausesIn, type AnyOutage } from '../downtime.ts';
 import { byServicesAt, servicesIn } from '../services/defined.ts';
 import { amountsIn, moneyIn } from './figures.ts';
 

@@ -1,11 +1,13 @@
 /** The states of services against a second calculation, which watches a run from instant to instant and reads no outages. */
 import { expect, it } from 'vitest';
+import { isFrozen } from '../../../domain/outages/freezes.ts';
 import { same } from '../../../lib/same.ts';
 import type { Service, ServiceState, ServiceInterval } from '../../../domain/services/service.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import { PRODUCT_DATACENTERS } from '../../../testing/datacenters/product-datacenters.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
+import { frozenIn } from '../../checks/stalls.ts';
 import { createEngine } from '../../engine.ts';
 import { isAnswering } from '../../guests/application.ts';
 import type { World } from '../../kernel/world.ts';
@@ -16,8 +18,10 @@ import { intervalsIn, problemsNow } from './states.ts';
 const answers = (world: World, id: string, { role }: Service): boolean => {
   const server = Object.values(world.servers).find((it) => it.id === id || it.vm === id);
   if (role && server?.stopped.includes(role)) return false;
-  if (id in world.vms) return isServing(world.vms[id]);
-  return id in world.guestClusters ? isAnswering(world.guestClusters[id]) : world.now >= server!.reachableAt;
+  if (id in world.vms) return isServing(world.vms[id]) && !frozenIn(world).has(world.vms[id].id);
+  return id in world.guestClusters
+    ? isAnswering(world.guestClusters[id]) && !isFrozen(world.guestClusters[id])
+    : world.now >= server!.reachableAt;
 };
 
 /** `wake` asks for another look at a time at which nothing else may happen. */

@@ -1,6 +1,6 @@
 /** Collects the outages of everything that a service can consist of, from the datacenter's retained history. */
 import type { ServerRole } from '../../../domain/records/hardware.ts';
-import type { ShownOutage } from '../../../domain/records/virtual-machines.ts';
+import type { Outage } from '../../../domain/records/virtual-machines.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import { recoveryMs, type DownPeriod, type MemberHistory } from '../../../domain/services/intervals.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
@@ -11,11 +11,11 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { chainOf } from '../../kernel/history.ts';
 import type { World } from '../../kernel/world.ts';
 import { OUTAGES_LISTED } from '../../kernel/outages.ts';
-import { openOutages } from '../frozen-time.ts';
+import { openOutages } from '../downtime.ts';
 import { lifeIn } from './defined.ts';
 import { readEach } from '../../kernel/small-tables.ts';
 
-type Known = Omit<ShownOutage, 'endedBy'> & { role?: ServerRole };
+type Known = Omit<Outage, 'endedBy'> & { role?: ServerRole };
 type Noted = DownPeriod & { role: ServerRole | undefined };
 
 /** Whether a guest cluster is merely frozen. Otherwise its application restarts, on the same node or another. */

@@ -1,5 +1,6 @@
 /** Restores a virtual machine over its own files (R-1126), or to another LUN of its host or cluster (R-1124). */
 import type { ActionArgs } from '../../../domain/actions.ts';
+import { isFreeze, pastStopsOf } from '../../../domain/outages/freezes.ts';
 import { copyLossText } from '../../../domain/replication/loss.ts';
 import { formatDuration } from '../../../lib/format/format.ts';
 import {
@@ -227,8 +228,8 @@ const isComingUp = (world: ReadWorld, { phase, group }: Machine): boolean =>
 const continueStart = (ctx: Ctx, vm: Machine, { job, since }: BackupWork): void => {
   if (isComingUp(ctx.world, vm)) return scheduleBackupPoll(ctx, vm.id);
   if (!isServing(vm)) return giveUp(ctx, vm.id, 'its files were restored, but it did not become available');
-  const outage = vm.pastOutages.find(({ from }) => from <= since);
-  const downtimeMs = (vm.pastOutages.at(0)?.to ?? ctx.world.now) - (outage?.from ?? since);
+  const outage = vm.pastOutages.find((it) => !isFreeze(it) && it.from <= since);
+  const downtimeMs = (pastStopsOf(vm).at(0)?.to ?? ctx.world.now) - (outage?.from ?? since);
   const data = { downtime: formatDuration(downtimeMs) };
   const eventId = ctx.emit('restoredVmAvailable', { vm: vm.id }, { data, cause: vm.lastFact });
   ctx.edit('vms', vm.id).lastRestore = { ...vm.lastRestore!, downtimeMs };

@@ -1,6 +1,7 @@
 /** Why a virtual machine stays down in a datacenter with sites: its disks are where no node of the running cluster is. */
 import type { Blocker } from '../../../domain/diagnosis.ts';
 import type { GroupId, LunId, SiteId } from '../../../domain/ids.ts';
+import { afterFreeze, isFreeze } from '../../../domain/outages/freezes.ts';
 import { isAboutToStop } from '../../checks/about-to-stop.ts';
 import { sidesAmong } from '../../checks/sides.ts';
 import { livingMembers } from '../../cluster/membership/component.ts';
@@ -95,9 +96,10 @@ export const failoverBlocker = (world: ReadWorld, { group, resource }: Machine):
  */
 export const isLeftOff = (world: ReadWorld, { id, outage }: Machine): boolean =>
   outage !== null &&
+  !isFreeze(outage) &&
   allOf(world.sites).some(
     ({ failover }) =>
       failover?.leftOff.includes(id) === true &&
       failover.vms.includes(id) &&
-      outage.from <= (failover.endedAt ?? world.now),
+      afterFreeze(outage).from <= (failover.endedAt ?? world.now),
   );

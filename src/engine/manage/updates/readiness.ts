@@ -4,6 +4,7 @@ import { spareVotesOf } from '../../../domain/clusters/quorum.ts';
 import { hasAssignedVote, isDynamic } from '../../../domain/clusters/votes.ts';
 import { hostAnswers } from '../../../domain/hosts/ping.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
+import { afterFreeze } from '../../../domain/outages/freezes.ts';
 import { livingMembers, shownState } from '../../cluster/membership/component.ts';
 import { votesOf } from '../../cluster/quorum/quorum.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
@@ -138,7 +139,10 @@ export const awaitingFailover = (world: ReadWorld, id: ClusterId, out: HostId) =
   return world.clusters[id].groups
     .flatMap((group) => vmsOf(world, group))
     .map((vm) => world.vms[vm])
-    .filter(({ phase, outage }) => !isActive(phase) && outage?.planned === false && outage.from >= since);
+    .filter(
+      ({ phase, outage }) =>
+        !isActive(phase) && outage?.planned === false && afterFreeze(outage).from >= since,
+    );
 };
 
 /**

@@ -1,5 +1,6 @@
 /** The arrow of a machine's conversion from ESX to Hyper-V. It leads from one panel to the other, along the quiet line. */
 import type { HostId } from '../../../domain/ids.ts';
+import { pastStopsOf, stopOf } from '../../../domain/outages/freezes.ts';
 import { lookUpId } from '../../../view-models/picture/topology.ts';
 import { rightOf, type Point } from '../../../view-models/layout/geometry.ts';
 import { LINE, wayDown } from './floor-plan.ts';
@@ -13,12 +14,12 @@ import { cellOf, hostLaneOf, type PlacedPanel } from './panel.ts';
  */
 const wayOf = ({ vm }: StageMachine, { state: { facts, tables }, view }: PlacedPanel) => {
   if (vm.move?.converts) return { from: vm.move.from, to: vm.move.to, isDone: false };
-  const last = vm.outage ?? vm.pastOutages.at(0);
+  const last = stopOf(vm) ?? pastStopsOf(vm).at(0);
   if (vm.esx || !last || (last.to ?? Infinity) < view.newsSince) return null;
   const own = facts.filter(({ ids }) => ids.vm === vm.id);
   const to = own.findLast(({ kind, at }) => kind === 'vmConverted' && at >= last.from)?.ids.host;
   const from = own.findLast(({ ids }) => lookUpId(tables.hosts, ids.host ?? '')?.esx)?.ids.host;
-  return from && to ? { from, to, isDone: vm.outage === null } : null;
+  return from && to ? { from, to, isDone: stopOf(vm) === null } : null;
 };
 
 const legOf = (panel: PlacedPanel, host: HostId): Point[] =>

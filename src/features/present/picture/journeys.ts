@@ -2,6 +2,7 @@
  * Draws the three ways to another host. A quick migration goes down through the disk, and a live migration along the
  * network. A restart is dashed, because no memory travels. The route stays drawn, in green, while the arrival is recent.
  */
+import { pastStopsOf, stopOf } from '../../../domain/outages/freezes.ts';
 import type { MemoryTransfer } from '../../../view-models/picture/transfers.ts';
 import { isRestore } from '../../../domain/backup/backup.ts';
 import type { HostId } from '../../../domain/ids.ts';
@@ -42,10 +43,10 @@ const SAME_DISKS = ['Same disks, other servers', 'Same disks'];
 const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null => {
   if (machine.transfer) return machine.transfer;
   const pending = movesOfMachine(panel, machine).find(({ done }) => done === null);
-  const move = (machine.vm.outage && pending) ?? lastMoveOf(panel, machine);
+  const outage = stopOf(machine.vm);
+  const move = (outage && pending) ?? lastMoveOf(panel, machine);
   if (!move || machine.mismatch || (move.done && diedInPlace(panel, machine))) return null;
-  const { outage, pastOutages } = machine.vm;
-  const { planned, memory } = outage ?? pastOutages[0];
+  const { planned, memory } = outage ?? pastStopsOf(machine.vm)[0];
   const begun = panel.state.facts.findLast(({ id }) => id === move.begun)?.kind;
   const isLive = begun === 'liveMigrationStarted' || begun === 'vmotionStarted';
   const way = isLive ? 'live' : planned && !memory ? 'quick' : 'restart';

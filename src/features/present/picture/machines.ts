@@ -1,4 +1,5 @@
 /** A virtual machine as an audience sees it: its application, its size, and whether it is usable. */
+import { pastStopsOf } from '../../../domain/outages/freezes.ts';
 import { standsOn } from '../../../view-models/picture/moves.ts';
 import type { PartState } from '../../../view-models/picture/part-state.ts';
 import { APP_LABELS, tileAppearance } from '../../../view-models/picture/tile-appearance.ts';
@@ -65,7 +66,7 @@ const partnerAppearance = (vm: Vm, cluster: GuestCluster, own: MachineAppearance
   const role = roleText(cluster, vm.id);
   if (role === 'passive') return { state: 'fine', tone: 'ok', word: 'Standing by' };
   if (role === 'active')
-    return cluster.pastOutages.length > 0
+    return pastStopsOf(cluster).length > 0
       ? { state: 'fine', tone: 'good', word: 'Active now' }
       : { state: 'fine', tone: 'ok', word: 'Active' };
   return role === 'starting'
@@ -100,7 +101,7 @@ const appearanceOf = (
   newsSince: SimMs,
 ): MachineAppearance => {
   if (state !== 'fine') return { state, tone, word: vm.move?.converts ? 'Converting' : word };
-  const isNews = (vm.pastOutages[0]?.to ?? -1) >= newsSince;
+  const isNews = (pastStopsOf(vm).at(0)?.to ?? -1) >= newsSince;
   return isNews ? { state, tone: 'good', word: 'Available' } : { state, tone: 'ok', word: '' };
 };
 

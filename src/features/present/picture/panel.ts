@@ -1,4 +1,5 @@
 /** The contents of one panel, before layout. */
+import { pastStopsOf, stopOf } from '../../../domain/outages/freezes.ts';
 import type { UsedService } from '../../../domain/services/work.ts';
 import {
   moverOf,
@@ -118,7 +119,7 @@ const TAKEOVER_LEAD_MS = 10_000;
  * are skipped.
  */
 export const lastMoveOf = (panel: StagePanel, machine: StageMachine): OwnerMove | undefined => {
-  const last = machine.vm.outage ?? machine.vm.pastOutages.at(0);
+  const last = stopOf(machine.vm) ?? pastStopsOf(machine.vm).at(0);
   if (last === undefined || (last.to ?? Infinity) < panel.view.newsSince) return undefined;
   const lead = last.planned ? 0 : TAKEOVER_LEAD_MS;
   const moves = movesOfMachine(panel, machine).filter(({ done }) => done && done.at >= last.from - lead);
@@ -129,7 +130,7 @@ export const lastMoveOf = (panel: StagePanel, machine: StageMachine): OwnerMove 
 /** Whether the machine went down on its current host, so that only its group has been elsewhere. */
 export const diedInPlace = ({ state }: StagePanel, { vm, host }: StageMachine): boolean => {
   const death = state.facts.findLast(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm.id);
-  return death?.ids.host === host && death.at >= ((vm.outage ?? vm.pastOutages.at(0))?.from ?? Infinity);
+  return death?.ids.host === host && death.at >= ((stopOf(vm) ?? pastStopsOf(vm).at(0))?.from ?? Infinity);
 };
 
 export const hostLaneOf = ({ plan, rooms }: PlacedPanel, host: HostId) =>

@@ -3,6 +3,7 @@ import { Fragment, useState } from 'react';
 import { useAnswer } from '../../../api/client/use-current.ts';
 import type { CopyList, ListedCopy } from '../../../domain/backup/copies.ts';
 import { COPY_LABELS, copyName } from '../../../domain/backup/copy-text.ts';
+import { isFrozen } from '../../../domain/outages/freezes.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { copyLossText } from '../../../domain/replication/loss.ts';
 import type { SimMs } from '../../../domain/units.ts';
@@ -15,8 +16,9 @@ type Moment = { at: SimMs; label: string; isDamage: boolean };
 type Mark = Moment | ListedCopy;
 
 /** A drill hides the encryption, but an administrator knows since when the virtual machine has been unavailable. */
-const damageOf = ({ encryptedAt }: CopyList, { outage }: Vm): Moment[] => {
+const damageOf = ({ encryptedAt }: CopyList, vm: Vm): Moment[] => {
   if (encryptedAt !== null) return [{ at: encryptedAt, label: 'Encryption', isDamage: true }];
+  const outage = isFrozen(vm) ? null : vm.outage;
   return outage && !outage.planned ? [{ at: outage.from, label: 'Outage began', isDamage: true }] : [];
 };
 

@@ -8,7 +8,6 @@ import { useClockText } from '../../../store/clock.ts';
 import type { DatacenterState } from '../../../store/datacenter-store.ts';
 import { nameOfIn } from '../../../store/name-of.ts';
 import { useDerived } from '../../../store/selectors/rows.ts';
-import { useShownOutages } from '../../../store/selectors/vms/shown-outages.ts';
 import { stableValue } from '../../../store/memo/stable-rows.ts';
 import { formatDuration } from '../../../lib/format/format.ts';
 import { LinkButton } from '../../../ui/controls/link-button.tsx';
@@ -17,8 +16,7 @@ import { PhaseBar } from '../../../ui/controls/phase-bar.tsx';
 type LastOutageProps = { vm: Vm; onWhy: () => void };
 
 export function LastOutage({ vm, onWhy }: LastOutageProps) {
-  const shown = useShownOutages(vm);
-  const outage = shown.outage ?? shown.pastOutages.at(0);
+  const outage = vm.outage ?? vm.pastOutages.at(0);
   if (outage) return <Course vm={vm} outage={outage} onWhy={onWhy} />;
   return (
     <div className="vm-answer">

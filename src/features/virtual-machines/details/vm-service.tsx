@@ -6,7 +6,6 @@ import { useClockText, type ClockText } from '../../../store/clock.ts';
 import { useDatacenter, useNow } from '../../../store/hooks.tsx';
 import { stableValue } from '../../../store/memo/stable-rows.ts';
 import { useDerived } from '../../../store/selectors/rows.ts';
-import { useShownOutages } from '../../../store/selectors/vms/shown-outages.ts';
 import { vmCondition, type VmCondition } from '../../../store/selectors/vms/vm-condition.ts';
 import { formatPercent, formatQuantity } from '../../../lib/format/format.ts';
 import { LinkButton } from '../../../ui/controls/link-button.tsx';
@@ -45,8 +44,7 @@ export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
   const now = useNow();
   const clock = useClockText();
   const condition = useDatacenter((state) => vmCondition(vm, state));
-  const { outage, pastOutages } = useShownOutages(vm);
-  const shown = { ...vm, outage, pastOutages };
+  const { outage } = vm;
   const older = useOlderOutages();
   const spans = useDerived(
     useMemo(() => stableValue((state) => vmSpans(vm.id, state, older)), [vm.id, older]),
@@ -58,7 +56,7 @@ export function VmService({ vm, goTo }: { vm: Vm } & Pick<ViewProps, 'goTo'>) {
     <PropertyList
       title="Service"
       properties={[
-        stateOf(shown, condition, clock),
+        stateOf(vm, condition, clock),
         {
           name: 'Availability',
           value: hasRun ? `${formatPercent(1 - ms / now, ms === 0 ? 0 : 3)} since ${clock(0)}` : '–',

@@ -1,4 +1,5 @@
 /** The Virtual Machines grid's rows. */
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import { isLeftBehind, shownVmStatus, type ShownVmStatus } from '../../../domain/terms/console-status.ts';
 import { appLabel, GUESTS, type AppKey } from '../../../domain/machines/guests.ts';
 import type { ClusterId, HostId, JobId, LunId, VmId } from '../../../domain/ids.ts';
@@ -149,7 +150,7 @@ const createRow = (input: RowInput, parts: Parts): CachedRow => {
     lunNames: vm.luns.map(nameOf).join(', '),
     ...(vm.replica && { replica: vm.replica.health }),
     downSince: vm.outage?.from ?? null,
-    failed: vm.outage !== null && !vm.outage.planned,
+    failed: stopOf(vm)?.planned === false,
   };
   return { given: input, row, moves };
 };
@@ -324,10 +325,7 @@ export const hasReplicasIn = ({ tables }: Pick<DatacenterState, 'tables'>): bool
   return false;
 };
 
-/**
- * Returns the counts by cluster, which the next frame may mutate. A drill hides which machines are frozen, so they
- * count as serving there.
- */
+/** Returns the counts by cluster, which the next frame may mutate. */
 export const vmCountsIn = (state: DatacenterState): VmCounts => {
   const { counts, kept } = upToDate(state);
   const { stalled } = state.diagnosis;

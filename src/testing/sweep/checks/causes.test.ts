@@ -70,14 +70,14 @@ describe('the causes and services of an incident', () => {
     expect([...states].toSorted()).toEqual(['Failed', 'Online']);
   });
 
-  it('given a crashed application, when the array fails, then its outage keeps its root, and the incident names both', () => {
+  it('given a crashed application, when the array fails, then its outage keeps its root, and the incident names the one that holds up work', () => {
     const engine = after('cloud-witness', (it) => [
       { kind: 'appCrash', vm: vmNamed(it, 'VM-DC02') },
       { kind: 'arrayDown', array: 'array:1' },
     ]);
     const [outage] = answer(engine, 'outages', { vm: vmNamed(engine, 'VM-DC02') }).outages;
     expect(outage.cause).toBe('The application on VM-DC02 crashed');
-    expect(incidentOf(engine).cause).toBe('The application on VM-DC02 crashed. FLASH01 went down');
+    expect(incidentOf(engine).cause).toBe('FLASH01 went down');
   });
 
   it('given a service that names a virtual server, when its application crashes, then the service is Degraded', () => {
@@ -88,19 +88,16 @@ describe('the causes and services of an incident', () => {
     });
   });
 
-  it.each([
-    ['dcDown', false],
-    ['sitePowerLoss', true],
-  ] as const)(
-    'given a hung machine, when %s stops a physical server, then its services count: %s',
-    (kind, counts) => {
+  it.each(['dcDown', 'sitePowerLoss'] as const)(
+    'given a hung machine, when %s stops a physical server, then its services count',
+    (kind) => {
       const engine = after('vmware-beside-hyper-v', (it) => [
         { kind: 'guestHang', vm: vmNamed(it, 'HV-VMM') },
         kind === 'dcDown' ? { kind, server: 'server:1' } : { kind },
       ]);
       const { items } = answer(engine, 'services', {});
       expect(items.find(({ name }) => name === 'Directory')!.state).toBe('Unavailable');
-      expect(incidentOf(engine).services.includes('Directory')).toBe(counts);
+      expect(incidentOf(engine).services).toContain('Directory');
     },
   );
 
@@ -108,7 +105,6 @@ describe('the causes and services of an incident', () => {
     const engine = after('hyperconverged', () => []);
     accepted(engine, 'turnOffVm', { vm: vmNamed(engine, 'VM-SQL01') });
     wait(engine);
-    // Planned downtime that begins within 16 minutes would join the incident.
     engine.runUntil(20 * MINUTE);
     accepted(engine, 'evacuateNode', { host: engine.world.vms[vmNamed(engine, 'VM-SQL02')].lastHost });
     wait(engine);

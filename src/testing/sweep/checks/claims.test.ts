@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { shownOutageGroup } from '../../../domain/outages/outage-groups.ts';
-import { outageGroupsIn } from '../../../engine/business/outage-groups.ts';
+import { answer } from '../../../engine/answers/queries.ts';
+import { vmNamed } from '../../../engine/testing/run.ts';
 import { downtimeIn } from '../../../view-models/outages/machine-outages.ts';
 import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import { openDatacenter, type Opened } from '../../../view-models/testing/datacenter.ts';
@@ -91,19 +91,20 @@ describe('what the Overview claims', () => {
     expect(rowsOf(lab)).toContain('HV-A1 has updates that the other nodes do not have');
   });
 
-  it('given a failover, when a machine is later restored from its backup, then the figures stay with the restore', () => {
+  it('given a failover, when a machine is later restored from its backup, then the restore is the last incident', () => {
     const lab = openDatacenter('reference');
     lab.inject({ kind: 'nodePowerLoss', host: 'host:2' });
     lab.after(10 * MINUTE);
-    order(lab, 'backUpVm', { vm: 'vm:1' });
+    const vm = vmNamed(lab.engine, 'VM-EX01');
+    order(lab, 'backUpVm', { vm });
     lab.after(6 * HOUR);
-    order(lab, 'turnOffVm', { vm: 'vm:1' });
+    order(lab, 'turnOffVm', { vm });
     lab.after(MINUTE);
-    order(lab, 'restoreVm', { vm: 'vm:1', lun: null, newLunMB: null });
+    order(lab, 'restoreVm', { vm, lun: null, newLunMB: null });
     lab.after(12 * HOUR);
-    expect(shownOutageGroup(outageGroupsIn(lab.engine.world))).toMatchObject({
+    expect(answer(lab.engine, 'currentIncident', {})).toMatchObject({
       planned: true,
-      vms: ['vm:1'],
+      vms: [vm],
       unavailable: [],
     });
   });

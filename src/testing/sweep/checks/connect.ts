@@ -2,6 +2,7 @@
 import { isLostAt, nextPingAt } from '../../../domain/connect/pings.ts';
 import { guestAnswers } from '../../../domain/hosts/ping.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import { pastStopsOf } from '../../../domain/outages/freezes.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { fork, type Engine } from '../../../engine/engine.ts';
 import type { World } from '../../../engine/kernel/world.ts';
@@ -22,7 +23,7 @@ const untrueOf = (world: World, vm: Vm): (string | false)[] => {
       (uptimeMs < 0 || uptimeMs > world.now - (bootedAt ?? 0)) &&
       `uptime: ${vm.name} has run for longer than since its boot`,
     isServing(vm) &&
-      vm.pastOutages.length === 0 &&
+      pastStopsOf(vm).length === 0 &&
       bootedAt === null &&
       !world.outages.firstAvailable?.[vm.id] &&
       (uptimeMs !== world.now || pingGaps.length > 0) &&

@@ -13,7 +13,7 @@ import { CONTROLLERS } from '../../../domain/storage/controllers.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
-import { withFrozenTime, openOutages } from '../../../engine/business/frozen-time.ts';
+import { openOutages } from '../../../engine/business/downtime.ts';
 import type { Engine } from '../../../engine/engine.ts';
 import { isServed, isStalled, reachesLun } from '../../../engine/hardware/lun-access.ts';
 import { allEvents } from '../../../engine/kernel/history.ts';
@@ -112,9 +112,8 @@ const ofHost = ({ id, blocks, figure, lost }: Drawn['hosts'][number], engine: En
 };
 
 const outagesOf = (vm: VmId, world: World): Outage[] => {
-  const shown = withFrozenTime(world);
-  const recent = shown.outages.past.filter(({ to }) => to > world.now - HOUR);
-  return [...recent, ...openOutages(shown)].filter((one) => one.vm === vm);
+  const recent = world.outages.past.filter(({ to }) => to > world.now - HOUR);
+  return [...recent, ...openOutages(world)].filter((one) => one.vm === vm);
 };
 
 const ofMachine = (

@@ -4,7 +4,6 @@ import { incidentText } from '../../../domain/outages/incident-text.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { applicationRows } from '../../../engine/answers/outage-rows.ts';
-import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { answer } from '../../../engine/answers/queries.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
@@ -61,7 +60,7 @@ describe('given a guest cluster whose nodes are all available', () => {
     const engine = playedTo('guest-disk-lost', 8 * MINUTE);
     const { applications } = answer(engine, 'diagnosis', {}).diagnosis;
     expect(applications).toMatchObject([{ since: 4 * MINUTE }]);
-    expect(runToCompletion(applicationRows(withFrozenTime(engine.world)))[0]).toMatchObject({
+    expect(runToCompletion(applicationRows(engine.world))[0]).toMatchObject({
       from: 4 * MINUTE,
       to: null,
       outages: 1,

@@ -1,5 +1,6 @@
 /** Checks that whoever waits has a problem with a next step or a time, and what is said about applications. */
 import type { BlockedApplication } from '../../../domain/diagnosis.ts';
+import { isFrozen } from '../../../domain/outages/freezes.ts';
 import type { DescribedPlan } from '../../../domain/outages/recovery-plan.ts';
 import { isWaiting } from '../../../domain/services/business-impact.ts';
 import { MINUTE } from '../../../domain/units.ts';
@@ -16,19 +17,17 @@ const judge = (kind: string, isTrue: boolean, said: unknown): string[] =>
 /** An application without a time must not return soon, and its outage is part of an incident. */
 const ofApplication = (engine: Engine, blocked: BlockedApplication): string[] => {
   const { guestCluster: id, backAt } = blocked;
-  if (engine.world.guestClusters[id].outage === null) return skipped('the application is only frozen');
+  if (isFrozen(engine.world.guestClusters[id])) return skipped('the application is only frozen');
   const copy = fork(engine);
   const until = backAt ?? copy.world.now + 10 * MINUTE;
-  const isUp = () => isAnswering(copy.world.guestClusters[id]);
-  const isFrozen = () =>
-    copy.world.outages.applicationFreezes?.some(({ of, to }) => of === id && to === null);
-  while ((!isUp() || isFrozen()) && (copy.nextAt() ?? Infinity) <= until) copy.runUntil(copy.nextAt()!);
+  const isUp = () => isAnswering(copy.world.guestClusters[id]) && !isFrozen(copy.world.guestClusters[id]);
+  while (!isUp() && (copy.nextAt() ?? Infinity) <= until) copy.runUntil(copy.nextAt()!);
   const isListed = answer(engine, 'incidents', {}).some(
     ({ to, applications = [] }) =>
       to === null && applications.some((it) => it.guestCluster === id && it.isUnavailable),
   );
   return [
-    ...judge('return of an application', (isUp() && !isFrozen() ? copy.world.now : null) === backAt, blocked),
+    ...judge('return of an application', (isUp() ? copy.world.now : null) === backAt, blocked),
     ...judge('its incident', isListed, blocked),
   ];
 };

@@ -4,6 +4,7 @@
  */
 import { isServing } from '../../../domain/machines/vm-status.ts';
 import type { DesignTable } from '../../../domain/cost/table.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { type CaseCell, type RisksJob, caseLossOf } from '../../../domain/risks/analysis.ts';
 import { riskPageOf } from '../../../domain/risks/page/page.ts';
@@ -42,9 +43,11 @@ const jobOf = ({ scenario, engine, journal }: History, singlesOnly: boolean): Ri
  */
 const figureIn = (start: World, { world, outages, applications }: ReplayRun, failsAt: number): string => {
   const wasUp = (id: string) =>
-    id in start.vms ? isServing(start.vms[id]) : start.guestClusters[id]?.outage === null;
+    id in start.vms
+      ? isServing(start.vms[id])
+      : id in start.guestClusters && !stopOf(start.guestClusters[id]);
   const machines = Object.values(world.vms).filter((vm) => wasUp(vm.id) && !isServing(vm)).length;
-  const guests = Object.values(world.guestClusters).filter(({ id, outage }) => wasUp(id) && outage).length;
+  const guests = Object.values(world.guestClusters).filter((it) => wasUp(it.id) && stopOf(it)).length;
   if (machines + guests > 0) return `${machines || guests} down`;
   const ended = [...outages.map((it) => ({ ...it, of: it.vm })), ...applications].filter(
     ({ of, from, to, planned }) =>

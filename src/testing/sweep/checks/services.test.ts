@@ -337,9 +337,9 @@ const costAfterPause = (id: string, name: string, faultIn: (engine: Engine) => F
   return answer(engine, 'cost', {});
 };
 
-it('given a stopped directory that nobody repairs, then it is no recovery from a later pause of a machine', () => {
+it('given a stopped directory that nobody repairs, then its incident includes a later pause of a machine, and has no recovery', () => {
   const cost = costAfterPause('replica', 'FS01', () => ({ kind: 'dcDown', server: 'server:1' }));
-  expect(cost).toMatchObject({ from: 10 * MINUTE, to: 11 * MINUTE, isGrowing: false, hasOthers: true });
+  expect(cost).toMatchObject({ from: MINUTE, to: 60 * MINUTE, isGrowing: true, recoveryMs: 0 });
   expect(cost.perHour).toBeGreaterThan(0);
 });
 
@@ -348,7 +348,7 @@ it('given a guest cluster without its disk, then its incident stays the current 
     kind: 'lunLost',
     lun: Object.values(world.luns).find(({ name }) => name === 'LUN-SHOPDATA')!.id,
   }));
-  expect(cost).toMatchObject({ from: MINUTE, to: 60 * MINUTE, isGrowing: true, hasOthers: true });
+  expect(cost).toMatchObject({ from: MINUTE, to: 60 * MINUTE, isGrowing: true });
 });
 
 it('given running machines without their network, then no cause calls them down', () => {

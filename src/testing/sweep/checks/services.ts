@@ -12,7 +12,6 @@ import type { Service, ServiceInterval } from '../../../domain/services/service.
 import type { ServiceOutage } from '../../../domain/services/status.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
-import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { moneyIn } from '../../../engine/business/money/figures.ts';
 import { expectedIntervals } from '../../../engine/business/services/states.ts';
@@ -239,7 +238,7 @@ const ofCost = (engine: Engine, { now, services, stretches, outages }: Trace): s
     (recovering ||
       cause.kind === 'slow' ||
       (cause.kind === 'down' && cause.member.startsWith('guestCluster:') && cause.since >= from));
-  const isReturn = withFrozenTime(engine.world).outages.past.some((it) => it.to === to);
+  const isReturn = engine.world.outages.past.some((it) => it.to === to);
   return untrue(
     {
       'end of a cost': !isReturn || reconnecting.every((it) => Math.min(it.to, now) <= cost.to),
@@ -342,7 +341,7 @@ const ofShutdowns = ({ world: { history } }: Engine): string[] => {
 
 /** Checks the whole history and a few machine outages: each in Why?, and as the period of a report. */
 export const untrueServices = (engine: Engine, dice: Dice): string[] => {
-  const world = withFrozenTime(engine.world);
+  const { world } = engine;
   const { outages } = answer(engine, 'outages', {});
   const { stretches } = runToCompletion(expectedIntervals(world, 0, world.now + 1));
   const { firstAvailable = {} } = world.outages;

@@ -7,6 +7,7 @@ import type { RunAction } from '../../../api/client/run-action.tsx';
 import { isFailback } from '../../../domain/diagnosis/way-back-text.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
+import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { DescribedPlan } from '../../../domain/outages/recovery-plan.ts';
 import { MINUTE, SECOND } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
@@ -197,7 +198,7 @@ const untrueLead = ({ engine, done }: Presenter): string[] => {
   const { importance, sentence } = lab.atOnce(() => headlineOf(lab.state(), lab.outage(), lab.troubles()));
   const { vms, outages } = engine.world;
   const isAnyDown = Object.values(vms).some(
-    ({ id, outage }) => outage?.planned === false && outages.turns?.[id]?.stoppedAt === undefined,
+    ({ id, outage }) => stopOf({ outage })?.planned === false && outages.turns?.[id]?.stoppedAt === undefined,
   );
   return isAnyDown && importance !== 'stillDown'
     ? [`the headline hides an outage: ${sentence}, after ${done.join(', ')}`]

@@ -4,7 +4,6 @@ import type { ServiceStatus } from '../../../domain/services/status.ts';
 import type { WorkStatus } from '../../../domain/services/work.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import { answer } from '../../../engine/answers/queries.ts';
-import { withFrozenTime } from '../../../engine/business/frozen-time.ts';
 import { moneyIn } from '../../../engine/business/money/figures.ts';
 import { intervalsIn } from '../../../engine/business/services/states.ts';
 import { fork, type Engine } from '../../../engine/engine.ts';
@@ -57,7 +56,7 @@ const ofLength = ({ world }: Engine, { wait }: WorkStatus, items: Items): string
   if (!wait?.to) return skipped('no wait is over');
   if (world.services?.some(({ until }) => until !== undefined) || Object.keys(world.removed).length > 0)
     return skipped('a service may have ended');
-  const reached = intervalsIn(withFrozenTime(world), 0, world.now, { contention: false })
+  const reached = intervalsIn(world, 0, world.now, { contention: false })
     .filter(({ service, lost }) => lost > 0 && items.some((it) => it.name === service && isPriced(it)))
     .toSorted((a, b) => a.from - b.from)
     .reduce((end, { from, to }) => (from <= end ? Math.max(end, to) : end), wait.from);

@@ -2,18 +2,14 @@
 import { describe, expect, it } from 'vitest';
 import type { VmId } from '../../domain/ids.ts';
 import { incidentText } from '../../domain/outages/incident-text.ts';
-import { shownOutageGroup, waitIn } from '../../domain/outages/outage-groups.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
+import { MINUTE, SECOND, DAY } from '../../domain/units.ts';
 import { answer } from '../../engine/answers/queries.ts';
-import { withFrozenTime } from '../../engine/business/frozen-time.ts';
-import { applicationOutages, outageGroupsIn } from '../../engine/business/outage-groups.ts';
-import { frozenIn } from '../../engine/checks/stalls.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
+import { NOTICED_MS } from '../../engine/business/services/slowness.ts';
+import { createEngine } from '../../engine/engine.ts';
 import { diceOf } from '../../engine/testing/dice.ts';
 import { RANDOM_ACTION_NAMES, ACTION_GENERATORS } from '../../engine/testing/random-actions.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { vmNamed } from '../../engine/testing/run.ts';
-import { formatDuration, formatElapsed } from '../../lib/format/format.ts';
 import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import { PRODUCT_DATACENTERS, productDatacenter } from '../datacenters/product-datacenters.ts';
@@ -21,14 +17,9 @@ import { sampleSize } from '../sample-size.ts';
 
 /** What the API says. */
 const figuresOf = ({ engine }: Opened) => {
-  const shown = shownOutageGroup(outageGroupsIn(withFrozenTime(engine.world)));
-  const { from, total } = answer(engine, 'cost', {});
-  return {
-    waited: shown && (shown.to === null ? formatElapsed : formatDuration)(waitIn(shown, engine.world.now)),
-    from: shown?.from,
-    cost: { from, total },
-    planned: shown?.planned,
-  };
+  const { from, to, planned, waitMs } = answer(engine, 'currentIncident', {})!;
+  const cost = answer(engine, 'cost', {});
+  return { from, to, planned, waitMs, cost: { from: cost.from, total: cost.total } };
 };
 
 it('given machines that a restart left off, when another is saved an hour later, then the wait stays theirs', () => {
@@ -38,14 +29,14 @@ it('given machines that a restart left off, when another is saved an hour later,
   opened.after(SECOND);
   expect(engine.order('restartHost', { host } as never)).toMatchObject({ ok: true });
   opened.after(60 * MINUTE);
-  const before = shownOutageGroup(outageGroupsIn(engine.world))!;
+  const before = answer(engine, 'currentIncident', {})!;
   expect(before.to).toBeNull();
   const vm = Object.values(engine.world.vms).find(({ name }) => name === 'HV-WEB')!.id;
   expect(engine.order('saveVm', { vm })).toMatchObject({ ok: true });
   opened.after(SECOND);
-  expect(shownOutageGroup(outageGroupsIn(engine.world))).toMatchObject({
+  expect(answer(engine, 'currentIncident', {})).toMatchObject({
     from: before.from,
-    vms: before.vms,
+    waitMs: before.waitMs + SECOND,
   });
 });
 
@@ -73,16 +64,16 @@ describe('given a node that was killed, and its failover is over', () => {
     order('liveMigrate', { vm: hit[0], to: elsewhere(hit[0]) });
     for (let i = 0; i < 150; i += 1) {
       opened.after(400);
-      expect(outageGroupsIn(opened.engine.world).planned).toBeNull();
+      expect(figuresOf(opened)).toEqual(before);
     }
-    expect(answer(opened.engine, 'incidents', {}).map(({ planned }) => planned)).toEqual([true, false]);
-    expect(figuresOf(opened)).toEqual(before);
+    expect(answer(opened.engine, 'incidents', {}).map(({ planned }) => planned)).toEqual([false]);
   });
 
-  it('when one is quick migrated, then all show that while it lasts, and the failure again afterward', () => {
-    const { opened, before, hit, order, elsewhere } = afterFailover('reference');
+  it('when one is quick migrated, then that is the next incident, and the failure stays in the list', () => {
+    const { opened, before, order, elsewhere } = afterFailover('reference');
     const from = opened.engine.world.now;
-    order('quickMigrate', { vm: hit[0], to: elsewhere(hit[0]) });
+    const vm = vmNamed(opened.engine, 'VM-SQL01');
+    order('quickMigrate', { vm, to: elsewhere(vm) });
     opened.after(10 * SECOND);
     const during = figuresOf(opened);
     expect(during.from).toBeGreaterThanOrEqual(from);
@@ -91,7 +82,11 @@ describe('given a node that was killed, and its failover is over', () => {
       planned: true,
     });
     opened.after(5 * MINUTE);
-    expect(figuresOf(opened)).toEqual(before);
+    const { cost: _, ...failure } = before;
+    expect(answer(opened.engine, 'incidents', {})).toMatchObject([
+      { from: during.from, planned: true },
+      failure,
+    ]);
   });
 
   it('when a service is removed and another takes its name, then the incident keeps its cost and the number of its services', () => {
@@ -113,32 +108,26 @@ describe('given a node that was killed, and its failover is over', () => {
   });
 });
 
-it('given a hung guest that was turned off and left, when a node fails later and the guest is started, then these stay two incidents', () => {
+it('given failures that are days apart, then the list has each once, newest first', () => {
   const { engine, after, inject } = openDatacenter('reference');
-  const vm = engine.world.hosts['host:1'].vms[0];
-  inject({ kind: 'guestHang', vm });
-  after(10 * SECOND);
-  engine.order('turnOffVm', { vm });
-  after(10 * MINUTE);
-  const failedAt = engine.world.now;
-  inject({ kind: 'nodePowerLoss', host: 'host:2' });
-  after(10 * MINUTE);
-  const { failure } = outageGroupsIn(engine.world);
-  expect(failure).toMatchObject({ from: failedAt, unavailable: [] });
-  engine.order('startVm', { vm });
-  after(10 * MINUTE);
-  expect(outageGroupsIn(engine.world).failure).toEqual(failure);
-  expect(answer(engine, 'incidents', {}).map(({ from }) => from)).toEqual([failedAt, 0]);
+  const starts = [DAY, 10 * MINUTE, DAY - 11 * MINUTE, 9 * DAY].map((ms) => {
+    const at = engine.world.now;
+    inject({ kind: 'controllerFailover', array: 'array:1', controller: 'A' });
+    after(MINUTE);
+    engine.order('healEverything', {});
+    after(ms - MINUTE);
+    return at;
+  });
+  const failures = answer(engine, 'incidents', {}).map(({ from }) => from);
+  expect(failures).toEqual(starts.toReversed());
 });
 
-it('given a drain by live migration, then users waited for one pause and not for the whole drain', () => {
-  const opened = openDatacenter('r2-shared-volumes');
-  opened.engine.order('startMaintenanceMode', { host: 'host:2' } as never);
-  opened.after(10 * MINUTE);
-  const { from, to, vms, waitMs } = answer(opened.engine, 'currentIncident', {})!;
-  expect(vms.length).toBeGreaterThan(1);
-  expect(to! - from).toBeGreaterThan(10 * SECOND);
-  expect(waitMs).toBeLessThan(2 * SECOND);
+it('given a drain by live migration, then its pauses are no incident', () => {
+  const { engine, after } = openDatacenter('r2-shared-volumes');
+  engine.order('startMaintenanceMode', { host: 'host:2' } as never);
+  after(10 * MINUTE);
+  expect(answer(engine, 'outages', {}).outages.length).toBeGreaterThan(1);
+  expect([answer(engine, 'currentIncident', {}), answer(engine, 'incidents', {})]).toEqual([null, []]);
 });
 
 it('given two nodes that fail one after the other, then the incident and the headline name both', () => {
@@ -187,20 +176,22 @@ it('given a node that is quarantined, then the cause of its planned migrations i
     inject({ kind: 'clusterServiceKill', host: 'host:2' });
     after(5 * MINUTE);
   }
-  const [{ planned, cause }] = answer(engine, 'incidents', {});
+  const [{ planned, cause }] = answer(engine, 'outages', {}).outages;
   expect([planned, cause]).toEqual([true, expect.stringContaining('is quarantined')]);
 });
 
-it('given a machine that is off, when a node fails, then its services are not among those that were interrupted', () => {
+it('given people who wait for a machine that is off, when a node fails, then one incident has the services of both', () => {
   const { engine, after, inject } = openDatacenter('reference');
   engine.order('turnOffVm', { vm: vmNamed(engine, 'VM-FS01') });
   after(2 * MINUTE);
   inject({ kind: 'nodePowerLoss', host: 'host:2' });
   after(10 * MINUTE);
   expect(answer(engine, 'currentIncident', {})?.services.toSorted()).toEqual([
+    'Files',
     'Intranet',
     'Order database',
     'Order processing',
+    'Till import',
   ]);
 });
 
@@ -247,45 +238,11 @@ const LIKELY: readonly CommandName[] = [
 const REPRICING: readonly CommandName[] = ['configureMoney', 'changeService'];
 const ACTIONS = RANDOM_ACTION_NAMES.filter((name) => !REPRICING.includes(name));
 
-/** Watches the records at each settled instant, and notes when the first machine fails and the last is back. */
-const watchFailures = (engine: Engine) => {
-  const spans: { from: number; to: number | null }[] = [];
-  const look = () => {
-    const failed = [
-      ...Object.values(engine.world.vms).flatMap(({ outage }) =>
-        outage?.planned === false ? outage.from : [],
-      ),
-      ...applicationOutages(withFrozenTime(engine.world)).flatMap(({ to, planned, from }) =>
-        to === null && !planned ? from : [],
-      ),
-      ...Array.from(frozenIn(engine.world), () => engine.world.now),
-    ];
-    const isDown = failed.length > 0;
-    const open = spans.at(-1)?.to === null ? spans.at(-1) : undefined;
-    if (isDown && !open) spans.push({ from: engine.world.now, to: null });
-    if (!isDown && open) open.to = engine.world.now;
-    // Planned downtime that became a failure counts from its start.
-    if (isDown) spans.at(-1)!.from = Math.min(spans.at(-1)!.from, ...failed);
-  };
-  const runUntil = (at: number, each: () => void) => {
-    for (let next: number | null = engine.world.now; next !== null && next <= at; next = engine.nextAt()) {
-      engine.runUntil(next);
-      look();
-      each();
-    }
-    engine.runUntil(at);
-  };
-  return { spans, runUntil };
-};
-
 const checkHistory = (seed: string): number => {
   const dice = diceOf(seed);
   const scenario = dice.roll() < 0.6 ? { ...dice.pick(PRODUCT_DATACENTERS), seed } : randomScenario(seed);
   const engine = createEngine({ ...scenario, orders: [] });
-  const opened = consoleOf(engine);
-  const { spans, runUntil } = watchFailures(engine);
   const ended = new Map<string, object>();
-  let hasStopped = false;
 
   for (let step = 0; step < 10; step += 1) {
     const name = dice.pick([
@@ -296,53 +253,29 @@ const checkHistory = (seed: string): number => {
     ]);
     const order = ACTION_GENERATORS[name](engine, dice);
     if (order) engine.order(order.name, order.args as never);
-    runUntil(engine.world.now + 1 + dice.below(dice.pick([10 * SECOND, 3 * MINUTE, 20 * MINUTE])), () => {
-      hasStopped ||= Object.values(engine.world.outages.turns ?? {}).some(
-        (turns) => turns?.stoppedAt !== undefined,
-      );
-    });
+    engine.runUntil(engine.world.now + 1 + dice.below(dice.pick([10 * SECOND, 3 * MINUTE, 20 * MINUTE])));
     const where = `seed ${seed}, after step ${step} (${name})`;
     const { now } = engine.world;
     const listed = answer(engine, 'incidents', {});
-    const { failure, planned } = outageGroupsIn(withFrozenTime(engine.world));
-    const shown = planned ?? failure;
-
-    const outline = ({ from, to }: { from: number; to: number | null }) => ({ from, to });
-    // After an administrator stops a failed machine, later failures form a new incident.
-    if (!hasStopped)
-      expect(
-        listed
-          .filter((one) => !one.planned)
-          .map(outline)
-          .toReversed(),
-        `in ${where}`,
-      ).toEqual(spans.filter(({ from, to }) => from !== to));
-
-    const figures = figuresOf(opened);
-    const headline = opened.outage();
-    if (headline?.hit.length) expect(headline.since, `in ${where}`).toBe(failure?.from);
-    if (shown && (shown.to === null || answer(engine, 'cost', {}).perHour === 0))
-      expect(figures.cost, `in ${where}`).toEqual({
-        from: shown.from,
-        total: answer(engine, 'cost', { from: shown.from, to: shown.to ?? now }).total,
-      });
+    const shown = answer(engine, 'businessImpact', {}).incident;
+    const period = shown && { from: shown.from, to: shown.to, planned: shown.planned };
+    expect([listed.at(0) ?? null, answer(engine, 'currentIncident', {})], `in ${where}`).toMatchObject([
+      period,
+      period,
+    ]);
+    expect(answer(engine, 'cost', {}).total, `in ${where}`).toBe(shown?.cost ?? 0);
 
     const present = new Map<string, object>();
-    for (const { cause: _, ...incident } of listed) {
-      // Planned downtime can continue after a pause, and services come back after their machines.
-      if (incident.to === null || incident.to + MINUTE > now) continue;
-      const key = `${incident.from} ${incident.planned}`;
-      present.set(key, incident);
-      const { to, total } = answer(engine, 'cost', { from: incident.from, to: incident.to });
-      if (to < now) present.set(`cost of ${key}`, { total: Math.round(total * 100) });
-    }
+    for (const { from, to, planned, vms, outagesFrom } of listed)
+      // Slowness that is noticed just after the end still belongs to the incident.
+      if (to !== null && to + NOTICED_MS < now) present.set(String(from), { to, planned, vms, outagesFrom });
     expect(Object.fromEntries(present), `in ${where}`).toMatchObject(Object.fromEntries(ended));
     for (const [key, value] of present) ended.set(key, value);
   }
   return ended.size;
 };
 
-it('given random histories, then frames, headline and figures show the incident in the records, and none that has ended changes', () => {
+it('given random histories, then the API has the incident and the cost that the console shows, and none that has ended changes', () => {
   const seeds = Array.from({ length: sampleSize(12, 2_000) }, (_, number) => `incidents/${number}`);
   expect(seeds.map(checkHistory).filter((ended) => ended > 0).length).toBeGreaterThan(seeds.length / 4);
 });

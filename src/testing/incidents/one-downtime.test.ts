@@ -1,0 +1,55 @@
+/** The API, the command line and the console give one figure of downtime, with frozen time in it. */
+import { expect, it } from 'vitest';
+import { openLab } from '../../../mocks/testing/api-lab.ts';
+import { runLab, smallCase } from '../../cli/testing/outside.ts';
+import type { ListedIncident } from '../../domain/outages/incidents.ts';
+import type { Downtime } from '../../domain/records/outages.ts';
+import type { Vm } from '../../domain/records/virtual-machines.ts';
+import { MINUTE, SECOND } from '../../domain/units.ts';
+import { sumOf } from '../../lib/format/numbers.ts';
+import { runCase } from '../../replay/conditions/run-case.ts';
+import { parseScenario } from '../../scenario/parse.ts';
+import { downMs, vmSpans } from '../../view-models/dashboard/strips.ts';
+import { downtimeIn } from '../../view-models/outages/machine-outages.ts';
+import { consoleOf } from '../../view-models/testing/datacenter.ts';
+
+const END = 5 * MINUTE;
+const LUN = { fault: 'lunLost', lun: 'LUN SQL01' };
+const lose = (at: string) => ({ at, do: 'injectFault', ...LUN });
+const heal = (at: string) => ({ at, do: 'healFault', ...LUN });
+const cutPower = (at: string) => ({ at, do: 'injectFault', fault: 'nodePowerLoss', host: 'NODE1' });
+
+/** SQL01 is unavailable from the loss of its LUN until the repair, or until the end if there is none. */
+it.each([
+  ['a freeze that ends', [lose('10s'), heal('22s')], 12 * SECOND],
+  ['a freeze in progress', [lose('4m53s')], 7 * SECOND],
+  ['a freeze that ends in a crash', [lose('10s')], 290 * SECOND],
+  ['a freeze that another fault ends', [lose('10s'), cutPower('15s')], 290 * SECOND],
+])('given %s, then every way of asking gives its downtime', async (_, orders, ms) => {
+  const file = smallCase({ orders, until: '5m', expect: [{ vm: 'SQL01', downtime: `${ms}ms` }] });
+
+  const api = await openLab();
+  await api.json('PUT /datacenter', { body: { scenario: file } });
+  await api.link.transport({ kind: 'pause' });
+  await api.advance(END);
+  const { downtime } = await api.json<{ downtime: Downtime }>('GET /outages?vm=vm:1');
+  const { outage, pastOutages } = await api.json<Vm>('GET /virtual-machines/vm:1');
+  const { incident } = await api.json<{ incident: ListedIncident }>('GET /incidents/current');
+
+  const files = { 'case.json': file };
+  const diagnosed = runLab(['diagnose', 'case.json', '--format', 'ndjson'], files).out.at(-1)!;
+
+  const read = parseScenario(file);
+  if (!read.ok) throw new Error(read.problems[0].reason);
+  const state = consoleOf(runCase(read.scenario).engine).state();
+
+  expect(runLab(['run', 'case.json'], files).code).toBe(0);
+  expect([
+    downtime.ms,
+    sumOf([...pastOutages, ...(outage ? [outage] : [])], ({ from, to }) => (to ?? END) - from),
+    incident.waitMs,
+    (JSON.parse(diagnosed) as { incident: ListedIncident }).incident.waitMs,
+    downMs(vmSpans('vm:1', state, new Map()), END),
+  ]).toEqual([ms, ms, ms, ms, ms]);
+  expect(downtimeIn(state)?.to).toBe(outage ? null : pastOutages[0].to);
+});

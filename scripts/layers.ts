@@ -272,7 +272,9 @@ function isForTests(file: string): boolean {
 }
 
 function readFile(file: string, code: string): Violation[] {
-  const { program, module } = parseSync(file, code);
+  // Reading `program` builds the whole syntax tree, which only the checks of the engine need.
+  const parsed = parseSync(file, code);
+  const { module } = parsed;
   const found: Violation[] = [];
   const report = (offset: number, because: string | undefined) => {
     if (because) found.push({ file, line: code.slice(0, offset).split('\n').length, because });
@@ -306,7 +308,7 @@ function readFile(file: string, code: string): Violation[] {
         const ofMath = node.init?.type === 'Identifier' && node.init.name === 'Math';
         report(node.start, ofMath ? 'gives Math another name' : undefined);
       },
-    }).visit(program);
+    }).visit(parsed.program);
   }
   return found;
 }

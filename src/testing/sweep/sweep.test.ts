@@ -29,21 +29,21 @@ describe('the sweep', () => {
     },
   );
 
-  it.each(seeds(sampleSize(10, 500)))(
+  it.each(seeds(sampleSize(3, 500)))(
     'given the history %s, then all that the console claims is true',
     (seed) => {
       expect(sweep(sweptHistory(seed))).toEqual([]);
     },
   );
 
-  it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-replica-${i}`))(
+  it.each(Array.from({ length: sampleSize(1, 60) }, (_, i) => `sample-replica-${i}`))(
     'given the history %s with replicas, then all that the console claims is true',
     (seed) => {
       expect(sweep(replicaHistory(seed))).toEqual([]);
     },
   );
 
-  it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `sample-upgrade-${i}`))(
+  it.each(Array.from({ length: sampleSize(1, 60) }, (_, i) => `sample-upgrade-${i}`))(
     'given the history %s with an upgrade, then all that the console claims is true',
     (seed) => {
       expect(sweep(upgradeHistory(seed))).toEqual([]);

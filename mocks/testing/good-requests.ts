@@ -415,9 +415,18 @@ const askedOf = async (lab: ApiLab, name: OperationName): Promise<Asked> => {
   return { path: `${path}/${items[0]!.id}` };
 };
 
+let labForReading: Promise<ApiLab> | undefined;
+
+/** Requests that only read, and need no preparation, share one datacenter. */
+const labFor = (name: OperationName): Promise<ApiLab> => {
+  if (name === 'orderExercise') return openLesson();
+  const isPrepared = name in GOOD ? GOOD[name as keyof typeof GOOD].before : /:site(Link)?s$/.test(name);
+  return OPERATIONS[name].method === 'GET' && !isPrepared ? (labForReading ??= openBusyLab()) : openBusyLab();
+};
+
 /** Prepares a datacenter for an operation, and sends its valid request. */
 export const sendGoodRequest = async (name: OperationName) => {
-  const lab = await (name === 'orderExercise' ? openLesson() : openBusyLab());
+  const lab = await labFor(name);
   const { path, before = [], ...sent } = await askedOf(lab, name);
   for (const [request, body, waitMs] of before) {
     await lab.send(request, request.startsWith('DELETE') ? {} : { body });

@@ -12,7 +12,7 @@ import { createProfile, found, openTab, sample, type Tab } from './testing/brows
 afterEach(() => vi.unstubAllGlobals());
 
 const PLACE = { step: 0, since: 0, guess: null, answers: [] };
-const OTHER = 'three-nodes.json';
+const OTHER = 'bare-hosts.json';
 
 const other = ({ files }: Tab) => found(files, { type: 'read', bytes: sample(OTHER) });
 const drill = (id: string) => newDrillSession(drillFrom(drillJson(id)), id, 0);

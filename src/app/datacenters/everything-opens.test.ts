@@ -31,7 +31,7 @@ const statesAfterSaving = async (tab: Tab) => {
   const { file } = (await tab.files.fileExportRequest().real()) as { file: Blob };
   const hash = new URL((await tab.files.link()) as string).hash;
 
-  await open(tab, { type: 'read', bytes: sample('three-nodes.json') }, true);
+  await open(tab, { type: 'read', bytes: sample('bare-hosts.json') }, true);
   const [entry] = await tab.files.mine.list();
   await tab.until(tab.files.mine.openKept(entry.id));
   const kept = await stateOf(tab);

@@ -33,14 +33,37 @@ const pictureOf = (talk: Talk): string => {
   return JSON.stringify(shown, (key, value: unknown) => (key === 'vm' ? undefined : value));
 };
 
-/** Plays the beat to its end, and returns the picture and speed of each tick. */
-const watch = (talk: Talk) => {
-  const ticks: { picture: string; speed: number }[] = [];
+/** Plays the beat to its end, and returns the speed of each tick and the picture of each nth. */
+const watch = (talk: Talk, nth: number) => {
+  const [speeds, pictures]: [number[], string[]] = [[], []];
   while (talk.position.getState().isPlaying) {
     talk.tick(TICK_MS);
-    ticks.push({ picture: pictureOf(talk), speed: talk.position.getState().speed });
+    if (speeds.length % nth === 0) pictures.push(pictureOf(talk));
+    speeds.push(talk.position.getState().speed);
   }
-  return ticks;
+  return { speeds, pictures };
+};
+
+/** Returns where `count` equal pictures follow each other, or -1. */
+const stillIn = (pictures: string[], count: number): number =>
+  pictures.findIndex(
+    (picture, i) => pictures.slice(i, i + count).filter((it) => it === picture).length === count,
+  );
+
+const STILL_TICKS = 6_000 / TICK_MS;
+
+/**
+ * Plays the beat, and returns its length and the tick from which a picture stands for 6 s, or -1. Such a picture is
+ * also in three of every eighth tick, so all ticks are drawn only after those were equal.
+ */
+const paceOf = (talk: Talk) => {
+  const { speeds, pictures } = watch(talk, STILL_TICKS / 3);
+  const ms = speeds.length * TICK_MS;
+  if (stillIn(pictures, 3) < 0) return { ms, still: -1 };
+  talk.play(talk.position.getState().beat);
+  const again = watch(talk, 1);
+  expect(again.speeds).toEqual(speeds);
+  return { ms, still: stillIn(again.pictures, STILL_TICKS + 1) };
 };
 
 describe('a talk', () => {
@@ -49,13 +72,8 @@ describe('a talk', () => {
     ({ id }) => {
       const talk = new Talk(played(id), createSeekableRun);
       const ends = talk.story.beats.map(({ title, figures, from, to }) => {
-        const ticks = watch(talk);
-        const isHurried = to > from && ticks.length * TICK_MS < 3_000;
-        const still = ticks.findIndex(
-          ({ picture }, i) =>
-            ticks.slice(i, i + 1 + 6_000 / TICK_MS).filter((tick) => tick.picture === picture).length >
-            6_000 / TICK_MS,
-        );
+        const { ms, still } = paceOf(talk);
+        const isHurried = to > from && ms < 3_000;
         expect({ title, isHurried, still }).toEqual({ title, isHurried: false, still: -1 });
         expect(talk.position.getState().figures.slice(0, figures.length)).toMatchObject(figures);
         const end = pictureOf(talk);
@@ -78,7 +96,7 @@ describe('a talk', () => {
       { ...story, beats: [{ ...story.beats[1], to: story.beats[3].to, pace: 'film' }] },
       createSeekableRun,
     );
-    const speeds = watch(talk).map(({ speed }) => speed);
+    const { speeds } = watch(talk, Infinity);
     const runs = speeds.flatMap((speed, i) => (speed === speeds[i - 1] ? [] : i));
     const seconds = runs.map((from, i) =>
       Math.round((((runs[i + 1] ?? speeds.length) - from) * TICK_MS) / 1000),

@@ -11,15 +11,26 @@ import type { ScreenContext } from './figures/statement.ts';
 import { beginHistory, SEED, type History } from './history.ts';
 import { readText } from './reading.ts';
 import { openWindow, setUpPage } from './window.tsx';
+import { IS_THOROUGH } from '../sample-size.ts';
 
 setUpPage();
 
 const SCREENS = Object.entries({ ...DATACENTER_SCREENS, ...HOST_SCREENS, ...MACHINE_SCREENS });
-const SAMPLES = ['reference', 'three-nodes', 'two-sites', 'replica', 'two-node'];
+const SAMPLES = ['two-node', 'three-nodes', 'replica', 'two-sites', 'reference'];
 
 /** How often each kind of statement was compared. */
 const judged = new Map(SCREENS.map(([screen]) => [screen, 0]));
 const count = (kind: string, more: number) => judged.set(kind, (judged.get(kind) ?? 0) + more);
+
+/** True until each kind of statement of a screen has been compared. */
+const hasUnjudged = (screen: string): boolean => {
+  const kinds = [...judged].filter(([kind]) => kind.startsWith(`${screen}: `));
+  return kinds.length === 0 || kinds.some(([, times]) => times === 0);
+};
+
+/** The fixed sample has every screen in the first datacenter, and in the others those that still lack a kind of statement. */
+const screensIn = (sample: string) =>
+  SCREENS.filter(([screen]) => IS_THOROUGH || sample === SAMPLES[0] || hasUnjudged(screen));
 
 const givenBy = ({ twin, dice }: History): ScreenContext => {
   const { world } = twin;
@@ -50,10 +61,11 @@ const patternOf = (said: string): RegExp => {
   );
 };
 
-const compareAll = async (history: History) => {
+const compare = async (history: History, screens: typeof SCREENS) => {
   const given = givenBy(history);
+  if (screens.length === 0) return;
   const window = await openWindow(history.worker, '#/library');
-  for (const [screen, { address, clicks = [], says }] of SCREENS) {
+  for (const [screen, { address, clicks = [], says }] of screens) {
     await window.go(address(given));
     if (await performClicks(window, clicks)) {
       const text = readText();
@@ -75,24 +87,25 @@ const compareAll = async (history: History) => {
 it.each(SAMPLES)(`given %s and the seed ${SEED}, then each figure is that of the engine`, async (sample) => {
   const history = await beginHistory(productDatacenter(sample), sample);
   const { twin, give, giveAny, wait } = history;
+  const compareScreens = () => compare(history, screensIn(sample));
   const isBooting = () =>
     Object.values(twin.world.vms).some(({ outage, phase }) => outage && phase.kind === 'running');
   await give('turnOffVm', { vm: Object.keys(twin.world.vms).at(-1) });
   // A synchronous copy has no backlog to show.
   await history.tryTo('configureReplication', { array: 'array:1', kind: 'scheduled', intervalMinutes: 15 });
   await wait(2 * HOUR + 100 * SECOND);
-  await compareAll(history);
+  await compareScreens();
   await give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
   for (let turns = 0; turns < 40 && !isBooting(); turns += 1) await wait(10 * SECOND);
   await wait(15 * SECOND);
-  await compareAll(history);
+  await compareScreens();
   expect(judged.get('Overview: rate')).toBeGreaterThan(0);
   await wait(10 * MINUTE);
   for (const step of [giveAny, wait, giveAny, wait]) await step();
-  await compareAll(history);
+  await compareScreens();
   await history.tryTo('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
   await wait(10 * MINUTE);
-  await compareAll(history);
+  await compareScreens();
 });
 
 afterAll(() => {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../domain/units.ts';
 import type { Dice } from '../../engine/testing/dice.ts';
 import { productDatacenter, smallSamples } from '../datacenters/product-datacenters.ts';
-import { eachNth } from '../sample-size.ts';
+import { IS_THOROUGH } from '../sample-size.ts';
 import { beginHistory, SEED } from './history.ts';
 import { openWindow, setUpPage } from './window.tsx';
 
@@ -46,7 +46,10 @@ const mistakesIn = (group: HTMLElement, dice: Dice): string[] => {
   return mistakes;
 };
 
-it.each(eachNth(6, smallSamples()).map((sample) => [sample.name, sample] as const))(
+/** The fixed sample is the datacenter with two hypervisors, whose filters have the most values. */
+const SAMPLES = IS_THOROUGH ? smallSamples() : [productDatacenter('vmware-beside-hyper-v')];
+
+it.each(SAMPLES.map((sample) => [sample.name, sample] as const))(
   `given %s and the seed ${SEED}, when values are checked, then the list has as many rows as the pane said`,
   async (name, sample) => {
     const { worker, dice, steps, giveAny, tryTo, wait } = await beginHistory(sample, `filters ${name}`);

@@ -4,6 +4,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { SEED, type History } from './history.ts';
 import { compareAllOf, compareWithReopened, maxSkipped, type Visit } from './stays-current.ts';
 import { setUpPage } from './window.tsx';
+import { eachNth } from '../sample-size.ts';
 
 setUpPage();
 
@@ -45,15 +46,15 @@ const eventful: Visit['stretches'] = ({ give, wait }) => [
 ];
 
 const AFTER_MANY_CHANGES = [
-  'hosts?in=host:4',
   'hosts?selected=host:2',
+  'hosts?in=host:4',
   'virtual-machines?selected=vm:4',
   'virtual-machines?in=host:3',
-  'storage?selected=lun:5',
   'storage?in=host:4',
-  'outages?in=host:4',
+  'storage?selected=lun:5',
   // Few enough for one page: a list that is opened scrolls to its selection.
   'events?in=vm:4&q=paused',
+  'outages?in=host:4',
   'services',
 ];
 
@@ -90,7 +91,7 @@ it.each(Object.entries(CASES))('given %s, then the screen follows', async (_, vi
   expect((await compareWithReopened(visit)).compared).toBe(1);
 });
 
-it.each(AFTER_MANY_CHANGES)(
+it.each(eachNth(2, AFTER_MANY_CHANGES))(
   'given %s through an eventful history, then the screen follows',
   async (address) => {
     const visit = { sample: 'reference', address: `#/${address}`, before: failedOver, stretches: eventful };

@@ -11,6 +11,7 @@ import { createLab } from '../../worker/testing/lab.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { beginHistory } from './history.ts';
 import { openWindow, setUpPage, type OpenWindow } from './window.tsx';
+import { IS_THOROUGH } from '../sample-size.ts';
 
 setUpPage();
 
@@ -41,7 +42,16 @@ const compareMenus = async (window: OpenWindow, tables: Tables): Promise<string[
   return seen;
 };
 
-it.each(['reference', 'two-sites', 'hyperconverged', 'replica', 'vmware-beside-hyper-v', 'bare-hosts'])(
+/** The fixed sample leaves an ordinary cluster to `two-sites`, and replicas to the drill below. */
+const SAMPLES = [
+  'two-sites',
+  'hyperconverged',
+  'vmware-beside-hyper-v',
+  'bare-hosts',
+  ...(IS_THOROUGH ? ['reference', 'replica'] : []),
+];
+
+it.each(SAMPLES)(
   'given %s, then each kind of object has the same actions on the Overview as in its view',
   async (sample) => {
     const { worker } = await beginHistory(productDatacenter(sample), 'one menu');

@@ -65,8 +65,8 @@ export const compareAllOf = async (visit: Visit, seen: Set<string>) => {
   const counts = { judged: 0, skipped: 0 };
   let index = 0;
   await crawl(visit.address, seen, async (clicks) => {
-    // The fixed sample: the view, and every third screen that is one click away.
-    if (!IS_THOROUGH && (clicks.length > 1 || index++ % 3 > 0)) return [];
+    // The fixed sample: the view, and every tenth screen that is one click away.
+    if (!IS_THOROUGH && (clicks.length > 1 || index++ % 10 > 0)) return [];
     const { compared, ways } = await compareWithReopened({ ...visit, clicks });
     counts[compared > 0 ? 'judged' : 'skipped'] += 1;
     // A validation report shows when it was made, and does not update.

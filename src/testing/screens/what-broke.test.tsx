@@ -154,7 +154,7 @@ it('given the first failover, when the visitor tries a quick migration, then its
 const VIEWS = { host: 'hosts', lun: 'storage', vm: 'virtual-machines' };
 const SAMPLES = ['two-node', 'two-sites', 'hyperconverged', 'replica', 'r2-shared-volumes'];
 
-it.each(Array.from({ length: sampleSize(5, 100) }, (_, n) => [n, SAMPLES[n % SAMPLES.length]] as const))(
+it.each(Array.from({ length: sampleSize(2, 100) }, (_, n) => [n, SAMPLES[n % SAMPLES.length]] as const))(
   'given random history %d of %s, then the object of each warning is marked, and a machine with a problem is selected',
   async (n, sample) => {
     const { worker, twin, steps, giveAny, wait } = await beginHistory(

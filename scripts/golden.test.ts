@@ -34,7 +34,7 @@ describe('the cases under scenarios/', () => {
     ends.set(name, played);
   });
 
-  it.each(eachNth(3, caseNames()))('%s: ends alike everywhere', async (name) => {
+  it.each(eachNth(15, caseNames()))('%s: ends alike everywhere', async (name) => {
     const { scenario, hash } = ends.get(name) ?? runGolden(name).played!;
     expect(await hashInWorker(scenario), 'the last state in the worker').toBe(hash);
     expect(hashInCompare(scenario), 'the last state in Compare').toBe(hash);

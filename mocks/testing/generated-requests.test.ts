@@ -9,13 +9,13 @@ import { openLab, type ApiLab } from './api-lab.ts';
 import { mismatchOfAnswer, requestFor, ROUTES, type Route } from './generated-requests.ts';
 
 const SAMPLES = [
+  'replica',
+  'vmware-beside-hyper-v',
+  'bare-hosts',
   'two-node',
   'r2-shared-volumes',
   'hyperconverged',
-  'replica',
   'two-sites',
-  'vmware-beside-hyper-v',
-  'bare-hosts',
 ];
 const SEED = process.env.SEED ?? 'requests';
 
@@ -59,7 +59,7 @@ const faultsOf = async (lab: ApiLab, route: Route, dice: Dice): Promise<string[]
   return faults.flatMap((fault) => (fault ? [`${request} ${JSON.stringify(body)}: ${fault}`] : []));
 };
 
-it.each(SAMPLES)(
+it.each(SAMPLES.slice(0, sampleSize(3, SAMPLES.length)))(
   `given %s and the seed ${SEED}, when every operation gets generated requests, then each answer is as documented, and the datacenter can be saved and opened`,
   async (sample) => {
     const dice = diceOf(`${SEED} ${sample}`);

@@ -15,7 +15,7 @@ import { contradictions, consoleTextsOf } from '../testing/sweep/checks/sentence
 
 describe('random histories', () => {
   it('given a random instant, then votes and counts agree, no text has an id, and no button is refused', () => {
-    const wrong = Array.from({ length: sampleSize(60, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
+    const wrong = Array.from({ length: sampleSize(15, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
       const { engine } = randomHistory(seed, PRODUCT_DATACENTERS);
       return contradictions(consoleTextsOf(engine), engine).map((what) => `${seed}: ${what}`);
     });

@@ -94,7 +94,7 @@ describe('the first result', () => {
   });
 
   it('given the name of any command, fault or menu entry, then it is that action', () => {
-    const names = eachNth(5, [...actionForms(), ...entries]).map(({ title }) => title.replace('…', ''));
+    const names = eachNth(15, [...actionForms(), ...entries]).map(({ title }) => title.replace('…', ''));
     expect(names.map((name) => titles(name)[0].replace('…', ''))).toEqual(names);
   });
 

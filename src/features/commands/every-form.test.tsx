@@ -102,7 +102,7 @@ const VARIATIONS = actionForms().flatMap((form) => [
   ),
 ]);
 
-it.each(eachNth(7, VARIATIONS))(
+it.each(eachNth(19, VARIATIONS))(
   'given $id with $filled filled in, then its script can be shown for $os',
   async ({ form, os, wanted }) => {
     opened(form, os);

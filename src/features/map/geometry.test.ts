@@ -31,6 +31,10 @@ const SIZES = [
 ];
 const SECONDS = [3, 25, 100, 280];
 
+/** Returns every nth of the cases, from another one for each datacenter, and all in a thorough run. */
+const shareOf = <T>(cases: readonly T[], nth: number, index: number): T[] =>
+  cases.filter((_, i) => (i + index) % sampleSize(nth, 1) === 0);
+
 /** Returns the datacenters in a file: the file itself, or those that a lesson or story contains. */
 const scenariosIn = (value: unknown): Scenario[] => {
   if (typeof value !== 'object' || value === null) return [];
@@ -76,9 +80,8 @@ const withFault = (healthy: Engine, kind: FaultKind): Engine | null => {
 
 /** Each datacenter gets the largest failures, and its own share of the other kinds. */
 const kindsFor = (index: number): FaultKind[] => {
-  const step = sampleSize(40, 1);
   const largest: FaultKind[] = ['nodePowerLoss', 'siteLoss'];
-  return [...new Set([...largest, ...FAULT_KINDS.filter((_, i) => (i + index) % step === 0)])];
+  return [...new Set([...largest, ...shareOf(FAULT_KINDS, 40, index)])];
 };
 
 const countFaults = checkedCounter('faults that were drawn', {
@@ -92,7 +95,7 @@ it.each([...BUNDLED, ...SEEDED].map((one, i) => [...one, i] as const))(
     const healthy = createEngine(scenario);
     const calm = pictureOf(healthy);
     if (!calm) return countFaults(0);
-    const sizes = SIZES.filter((__, i) => (i + index) % sampleSize(2, 1) === 0);
+    const sizes = shareOf(SIZES, 3, index);
     const faultsIn = (picture: typeof calm, when: string) =>
       sizes.flatMap((size) => picture.faultsAt(size).map((fault) => `${when}, ${size.w} px: ${fault}`));
     const found = faultsIn(calm, 'calm');
@@ -101,7 +104,7 @@ it.each([...BUNDLED, ...SEEDED].map((one, i) => [...one, i] as const))(
       const engine = withFault(healthy, kind);
       if (!engine) continue;
       drawn += 1;
-      for (const seconds of SECONDS) {
+      for (const seconds of shareOf(SECONDS, 4, index + drawn)) {
         engine.runUntil(healthy.world.now + seconds * SECOND);
         const picture = pictureOf(engine)!;
         expect(picture.structure, `${kind} after ${seconds} s`).toEqual(calm.structure);
@@ -130,7 +133,7 @@ it.each(SAMPLES.map((one, i) => [...one, i] as const))(
   'given %s with one or several migrations, then memory flows from its machine to its labeled array, past all others',
   (_, scenario, index) => {
     const healthy = createEngine(scenario);
-    const sizes = SIZES.filter((__, i) => (i + index) % sampleSize(3, 1) === 0);
+    const sizes = shareOf(SIZES, 9, index);
     const found: string[] = [];
     let drawn = 0;
     for (const [way, count] of [

@@ -99,7 +99,7 @@ describe('what is kept up frame by frame', () => {
       }),
       // In the example, a host fails again under machines that had stayed off since its first failure.
       {
-        numRuns: sampleSize(6, 200),
+        numRuns: sampleSize(3, 200),
         examples: [['m', fc.sample(fc.infiniteStream(fc.constant('look' as const)), 1)[0]]],
       },
     );

@@ -90,7 +90,7 @@ it('given random failures that have settled, when both runs are played longer, t
 });
 
 it('given random histories, then at any instant a side of Compare has the downtime that the console had', () => {
-  for (let number = 0; number < sampleSize(3, 100); number += 1) {
+  for (let number = 0; number < sampleSize(1, 100); number += 1) {
     const seed = `side/${number}`;
     const { history, file } = randomHistory(seed);
     const { replays } = finished(compareRuns(history, history, history.at)) as ComparedRuns;

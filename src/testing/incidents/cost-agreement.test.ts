@@ -48,7 +48,7 @@ const incidentOf = (seed: string): Scenario => {
 };
 
 it('given random incidents, then Overview, stage and report have the same amount, which is the sum over the trace', () => {
-  for (let number = 0, found = 0; found < sampleSize(12, 100); number += 1) {
+  for (let number = 0, found = 0; found < sampleSize(4, 100); number += 1) {
     const file = incidentOf(`cost/${number}`);
     const { engine } = runCase(file);
     const { now } = engine.world;

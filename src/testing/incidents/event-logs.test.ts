@@ -10,7 +10,7 @@ import { runTimedAction } from '../../engine/wiring/by-name.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { logEntriesOf } from '../../powershell/programs/event-log.ts';
 import { openShell } from '../../powershell/testing/shell-lab.ts';
-import { sampleSize } from '../sample-size.ts';
+import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { sweptHistory } from '../sweep/histories.ts';
 import { replicaHistory } from '../sweep/replica-histories.ts';
 
@@ -33,7 +33,7 @@ it.each([
   ['shared volumes, pools and samples', sweptHistory],
   ['replicas in two sites', replicaHistory],
 ])('given random histories with %s, then each Windows event is in a log', async (_, historyOf) => {
-  for (let i = 0; i < sampleSize(60, 1_000); i += 1) {
+  for (let i = 0; i < sampleSize(10, 1_000); i += 1) {
     const seed = `event-logs/${i}`;
     const { engine } = historyOf(seed);
     engine.runUntil(engine.world.now + 20 * MINUTE);
@@ -44,6 +44,7 @@ it.each([
 it('given the scenarios, which have the rare events, then each Windows event is in a log', async () => {
   const folder = new URL('../../../scenarios/', import.meta.url);
   const missing: string[] = [];
+  const seen = new Set<string>();
   for (const { name } of readdirSync(folder, { withFileTypes: true }).filter((one) => one.isDirectory())) {
     const read = parseScenarioText(readFileSync(new URL(`${name}/case.json`, folder), 'utf8'));
     if (!read.ok) throw new Error(`${name} cannot be read.`);
@@ -53,7 +54,12 @@ it('given the scenarios, which have the rare events, then each Windows event is 
       runTimedAction(engine, order);
     }
     engine.runUntil(read.scenario.untilMs);
-    missing.push(...(await inNoLog(engine, name)));
+    const known = seen.size;
+    for (const event of allEvents(engine.world.history))
+      for (const { id } of windowsEventsOf(event))
+        seen.add(`${event.kind} ${id} ${Object.keys(event.ids).join()}`);
+    // The fixed sample reads the logs only where a kind of event first occurs.
+    if (IS_THOROUGH || seen.size > known) missing.push(...(await inNoLog(engine, name)));
   }
   expect(missing).toEqual([]);
 });

@@ -13,7 +13,7 @@ import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
-import { sampleSize } from '../sample-size.ts';
+import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { untrueIncident } from '../sweep/checks/incident.ts';
 
 const SAMPLES = readdirSync(new URL('../../../public/datacenters/', import.meta.url)).map((file) =>
@@ -50,13 +50,19 @@ const untrueIn = (sample: string, seed: string): string[] => {
   });
 };
 
-describe.each(SAMPLES)('given the sample %s', (sample) => {
-  it('when a random history is played, then impact, color, cost, bar and forecast are true', () => {
-    for (let number = 0; number < sampleSize(1, 20); number += 1)
-      expect(untrueIn(sample, `one-clock/${sample}/${number}`)).toEqual([]);
-  });
+/** The fixed sample has an array, a pool, two sites and replicas. */
+const PLAYED = IS_THOROUGH ? SAMPLES : ['two-node', 'hyperconverged', 'two-sites', 'replica'];
 
-  it('then every service that people use has a price', () => {
+describe('the samples', () => {
+  it.each(PLAYED)(
+    'given %s, when a random history is played, then impact, color, cost, bar and forecast are true',
+    (sample) => {
+      for (let number = 0; number < sampleSize(1, 20); number += 1)
+        expect(untrueIn(sample, `one-clock/${sample}/${number}`)).toEqual([]);
+    },
+  );
+
+  it.each(SAMPLES)('given %s, then every service that people use has a price', (sample) => {
     const engine = createEngine(productDatacenter(sample));
     const used = new Set(answer(engine, 'work', {}).services.map(({ name }) => name));
     const { items } = answer(engine, 'services', {});

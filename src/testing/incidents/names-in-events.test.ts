@@ -108,7 +108,7 @@ describe('a virtual machine that was deleted', () => {
 describe('the names in events', () => {
   it('given random histories with evictions and deletions, then no sentence has an id, and each node keeps its name', () => {
     let evictions = 0;
-    for (let number = 0; number < sampleSize(30, 400); number += 1) {
+    for (let number = 0; number < sampleSize(10, 400); number += 1) {
       const seed = `names/${number}`;
       const { engine, nodes, followed } = played(seed);
       const facts = allEvents(engine.world.history);
@@ -134,7 +134,7 @@ describe('the names in events', () => {
       expectNames(nameIn(engine.world));
       evictions += eventsOf(engine, 'nodeEvicted').length;
     }
-    expect(evictions).toBeGreaterThan(20);
+    expect(evictions).toBeGreaterThan(sampleSize(5, 20));
   });
 
   it('given that old events were dropped, then an evicted node still has its name', () => {

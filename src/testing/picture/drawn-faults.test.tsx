@@ -102,11 +102,11 @@ const NEEDS: Partial<Record<FaultKind, string>> = {
   liveMigrationRefused: 'three-nodes',
 };
 
-const ON_PHONE = eachNth(3, FAULT_KINDS);
+const ON_PHONE = eachNth(6, FAULT_KINDS);
 
 describe.each([
   ['reference', ['phone', 'full'], FAULT_KINDS],
-  ['twelve-nodes', ['full'], eachNth(12, FAULT_KINDS)],
+  ['twelve-nodes', ['full'], eachNth(36, FAULT_KINDS)],
 ] as const)('in %s', (datacenter, maps, kinds) => {
   it.each(kinds)('given %s, then what it hit is drawn and marked', (kind) => {
     const lab = injected(

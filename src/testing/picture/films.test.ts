@@ -20,7 +20,7 @@ import { checkWayBack } from '../sweep/checks/way-back.ts';
 const NTH = IS_THOROUGH ? 1 : SAMPLE_NAMES.length;
 
 /** A sample has about 3,000 pairs. A prime takes both of their actions from all over the list. */
-const NTH_PAIR = 331;
+const NTH_PAIR = 1_657;
 
 /** How long the administrator thinks at a stop. */
 const DECIDING_MS = 5 * MINUTE;

@@ -76,7 +76,7 @@ describe('the console on ESX', () => {
   it('given only ESX hosts and random faults, then no text speaks of a Windows cluster, and the diagnosis holds', () => {
     const hosts = sample.hosts.filter(({ esx }) => esx);
     const vms = sample.vms.filter(({ name }) => name.startsWith('ESX'));
-    const wrong = Array.from({ length: sampleSize(40, 1_000) }, (_, i) => `esx-${i}`).flatMap((seed) => {
+    const wrong = Array.from({ length: sampleSize(12, 1_000) }, (_, i) => `esx-${i}`).flatMap((seed) => {
       const dice = diceOf(seed);
       const engine = createEngine({ ...sample, hosts, vms, clusters: [], servers: [] });
       for (

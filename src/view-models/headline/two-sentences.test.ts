@@ -116,7 +116,7 @@ const CASES = SAMPLES.flatMap((sample) =>
   ).map((kind) => [kind, sample] as const),
 );
 
-describe.each(eachNth(11, CASES))('given %s in %s', (kind, sample) => {
+describe.each(eachNth(29, CASES))('given %s in %s', (kind, sample) => {
   const hit = () => {
     const lab = consoleOf(createEngine(productDatacenter(sample)));
     lab.after(MINUTE);

@@ -110,7 +110,7 @@ const differences = (lab: ReturnType<typeof played>, faultCase: FaultCase, isBus
 
 describe.each([
   ['at rest', false, cases],
-  ['while another fault is in effect', true, eachNth(2, cases)],
+  ['while another fault is in effect', true, eachNth(7, cases)],
 ] as const)('%s', (_, isBusy, tried) => {
   it.each(tried)('given %s in %s, then the console reports the true state', (kind, datacenter) => {
     const lab = played(datacenter, kind, isBusy);

@@ -10,7 +10,7 @@ import { diceOf } from '../../../engine/testing/dice.ts';
 import { hostNamed, kill, vmNamed } from '../../../engine/testing/run.ts';
 import { applyStatus } from '../../../store/datacenter-store.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { eachNth } from '../../../testing/sample-size.ts';
+import { IS_THOROUGH } from '../../../testing/sample-size.ts';
 import { NoticesProvider } from '../../../ui/layout/notices.tsx';
 import { verdictOf } from '../../../view-models/testing/answered.ts';
 import { openConsole } from '../../faults/testing/console.tsx';
@@ -135,12 +135,7 @@ it('given a window that may only watch, then nothing can be broken, and it says 
   expect([button().disabled, outcome()]).toEqual([true, 'This window is read-only: Another window has it.']);
 });
 
-it.each(
-  eachNth(
-    6,
-    DATACENTERS.map(({ file }) => file.replace('.json', '')),
-  ),
-)(
+it.each(IS_THOROUGH ? DATACENTERS.map(({ file }) => file.replace('.json', '')) : ['hyperconverged'])(
   'given %s after a seeded power loss, then the tabs list the faults that apply, and the search finds all, with the reason',
   async (name) => {
     const { engine } = opened((it) => {

@@ -52,7 +52,7 @@ const namesCause = ({ kind }: SimEvent, index: number): boolean =>
   kind === 'vmStaysDisconnected' ||
   DECIDES_TO_MOVE.has(kind);
 
-export const reasonEventsOf = (history: History, because: SimEventId): SimEventId[] =>
+const reasonEventsOf = (history: History, because: SimEventId): SimEventId[] =>
   chainOf(history, because)
     .filter(namesCause)
     .map(({ id }) => id);

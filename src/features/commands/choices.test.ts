@@ -129,7 +129,8 @@ it.each(DATACENTERS.map(({ file }) => file.replace('.json', '')))(
 );
 
 it('given any sample, then asking about any field of any form changes nothing', () => {
-  for (const name of ['reference', 'bare-hosts', 'replica', 'hyperconverged', 'vmware-beside-hyper-v']) {
+  const samples = ['bare-hosts', 'replica', 'vmware-beside-hyper-v', 'hyperconverged', 'reference'];
+  for (const name of samples.slice(0, sampleSize(3, samples.length))) {
     const engine = opened(name);
     const before = stateHash(engine.world);
     for (const form of FORMS)

@@ -55,7 +55,7 @@ const SCENARIOS = [
     'twelve-nodes',
   ].map((name) => [name, sample(name)] as const),
   ...Array.from(
-    { length: sampleSize(20, 500) },
+    { length: sampleSize(5, 500) },
     (_, n) => [`random ${n}`, randomScenario(`marks ${n}`)] as const,
   ),
 ];

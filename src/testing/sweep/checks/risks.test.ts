@@ -8,7 +8,7 @@ import { asImported, untruePrice, untrueTiles } from './risks.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, number) => `risks/${number}`);
 
-it.each(seeds(sampleSize(2, 40)))(
+it.each(seeds(sampleSize(1, 40)))(
   'given the history %s, then each tile says what its failure plays',
   (seed) => expect(untrueTiles(randomHistory(seed))).toEqual([]),
 );

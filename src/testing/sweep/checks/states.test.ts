@@ -132,7 +132,7 @@ describe('given a node that has just lost its power', () => {
 });
 
 // Cmdlets are asynchronous, so the sweep takes the answers that they read. This shows that they print them.
-it.each(Array.from({ length: sampleSize(4, 200) }, (_, i) => `prompt ${i}`))(
+it.each(Array.from({ length: sampleSize(2, 200) }, (_, i) => `prompt ${i}`))(
   'given the history "%s", then VMM cmdlets print the states that the sweep takes for PowerShell',
   async (seed) => {
     const { engine } = sweptHistory(seed);

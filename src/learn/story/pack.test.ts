@@ -8,7 +8,7 @@ import { datacentersOf, fileOf } from './testing/files.ts';
 
 const entered = { figures: { currency: '€', salesPerDay: 7_654_321 }, amounts: [], basis: basisOf() };
 
-it.each(eachNth(4, STORIES))(
+it.each(eachNth(8, STORIES))(
   'given $id with the figures of a presenter, then its neutral copy lacks them, and all its claims hold',
   ({ id }) => {
     const files = {

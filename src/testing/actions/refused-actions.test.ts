@@ -31,6 +31,7 @@ import { REFUSED_OF_VMWARE } from './refused/vmware.ts';
 import { REFUSED_OF_POOLS } from './refused/pools.ts';
 import { REFUSED_OF_REPLICAS } from './refused/replicas.ts';
 import { REFUSED_UPGRADES } from './refused/upgrades.ts';
+import { once } from '../once.ts';
 
 const REFUSED = [
   ...REFUSED_OF_MACHINES,
@@ -70,6 +71,15 @@ const scenarioOf = ({ changes, before, order, pastReader }: RefusedActionCase): 
   return pastReader ? { ...read.scenario, orders: [...read.scenario.orders, given] } : read.scenario;
 };
 
+/** Many rows begin alike. */
+const runWithoutLast = (scenario: Scenario) => {
+  const shorter = { ...scenario, orders: scenario.orders.slice(0, -1) };
+  return once(`run ${JSON.stringify(shorter)}`, () => {
+    const { lines, hash } = runCase(shorter);
+    return { lines, hash };
+  });
+};
+
 const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
 const inScenarios = readdirSync(SCENARIOS).flatMap((name) =>
   [...readFileSync(new URL(`${name}/case.json`, SCENARIOS), 'utf8').matchAll(/"refused": "([\w-]+)"/g)].map(
@@ -83,7 +93,7 @@ describe('an action that is refused', () => {
     (row) => {
       const scenario = scenarioOf(row);
       const { lines, hash, wrong } = runCase(scenario);
-      const without = runCase({ ...scenario, orders: scenario.orders.slice(0, -1) });
+      const without = runWithoutLast(scenario);
       const refusals = lines.filter(({ data }) => data.refused !== undefined);
       expect(refusals.map(({ data }) => `${String(data.refused)} ${String(data.field)}`)).toEqual([row.says]);
       const { reason, next } = refusals[0]!.data;

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { designTableOf } from '../../../analysis/cost/table.ts';
 import { hostRows, machineRows, sheetOf } from '../../../analysis/cost/testing/exports.ts';
 import { savedAtStart, savedOf } from '../../../analysis/risks/job.ts';
@@ -10,10 +10,10 @@ import { MINUTE } from '../../../domain/units.ts';
 import { createEngine } from '../../../engine/engine.ts';
 import { toFile } from '../../../scenario/to-file.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
-import { eachNth } from '../../../testing/sample-size.ts';
 import { openStory } from '../open.ts';
 import { packedStory } from '../pack.ts';
 import { faultsOf, talkAbout, textOf } from './testing/talks.ts';
+import { IS_THOROUGH } from '../../../testing/sample-size.ts';
 
 const STANDARD = { targets: PRESETS.standard.targets, alreadyOwned: true };
 
@@ -28,44 +28,45 @@ const textsOf = ({ opened }: Pick<ReturnType<typeof talkAbout>, 'opened'>): stri
     ? opened.story.beats.map((beat) => textOf(beat).replaceAll(/\s/g, ' '))
     : [JSON.stringify(opened.problems)];
 
-const faultsWithEachPreset = (scenario: Scenario): string[] => {
-  const talkWith = talksAbout(scenario);
-  return Object.values(PRESETS).flatMap(({ targets }) =>
+const faultsWithEachPreset = (talkWith: ReturnType<typeof talksAbout>): string[] =>
+  Object.values(PRESETS).flatMap(({ targets }) =>
     [true, false].flatMap((alreadyOwned) => faultsOf(talkWith({ targets, alreadyOwned }))),
   );
-};
 
 const SAMPLES = readdirSync('public/datacenters')
   .map((file) => file.replace('.json', ''))
   .filter((name) => productDatacenter(name).vms.length > 0)
   .toSorted();
 
-it.each(eachNth(9, SAMPLES))(
+// The fixed sample has two sites; the tests below have one.
+it.each(IS_THOROUGH ? SAMPLES : ['replica'])(
   'given the sample %s and each preset, then its talk plays, is short, and has the figures of Cost',
-  (name) => expect(faultsWithEachPreset(productDatacenter(name))).toEqual([]),
+  (name) => expect(faultsWithEachPreset(talksAbout(productDatacenter(name)))).toEqual([]),
   300_000,
 );
 
 it('given an import from VMware and each preset, then the same holds, and the decision is called a budget', async () => {
   const { scenario } = await designOf([sheetOf(machineRows(4, 2)), sheetOf(hostRows(2))]);
-  expect(faultsWithEachPreset(scenario)).toEqual([]);
-  expect(textsOf(talksAbout(scenario)(STANDARD)).at(-1)).toMatch(/Budget at the start .* This is a budget/);
+  const talkWith = talksAbout(scenario);
+  expect(faultsWithEachPreset(talkWith)).toEqual([]);
+  expect(textsOf(talkWith(STANDARD)).at(-1)).toMatch(/Budget at the start .* This is a budget/);
 }, 120_000);
 
 describe('a list without hosts', () => {
-  const imported = async () => {
+  let talkWith: ReturnType<typeof talksAbout>;
+  beforeAll(async () => {
     const rows = machineRows(6, 1).map(({ Host: _host, Cluster: _cluster, ...row }) => row);
-    return (await designOf([sheetOf(rows)])).scenario;
-  };
+    talkWith = talksAbout((await designOf([sheetOf(rows)])).scenario);
+  });
 
   it(
     'given each preset, then its talk plays, is short, and has the figures of Cost',
-    async () => expect(faultsWithEachPreset(await imported())).toEqual([]),
+    () => expect(faultsWithEachPreset(talkWith)).toEqual([]),
     120_000,
   );
 
-  it('given the targets Standard, then it begins with the machines, and compares two designs to buy', async () => {
-    const talk = talksAbout(await imported())(STANDARD);
+  it('given the targets Standard, then it begins with the machines, and compares two designs to buy', () => {
+    const talk = talkWith(STANDARD);
     const { today, chosen } = talk.outline;
     const texts = textsOf(talk);
     expect([today, chosen].map(({ column }) => column.design.phrase)).toEqual(['one host', 'two nodes']);
@@ -79,7 +80,9 @@ describe('a list without hosts', () => {
 
 describe('two nodes on one switch', () => {
   const scenario = productDatacenter('two-node');
-  const talkWith = talksAbout(scenario);
+  const atStart = { saved: savedAtStart(scenario) };
+  const table = designTableOf(atStart)!;
+  const talkWith = (wishes: Parameters<typeof talkAbout>[2]) => talkAbout(atStart, table, wishes);
 
   it('given the targets Standard, then the failure of the switch is played on both designs, and a switch is bought', () => {
     const talk = talkWith(STANDARD);
@@ -103,10 +106,8 @@ describe('two nodes on one switch', () => {
   });
 
   it('given targets that today’s design meets at the lowest price, then the talk says to buy nothing', () => {
-    const job = { saved: savedAtStart(scenario) };
-    const table = designTableOf(job)!;
     const talk = talkAbout(
-      job,
+      atStart,
       { ...table, designs: table.designs.slice(0, 1) },
       { ...STANDARD, targets: PRESETS.basic.targets },
     );

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { PlayedStory, PresenterMoney } from '../../../domain/replay/story.ts';
 import { openStory } from '../open.ts';
+import { once } from '../../../testing/once.ts';
 
 export const FOLDER = join(import.meta.dirname, '../../../../public/stories');
 
@@ -26,7 +27,9 @@ const storyIn = (opened: ReturnType<typeof openStory>): PlayedStory => {
 
 /** Throws if a claim of the story is not true. */
 export const played = (id: string, money?: PresenterMoney): PlayedStory =>
-  storyIn(openStory(fileOf(id, 'story'), fileOf(id, 'datacenter'), money, datacentersOf(id)));
+  once(`story ${id} ${JSON.stringify(money)}`, () =>
+    storyIn(openStory(fileOf(id, 'story'), fileOf(id, 'datacenter'), money, datacentersOf(id))),
+  );
 
 /**
  * Plays a story from an earlier release. It represents users' own stories, which use boards that the bundled ones do

@@ -191,7 +191,7 @@ const pairOf = (seed: string): Scenario[] => {
   return [sound, spoiled];
 };
 
-it.each(Array.from({ length: sampleSize(3, 60) }, (_, i) => `settings-${i}`))(
+it.each(Array.from({ length: sampleSize(2, 60) }, (_, i) => `settings-${i}`))(
   'given the datacenter of %s, then nothing dearer is recommended where it meets the targets with other settings',
   async (seed) => {
     const [sound, spoiled] = pairOf(seed);

@@ -18,6 +18,7 @@ import { alike, measured, type MeasuredCluster } from '../risks/testing/measured
 import { jobOf } from './open.ts';
 import { DesignComparison, designTableIn, designTableOf } from './table.ts';
 import { listedIn, pricedIn } from './testing/tables.ts';
+import { proposalFor } from './testing/exports.ts';
 
 const { standard, critical } = PRESETS;
 
@@ -75,12 +76,13 @@ describe('three hosts with one switch and one array', () => {
 describe('an import from VMware', () => {
   const cluster = (name: string, cpu = 20) => alike({ name, hosts: 3, each: 2, size: 16, cpu, used: 30 });
   const imported = async (...clusters: MeasuredCluster[]) => (await designOf(measured(clusters))).scenario;
-  const choiceFor = (scenario: Scenario) =>
-    recommend(designTableIn(scenario)!, { targets: standard.targets, alreadyOwned: true });
 
   it('given a low quote for the renewal, then staying on two of three hosts wins, and moving buys no hardware', async () => {
     const scenario = await imported(cluster('Main'));
-    const { columns, recommended, yours } = choiceFor({ ...scenario, money: { renewalQuote: 1_000 } });
+    const { columns, recommended, yours } = await proposalFor({
+      ...scenario,
+      money: { renewalQuote: 1_000 },
+    });
     expect(columns.map(({ key }) => key)).toEqual(['stay', 'sameHosts', 'newHosts']);
     expect([recommended!.key, recommended!.bill.lines.at(-1)!.perYear]).toEqual([
       'stay',
@@ -90,7 +92,7 @@ describe('an import from VMware', () => {
   });
 
   it('given three hosts at 90 %, then two are overloaded, and the same hosts get two more to stay below 75 %', async () => {
-    const { yours, columns } = choiceFor(await imported(cluster('Main', 90)));
+    const { yours, columns } = await proposalFor(await imported(cluster('Main', 90)));
     expect(yours.design.outcomes.host!.overload).toBeCloseTo(1.35);
     expect(columns[1]).toMatchObject({ missed: [], design: { hosts: 5 } });
   });
@@ -109,7 +111,7 @@ describe('an import from VMware', () => {
 
   it('given files that lack machines, then no new hosts are sized, and nothing is recommended', async () => {
     const main = cluster('Main');
-    const result = choiceFor(
+    const result = await proposalFor(
       await imported({ ...main, hosts: main.hosts.map((host) => ({ ...host, counted: 30 })) }),
     );
     expect([result.columns.length, result.recommended]).toEqual([2, null]);

@@ -20,10 +20,10 @@ import { alike, measured } from '../risks/testing/measured.ts';
 import { applyChange } from '../what-if/changes/apply.ts';
 import { jobOf } from './open.ts';
 import { DesignComparison, designTableIn } from './table.ts';
-import { pricedIn } from './testing/tables.ts';
+import { pricedIn, decidedIn } from './testing/tables.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { amountOf } from '../../domain/cost/bill-items.ts';
-import { orderIn } from './testing/exports.ts';
+import { orderIn, proposalFor } from './testing/exports.ts';
 
 const read = (file: unknown): Scenario => {
   const result = parseScenario(file);
@@ -146,10 +146,7 @@ it('given four idle hosts on VMware, then two stay, for half the renewal', async
     measured([alike({ name: 'Main', hosts: 4, each: 1, size: 8, cpu: 5, used: 10 })]),
   );
   const file = { ...scenario, money: { renewalQuote: 1_000 } };
-  const { key, design, bill } = recommend(designTableIn(file)!, {
-    targets: PRESETS.standard.targets,
-    alreadyOwned: true,
-  }).recommended!;
+  const { key, design, bill } = (await proposalFor(file)).recommended!;
   expect([key, design.hosts, bill.lines.find((it) => it.key === 'subscription')!.perYear]).toEqual([
     'stay',
     2,
@@ -160,15 +157,16 @@ it('given four idle hosts on VMware, then two stay, for half the renewal', async
   ).toEqual(bill);
 });
 
-it('given 50 machines on owned hosts, then no design gets a refund for licenses, and a stretch cluster is sized by the price of both sites', () => {
+it('given 50 machines on owned hosts, then no design gets a refund for licenses, and a stretch cluster is sized by the price of both sites', async () => {
   const six = read({
     ...newDatacenterFileOf(withAnswer(INITIAL_ANSWERS, { hosts: 6, machines: typicalMix(50) }).values),
     alreadyOwned: true,
   });
-  const large = designTableIn(six)!;
+  const wishes = { targets: PRESETS.standard.targets, alreadyOwned: true };
+  const large = await decidedIn({ saved: savedAtStart(six) }, wishes);
   const { designs } = large;
   // Fewer nodes with more memory on the array have their own column beside the pool.
-  const { columns } = recommend(large, { targets: PRESETS.standard.targets, alreadyOwned: true });
+  const { columns } = recommend(large, wishes);
   expect(columns.map(({ key, design }) => `${key} on ${design.shape.storage}`)).toEqual(
     expect.arrayContaining(['fewer on array', 'cluster on pool']),
   );

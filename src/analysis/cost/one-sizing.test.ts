@@ -11,6 +11,7 @@ import { openForAnalysis } from '../risks/open.ts';
 import { designOf } from '../risks/testing/inventories.ts';
 import { jobOf } from './open.ts';
 import { orderIn, proposalFor, type Row, sheetOf, WIRING } from './testing/exports.ts';
+import { pricedIn } from './testing/tables.ts';
 
 type Machines = { count: number; vcpus: number; gigabytes: number; percent: number };
 
@@ -102,12 +103,15 @@ describe('a second site', () => {
   });
 
   it('given a cluster in each site, then only designs that join them close one', async () => {
-    const { all, excluded } = await proposalWith([
-      listOf(SMALL, (i) => ({ Host: `h${i % 4}` })),
-      hostsIn(['East', 'East', 'West', 'West'], (i) => ({ Cluster: i < 2 ? 'A' : 'B' })),
-    ]);
-    const closedBy = (id: string) =>
-      [...all, ...excluded].find(({ design }) => design.id === id)!.design.steps.closes;
+    const { scenario } = await designOf(
+      [
+        listOf(SMALL, (i) => ({ Host: `h${i % 4}` })),
+        hostsIn(['East', 'East', 'West', 'West'], (i) => ({ Cluster: i < 2 ? 'A' : 'B' })),
+      ],
+      ANSWERS,
+    );
+    const { designs } = pricedIn(scenario);
+    const closedBy = (id: string) => designs.find((it) => it.id === id)!.steps.closes;
     expect(['pool', 'array', 'one-cluster', 'stretched'].map(closedBy)).toEqual([
       '',
       'the site of h2 and h3',
@@ -117,7 +121,7 @@ describe('a second site', () => {
   });
 });
 
-it.each(Array.from({ length: sampleSize(6, 80) }, (_, i) => i))(
+it.each(Array.from({ length: sampleSize(3, 80) }, (_, i) => i))(
   'given the export of seed %i, then the recommended design keeps the limits, is shown, and names a site that it closes',
   async (seed) => {
     const draw = keyedRandomSequence(String(seed), 'sizing', 'test');

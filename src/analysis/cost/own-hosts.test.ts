@@ -10,7 +10,7 @@ import { designOf } from '../risks/testing/inventories.ts';
 import { alike, measured } from '../risks/testing/measured.ts';
 import { designTableIn } from './table.ts';
 import { listedIn, pricedIn } from './testing/tables.ts';
-import { orderIn } from './testing/exports.ts';
+import { orderIn, proposalFor } from './testing/exports.ts';
 
 const COMMON_SIZES_GB = [128, 192, 256, 384, 512, 768, 1_024];
 
@@ -94,15 +94,12 @@ it('given hosts of two sizes, then the small one is retired, and only the memory
 
 it('given a branch host and the targets Basic, then it stays, and no host is bought', async () => {
   const shape = { each: 2, size: 30, cpu: 10, used: 50 };
-  const table = await playedFrom([
-    alike({ ...shape, hosts: 3 }),
-    alike({ ...shape, name: 'Branch', hosts: 1 }),
-  ]);
-  const { design, bill } = recommend(table, {
-    targets: PRESETS.basic.targets,
-    alreadyOwned: true,
-    keepsStorage: false,
-  }).recommended!;
+  const { scenario } = await designOf(
+    measured([alike({ ...shape, hosts: 3 }), alike({ ...shape, name: 'Branch', hosts: 1 })]),
+  );
+  const { design, bill } = (
+    await proposalFor(scenario, { targets: PRESETS.basic.targets, keepsStorage: false })
+  ).recommended!;
   expect(design.rebuilt).toMatchObject({ kept: 2, added: 0 });
   // The main host gets 128 GB. Both leave the array, and get a mirrored pair of drives.
   expect(sumOf(bill.lines, ({ key, now }) => (key === 'hosts' ? now : 0))).toBe(128 * 8 + 2 * 2_000);
@@ -110,12 +107,7 @@ it('given a branch host and the targets Basic, then it stays, and no host is bou
 
 it('given two nodes on an array, then its unknown support is no reason to give it up, and the order upgrades their old ESXi', async () => {
   const { scenario } = await designOf(measured([alike({ hosts: 2, each: 1, size: 4, cpu: 10, used: 10 })]));
-  const table = designTableIn({ ...scenario, money: { renewalQuote: 1_000 } })!;
-  const result = recommend(table, {
-    targets: PRESETS.standard.targets,
-    alreadyOwned: true,
-    keepsStorage: false,
-  });
+  const result = await proposalFor({ ...scenario, money: { renewalQuote: 1_000 } }, { keepsStorage: false });
   const { design, bill } = result.recommended!;
   const supportIn = ({ lines }: typeof bill) => lines.find(({ key }) => key === 'support')!.perYear;
   const { lines } = design.bills.bought;

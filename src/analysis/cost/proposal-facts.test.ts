@@ -4,13 +4,13 @@ import { quotableOrderIn } from '../../domain/cost/quote.ts';
 import { recommend } from '../../domain/cost/recommend.ts';
 import { PRESETS } from '../../domain/cost/targets.ts';
 import { HOUR } from '../../domain/units.ts';
+import type { DesignCandidate } from '../../domain/cost/table.ts';
 import { csv, designOf } from '../risks/testing/inventories.ts';
-import { designTableIn } from './table.ts';
-import { pricedIn } from './testing/tables.ts';
+import { pricedIn, playedIn } from './testing/tables.ts';
 import { sum } from '../../lib/format/numbers.ts';
 import { columnStatusText } from '../../domain/cost/text.ts';
 import { answerableWithoutFiles } from './facts/without-files.ts';
-import { askedKeys, withQuestions, hostRows, orderIn, sheetOf } from './testing/exports.ts';
+import { askedKeys, withQuestions, hostRows, orderIn, sheetOf, proposalFor } from './testing/exports.ts';
 
 const [HOSTS, GB] = [['HV1', 'HV2'], 2 ** 30];
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true };
@@ -29,7 +29,7 @@ const exported = (path: string, isClustered = 'False') => [
 
 it('given single hosts with their own drives, then they own no array, and a loss goes back to the backup', async () => {
   const { scenario } = await designOf(exported('D:\\VMs'));
-  const result = recommend(designTableIn(scenario)!, WISHES);
+  const result = await proposalFor(scenario);
   const { yours, recommended } = result;
   expect(yours.design.outcomes.storage).toMatchObject({
     downtimeMs: 16 * HOUR,
@@ -63,11 +63,11 @@ it('given the memory and threads of hosts, then only their cores are marked as a
   expect(clusterTable(result.yours, result).rows[0].cells[1]).toMatch(/^2 × ~20 cores, 64\sGB$/);
 });
 
+const isReplicated = ({ source, shape }: DesignCandidate) => source.kind === 'fixed' && shape.sites === 2;
+
 it('given single hosts that get a replica site, then a lost host is failed over after an hour, to a host of a common size', async () => {
   const { scenario } = await designOf(exported('D:\\VMs'));
-  const { outcomes, bills } = designTableIn(scenario)!.designs.find(
-    ({ source, shape }) => source.kind === 'fixed' && shape.sites === 2,
-  )!;
+  const { outcomes, bills } = playedIn(scenario, isReplicated).designs.find(isReplicated)!;
   expect(outcomes.host!.downtimeMs! / HOUR).toBeCloseTo(1, 0);
   expect(bills.owned.lines[0].label).toContain(' 64 GB');
 });
@@ -99,7 +99,8 @@ it.each([
         ...sizes.map((size, i) => [`HV${i}`, 32, (size - 0.375) * GB]),
       ),
     ]);
-    const { design, bill, missed } = recommend(designTableIn(scenario)!, WISHES).all.find(
+    const table = playedIn(scenario, ({ source, shape }) => source.kind === 'fixed' && shape.sites === 1);
+    const { design, bill, missed } = recommend(table, WISHES).all.find(
       ({ name }) => name === 'Yours, clustered',
     )!;
     expect([missed, design.purchase, design.clusters![0].hosts.map(({ ramGB }) => ramGB)]).toEqual([
@@ -149,9 +150,8 @@ it('given thin disks and desktops, then each replica host has the same space, an
     ),
     sheetOf(hostRows(2, { 'CPU usage %': 2 })),
   ]);
-  const copied = designTableIn(scenario)!.designs.filter(
-    ({ hasCluster, shape }) => hasCluster && shape.replicaHosts,
-  );
+  const isCopied = ({ hasCluster, shape }: DesignCandidate) => hasCluster && Boolean(shape.replicaHosts);
+  const copied = playedIn(scenario, isCopied).designs.filter(isCopied);
   expect(scenario.vms.filter(({ guest }) => guest.startsWith('windows-20'))).toHaveLength(1);
   expect(copied.map(({ source }) => source.kind)).toContain('fixed');
   for (const { equipment, outcomes } of copied) {
@@ -164,12 +164,11 @@ it.each([true, false])(
   'given a quote for the order, and owned is %s, then that is due, plus the work',
   async (alreadyOwned) => {
     const { scenario } = await designOf(exported('D:\\VMs'));
-    const resultAt = (quote: number) =>
-      recommend(designTableIn({ ...scenario, money: { quote } })!, { ...WISHES, alreadyOwned });
-    const listed = resultAt(0);
+    const resultAt = (quote: number) => proposalFor({ ...scenario, money: { quote } }, { alreadyOwned });
+    const listed = await resultAt(0);
     const [before, { bill }] = [
       listed.recommended!.bill,
-      resultAt(28_001 * quotableOrderIn(listed)!.factor).recommended!,
+      (await resultAt(28_001 * quotableOrderIn(listed)!.factor)).recommended!,
     ];
     const work = before.lines.find(({ key }) => key === 'setup')!.now;
     expect([bill.now, bill.listed]).toEqual([28_001 + work, before.now - work]);

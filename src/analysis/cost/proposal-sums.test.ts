@@ -1,8 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { unitsText } from '../../domain/cost/conditions.ts';
 import { openedFile } from '../../domain/cost/opened.ts';
-import { type Recommendation, recommend } from '../../domain/cost/recommend.ts';
-import { PRESETS } from '../../domain/cost/targets.ts';
+import { type Recommendation } from '../../domain/cost/recommend.ts';
 import { decisionOf } from '../../domain/cost/text.ts';
 import { keyedRandomSequence } from '../../engine/kernel/random.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
@@ -11,7 +10,8 @@ import { savedAtStart } from '../risks/job.ts';
 import { designOf } from '../risks/testing/inventories.ts';
 import { alike, measured } from '../risks/testing/measured.ts';
 import { jobOf } from './open.ts';
-import { designTableIn, DesignComparison } from './table.ts';
+import { DesignComparison } from './table.ts';
+import { proposalFor } from './testing/exports.ts';
 
 const importOf = async (seed: string, renewal?: number) => {
   const draw = keyedRandomSequence(seed, 'proposal', 'test');
@@ -38,11 +38,7 @@ const importOf = async (seed: string, renewal?: number) => {
 };
 
 const proposalOf = async (seed: string, renewal?: number): Promise<Recommendation> =>
-  recommend(designTableIn(await importOf(seed, renewal))!, {
-    targets: PRESETS.standard.targets,
-    alreadyOwned: true,
-    keepsStorage: false,
-  });
+  proposalFor(await importOf(seed, renewal), { keepsStorage: false });
 
 const numberIn = (text: string): number => Number(text.replace('−', '-').replaceAll(/[$,]/g, ''));
 

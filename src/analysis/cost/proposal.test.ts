@@ -9,9 +9,10 @@ import { sumOf } from '../../lib/format/numbers.ts';
 import { csv, designOf, rvtools } from '../risks/testing/inventories.ts';
 import { alike, measured } from '../risks/testing/measured.ts';
 import { designTableIn } from './table.ts';
-import { listedIn, pricedIn } from './testing/tables.ts';
+import { listedIn, pricedIn, playedIn } from './testing/tables.ts';
 import { otherPlatform } from '../../domain/cost/platforms.ts';
 import { aboutRenewal } from './facts/renewal.ts';
+import { proposalFor } from './testing/exports.ts';
 
 const WISHES = { targets: PRESETS.standard.targets, alreadyOwned: true, keepsStorage: false };
 const HOSTS = ['esx1', 'esx2', 'esx3'];
@@ -44,7 +45,7 @@ it('given hosts that report the sums of missing machines, then the proposal cove
   expect(review.findings.flatMap(({ kind, code }) => (kind === 'contradiction' ? code : []))).toEqual([
     'estimated',
   ]);
-  const result = recommend(designTableIn(scenario)!, WISHES);
+  const result = await proposalFor(scenario, WISHES);
   expect(result.recommended!.design.caveats[0]).toMatch(
     /^The files list 3\smachines, and the hosts count 6 more/,
   );
@@ -93,10 +94,7 @@ it('given one host with local disks, then every design that meets the targets bu
     hostSize: 64,
     guests: [{ name: 'app', host: 'esx1', size: 8 }],
   });
-  const { columns } = recommend(
-    designTableIn((await designOf([vInfo, vHost, vDatastore])).scenario)!,
-    WISHES,
-  );
+  const { columns } = await proposalFor((await designOf([vInfo, vHost, vDatastore])).scenario, WISHES);
   expect(
     columns.map(({ missed, bill }) => missed.length === 0 && bill.lines.some(({ key }) => key === 'storage')),
   ).toEqual([true, true, true]);
@@ -117,8 +115,9 @@ it('given more clusters than rows, then the fullest is named, and the rows add u
 const cluster = (hosts: number, each: number, size: number) =>
   alike({ hosts, each, size, cpu: 10, used: 10 });
 const listedFrom = async (files: string[]) => recommend(listedIn((await designOf(files)).scenario), WISHES);
-const playedFrom = async (files: string[]) =>
-  recommend(designTableIn((await designOf(files)).scenario)!, WISHES);
+const decidedFrom = async (files: string[]) => proposalFor((await designOf(files)).scenario, WISHES);
+const playedFrom = async (files: string[], isWanted: Parameters<typeof playedIn>[1]) =>
+  recommend(playedIn((await designOf(files)).scenario, isWanted), WISHES);
 
 it.each([
   [1, 'Windows Server and System Center Standard, 2×16 cores', 2 * (1_176 + 1_455)],
@@ -158,7 +157,7 @@ it.each([
     measured([cluster(6, 1, 4)]),
   ],
 ])('given %s, then the columns that it affects say so', async (_, caveat, affected, files) => {
-  const { columns, all } = await playedFrom(files);
+  const { columns, all } = await decidedFrom(files);
   const staying = bestOf(all.filter(({ key, design }) => key === 'stay' && design.source.kind !== 'new'))!;
   expect(columns.with(0, staying).map(({ design }) => caveat.test(design.caveats.join()))).toEqual(affected);
 });
@@ -179,7 +178,7 @@ it('given a local machine beside shared storage, then both platforms buy a mirro
 });
 
 it('given 900 GB of machines, then two new hosts have the next common size above 900 / 0.8', async () => {
-  const { columns } = await playedFrom(measured([cluster(9, 1, 100)]));
+  const { columns } = await decidedFrom(measured([cluster(9, 1, 100)]));
   expect(columns[2].design.clusters![0]).toMatchObject({
     replaces: 9,
     hosts: [{ ramGB: 1_536 }, { ramGB: 1_536 }],
@@ -193,7 +192,7 @@ it.each([
 ])(
   'given two hosts of 128 GB with four machines of %i GB, then they are upgraded to %i GB',
   async (size, ramGB) => {
-    const { fixed } = await playedFrom(measured([cluster(2, 2, size)]));
+    const { fixed } = await decidedFrom(measured([cluster(2, 2, size)]));
     expect(fixed!.design.clusters![0].hosts).toMatchObject([{ ramGB }, { ramGB }]);
   },
 );
@@ -218,7 +217,7 @@ it('given 336 GB on six hosts of 128 GB, then five are kept, as four would be 88
 });
 
 it('given a list without hosts, then the paper buys those that the import proposes', async () => {
-  const result = await playedFrom([
+  const result = await decidedFrom([
     csv(['VM', 'Powerstate', 'CPUs', 'Memory'], ['app', 'poweredOn', 2, 8_192]),
   ]);
   const chosen = { ...result, columns: [result.yours], recommended: result.yours };
@@ -271,7 +270,7 @@ it('given ESXi hosts without a cluster, then staying pays for their cores', asyn
 });
 
 it('given a full cluster, and platforms 1 % apart, then the paper names the shortage and asks for a quote', async () => {
-  const result = await playedFrom(measured([cluster(2, 2, 39)]));
+  const result = await playedFrom(measured([cluster(2, 2, 39)]), () => true);
   const best = result.recommended!;
   otherPlatform(best, result)!.bill.total = 1.01 * best.bill.total;
   const { detail } = decisionOf(result)!;
@@ -280,7 +279,7 @@ it('given a full cluster, and platforms 1 % apart, then the paper names the shor
 });
 
 it('given a replica site, then it loses 30 s of work on Hyper-V, and 5 min on VMware', async () => {
-  const { all } = await playedFrom(measured([cluster(2, 1, 4)]));
+  const { all } = await playedFrom(measured([cluster(2, 1, 4)]), ({ id }) => id.startsWith('pool-replica'));
   const lost = ['pool-replica', 'pool-replica-vmware'].map(
     (id) => all.find(({ design }) => design.id === id)!.cells.site!.lostWorkMs / 1_000,
   );
@@ -288,7 +287,7 @@ it('given a replica site, then it loses 30 s of work on Hyper-V, and 5 min on VM
 });
 
 it('given 180 GB on three hosts of 128 GB, then two with 256 GB can free the third for a replica site', async () => {
-  const { all } = await playedFrom(measured([cluster(3, 2, 30)]));
+  const { all } = await playedFrom(measured([cluster(3, 2, 30)]), ({ keeps }) => keeps?.moved === 1);
   const { bill, missed } = all.find(({ design }) => design.keeps?.moved === 1)!;
   expect(missed).toEqual([]);
   // The memory of three hosts, and a mirrored pair of drives for the replicas.

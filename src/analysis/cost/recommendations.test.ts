@@ -1,8 +1,8 @@
 /**
  * The record of what each sample is advised to do. It shows that a design or a price has changed, not that it is right. After
- * an intended change, run this file with `-u`, and explain the difference in the commit.
+ * an intended change, run `npm run unit:thorough -- recommendations -u`, and explain the difference in the commit.
  */
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { PRESETS } from '../../domain/cost/targets.ts';
 import { costVerdictOf } from '../../domain/cost/text.ts';
@@ -10,6 +10,7 @@ import { productDatacenter } from '../../testing/datacenters/product-datacenters
 import { savedAtStart } from '../risks/job.ts';
 import { decide } from './search.ts';
 import { DesignComparison } from './table.ts';
+import { IS_THOROUGH } from '../../testing/sample-size.ts';
 
 const recordOf = async (sample: string): Promise<string> => {
   const comparison = DesignComparison.of({ saved: savedAtStart(productDatacenter(sample)) });
@@ -28,9 +29,25 @@ const recordOf = async (sample: string): Promise<string> => {
   return `${lines.join('\n')}\n`;
 };
 
-it('given each sample and each preset of targets, then the design and its price are those on record', async () => {
+const SAMPLES = readdirSync('public/datacenters')
+  .toSorted()
+  .map((file) => file.replace('.json', ''));
+
+/** No machines, Windows Server 2008, an array, a pool, and two sites. */
+const ONE_OF_EACH_KIND = ['bare-hosts', 'two-node', 'cloud-witness', 'hyperconverged', 'four-in-two-sites'];
+
+const RECORD = 'testing/recommendations.txt';
+
+const expectWholeRecord = async () => {
   const records: string[] = [];
-  for (const file of readdirSync('public/datacenters').toSorted())
-    records.push(await recordOf(file.replace('.json', '')));
-  await expect(records.join('\n')).toMatchFileSnapshot('testing/recommendations.txt');
+  for (const sample of SAMPLES) records.push(await recordOf(sample));
+  await expect(records.join('\n')).toMatchFileSnapshot(RECORD);
+};
+
+it('given each sample and each preset of targets, then the design and its price are those on record', async () => {
+  if (IS_THOROUGH) return expectWholeRecord();
+  // No snapshot here, because `-u` would then renew only a part of the record.
+  const kept = readFileSync(new URL(RECORD, import.meta.url), 'utf8').split(/(?<=\n)\n/);
+  expect(kept.map((record) => record.split('\n')[0])).toEqual(SAMPLES);
+  for (const sample of ONE_OF_EACH_KIND) expect(await recordOf(sample)).toBe(kept[SAMPLES.indexOf(sample)]);
 }, 900_000);

@@ -3,19 +3,19 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { amountOf } from '../../domain/cost/bill-items.ts';
 import { evidenceAfter } from '../../domain/cost/platforms.ts';
 import { recommend, type DesignColumn } from '../../domain/cost/recommend.ts';
-import { alsoTestedLines } from '../../domain/cost/remaining.ts';
 import { PRESETS } from '../../domain/cost/targets.ts';
+import { alsoTestedLines } from '../../domain/cost/remaining.ts';
 import { targetPageOf } from '../../domain/risks/page/target-page.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { csv, designOf } from '../risks/testing/inventories.ts';
-import { designTableIn } from './table.ts';
-import { pricedIn } from './testing/tables.ts';
-import { orderIn } from './testing/exports.ts';
+import { pricedIn, playedIn } from './testing/tables.ts';
+import { orderIn, proposalFor } from './testing/exports.ts';
+import { eachNth, IS_THOROUGH } from '../../testing/sample-size.ts';
 
 type Estate = { place: string; size: number; type: string };
 
 /** Two nodes of 128 GB with a machine of 40 GB each, and a single host of 64 GB with two machines on its own disks. */
-const proposalOf = async ({ place, size, type }: Estate) => {
+const importOf = async ({ place, size, type }: Estate) => {
   const { scenario } = await designOf([
     csv(
       ['VM', 'Powerstate', 'CPUs', 'Memory', 'Provisioned MiB', 'Path', 'Cluster', 'Host'],
@@ -35,10 +35,11 @@ const proposalOf = async ({ place, size, type }: Estate) => {
       ['own', 'VMFS', 2_097_152, 'True', 1, 'solo'],
     ),
   ]);
-  const result = recommend(designTableIn(scenario)!, {
-    targets: PRESETS.standard.targets,
-    alreadyOwned: true,
-  });
+  return scenario;
+};
+
+const proposalOf = async (estate: Estate) => {
+  const result = await proposalFor(await importOf(estate));
   for (const { now, perYear, items } of result.all.flatMap(({ bill }) => bill.lines))
     expect(sumOf(items, amountOf)).toBeCloseTo(now + perYear, -1);
   return result;
@@ -47,11 +48,13 @@ const proposalOf = async ({ place, size, type }: Estate) => {
 const hostsIn = ({ design }: DesignColumn) =>
   design.clusters!.map(({ hosts }) => hosts.map(({ ramGB }) => ramGB));
 
-it.each([
+const BESIDE_CLUSTER = [
   { size: 8, type: 'VMFS', ramGB: 128 },
   { size: 20, type: 'vsan', ramGB: 192 },
   { size: 40, type: 'VMFS', ramGB: 256 },
-])(
+];
+
+it.each(BESIDE_CLUSTER)(
   'given two machines of $size GB beside a cluster on $type, then they move into it, and its nodes have $ramGB GB',
   async ({ ramGB, ...estate }) => {
     const result = await proposalOf({ ...estate, place: 'Office' });
@@ -61,11 +64,23 @@ it.each([
     expect(best.design.clusters![0].margin!.processors.share).toBeCloseTo(0.5);
     expect(best.bill.lines.find(({ key }) => key === 'storage')!.now).toBeGreaterThan(0);
     expect(orderIn(result)).toContain('Change: the machines of solo moved into Main');
-    expect(alsoTestedLines(best, result).join()).toContain('Clustering our hardware');
-    expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
+
     const { scenario } = best.design.source as { scenario: Scenario };
     const opened = pricedIn(scenario).designs[best.key === 'stay' ? 1 : 0];
     expect(opened.bills.owned.perYear).toBe(best.bill.perYear);
+  },
+);
+
+it.each(eachNth(3, BESIDE_CLUSTER))(
+  'given two machines of $size GB beside a cluster on $type, then Risks and the paper name a cluster for their host',
+  async (estate) => {
+    const table = playedIn(
+      await importOf({ ...estate, place: 'Office' }),
+      ({ shape }) => IS_THOROUGH || shape.sites === 1,
+    );
+    const result = recommend(table, { targets: PRESETS.standard.targets, alreadyOwned: true });
+    expect(alsoTestedLines(result.recommended!, result).join()).toContain('Clustering our hardware');
+    expect(targetPageOf(result).detail).toMatch(/^Single hosts need a cluster/);
   },
 );
 

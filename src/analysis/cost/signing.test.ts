@@ -9,7 +9,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { buildWorld } from '../../engine/build.ts';
 import { keyedRandomSequence } from '../../engine/kernel/random.ts';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
-import { sampleSize } from '../../testing/sample-size.ts';
+import { sampleSize, eachNth } from '../../testing/sample-size.ts';
 import { revised } from '../risks/fixes.ts';
 import { importedIn } from '../risks/imported.ts';
 import { singlesOf } from '../risks/testing/analyze.ts';
@@ -88,11 +88,11 @@ describe('what the files say is read', () => {
       const hosts = ownHosts({ Cores: 24, 'Avg CPU Load %': 10, [heading]: 60 });
       const loadWith = async (answer: Row) => {
         const scenario = await imported(machineRows(6, 3), hosts, { ...WIRING, ...answer });
-        const { yours } = await proposalFor(scenario);
+        const [yours] = pricedIn(scenario).designs;
         const isAsked = answerableWithoutFiles(scenario).some(
           ({ key, ifWrong }) => key === 'peak-load' && ifWrong,
         );
-        return [yours.design.clusters![0].margin!.processors.share!.toFixed(2), isAsked];
+        return [yours.clusters![0].margin!.processors.share!.toFixed(2), isAsked];
       };
       expect(await loadWith({})).toEqual(['0.15', true]);
       expect(await loadWith({ 'peak-load': 'peak' })).toEqual(['0.90', false]);
@@ -156,7 +156,7 @@ describe('what the files say is read', () => {
     expect(scenario.assumptions!.map(({ topic }) => topic)).not.toContain('power-state');
   });
 
-  it.each([28, 32, 36])(
+  it.each(eachNth(2, [28, 32, 36]))(
     'given six machines with %i GB assigned, then Dynamic Memory leads to the same order as static memory',
     async (gigabytes) => {
       const orderWith = async (isDynamic: boolean) => {
@@ -333,7 +333,7 @@ const pickerOf = (seed: string) => {
 const seeds = (normal: number, thorough: number) =>
   Array.from({ length: sampleSize(normal, thorough) }, (_, i) => `signing-${i}`);
 
-it.each(seeds(4, 60))(
+it.each(seeds(2, 60))(
   'given the export of %s, then the replica hosts of every design keep the limits with all machines',
   async (seed) => {
     const pick = pickerOf(seed);
@@ -377,7 +377,7 @@ it.each(seeds(4, 60))(
   },
 );
 
-it.each(seeds(8, 150))(
+it.each(seeds(5, 150))(
   'given the export of %s, then Risks and Cost agree about the loss of a host on each platform',
   async (seed) => {
     const pick = pickerOf(seed);

@@ -17,7 +17,7 @@ import { pricesOf } from '../../analysis/cost/fix-prices/answer.ts';
 import { onVersion } from '../../scenario/move-to-version.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { ourName } from '../../domain/cost/alternatives.ts';
-import { orderIn } from '../../analysis/cost/testing/exports.ts';
+import { orderIn, proposalFor } from '../../analysis/cost/testing/exports.ts';
 
 /** Two nodes in one site, with one array and one switch for each network. */
 const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;
@@ -143,13 +143,10 @@ it('given that a cheap switch removes the longest outage, then that outage does 
   expect(decisionOf(result)!.detail).toMatch(/with a second switch would save .* would cost 5 min of work/);
 });
 
-it('given owned arrays whose copy lags, then they are kept and replicate synchronously', () => {
+it('given owned arrays whose copy lags, then they are kept and replicate synchronously', async () => {
   const file = structuredClone(productDatacenter('four-in-two-sites'));
   for (const { replication } of file.arrays) if (replication) replication.kind = 'asynchronous';
-  const result = recommend(
-    designTableIn(file)!,
-    wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true),
-  );
+  const result = await proposalFor(file, wishing({ ...PRESETS.critical.targets, lostWorkMinutes: 0 }, true));
   expect(orderIn(result).join()).toMatch(/^Keep: .*Change: a second switch.*Change: .*synchronous/);
   expect(result.recommended!.bill.lines[0].label).toContain('2 additional switches');
   expect(result.recommended!.design.caveats.join()).toContain('licensed for synchronous replication');

@@ -8,7 +8,7 @@ import type { Inquiry } from '../../../domain/facts/inquiry.ts';
 import { MAX_MEMORY_SHARE } from '../../../domain/hosts/proposed-memory.ts';
 import { MAX_BUSY_SHARE } from '../../../domain/load/profiles.ts';
 import { keyedRandomSequence } from '../../../engine/kernel/random.ts';
-import { sampleSize } from '../../../testing/sample-size.ts';
+import { sampleSize, IS_THOROUGH } from '../../../testing/sample-size.ts';
 import { collected, designOf, wholeExport } from '../../risks/testing/inventories.ts';
 import { hostRows, machineRows, proposalFor, type Row, sheetOf, withQuestions } from '../testing/exports.ts';
 import { orderOf } from './trials.ts';
@@ -76,7 +76,9 @@ const exceededIn = ({ recommended }: Recommendation) => {
 };
 
 const kinds = Object.keys(EXPORTS);
-const cases = Array.from({ length: sampleSize(2, 48) }, (_, i) => [kinds[i % kinds.length], `facts-${i}`]);
+/** The fixed sample is a small complete export. */
+const numbers = IS_THOROUGH ? Array.from({ length: 48 }, (_, i) => i) : [4];
+const cases = numbers.map((i) => [kinds[i % kinds.length], `facts-${i}`]);
 
 it.each(cases)(
   'given a %s export of %s, when Cost is answered, then its paper is signed within the range, whatever was not asked',

@@ -4,8 +4,11 @@
  */
 import type { Scenario } from '../../../domain/scenario.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
-import type { DesignTable } from '../../../domain/cost/table.ts';
+import type { Requirements } from '../../../domain/cost/recommend.ts';
+import { type DesignCandidate, type DesignTable, FAILURES } from '../../../domain/cost/table.ts';
+import type { RisksJob } from '../../../domain/risks/analysis.ts';
 import { savedAtStart } from '../../risks/job.ts';
+import { decide, outcomeOf } from '../search.ts';
 import { DesignComparison } from '../table.ts';
 
 /** Prices the open datacenter and the new designs without simulating any failure. */
@@ -17,4 +20,24 @@ export const listedIn = (scenario: Scenario): DesignTable => {
   const comparison = DesignComparison.of({ saved: savedAtStart(scenario) })!;
   runToCompletion(comparison.list());
   return comparison.table;
+};
+
+/** Plays all failures of the open datacenter and the wanted designs, and leaves out the others. */
+export const playedIn = (scenario: Scenario, isWanted: (design: DesignCandidate) => boolean): DesignTable => {
+  const comparison = DesignComparison.of({ saved: savedAtStart(scenario) })!;
+  const isKept = (design: DesignCandidate) => design.source.kind === 'open' || isWanted(design);
+  runToCompletion(comparison.list());
+  for (const { id } of comparison.table.designs.filter(isKept)) {
+    const { world, origins, outcomes } = comparison.entryOf(id);
+    for (const kind of FAILURES) outcomes[kind] ??= outcomeOf({ world, origins, kind });
+  }
+  const { table } = comparison;
+  return { ...table, designs: table.designs.filter(isKept), isComplete: true };
+};
+
+/** Plays only the failures that decide the columns for these requirements. Other designs may lack outcomes. */
+export const decidedIn = async (job: RisksJob, requirements: Requirements): Promise<DesignTable> => {
+  const comparison = DesignComparison.of(job)!;
+  await decide(comparison, requirements);
+  return { ...comparison.table, isComplete: true };
 };

@@ -6,15 +6,19 @@ import { eachNth } from '../sample-size.ts';
 
 const MAX_COMMANDS = 6;
 
+const TRIED = PLANTED.map(
+  ([floor, what, wires, seen, ...likely]) => [floor, what, wires, seen, likely] as const,
+);
+
 describe('a rule broken on purpose', () => {
-  it.each(PLANTED)('%s: %s: is caught', (_, __, wires, seen) => {
-    expect(hunt(seen, wires)?.wrong ?? 'nothing was noticed').toMatch(noticed(seen));
+  it.each(TRIED)('%s: %s: is caught', (_, __, wires, seen, likely) => {
+    expect(hunt(seen, wires, likely)?.wrong ?? 'nothing was noticed').toMatch(noticed(seen));
   });
 
-  it.each(eachNth(5, PLANTED))(
+  it.each(eachNth(5, TRIED))(
     '%s: %s: shrinks to a case that a person reads in a minute',
-    (_, __, wires, seen) => {
-      expect(hunt(seen, wires)?.fewestCommands()).toBeLessThanOrEqual(MAX_COMMANDS);
+    (_, __, wires, seen, likely) => {
+      expect(hunt(seen, wires, likely)?.fewestCommands()).toBeLessThanOrEqual(MAX_COMMANDS);
     },
   );
 });

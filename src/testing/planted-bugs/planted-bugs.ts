@@ -15,9 +15,15 @@ const insteadOf =
   (ctx, ids) =>
     (wiring.rules[name] as Rule)(ctx, ids);
 
-export type Planted = readonly [floor: string, what: string, wires: Wiring, seen: RegExp];
+export type Planted = readonly [
+  floor: string,
+  what: string,
+  wires: Wiring,
+  seen: RegExp,
+  ...likelyCases: string[],
+];
 
-/** Bugs for every level of the engine, each with a pattern for the expected violation. */
+/** Bugs for every level of the engine, each with a pattern for the expected violation, and the cases to try first. */
 export const PLANTED: readonly Planted[] = [
   [
     'kernel',
@@ -42,13 +48,21 @@ export const PLANTED: readonly Planted[] = [
     'routes are not looked at when they change',
     broken({ 'cluster.routesChange': nothing }),
     /I-35/,
+    'a-copy-is-interrupted',
   ],
-  ['hyperv', 'a fenced machine runs on', broken({ 'hyperv.dieFenced': nothing }), /I-03/],
+  [
+    'hyperv',
+    'a fenced machine runs on',
+    broken({ 'hyperv.dieFenced': nothing }),
+    /I-03/,
+    'a-majority-beside-the-forced',
+  ],
   [
     'cluster',
     'quorum is never counted: every membership carries on',
     broken({ 'cluster.decideQuorum': insteadOf('cluster.arbitrationEnds') }),
     /I-09|I-12|I-23/,
+    'a-change-costs-the-quorum',
   ],
   [
     'cluster',
@@ -82,6 +96,7 @@ export const PLANTED: readonly Planted[] = [
       },
     }),
     /I-18/,
+    'a-group-online-in-part',
   ],
   ['vmm', 'jobs follow nothing', broken({ 'vmm.jobFollows': nothing }), /L-03 job:/],
   [

@@ -92,6 +92,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
         firstFit(world, id, candidatesAfter(nodeList(world, id), from)),
     })),
     /I-16|I-17|L-06/,
+    'a-failed-volume-waits-for-its-try',
   ],
   [
     'cluster',
@@ -108,6 +109,7 @@ export const PLANTED_MODULES: readonly PlantedModule[] = [
       },
     })),
     /I-16/,
+    'a-try-that-a-paused-node-cannot-give',
   ],
   [
     'cluster',

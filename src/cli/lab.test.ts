@@ -1,4 +1,4 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
@@ -249,11 +249,5 @@ describe('npm run lab', () => {
     });
     expect(status).toBe(0);
     expect(stdout).toBe(readFileSync(`${folder}/trace.txt`, 'utf8'));
-  }, 60_000);
-
-  it('ends with 2 for a bad file', () => {
-    expect(() => execFileSync(process.execPath, [main, 'run', main], { stdio: 'pipe' })).toThrow(
-      expect.objectContaining({ status: 2 }),
-    );
   }, 60_000);
 });

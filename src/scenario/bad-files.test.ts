@@ -1,10 +1,7 @@
 /** Bad datacenter files: each is refused with the path of a value, the reason and what to do, and nothing is run. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readJsonFile } from './json-file.ts';
 import { parseNewScenario, parseScenario, parseScenarioText } from './parse.ts';
 import { BAD_BYTES } from './testing/bad-bytes.ts';
@@ -29,6 +26,7 @@ import { BAD_TEXTS } from './testing/bad-texts.ts';
 import { BAD_VMS } from './testing/bad-vms.ts';
 import { SENTENCES } from './testing/sentences.ts';
 import { fileWith } from './testing/small-file.ts';
+import { runLab } from '../cli/testing/outside.ts';
 
 /** Words of libraries and languages that an administrator has no use for. */
 const JARGON =
@@ -133,18 +131,6 @@ describe('what can be said about a file', () => {
 });
 
 describe('the headless runner', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'bad-files-'));
-  const runner = fileURLToPath(new URL('../cli/main.ts', import.meta.url));
-  afterAll(() => rmSync(folder, { recursive: true }));
-
-  const run = (text: string | null) => {
-    const file = join(folder, 'case.json');
-    if (text !== null) writeFileSync(file, text);
-    return spawnSync(process.execPath, [runner, 'run', text === null ? join(folder, 'none.json') : file], {
-      encoding: 'utf8',
-    });
-  };
-
   it.each([
     [
       'a value',
@@ -157,15 +143,21 @@ describe('the headless runner', () => {
       / hosts\[0\]\.__proto__: This field does not exist/,
     ],
     ['the text', '{"format":', / Line 1, column 11 .* is not valid JSON: .* Complete the text/],
-    ['the name of the file', null, /none\.json cannot be read/],
   ])(
     'given a file with a mistake in %s, when it is run, then it ends with 2, says where, and runs nothing',
-    { timeout: 30_000 },
     (_, text, says) => {
-      const { status, stdout, stderr } = run(text);
-      expect(status).toBe(2);
-      expect(stdout).toBe('');
-      expect(stderr).toMatch(says);
+      const { code, out, err } = runLab(['run', 'case.json'], { 'case.json': text });
+      expect([code, out]).toEqual([2, []]);
+      expect(err.join('\n')).toMatch(says);
     },
   );
+
+  it('given a file that does not exist, when the program is started, then it ends with 2, and names the file', () => {
+    const runner = fileURLToPath(new URL('../cli/main.ts', import.meta.url));
+    const { status, stdout, stderr } = spawnSync(process.execPath, [runner, 'run', 'none.json'], {
+      encoding: 'utf8',
+    });
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(/none\.json cannot be read/);
+  });
 });

@@ -12,8 +12,9 @@ import { createLab } from './testing/lab.ts';
 import { createMemoryDisk } from './testing/memory-journal.ts';
 import { parts } from './testing/parts.ts';
 import { stateHash } from '../engine/kernel/hash.ts';
+import { eachNth } from '../testing/sample-size.ts';
 
-const SEEDS = ['alder', 'birch', 'cedar', 'elm', 'maple', 'hazel'];
+const SEEDS = eachNth(3, ['alder', 'birch', 'cedar', 'elm', 'maple', 'hazel']);
 const STEPS = 60;
 const DEATHS = 10;
 

@@ -124,7 +124,7 @@ const isOverloaded = ({ hosts }: Estate): boolean => {
   );
 };
 
-it.each(Array.from({ length: sampleSize(12, 300) }, (_, i) => `fix-${i}`))(
+it.each(Array.from({ length: sampleSize(4, 300) }, (_, i) => `fix-${i}`))(
   'given the export of %s, when a proposed fix is written into it, then its risk is gone, and no loss of a host overloads the others',
   async (seed) => {
     const estate = estateOf(diceOf(seed));

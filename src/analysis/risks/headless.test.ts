@@ -3,7 +3,7 @@ import { stateHash } from '../../engine/kernel/hash.ts';
 import { randomScenario } from '../../engine/testing/random-scenario.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { fileOf, scenarioIn } from '../../testing/random-runs/case-file.ts';
-import { sampleSize } from '../../testing/sample-size.ts';
+import { sampleSize, eachNth } from '../../testing/sample-size.ts';
 import { randomHistory } from '../what-if/testing/histories.ts';
 import { savedOf } from './job.ts';
 import { analyze } from './testing/analyze.ts';
@@ -33,11 +33,12 @@ describe('the cells of a random datacenter', () => {
       ]);
 
       const headless = headlessCells(file, startsAt, Math.max(...cells.map((cell) => cell!.endsAt)));
-      for (const [place, cell] of cells.entries()) {
-        const { subject } = cases[place];
-        expect(cell!.verdict, `${subject}: ${cell!.remark}`).not.toBe('unknown');
-        expect(claimsOf(cell!), `loss of ${subject}`).toEqual(headless(cell!));
-      }
+      for (const [place, cell] of cells.entries())
+        expect(cell!.verdict, `${cases[place].subject}: ${cell!.remark}`).not.toBe('unknown');
+      // The fixed sample has each verdict of each kind of failure.
+      const alike = Map.groupBy(cases.keys(), (place) => `${cases[place].kind} ${cells[place]!.verdict}`);
+      for (const place of [...alike.values()].flatMap((places) => eachNth(8, places)))
+        expect(claimsOf(cells[place]!), `loss of ${cases[place].subject}`).toEqual(headless(cells[place]!));
     },
   );
 });

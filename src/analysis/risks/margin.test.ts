@@ -113,7 +113,7 @@ describe('the margin of a VMware cluster', () => {
   });
 });
 
-it.each(Array.from({ length: sampleSize(20, 500) }, (_, i) => `order-${i}`))(
+it.each(Array.from({ length: sampleSize(4, 500) }, (_, i) => `order-${i}`))(
   'given the small and large machines of %s, then all find room with the further ones, however they are shuffled',
   (seed) => {
     const { below, pick } = diceOf(seed);

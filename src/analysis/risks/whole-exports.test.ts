@@ -86,7 +86,7 @@ describe('columns that say nothing about a failover', () => {
       .scenario;
 
   // A verdict is calculated from the datacenter alone.
-  it.each(Array.from({ length: sampleSize(12, 200) }, (_, i) => i))(
+  it.each(Array.from({ length: sampleSize(4, 200) }, (_, i) => i))(
     'given some of them removed, or custom attributes added, by columns-%i, then the datacenter is the same',
     async (i) => {
       const { roll } = diceOf(`columns-${i}`);

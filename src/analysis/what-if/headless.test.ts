@@ -10,9 +10,9 @@ import {
 
 const SAMPLES: Record<string, () => Experiment[]> = {
   'a random history for each change': () =>
-    eachNth(3, [...TRIED_KINDS.keys()]).map((number) => comparisonExperiment('what-if', number)),
+    eachNth(6, [...TRIED_KINDS.keys()]).map((number) => comparisonExperiment('what-if', number)),
   'the advice for random incidents': () =>
-    Array.from({ length: sampleSize(6, 12) }, (_, number) => incidentExperiments('what-if', number)).flat(),
+    Array.from({ length: sampleSize(3, 12) }, (_, number) => incidentExperiments('what-if', number)).flat(),
 };
 
 describe('Compare and Why?', () => {

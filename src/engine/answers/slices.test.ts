@@ -76,11 +76,11 @@ const disturbed = <T>(work: Sliced<T>, engine: Engine, dice: Dice): T => {
   }
 };
 
-const seeds = (name: string, defaultCount: number) =>
-  Array.from({ length: sampleSize(defaultCount, 50 * defaultCount) }, (_, i) => `${name}-${i}`);
+const seeds = (name: string, normal: number, thorough: number) =>
+  Array.from({ length: sampleSize(normal, thorough) }, (_, i) => `${name}-${i}`);
 
 describe('a query in slices', () => {
-  it.each(seeds('frozen', 8))(
+  it.each(seeds('frozen', 4, 400))(
     'given random actions after its first slice, then its world stays as it was, with the same hash and text (%s)',
     (seed) => {
       const [{ engine }, dice] = [randomHistory(seed, PRODUCT_DATACENTERS), diceOf(seed)];
@@ -100,7 +100,7 @@ describe('a query in slices', () => {
   );
 
   it('given random actions between its slices, then it answers as it would have at once', () => {
-    for (const seed of seeds('slices', 2)) {
+    for (const seed of seeds('slices', 1, 100)) {
       const [history, dice] = [randomHistory(seed, PRODUCT_DATACENTERS), diceOf(seed)];
       for (const [name, args] of questionsAbout(history.engine.world, dice)) {
         const engine = fork(history.engine);

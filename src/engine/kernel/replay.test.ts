@@ -14,7 +14,7 @@ import { randomRun } from '../testing/random-run.ts';
 import { randomScenario } from '../testing/random-scenario.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 
-const RUNS = { numRuns: sampleSize(8, 60) };
+const RUNS = { numRuns: sampleSize(3, 60) };
 
 type Run = { seed: string; journal: readonly JournalEntry[]; now: number };
 

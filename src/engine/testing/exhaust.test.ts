@@ -9,8 +9,8 @@ describe('every sequence of faults and heals in a small world', () => {
   });
 
   it.each([
-    [2, 1, 1],
-    [3, 2, sampleSize(3, 1)],
+    [2, 1, sampleSize(5, 1)],
+    [3, 2, sampleSize(7, 1)],
   ] as const)('on %i nodes with %i virtual machines, up to two, breaks no rule', (nodes, vms, nth) => {
     const first = (place: number) => place % nth === 0;
     const { sequences, instants, broken } = exhaust({ world: { nodes, vms, length: 2 }, first });
@@ -30,7 +30,7 @@ describe('every sequence of faults and heals in a small world', () => {
 
   it('of three and four, some first steps and each seventh end, breaks no rule', () => {
     const sample = {
-      first: (place: number) => place % sampleSize(18, 9) === 4,
+      first: (place: number) => place % sampleSize(27, 9) === 4,
       heals: (place: number) => place % 7 === 0,
     };
     expect(exhaust({ world: { nodes: 3, vms: 2, length: 3 }, ...sample }).broken).toEqual([]);

@@ -4,7 +4,7 @@ import { randomRun } from './random-run.ts';
 import { addTally, COLUMNS, newTally, sorted } from './tally.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 
-const RUNS = sampleSize(40, 1_000);
+const RUNS = sampleSize(10, 1_000);
 
 describe(`${RUNS} random runs of 30 simulated minutes, and 75 more with every fault healed`, () => {
   it('break no invariant', () => {

@@ -40,7 +40,7 @@ describe('a datacenter that is saved and opened elsewhere', () => {
     ['with its state', storedForm],
     ['with its actions alone', null],
   ])('given random ones %s, when they are opened, then each has the same state hash', (_, form) => {
-    for (let i = 0; i < sampleSize(6, 50); i += 1) {
+    for (let i = 0; i < sampleSize(2, 50); i += 1) {
       const { scenario, engine, running } = lived(`saved-${i}`);
       const saved = throughText(save(running, form));
       expect(mismatchIn(checkShape, saved)).toBeNull();

@@ -55,7 +55,7 @@ const scenarioOf = (values: FormValues) => {
   return read.scenario;
 };
 
-const RUNS = sampleSize(12, 120);
+const RUNS = sampleSize(5, 120);
 
 describe('the file of a form', () => {
   it('given any answers, when their file is read, then it is a datacenter with the same answers', () => {

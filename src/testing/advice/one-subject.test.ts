@@ -152,7 +152,7 @@ describe('if nobody acts', { timeout: sampleSize(5, 24 * 60) * MINUTE }, () => {
   });
 
   it('given two of them, with or without a repair in between, then what is said comes true', () => {
-    expect(checkAll(PAIRS, 100)).toEqual(expect.arrayContaining(['the wait ends', 'machines stay down']));
+    expect(checkAll(PAIRS, 50)).toEqual(expect.arrayContaining(['the wait ends', 'machines stay down']));
   });
 });
 

@@ -35,7 +35,7 @@ import { eventsOf } from '../../engine/testing/run.ts';
 import { redactEvents } from '../../worker/redaction/events.ts';
 import { redactWarnings } from '../../worker/redaction/warnings.ts';
 
-const SEEDS = Array.from({ length: sampleSize(16, 300) }, (_, n) => `${process.env.SEED ?? 'copies'} ${n}`);
+const SEEDS = Array.from({ length: sampleSize(6, 300) }, (_, n) => `${process.env.SEED ?? 'copies'} ${n}`);
 
 type Sample = 'replica' | 'two-sites' | 'three-nodes';
 
@@ -148,7 +148,10 @@ const randomHistory = (seed: string) => {
   return { lab, encryptedAt, ...copiesBefore(lab, encryptedAt) };
 };
 
-const countPlans = checkedCounter('plans that were followed', { tests: SEEDS.length, min: 15 });
+const countPlans = checkedCounter('plans that were followed', {
+  tests: SEEDS.length,
+  min: sampleSize(5, 15),
+});
 
 describe.each(SEEDS)('given the history %s', (seed) => {
   it('then no advice destroys the newest clean copy, and each copy has the data that the list says', () => {

@@ -122,7 +122,7 @@ const unpacked = (bytes: Uint8Array): string => gunzipSync(bytes).toString();
 describe('a datacenter with neutral names', () => {
   it('given random histories with marked names, then no mark is in file or link, and both open and continue as the original', async () => {
     const kinds = new Set<string>();
-    for (let number = 0; number < sampleSize(6, 200); number += 1) {
+    for (let number = 0; number < sampleSize(3, 200); number += 1) {
       const seed = `neutral/${number}`;
       const { scenario, engine, past } = lived(seed);
       const before = JSON.stringify([scenario, past]);

@@ -52,7 +52,7 @@ const forecastOf = (values: FormValues) => {
   return forecastText(forecastOfDraft(text), store.getState(), true);
 };
 
-it.each(seeds(sampleSize(4, 150)))(
+it.each(seeds(sampleSize(2, 150)))(
   'given any choices (%s), then the design is possible and the file opens',
   (seed) => {
     for (const values of walk(diceOf(seed), { hosts: 64, machines: MAX_IN_MIX })) {
@@ -63,7 +63,7 @@ it.each(seeds(sampleSize(4, 150)))(
   },
 );
 
-it.each(seeds(sampleSize(4, 60)))(
+it.each(seeds(sampleSize(2, 60)))(
   'given any choices (%s), when the first button of the Overview is pressed, then the forecast comes true',
   (seed) => {
     const values = walk(diceOf(seed), { hosts: 6, machines: 30 }).findLast(

@@ -74,7 +74,7 @@ const shortagesOf = (values: FormValues): string[] => {
 };
 
 it('given any choices, then no machine is slow, unless the form warns that the largest hosts are too few', () => {
-  const wrong = eachNth(41, TABLE).flatMap(({ name, changes }) => {
+  const wrong = eachNth(97, TABLE).flatMap(({ name, changes }) => {
     const values = after(...changes);
     const shortages = shortagesOf(values);
     const slow = [...new Set(slowIn(values))].filter((kind) => !shortages.includes(kind));

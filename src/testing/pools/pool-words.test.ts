@@ -47,7 +47,7 @@ const textsAt = (engine: Engine, dice: Dice): string[] => {
 
 it('given random histories of a pool, then no event, diagnosis or refusal has a word of an array', () => {
   const texts = new Set<string>();
-  for (let i = 0; i < sampleSize(12, 200); i += 1) {
+  for (let i = 0; i < sampleSize(4, 200); i += 1) {
     const dice = diceOf(`words-${i}/refusals`);
     let last: Engine | undefined;
     const hear = (engine: Engine) => {

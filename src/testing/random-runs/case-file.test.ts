@@ -8,7 +8,7 @@ import { fileOf, named, scenarioIn } from './case-file.ts';
 import { sampleSize } from '../sample-size.ts';
 
 const seeds = (length: number, size: Size) => Array.from({ length }, (_, i) => [`file-${i}`, size] as const);
-const SEEDS = [...seeds(sampleSize(10, 60), 'small'), ...seeds(sampleSize(2, 30), 'pool')];
+const SEEDS = [...seeds(sampleSize(3, 60), 'small'), ...seeds(sampleSize(1, 30), 'pool')];
 
 describe.each(SEEDS)('the random run of seed %s, %s', (seed, size) => {
   it('given its datacenter as a file, when it is read, then nothing is missing or different', () => {

@@ -186,9 +186,9 @@ const prepared = (scenario: Scenario, name: CommandName, dice: Dice): Engine => 
   return engine;
 };
 
-/** Yields an action with random arguments in `states` random states of a version. Refused actions are skipped. */
-export function* randomCases(name: CommandName, os: ClusterOs, states: number): Generator<Case> {
-  for (let state = 0; state < states; state += 1) {
+/** Yields an action with random arguments in the random states `from` to `states` - 1 of a version, unless it is refused. */
+export function* randomCases(name: CommandName, os: ClusterOs, states: number, from = 0): Generator<Case> {
+  for (let state = from; state < states; state += 1) {
     const title = `${name} ${os} ${state}`;
     const dice = diceOf(title);
     const engine = prepared(datacenterOf(os, dice.below(DATACENTERS)), name, dice);

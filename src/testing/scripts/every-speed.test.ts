@@ -19,6 +19,7 @@ import { settled } from '../../worker/testing/hand-clock.ts';
 import { createRunningLab } from '../../worker/testing/lab.ts';
 import { textOf } from './both-ways.ts';
 import { openSample } from './sample-cases.ts';
+import { IS_THOROUGH } from '../sample-size.ts';
 
 const inThisThread: StartShell = (hear) => ({
   post: serveShell((message) => queueMicrotask(() => hear(message))),
@@ -71,7 +72,7 @@ const FAILOVER = {
 
 describe('a script at the prompt', () => {
   it.each<[string, ScriptAction, (Speed | 'advance')[]]>([
-    ['windows-server-2016', UPGRADE, [100, 'max']],
+    ['windows-server-2016', UPGRADE, IS_THOROUGH ? [100, 'max'] : ['max']],
     ['replica', FAILOVER, [1, 5, 20, 100, 'max', 'advance']],
   ])(
     'given %s and the script of %j, then each speed gives the state of the command line',

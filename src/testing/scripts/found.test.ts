@@ -6,7 +6,7 @@ import { bothWays } from './both-ways.ts';
 import { randomCases } from './cases.ts';
 
 const caseOf = (name: CommandName, os: ClusterOs, state: number) =>
-  [...randomCases(name, os, state + 1)].find(({ title }) => title === `seed "${name} ${os} ${state}"`);
+  [...randomCases(name, os, state + 1, state)].at(0);
 
 it.each([
   ['a machine with the move type Quick', '2012R2', 55],

@@ -23,7 +23,7 @@ import { openShell } from '../../powershell/testing/shell-lab.ts';
 import { renamedDesign } from '../../replay/files/neutral/renamed-design.ts';
 import { toFile } from '../../scenario/to-file.ts';
 import { scenarioIn, type CaseFile } from '../random-runs/case-file.ts';
-import { sampleSize } from '../sample-size.ts';
+import { sampleSize, IS_THOROUGH } from '../sample-size.ts';
 import { actionOf, bothWays, contextFor, textOf } from './both-ways.ts';
 import { faultsOf } from './safety.ts';
 import { drawn, openSample, SAMPLES } from './sample-cases.ts';
@@ -59,15 +59,21 @@ it.each([
   expect(faultsOf(script).join('\n')).toContain(fault);
 });
 
-it.each(SAMPLES)('given the sample %s, then the script of every action passes the review', (sample) => {
-  const engine = openSample(sample);
-  const tables = tablesOf(engine.world);
-  const scripts = Array.from(actionsIn(engine, sample, sampleSize(3, 20)), (action) =>
-    scriptPartsOf(scriptOf(contextFor(engine, action, tables), [action])),
-  ).filter((parts) => parts.length > 0);
-  expect([...new Set(scripts.flatMap(faultsOf))]).toEqual([]);
-  expect(scripts.length).toBeGreaterThan(20);
-});
+/** These have more hosts or machines than the others, but no other kind of action. */
+const LARGE = ['half-of-the-nodes-fail', 'software-company', 'twelve-nodes'];
+
+it.each(SAMPLES.filter((sample) => IS_THOROUGH || !LARGE.includes(sample)))(
+  'given the sample %s, then the script of every action passes the review',
+  (sample) => {
+    const engine = openSample(sample);
+    const tables = tablesOf(engine.world);
+    const scripts = Array.from(actionsIn(engine, sample, sampleSize(3, 20)), (action) =>
+      scriptPartsOf(scriptOf(contextFor(engine, action, tables), [action])),
+    ).filter((parts) => parts.length > 0);
+    expect([...new Set(scripts.flatMap(faultsOf))]).toEqual([]);
+    expect(scripts.length).toBeGreaterThan(20);
+  },
+);
 
 it('given a virtual machine that was renamed since, when its script is run, then it stops before it changes anything', async () => {
   const scenario = datacenter({ nodes: 2, vmsPerNode: 1 });

@@ -37,14 +37,17 @@ const compare = async (cases: Iterable<Case>, max: number): Promise<string[]> =>
   return results;
 };
 
-/** In the small sample, the actions take the versions in turns. */
-const versionsFor = (turn: number) => (IS_THOROUGH ? OS_KEYS : [OS_KEYS[turn % OS_KEYS.length]]);
+/** In the small sample, only each fourth action and those without a fixed case get a random one. They take the versions in turns. */
+const versionsFor = (turn: number, hasFixedCase: boolean) => {
+  if (IS_THOROUGH) return OS_KEYS;
+  return hasFixedCase && turn % 4 !== 0 ? [] : [OS_KEYS[turn % OS_KEYS.length]];
+};
 
 it.each(SCRIPTED)(
   'given the script of %s, when it is run, then the state is that after its dialog',
   async (name) => {
     const results = await compare(fixedCases(name), sampleSize(1, 20));
-    for (const os of versionsFor(SCRIPTED.indexOf(name)))
+    for (const os of versionsFor(SCRIPTED.indexOf(name), results.length > 0))
       results.push(...(await compare(randomCases(name, os, sampleSize(2, 12)), sampleSize(1, 6))));
     expect(results.length, 'cases with a script').toBeGreaterThan(0);
     expect([...new Set(results)].filter(Boolean).slice(0, 3).join('\n\n')).toBe('');

@@ -25,7 +25,7 @@ const shownOf = (store: DatacenterStore, { machines, failsAt }: CaseCell) =>
 
 it('given random histories, then a watched failure ends as its cell, and the side with the remedy has the machines back', async () => {
   const seen = { back: 0, down: 0, maintenance: 0, remedies: 0 };
-  for (let number = 0; number < sampleSize(4, 40); number += 1) {
+  for (let number = 0; number < sampleSize(2, 40); number += 1) {
     const seed = `watched/${number}`;
     const { scenario, journal, engine } = randomHistory(seed);
     const job = { saved: savedOf(scenario, engine.world, journal) };

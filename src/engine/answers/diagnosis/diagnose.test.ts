@@ -16,7 +16,7 @@ const seeds = (count: number) => Array.from({ length: count }, (_, i) => `plan-$
 describe('the diagnosis', () => {
   it('given random histories, then what it says of the future comes true when the datacenter is left alone', () => {
     // In the first, load balancing is due. In the second, a quarantined node is booting.
-    const wrong = ['plan-399', 'plan-508', ...seeds(sampleSize(150, 2_000))].flatMap((seed) =>
+    const wrong = ['plan-399', 'plan-508', ...seeds(sampleSize(40, 2_000))].flatMap((seed) =>
       checkDiagnosis(randomHistory(seed, PRODUCT_DATACENTERS).engine).map((what) => `${seed}: ${what}`),
     );
     expect(wrong).toEqual([]);
@@ -48,7 +48,7 @@ describe('the diagnosis', () => {
 
   it('given random histories, when it follows their frames, then it equals a new one, and changes nothing', () => {
     // The first one ends with a repair that changes no record. In the second, a domain controller begins to respond.
-    for (const seed of ['plan-127', 'plan-226', ...seeds(sampleSize(30, 500))]) {
+    for (const seed of ['plan-127', 'plan-226', ...seeds(sampleSize(8, 500))]) {
       const { scenario, journal, engine: played } = randomHistory(seed, PRODUCT_DATACENTERS);
       const engine = createEngine(scenario);
       const follow = createDiagnoser();

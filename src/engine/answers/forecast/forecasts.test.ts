@@ -5,8 +5,9 @@ import { createEngine, fork, type Engine } from '../../engine.ts';
 import { answer } from '../queries.ts';
 import { randomScenario } from '../../testing/random-scenario.ts';
 import { eventsOf } from '../../testing/run.ts';
+import { sampleSize } from '../../../testing/sample-size.ts';
 
-const SEEDS = Array.from({ length: 80 }, (_, i) => `forecast ${i}`);
+const SEEDS = Array.from({ length: sampleSize(24, 80) }, (_, i) => `forecast ${i}`);
 const HOUR = 3_600_000;
 
 /** At rest, and without the jitter of single steps, which nobody can tell. */
@@ -44,7 +45,7 @@ it('given a quick migration, then it takes as long as predicted, or fails where 
       }
   }
   expect(wrong).toEqual([]);
-  expect(arrived).toBeGreaterThan(500);
+  expect(arrived).toBeGreaterThan(sampleSize(150, 500));
 });
 
 it('given a node that is evacuated, then each machine goes where and when predicted, or stays as predicted', () => {
@@ -73,5 +74,5 @@ it('given a node that is evacuated, then each machine goes where and when predic
     }
   }
   expect(wrong).toEqual([]);
-  expect(left).toBeGreaterThan(100);
+  expect(left).toBeGreaterThan(sampleSize(30, 100));
 });

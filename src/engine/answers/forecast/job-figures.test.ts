@@ -178,7 +178,7 @@ const compare = (kind: keyof typeof KINDS, seed: string) => {
   };
 };
 
-const SEEDS = Array.from({ length: sampleSize(6, 60) }, (_, i) => i);
+const SEEDS = Array.from({ length: sampleSize(3, 60) }, (_, i) => i);
 
 it.each(Object.keys(KINDS) as (keyof typeof KINDS)[])(
   'given clusters with %s, when an update or upgrade is rehearsed, then each figure is that of the real job',

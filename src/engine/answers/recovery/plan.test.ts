@@ -390,7 +390,7 @@ describe('the recovery plan', () => {
 
   it('given random histories, then each plan keeps its promise, needs every step, and is there if healing would work', () => {
     const kinds = new Set<string>();
-    const wrong = Array.from({ length: sampleSize(50, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
+    const wrong = Array.from({ length: sampleSize(20, 2_000) }, (_, i) => `plan-${i}`).flatMap((seed) => {
       const checked = checkPlan(randomHistory(seed, PRODUCT_DATACENTERS));
       for (const kind of checked.kinds) kinds.add(kind);
       return [...checked.wrong, ...(checked.missed > 0 ? ['misses a placement'] : [])].map(

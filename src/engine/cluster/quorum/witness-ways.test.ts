@@ -104,7 +104,7 @@ const play = (seed: string) => {
 };
 
 it('given any such history, then a witness counts only for a node with a way to it, no connection survives a loss of power, and each promised start comes', () => {
-  const played = Array.from({ length: sampleSize(150, 3_000) }, (_, i) => play(`witness-${i}`));
+  const played = Array.from({ length: sampleSize(50, 3_000) }, (_, i) => play(`witness-${i}`));
   expect(played.flatMap(({ wrong }) => wrong)).toEqual([]);
   expect(played.filter(({ refused }) => refused > 0).length).toBeGreaterThan(played.length / 10);
 });

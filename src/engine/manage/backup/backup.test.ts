@@ -259,7 +259,7 @@ const MIX = [
   'cancelJob',
 ] as const;
 
-it.each(Array.from({ length: sampleSize(30, 2_000) }, (_, i) => `backup-${i}`))(
+it.each(Array.from({ length: sampleSize(8, 2_000) }, (_, i) => `backup-${i}`))(
   'given backups, restores, other actions and faults at random (%s), then everything holds, and every job ends',
   (seed) => {
     const dice = diceOf(seed);

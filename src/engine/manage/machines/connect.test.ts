@@ -82,7 +82,7 @@ const play = (seed: string, look: (engine: Engine, guest: GuestByTrace) => void 
   return { scenario, journal, engine };
 };
 
-const SEEDS = Array.from({ length: sampleSize(20, 1_000) }, (_, i) => `guest ${i}`);
+const SEEDS = Array.from({ length: sampleSize(6, 1_000) }, (_, i) => `guest ${i}`);
 
 test.for(SEEDS)(
   'given the history %s, then note, uptime and lost pings are those of its trace, each second and after jumps',

@@ -104,7 +104,7 @@ describe('the job', () => {
     },
   );
 
-  it.each(Array.from({ length: sampleSize(4, 200) }, (_, i) => `sample-upgrade-${i}`))(
+  it.each(Array.from({ length: sampleSize(1, 200) }, (_, i) => `sample-upgrade-${i}`))(
     'given the random run %s, then no rule is broken, and everything recovers',
     (seed) => expect(randomRun(seed, { size: 'upgrade', untilMs: HOUR, heal: true }).wrong).toEqual([]),
   );

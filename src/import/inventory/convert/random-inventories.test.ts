@@ -12,7 +12,7 @@ import { randomInventory } from './testing/random-inventory.ts';
 
 const MINUTE = 60_000;
 
-const SEEDS = Array.from({ length: sampleSize(40, 2_000) }, (_, i) => `inventory-${i}`);
+const SEEDS = Array.from({ length: sampleSize(12, 2_000) }, (_, i) => `inventory-${i}`);
 
 /** Answers half of the questions, some of them with nonsense. */
 const randomChoices = (seed: string, { questions }: ImportReview): ImportChoices => {

@@ -96,7 +96,7 @@ const KINDS: ((names: string[]) => Cell[][])[] = [
 
 it('given random workbooks, then the machines that are read and those that are counted are all in the file', async () => {
   const reached = { merged: 0, counted: 0, whole: 0 };
-  for (let i = 0; i < sampleSize(100, 4_000); i += 1) {
+  for (let i = 0; i < sampleSize(30, 4_000); i += 1) {
     const seed = `sheets-${i}`;
     const draw = keyedRandomSequence(seed, 'sheets', 'test');
     const below = (count: number) => Math.floor(draw() * count);
@@ -121,5 +121,5 @@ it('given random workbooks, then the machines that are read and those that are c
     reached.counted += Number(counted > 0);
     reached.whole += Number(areComplete);
   }
-  expect(Math.min(...Object.values(reached))).toBeGreaterThan(10);
+  expect(Math.min(...Object.values(reached))).toBeGreaterThan(sampleSize(3, 10));
 });

@@ -110,7 +110,8 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(fixed).not.toContainText('No link');
     await page.getByRole('dialog').getByRole('button', { name: 'Add the second switch' }).click();
     await page.getByRole('button', { name: 'Undo the last change' }).waitFor();
-    await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText('No outage');
+    // What remains is the pause while the paths to the array change, when a storage switch fails.
+    await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText(/Recovers within 15\ss/);
   });
 
   await test.step('a price with several caveats keeps the limits', async () => {

@@ -1,5 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/toolchain.mjs';
+import { IS_THOROUGH } from './src/testing/sample-size.ts';
 
 // The tests run against dist, from a deep folder and under the strict policy: what a static host would serve.
 const port = Number(process.env.E2E_PORT ?? 4321);
@@ -35,6 +36,8 @@ const DISABLED_FEATURES = [
 export default defineConfig({
   testDir: 'e2e/journeys',
   outputDir: 'test-results/e2e',
+  // A `--grep-invert` on the command line applies in addition.
+  grepInvert: IS_THOROUGH ? undefined : /@weekly/,
   // One more than the cores of a small computer, since a journey also waits.
   workers: 3,
   fullyParallel: true,

@@ -4,6 +4,7 @@ import { SAMPLE_TABLE } from '../../src/import/assessment/sample.ts';
 import { workbookOf } from '../../src/import/tables/testing/written.ts';
 import { Lab } from '../console.ts';
 import { send } from '../inventories.ts';
+import { weeklyStep } from '../weekly.ts';
 
 test('given physical servers, then they become a datacenter, and customers add to the load of another', async ({
   page,
@@ -43,7 +44,7 @@ test('given physical servers, then they become a datacenter, and customers add t
     await expect(verdict).toContainText('on 4 hosts');
   });
 
-  await test.step('a price can be changed, and survives a reload', async () => {
+  await weeklyStep('a price can be changed, and survives a reload', async () => {
     const price = page.getByRole('region', { name: 'Price' });
     const hardware = price.getByRole('row', { name: /^Hardware/ });
     await expect(hardware).toContainText('$68,000');
@@ -66,7 +67,7 @@ test('given physical servers, then they become a datacenter, and customers add t
     await expect(page.getByText('17 of 17').first()).toBeVisible();
   });
 
-  await test.step('the number of customers is kept', async () => {
+  await weeklyStep('the number of customers is kept', async () => {
     await lab.openDatacenter('A software company expects to triple');
     await lab.show('Services');
     const growth = page.getByRole('region', { name: 'Growth' });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test as base, type Page } from '@playwright/test';
 import { keyedRandom } from '../../src/engine/kernel/random.ts';
 import type { FileList } from '../../src/protocol/offline-copy.ts';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { FAULTS, startProxy, writeNextBuild } from '../bad-network.ts';
 import { Lab, type ViewTitle } from '../console.ts';
 import { exceedQuota } from '../stored.ts';
@@ -22,7 +23,7 @@ const test = base.extend<{ network: Awaited<ReturnType<typeof startProxy>> }>({
   },
 });
 
-const VIEWS: readonly ViewTitle[] = [
+const VIEWS = eachNth<ViewTitle>(5, [
   'Hosts',
   'Virtual Machines',
   'Storage',
@@ -35,7 +36,7 @@ const VIEWS: readonly ViewTitle[] = [
   'Cost',
   'Validation',
   'Overview',
-];
+]);
 
 const filesOf = (dir: string) =>
   (JSON.parse(readFileSync(join(dir, 'files.json'), 'utf8')) as FileList).files.toSorted();

@@ -19,7 +19,7 @@ const designIn = (lab: Lab) =>
     }),
   );
 
-test('given bare hosts, when a cluster is built on the screen, then it survives a host, and the script of the manual builds the same', async ({
+test('given bare hosts, when a cluster is built on the screen, then it survives a host, and the script of the manual builds the same @weekly', async ({
   page,
   browser,
 }) => {

@@ -5,7 +5,7 @@ import { sample, withOrders } from '../datacenters.ts';
 
 const VIEW = 'Virtual Machines';
 
-test('given a Linux guest, when its properties change and it is deleted, then each change has its effect', async ({
+test('given a Linux guest, when its properties change and it is deleted, then each change has its effect @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given an open dialog, when another window changes the datacenter, then nothing is sent that was not chosen', async ({
+test('given an open dialog, when another window changes the datacenter, then nothing is sent that was not chosen @weekly', async ({
   page,
   context,
 }) => {

@@ -26,7 +26,7 @@ const takeDrill = async (page: Page, work?: () => Promise<void>) => {
 
 const handIn = (page: Page): Promise<string> => savedBy(learnOf(page), 'Hand in');
 
-test('given an agenda that a trainer sends as a link, when three learners hand in, then the grid has each of them once', async ({
+test('given an agenda that a trainer sends as a link, when three learners hand in, then the grid has each of them once @weekly', async ({
   page,
   browser,
   context,

@@ -5,7 +5,7 @@ import { Lab } from '../console.ts';
 import { tabTo } from '../keys.ts';
 import { countIn } from '../plan.ts';
 
-test('given only a keyboard, when a user types into a guest, migrates it, kills its host and reloads, then only the failover loses the unsaved line', async ({
+test('given only a keyboard, when a user types into a guest, migrates it, kills its host and reloads, then only the failover loses the unsaved line @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines?selected=vm:4');

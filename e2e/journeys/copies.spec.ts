@@ -7,7 +7,7 @@ import { sample, withOrders } from '../datacenters.ts';
 const MINUTE = 60_000;
 const VMS = 'Virtual Machines';
 
-test('given encrypted data, then the console guards the clean recovery point, and a click fails over to it', async ({
+test('given encrypted data, then the console guards the clean recovery point, and a click fails over to it @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

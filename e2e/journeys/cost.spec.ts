@@ -1,12 +1,12 @@
 /** One amount on three screens, and the way from targets to a design. */
 import { expect, test } from '@playwright/test';
-import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { importWeak } from '../inventories.ts';
 import { choosePreset, compared, expectWithinLimits, openQuestions } from '../plan.ts';
 import { openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
+import { weeklyCases, weeklyStep } from '../weekly.ts';
 
 test('given an outage, then its cost is the same everywhere, and targets lead to a design', async ({
   page,
@@ -14,7 +14,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
   const lab = await Lab.open(page);
   const verdict = page.locator('.planning-headline').getByRole('heading');
 
-  await test.step('Overview, report and stage show one amount', async () => {
+  await weeklyStep('Overview, report and stage show one amount', async () => {
     await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
     const figure = page.locator('.overview-figures > div', { hasText: 'Downtime cost' });
     await expect(figure).toContainText(/now .* an hour/);
@@ -102,7 +102,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     'replica',
     'four-in-two-sites',
   ] as const;
-  for (const name of eachNth(3, others)) {
+  for (const name of weeklyCases(others)) {
     await lab.runFile(sample(name), 1_000);
     await expectFit(name);
   }
@@ -111,14 +111,17 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
   await expect(page.getByLabel('Already owned')).toBeChecked();
   await expectFit('an import');
 
-  await test.step('an answer by keyboard keeps the focus, outlasts a reload, and is one Undo', async () => {
-    const text = await openQuestions(page).first().locator('b').first().innerText();
+  const text = await openQuestions(page).first().locator('b').first().innerText();
+  await test.step('an answer by keyboard keeps the focus', async () => {
     await openQuestions(page).first().getByRole('button').first().focus();
     await page.keyboard.press('Enter');
     await page.getByRole('progressbar').first().waitFor();
     await compared(page);
     await expect(page.locator('.cost-question').first()).toBeFocused();
     await expect(openQuestions(page).filter({ hasText: text })).toBeHidden();
+  });
+
+  await weeklyStep('it outlasts a reload, and is one Undo', async () => {
     await page.reload();
     await compared(page);
     await expect(openQuestions(page).filter({ hasText: text })).toBeHidden();

@@ -2,9 +2,11 @@
 import { expect, test, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { openDrill } from '../drills.ts';
 import { damageShelf, deleteStored, leaveConsole, overwriteStored, storedKeys } from '../stored.ts';
+import { weeklyStep } from '../weekly.ts';
 
 const MACHINES = ['VM-WEB01', 'VM-WEB02', 'VM-SQL01'];
 
@@ -60,7 +62,7 @@ test('given one stored record after the other that is damaged, when the console 
   page,
 }) => {
   const left = await pauseAll(page);
-  for (const [what, damage, says] of DAMAGES)
+  for (const [what, damage, says] of eachNth(3, DAMAGES))
     await test.step(what, async () => {
       await leaveConsole(page);
       await damage(page);
@@ -101,7 +103,7 @@ test('given an action and all checkpoints that are gone, when the console is ope
     });
   });
 
-  await test.step('a drill is left although the datacenter that waits is damaged', async () => {
+  await weeklyStep('a drill is left although the datacenter that waits is damaged', async () => {
     const panel = await openDrill(page, 'Users cannot reach SQL Server');
     await damageShelf(page, 'kept');
     await damageShelf(page, 'aside');

@@ -14,7 +14,7 @@ const LIMITS = { words: 110, controls: 24, actions: 12 };
 test('given 1280 by 720, then each view keeps the limits of its design', async ({ page }) => {
   const lab = await Lab.open(page);
   const { large: _, ...situations } = SITUATIONS;
-  for (const [name, situation] of eachNth(2, Object.entries(situations))) {
+  for (const [name, situation] of eachNth(10, Object.entries(situations))) {
     await lab.runFile(situation.file(), situation.until);
     for (const view of DASHBOARDS) {
       await showDashboard(lab, view, situation);
@@ -141,13 +141,13 @@ test('given only a keyboard, then each dialog of a context menu takes the focus 
     for (const submenu of submenus) count += await visit([...path, submenu]);
     return count;
   };
-  for (const view of DASHBOARDS) {
+  for (const view of eachNth(3, DASHBOARDS)) {
     await showDashboard(lab, view, { selected: [2, 4, 5] });
     expect(await visit([])).toBeGreaterThan(1);
   }
 });
 
-test('given a screen reader and Windows Server 2025, then a failover is announced with its wait', async ({
+test('given a screen reader and Windows Server 2025, then a failover is announced with its wait @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/hosts');

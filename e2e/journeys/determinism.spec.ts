@@ -8,6 +8,7 @@ import { parseScenarioText } from '../../src/scenario/parse.ts';
 import { randomRun } from '../../src/engine/testing/random-run.ts';
 import { randomScenario } from '../../src/engine/testing/random-scenario.ts';
 import { fileOf, named } from '../../src/testing/random-runs/case-file.ts';
+import { sampleSize } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 
 type Reproduction = { at: number; hash: string; commands: JournalEntry[]; datacenter: { seed: string } };
@@ -25,7 +26,7 @@ const inNode = ({ at, commands, datacenter }: Reproduction): string => {
   return stateHash(engine.world);
 };
 
-test('given actions and faults by a person at several speeds, when they are replayed in Node, then the state is the same to the bit', async ({
+test('given actions and faults by a person at several speeds, when they are replayed in Node, then the state is the same to the bit @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -49,7 +50,7 @@ test('given actions and faults by a person at several speeds, when they are repl
   expect(inNode(later)).toBe(later.hash);
 });
 
-const RUNS = 5;
+const RUNS = sampleSize(2, 5);
 const HOURS = 4;
 
 /** A random datacenter with hours of random orders, and the healing after them, as a file; and where it ends in Node. */

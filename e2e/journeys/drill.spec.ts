@@ -86,7 +86,7 @@ test('given a drill, when it is solved with a hint and a reload, then nothing is
   });
 });
 
-test('given a failed attempt, when the debrief leads back into the drill, then no other window is blamed', async ({
+test('given a failed attempt, when the debrief leads back into the drill, then no other window is blamed @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

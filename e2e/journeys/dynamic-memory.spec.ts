@@ -6,7 +6,7 @@ import { sample } from '../datacenters.ts';
 type Machines = { items: { id: string; name: string }[] };
 type Memory = { assignedMB: number; demandMB: number; status: string };
 
-test('given a machine with Dynamic Memory, when its buffer is made larger, then it has more at once', async ({
+test('given a machine with Dynamic Memory, when its buffer is made larger, then it has more at once @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

@@ -35,7 +35,7 @@ test('given only a keyboard, when a fault is injected through the form, then it 
   await expect(lab.grid('Hosts')).toBeFocused();
 });
 
-test('given the form of commands and faults, when it is used with a pointer, then it refuses, injects and heals', async ({
+test('given the form of commands and faults, when it is used with a pointer, then it refuses, injects and heals @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/hosts');

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { serve } from '../../scripts/serve.mjs';
 import { LIMITS } from '../../scripts/size-limits.mjs';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 
 test.use({ reducedMotion: 'no-preference' });
@@ -49,7 +50,7 @@ const SCREENS = [
   { viewport: { width: 390, height: 844 }, colorScheme: 'dark', hasTouch: true, isMobile: true },
 ] as const;
 
-for (const screen of SCREENS)
+for (const screen of eachNth(3, SCREENS))
   test.describe(`${screen.viewport.width} px wide`, () => {
     test.use(screen);
 

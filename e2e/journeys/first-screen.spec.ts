@@ -1,5 +1,6 @@
 /** What a newcomer meets: few controls and words, and short ways to the first things to try. */
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -99,6 +100,6 @@ const WAYS: Record<string, (lab: Lab) => Promise<void>> = {
   },
 };
 
-for (const [wish, go] of Object.entries(WAYS))
+for (const [wish, go] of eachNth(5, Object.entries(WAYS)))
   test(`given the first screen, then three clicks are enough to ${wish}`, async ({ page }) =>
     go(await Lab.open(page)));

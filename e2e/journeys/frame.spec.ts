@@ -1,6 +1,7 @@
 /** The frame of the window: its keys, menus, panes and status bar. */
 import { expect, test, type Locator } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { weeklyStep } from '../weekly.ts';
 
 type Content = (lab: Lab) => Locator;
 
@@ -140,21 +141,24 @@ test('given a first visit, then the frame is quiet, and its controls come when t
     await expect(lab.healthyHosts).toHaveCount(4);
   });
 
-  await test.step('Risks leads to the warnings of validation, and to the Report with all sections', async () => {
-    await lab.show('Risks');
-    await expect(page.getByRole('navigation', { name: 'Related views' }).getByRole('link')).toHaveText([
-      'Risks',
-      'Cost',
-    ]);
-    await page.getByRole('button', { name: 'Report…' }).first().click();
-    const report = dialog('Report')(lab);
-    await expect(report.getByRole('checkbox', { name: 'Decision' })).toBeChecked();
-    for (const name of ['Incident', 'All failures', 'Validation'])
-      await report.getByRole('checkbox', { name }).check();
-    await report.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
-    await expect(report.getByRole('article')).toHaveCount(4);
-    await report.getByRole('button', { name: 'Validation warnings of HVCLUSTER01' }).click();
-    await expect(validation(lab)).toBeVisible();
-    await expect(page.getByRole('checkbox', { name: 'Show only findings' })).toBeChecked();
-  });
+  await weeklyStep(
+    'Risks leads to the warnings of validation, and to the Report with all sections',
+    async () => {
+      await lab.show('Risks');
+      await expect(page.getByRole('navigation', { name: 'Related views' }).getByRole('link')).toHaveText([
+        'Risks',
+        'Cost',
+      ]);
+      await page.getByRole('button', { name: 'Report…' }).first().click();
+      const report = dialog('Report')(lab);
+      await expect(report.getByRole('checkbox', { name: 'Decision' })).toBeChecked();
+      for (const name of ['Incident', 'All failures', 'Validation'])
+        await report.getByRole('checkbox', { name }).check();
+      await report.getByRole('button', { name: 'Print report', disabled: false }).waitFor();
+      await expect(report.getByRole('article')).toHaveCount(4);
+      await report.getByRole('button', { name: 'Validation warnings of HVCLUSTER01' }).click();
+      await expect(validation(lab)).toBeVisible();
+      await expect(page.getByRole('checkbox', { name: 'Show only findings' })).toBeChecked();
+    },
+  );
 });

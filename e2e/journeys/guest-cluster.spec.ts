@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given two database servers, when they are made a guest cluster, then the application survives the loss of its host and a reload', async ({
+test('given two database servers, when they are made a guest cluster, then the application survives the loss of its host and a reload @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

@@ -3,6 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { MEASURED, send, VINFO } from '../inventories.ts';
 import { analyzed, chooseMore, openFold } from '../plan.ts';
+import { weeklyStep } from '../weekly.ts';
 
 test('given an inventory, then it is reviewed, opens calmly, and one of its hosts can fail', async ({
   page,
@@ -66,41 +67,47 @@ test('given an inventory, then it is reviewed, opens calmly, and one of its host
     await expect(page).toHaveURL(/weak-points/);
   });
 
-  await test.step('an answer stands above the verdict and in the review after a reload, and can be undone', async () => {
-    await analyzed(page);
-    await openFold(page, 'Checked and assumed');
-    await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).click();
-    const answers = page.locator('.planning-bar').getByText(/^Are all hosts/);
-    await answers.waitFor();
-    await page.reload();
-    await expect(answers).toHaveText('Are all hosts in one site? Yes.');
-    await chooseMore(page, 'Import again…');
-    const again = page.getByRole('dialog', { name: 'Import again' });
-    await expect(again.getByLabel('Host memory', { exact: true })).toHaveValue('64');
-    await expect(again.getByLabel('Sites', { exact: true })).toHaveValue('yes');
-    await again.getByRole('button', { name: 'Cancel' }).click();
-    await page.getByRole('button', { name: 'Undo the last answer' }).click();
-    await expect(answers).toBeHidden();
-    await openFold(page, 'Checked and assumed');
-    await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).waitFor();
-  });
+  await weeklyStep(
+    'an answer stands above the verdict and in the review after a reload, and can be undone',
+    async () => {
+      await analyzed(page);
+      await openFold(page, 'Checked and assumed');
+      await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).click();
+      const answers = page.locator('.planning-bar').getByText(/^Are all hosts/);
+      await answers.waitFor();
+      await page.reload();
+      await expect(answers).toHaveText('Are all hosts in one site? Yes.');
+      await chooseMore(page, 'Import again…');
+      const again = page.getByRole('dialog', { name: 'Import again' });
+      await expect(again.getByLabel('Host memory', { exact: true })).toHaveValue('64');
+      await expect(again.getByLabel('Sites', { exact: true })).toHaveValue('yes');
+      await again.getByRole('button', { name: 'Cancel' }).click();
+      await page.getByRole('button', { name: 'Undo the last answer' }).click();
+      await expect(answers).toBeHidden();
+      await openFold(page, 'Checked and assumed');
+      await page.getByRole('button', { name: 'Yes: Are all hosts in one site?' }).waitFor();
+    },
+  );
 
-  await test.step('a fact is changed in Risks and in the review, without choosing the files again', async () => {
-    const memory = page.getByRole('form', { name: 'Facts' }).getByLabel('Host memory', { exact: true });
-    await memory.fill('96');
-    await page.keyboard.press('Enter');
-    await memory.waitFor({ state: 'hidden' });
-    await chooseMore(page, 'Import again…');
-    const again = page.getByRole('dialog', { name: 'Import again' });
-    await expect(again.getByRole('status')).toContainText(/of 288\sGB/);
-    await again.getByLabel('Host memory', { exact: true }).fill('128');
-    await expect(again.getByRole('status')).toContainText(/of 384\sGB/);
-    await again.getByRole('button', { name: 'Change the import' }).click();
-    await again.waitFor({ state: 'hidden' });
-    await analyzed(page);
-    await openFold(page, 'Checked and assumed');
-    await expect(memory).toHaveValue('128');
-  });
+  await weeklyStep(
+    'a fact is changed in Risks and in the review, without choosing the files again',
+    async () => {
+      const memory = page.getByRole('form', { name: 'Facts' }).getByLabel('Host memory', { exact: true });
+      await memory.fill('96');
+      await page.keyboard.press('Enter');
+      await memory.waitFor({ state: 'hidden' });
+      await chooseMore(page, 'Import again…');
+      const again = page.getByRole('dialog', { name: 'Import again' });
+      await expect(again.getByRole('status')).toContainText(/of 288\sGB/);
+      await again.getByLabel('Host memory', { exact: true }).fill('128');
+      await expect(again.getByRole('status')).toContainText(/of 384\sGB/);
+      await again.getByRole('button', { name: 'Change the import' }).click();
+      await again.waitFor({ state: 'hidden' });
+      await analyzed(page);
+      await openFold(page, 'Checked and assumed');
+      await expect(memory).toHaveValue('128');
+    },
+  );
 
   await test.step('after a reload, a machine that is off is no problem, and a host fails over', async () => {
     await lab.show('Overview');

@@ -31,7 +31,7 @@ test('given names of 15 letters and a failover, when each view and tab is shown,
     // What is around a view is the same for all of them.
     await check(page, view, view === 'Overview' ? undefined : 'main');
   }
-  for (const view of LISTS) {
+  for (const view of eachNth(2, LISTS)) {
     await lab.show(view);
     await lab.grid(view).getByRole('row').nth(1).click();
     await check(page, view, 'main');
@@ -42,7 +42,7 @@ test('given names of 15 letters and a failover, when each view and tab is shown,
   }
 });
 
-test('given 120 virtual machines and a failover, when each view is shown, then all text can be read', async ({
+test('given 120 virtual machines and a failover, when each view is shown, then all text can be read @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -67,11 +67,11 @@ test('given the dark theme, when menus and dialogs are open, then all of them ca
   await row.dragTo(page.getByRole('treeitem', { name: /^HVNODE03/ }));
   await page.getByRole('button', { name: /^Migrate.* to HVNODE03/ }).waitFor();
   await check(page, 'migrate');
-  for (const [menu, entry] of [
+  for (const [menu, entry] of eachNth(3, [
     ['File', /^Open/],
     ['Help', /^Keyboard/],
     ['Help', /^About/],
-  ] as const) {
+  ] as const)) {
     await page.keyboard.press('Escape');
     await lab.choose(menu, entry);
     await page.getByRole('dialog').waitFor();

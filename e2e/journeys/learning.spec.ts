@@ -2,6 +2,7 @@ import { expect, test, type FileChooser } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { beginItem, chooseTopic, expectLearnFits, learnOf } from '../learn.ts';
 import { Stage } from '../stage.ts';
+import { weeklyStep } from '../weekly.ts';
 
 test('given a datacenter with work in it, when a story is watched and a lesson is taken, then both count and the datacenter comes back', async ({
   page,
@@ -149,7 +150,7 @@ test('given a datacenter with work in it, when a story is watched and a lesson i
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Two nodes with a cloud witness');
   });
 
-  await test.step('one click takes the call, and Learn then offers the next night', async () => {
+  await weeklyStep('one click takes the call, and Learn then offers the next night', async () => {
     await page.getByRole('button', { name: 'Learn' }).click();
     await learn.getByRole('button', { name: 'Take the call' }).click();
     await page.getByText(/^It is 02:08, and your phone rings.+cloud witness/).waitFor();

@@ -4,7 +4,7 @@ import { Lab } from '../console.ts';
 
 type Migrations = { items: { startedAt: number; savedAt: number; endedAt: number; live: object | null }[] };
 
-test('given a cluster of 2008 and one of R2, when a VM is to be live-migrated, then only that of R2 can, and it runs on but for a second', async ({
+test('given a cluster of 2008 and one of R2, when a VM is to be live-migrated, then only that of R2 can, and it runs on but for a second @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

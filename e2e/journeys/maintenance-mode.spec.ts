@@ -4,7 +4,7 @@ import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { menuOpened, pressTo } from '../keys.ts';
 
-test('given nodes of 2008 and of R2, when they are emptied for maintenance, then the dialog said what happens to each machine', async ({
+test('given nodes of 2008 and of R2, when they are emptied for maintenance, then the dialog said what happens to each machine @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/hosts');

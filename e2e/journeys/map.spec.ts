@@ -1,5 +1,6 @@
 /** The Map where it needs a real layout: arrow keys, dragging, travel, and places after a reload. */
 import { expect, test, type Page } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { focus, menuOpened, pressTo, tabTo } from '../keys.ts';
@@ -43,7 +44,7 @@ test('given a failover paused while tiles travel, then another window shows the 
   await page.waitForFunction(() => !document.fullscreenElement);
 });
 
-test('given only a keyboard, when a VM is sent to another node on the map, then it goes there', async ({
+test('given only a keyboard, when a VM is sent to another node on the map, then it goes there @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -82,7 +83,7 @@ test('given a calm Map, then it stays quiet, and a cable is cut and repaired whe
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page, '#/overview');
   await test.step('at most a fifth more shapes and labels', async () => {
-    for (const [name, before] of SHAPES_BEFORE) {
+    for (const [name, before] of eachNth(2, SHAPES_BEFORE)) {
       const file = sample(name) as { name: string };
       await lab.runFile(file, 1_000);
       await page.getByRole('heading', { level: 1, name: file.name }).waitFor();

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given two added hosts, when they are validated and made a cluster, then it survives the loss of a node and a reload', async ({
+test('given two added hosts, when they are validated and made a cluster, then it survives the loss of a node and a reload @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/hosts');

@@ -2,7 +2,7 @@
 import { expect, test, type Locator } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given a template, when a highly available machine is made from it, then it survives its host', async ({
+test('given a template, when a highly available machine is made from it, then it survives its host @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/library');

@@ -5,7 +5,7 @@ import { Lab } from '../console.ts';
 const ON_NODE_2 = ['VM-DC02', 'VM-SQL01', 'VM-WEB02', 'VM-LGY01'];
 
 // Four nodes and a witness disk are five votes, three are needed: two losses are survived, the third is not.
-test('given four nodes and a witness, when they are killed one by one, then VMs boot elsewhere until the third loss stops the cluster, and the recovery plan brings all back', async ({
+test('given four nodes and a witness, when they are killed one by one, then VMs boot elsewhere until the third loss stops the cluster, and the recovery plan brings all back @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

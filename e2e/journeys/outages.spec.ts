@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 
-test('given a failure and a migration after it, when all outages are listed, then the failure is still explained, and its events are found', async ({
+test('given a failure and a migration after it, when all outages are listed, then the failure is still explained, and its events are found @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

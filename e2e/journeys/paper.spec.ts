@@ -16,7 +16,7 @@ const openPaper = async (page: Page) => {
   return page.getByRole('article', { name: 'Decision' });
 };
 
-test('given 40 machines and targets, then the paper is printed within 12 clicks, and all give one recommendation', async ({
+test('given 40 machines and targets, then the paper is printed within 12 clicks, and all give one recommendation @weekly', async ({
   page,
 }) => {
   await Lab.saveData(page);
@@ -75,7 +75,7 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['16 hosts', sixteenHosts, 'standard'],
 ];
 
-for (const [what, file, preset] of eachNth(5, DESIGNS))
+for (const [what, file, preset] of eachNth(DESIGNS.length, DESIGNS))
   test(`given ${what} with targets, then the paper has two pages, and Risks keeps its limits`, async ({
     page,
   }) => {
@@ -91,7 +91,7 @@ for (const [what, file, preset] of eachNth(5, DESIGNS))
     await expectWithinLimits(page, what);
   });
 
-test('given an import without targets, then the paper has only the table, and nothing to sign', async ({
+test('given an import without targets, then the paper has only the table, and nothing to sign @weekly', async ({
   page,
 }) => {
   await Lab.open(page);

@@ -6,7 +6,7 @@ import { menuOpened } from '../keys.ts';
 
 const VIEW = 'Virtual Machines';
 
-test('given a surge of load, then the list and the chart show it, and the stars lead to a node', async ({
+test('given a surge of load, then the list and the chart show it, and the stars lead to a node @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page, '#/virtual-machines');

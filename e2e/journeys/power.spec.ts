@@ -6,7 +6,7 @@ import { sample } from '../datacenters.ts';
 const property = (page: Page, name: string) =>
   page.getByRole('region', { name: 'Details' }).locator('dt', { hasText: name }).locator('+ dd');
 
-test('given a node of R2, when it has been evacuated, then it parks its processors; with High performance it does not', async ({
+test('given a node of R2, when it has been evacuated, then it parks its processors; with High performance it does not @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

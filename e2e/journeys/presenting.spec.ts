@@ -4,6 +4,7 @@ import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';
 import { Stage } from '../stage.ts';
+import { weeklyStep } from '../weekly.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -53,7 +54,7 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
   await expect(page.getByRole('button', { name: 'Present', exact: true })).toBeFocused();
   expect(await lab.hash()).toBe(hash);
 
-  await test.step('the stage fails over a lost site, and executes the plan for a lost array', async () => {
+  await weeklyStep('the stage fails over a lost site, and executes the plan for a lost array', async () => {
     await lab.runFile(sample('two-sites'), 600_000);
     await Stage.open(page);
     const about = page.locator('#stage-about');
@@ -81,7 +82,7 @@ test('given a clicker, then it plays a story, answers a question, leaves the ope
     await expect(stage.sentence).toContainText('works again');
   });
 
-  await test.step('a switch is the one that Risks names', async () => {
+  await weeklyStep('a switch is the one that Risks names', async () => {
     await stage.choose('A switch');
     await expect(stage.screen.getByRole('button', { name: /VM traffic.*failed/i })).toBeVisible();
   });

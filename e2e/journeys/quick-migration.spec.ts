@@ -33,7 +33,7 @@ const phases = async (lab: Lab) => {
   };
 };
 
-test('given two virtual machines, when each is quick-migrated, then its phases take what the model says and it lands where it was sent', async ({
+test('given two virtual machines, when each is quick-migrated, then its phases take what the model says and it lands where it was sent @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -73,7 +73,7 @@ test('given two virtual machines, when each is quick-migrated, then its phases t
 /** Long after both have saved, and before VM-SQL01 has read its memory again. */
 const RESTORING_AT_MS = 44_000;
 
-test('given moves that share a link and a node that is paused, when machines are migrated, then rates and refusals are shown', async ({
+test('given moves that share a link and a node that is paused, when machines are migrated, then rates and refusals are shown @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

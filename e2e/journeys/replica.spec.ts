@@ -7,7 +7,7 @@ import { openDrill, takeTicket } from '../drills.ts';
 const MINUTE = 60_000;
 const VMS = 'Virtual Machines';
 
-test('given a replicated virtual machine, when its site is lost, then it fails over, and comes home after the repair', async ({
+test('given a replicated virtual machine, when its site is lost, then it fails over, and comes home after the repair @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -4,6 +4,7 @@ import { expect, test, type Locator } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, thousandMachines, withOrders } from '../datacenters.ts';
 import { caseOf } from '../../src/testing/random-runs/case-file.ts';
+import { sampleSize } from '../../src/testing/sample-size.ts';
 import { sweptHistory } from '../../src/testing/sweep/histories.ts';
 import { openReport, pagesIn } from '../report.ts';
 
@@ -50,14 +51,16 @@ const expectOnePage = async (lab: Lab, report: Locator, name: string) => {
 
 test('given random histories, then each report is one page in type of 10 pt', async ({ page }) => {
   const lab = await Lab.open(page);
-  for (let number = 0; number < Number(process.env.REPORTS ?? 3); number += 1) {
+  for (let number = 0; number < Number(process.env.REPORTS ?? sampleSize(1, 3)); number += 1) {
     const { scenario, journal, engine } = sweptHistory(`paper-${number}`);
     await lab.runFile(caseOf(scenario, journal), engine.world.now + 1_000);
     await expectOnePage(lab, await openReport(lab), `paper-${number}`);
   }
 });
 
-test('given 1,000 machines and 40 faults and repairs, then the report is one page', async ({ page }) => {
+test('given 1,000 machines and 40 faults and repairs, then the report is one page @weekly', async ({
+  page,
+}) => {
   test.slow();
   const lab = await Lab.open(page);
   const file = { ...thousandMachines(), until: '4h' };

@@ -4,7 +4,7 @@ import { Lab } from '../console.ts';
 import { axeFindings } from '../axe.ts';
 import { expectPaper, readyReport } from '../report.ts';
 
-test('given a cluster, when it is updated, then the forecast comes true and all nodes have the update', async ({
+test('given a cluster, when it is updated, then the forecast comes true and all nodes have the update @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

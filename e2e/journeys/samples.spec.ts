@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { PHONE } from '../screens/windows.ts';
 
-test('given samples, when their buttons are pressed, then each is one gesture, and returns with the start', async ({
+test('given samples, when their buttons are pressed, then each is one gesture, and returns with the start @weekly', async ({
   page,
 }) => {
   test.slow();

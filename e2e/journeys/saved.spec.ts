@@ -1,6 +1,7 @@
 /** A datacenter leaves a browser as a file or as a link, and comes back in another one. */
 import { expect, test, type Page } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { weeklyStep } from '../weekly.ts';
 
 const choose = async (page: Page, entry: string) => {
   await page.getByRole('menuitem', { name: 'File' }).click();
@@ -96,34 +97,37 @@ test('given a datacenter in which something was done, when it is saved, sent as 
     await there.page.close();
   });
 
-  await test.step('it is kept when another one is opened, and can be opened, renamed, copied and deleted', async () => {
-    const hash = await lab.hash();
-    await lab.openDatacenter('Two nodes on a shared SAS array');
-    await choose(page, 'Open…');
-    const { kept } = lab;
-    await expect(kept).toContainText('virtual machines available at 08:0');
-    await kept.getByRole('button', { name: 'Open' }).click();
-    await expect(lab.healthyHosts).toHaveCount(3);
-    expect(await lab.hash()).toBe(hash);
+  await weeklyStep(
+    'it is kept when another one is opened, and can be opened, renamed, copied and deleted',
+    async () => {
+      const hash = await lab.hash();
+      await lab.openDatacenter('Two nodes on a shared SAS array');
+      await choose(page, 'Open…');
+      const { kept } = lab;
+      await expect(kept).toContainText('virtual machines available at 08:0');
+      await kept.getByRole('button', { name: 'Open' }).click();
+      await expect(lab.healthyHosts).toHaveCount(3);
+      expect(await lab.hash()).toBe(hash);
 
-    await lab.pauseVm('VM-FS01');
-    const later = await lab.hash();
-    await choose(page, 'Open…');
-    await expect(kept).toContainText('(currently open)');
-    await kept.getByRole('button', { name: 'Rename' }).click();
-    await kept.getByRole('textbox').fill('Rehearsal');
-    await page.keyboard.press('Enter');
-    await kept.getByRole('button', { name: 'Duplicate Rehearsal' }).click();
-    await kept.getByRole('button', { name: 'Open Rehearsal (copy)' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Rehearsal (copy)');
-    expect(await lab.hash()).toBe(later);
+      await lab.pauseVm('VM-FS01');
+      const later = await lab.hash();
+      await choose(page, 'Open…');
+      await expect(kept).toContainText('(currently open)');
+      await kept.getByRole('button', { name: 'Rename' }).click();
+      await kept.getByRole('textbox').fill('Rehearsal');
+      await page.keyboard.press('Enter');
+      await kept.getByRole('button', { name: 'Duplicate Rehearsal' }).click();
+      await kept.getByRole('button', { name: 'Open Rehearsal (copy)' }).click();
+      await expect(page.getByRole('heading', { level: 1 })).toHaveText('Rehearsal (copy)');
+      expect(await lab.hash()).toBe(later);
 
-    await page.reload();
-    await choose(page, 'Open…');
-    await kept.getByRole('button', { name: 'Delete Rehearsal', exact: true }).click();
-    await kept.getByRole('button', { name: 'Delete permanently' }).click();
-    await expect(kept).toHaveText([/^Rehearsal \(copy\) \(currently open\)/]);
-  });
+      await page.reload();
+      await choose(page, 'Open…');
+      await kept.getByRole('button', { name: 'Delete Rehearsal', exact: true }).click();
+      await kept.getByRole('button', { name: 'Delete permanently' }).click();
+      await expect(kept).toHaveText([/^Rehearsal \(copy\) \(currently open\)/]);
+    },
+  );
 });
 
 test('given files that are far too large, when they are dropped onto the window, then a worker refuses them', async ({

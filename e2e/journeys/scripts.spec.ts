@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { pressTo } from '../keys.ts';
 
-test('given a migration and a new checkpoint, when their scripts are opened, then they can be copied by keyboard and are what the job did', async ({
+test('given a migration and a new checkpoint, when their scripts are opened, then they can be copied by keyboard and are what the job did @weekly', async ({
   page,
   context,
 }) => {

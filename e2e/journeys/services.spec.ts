@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given the reference datacenter, when its database fails over, then the services that need it say so everywhere', async ({
+test('given the reference datacenter, when its database fails over, then the services that need it say so everywhere @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

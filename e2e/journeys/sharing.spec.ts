@@ -7,6 +7,7 @@ import { beginAgenda, learnOf } from '../learn.ts';
 import { asRecipient, downloaded, launch, shareDatacenter, sharedIn } from '../sharing.ts';
 import { Stage } from '../stage.ts';
 import { forTrainers, press, savedBy } from '../trainer.ts';
+import { weeklyStep } from '../weekly.ts';
 
 const MARKUP = '</script><img src=x onerror=alert(1)>';
 
@@ -43,7 +44,7 @@ test('given a shared datacenter, when its file is opened, then it has that state
   });
 });
 
-test('given a shared story, when its file is opened, then the stage shows it, and a reload keeps the beat', async ({
+test('given a shared story, when its file is opened, then the stage shows it, and a reload keeps the beat @weekly', async ({
   page,
   browser,
 }) => {
@@ -98,14 +99,20 @@ test('given an agenda as a SCORM package, when two learners share a browser, the
     await lab.page.getByRole('dialog').waitFor({ state: 'hidden' });
   });
   expect(ada.core).toMatchObject({ lesson_status: 'passed', score: { raw: '100' } });
-  expect((await take('bob')).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '0' } });
 
-  await test.step('a new attempt in that browser gets nothing from the debrief that is still open', async () => {
-    const record = { core: { student_id: 'ada', entry: 'ab-initio' } };
-    const { page: course, finish } = await launch(context, zip, record, 'window');
-    await expect(learnOf(course)).toContainText('Reported to your learning platform: incomplete.');
-    expect((await finish()).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
+  await weeklyStep('the next learner in that browser has a score of their own', async () => {
+    expect((await take('bob')).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '0' } });
   });
+
+  await weeklyStep(
+    'a new attempt in that browser gets nothing from the debrief that is still open',
+    async () => {
+      const record = { core: { student_id: 'ada', entry: 'ab-initio' } };
+      const { page: course, finish } = await launch(context, zip, record, 'window');
+      await expect(learnOf(course)).toContainText('Reported to your learning platform: incomplete.');
+      expect((await finish()).core).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
+    },
+  );
 
   await test.step('one resumes in an empty profile', async () => {
     const elsewhere = await browser.newContext();

@@ -1,5 +1,6 @@
 /** The buttons of a dialog stay in place while its settings, choices and forecast arrive. */
 import { expect, test, type Page } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 
@@ -47,7 +48,7 @@ test('given a dialog, when its forecast arrives, then its buttons stay where the
   await watchButtons(page);
   for (const name of ['reference', 'hyperconverged'] as const) {
     await lab.runFile(sample(name), 3_000);
-    for (const words of SEARCHES[name]) {
+    for (const words of eachNth(3, SEARCHES[name])) {
       await lab.find(words);
       await dialog.getByRole('button', { name: 'Cancel' }).waitFor();
       // The worker answers in order, so this comes after the answers that the dialog has asked for.

@@ -6,7 +6,7 @@ import { newDatacenter } from '../new-datacenter.ts';
 
 const MINUTE = 60_000;
 
-test('given two new servers with a pool, when the second is stopped while the first is stale, then the volumes go offline, and the recovery plan brings all back', async ({
+test('given two new servers with a pool, when the second is stopped while the first is stale, then the volumes go offline, and the recovery plan brings all back @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

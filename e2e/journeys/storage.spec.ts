@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 
-test('given a cluster and a single host, when LUNs are made and a machine moves, then the console follows', async ({
+test('given a cluster and a single host, when LUNs are made and a machine moves, then the console follows @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -12,7 +12,7 @@ const rowsOf = async (lab: Lab) => {
   return lab.grid('Virtual Machines').locator('[role=row][aria-selected]').allInnerTexts();
 };
 
-test('given a failover, when the clock is stepped, paused, sped up and started over, then it does so and says so', async ({
+test('given a failover, when the clock is stepped, paused, sped up and started over, then it does so and says so @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

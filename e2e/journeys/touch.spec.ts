@@ -1,6 +1,7 @@
 /** A phone and a tablet, with nothing but a finger. */
 import { expect, test } from '@playwright/test';
 import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { beginItem } from '../learn.ts';
 import { layoutFaults, settled } from '../layout.ts';
@@ -9,7 +10,7 @@ import { PHONE, TABLET } from '../screens/windows.ts';
 
 const QUESTION = QUESTIONS.find(({ id }) => id === 'switch-failed')!;
 
-for (const [device, viewport] of Object.entries({ phone: PHONE, tablet: TABLET }))
+for (const [device, viewport] of eachNth(2, Object.entries({ phone: PHONE, tablet: TABLET })))
   test.describe(() => {
     test.use({ viewport, hasTouch: true, isMobile: true });
 

@@ -12,6 +12,7 @@ import {
   press,
   savedBy,
 } from '../trainer.ts';
+import { weeklyStep } from '../weekly.ts';
 
 const TITLE = '<b>SQL</b> is down';
 const STORY = '<img src=x onerror="document.title=1"> Users call.';
@@ -104,7 +105,7 @@ test('given a drill that a trainer made in the console, when it is solved in ano
     expect(await csvOf(dialog, 'All attempts')).toContain(`Ada,${TITLE},100,Yes,0,`);
   });
 
-  await test.step('the trainer sees what was done, and replays it without earning its score', async () => {
+  await weeklyStep('the trainer sees what was done, and replays it without earning its score', async () => {
     const dialog = page.getByRole('dialog', { name: 'Results' });
     await press(dialog, 'Ada');
     await dialog.getByText('What Ada did').click();

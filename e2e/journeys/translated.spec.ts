@@ -2,16 +2,20 @@
 import { expect, test, type Page } from '@playwright/test';
 import { VIEWS } from '../../src/app/routing/routing.ts';
 import { MINUTE, SECOND } from '../../src/domain/units.ts';
+import { sampleSize } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { finishDrill, openDrill, takeTicket } from '../drills.ts';
 import { Stage } from '../stage.ts';
 import { textsOf, translateNextVisit } from '../translator.ts';
+import { weeklyStep } from '../weekly.ts';
+
+const SHOWN = VIEWS.slice(0, sampleSize(2, VIEWS.length));
 
 /** Each view stays open during a failover of its own: the machines are down, then starting, then back beside their host. */
 const STEPS_MS = [20 * SECOND, 60 * SECOND, 220 * SECOND];
 const hostOf = (turn: number) => 4 - (turn % 4);
-const FAILOVERS = VIEWS.flatMap((_, turn) => {
+const FAILOVERS = SHOWN.flatMap((_, turn) => {
   const loss = powerLoss(`HVNODE0${hostOf(turn)}`, `${65 + 300 * turn}s`);
   return [loss, { ...loss, at: `${180 + 300 * turn}s`, do: 'healFault' }];
 });
@@ -43,7 +47,7 @@ test('given a translated page, then every view, a drill and a talk say during a 
   await inBoth((lab) =>
     lab.runFile(withOrders({ ...sample('reference'), until: '2h' }, ...FAILOVERS), MINUTE),
   );
-  for (const [turn, { name, title }] of VIEWS.entries())
+  for (const [turn, { name, title }] of SHOWN.entries())
     await test.step(title, async () => {
       const hash = name === 'hosts' ? `#/hosts?selected=host:${hostOf(turn)}` : `#/${name}`;
       const show = async ({ page: own }: Lab) => {
@@ -76,14 +80,15 @@ test('given a translated page, then every view, a drill and a talk say during a 
 
   await test.step('a talk', async () => {
     await expectSameAfter(async (lab) => (await Stage.open(lab.page)).choose('A dead node'));
-    for (let beat = 0; beat < 4; beat += 1) await expectSameAfter((lab) => new Stage(lab.page).skip());
+    for (let beat = 0; beat < sampleSize(2, 4); beat += 1)
+      await expectSameAfter((lab) => new Stage(lab.page).skip());
     await inBoth(async (lab) => {
       await lab.page.keyboard.press('Shift');
       await lab.page.getByRole('button', { name: 'Leave the stage' }).click();
     });
   });
 
-  await test.step('a drill, in which a host loses power after 30 minutes', async () => {
+  await weeklyStep('a drill, in which a host loses power after 30 minutes', async () => {
     const title = 'A first day after the move';
     const panelOf = (lab: Lab) => lab.page.getByRole('complementary', { name: title });
     await expectSameAfter((lab) => openDrill(lab.page, title));

@@ -11,6 +11,7 @@ import { vmStatus } from '../../src/domain/machines/vm-status.ts';
 import { fromJson, type Released } from '../../src/worker/testing/stored-database.ts';
 import { Lab } from '../console.ts';
 import { restoreStored } from '../stored.ts';
+import { weeklyCases } from '../weekly.ts';
 
 // The grids draw only the rows that are in sight, and only the columns that have room.
 test.use({ viewport: { width: 2560, height: 1400 } });
@@ -90,7 +91,10 @@ const expectShown = async (lab: Lab, { faults, machines, jobs }: ReturnType<type
   await expect.poll(() => read(lab, 'Jobs', ['Number', 'Status'])).toEqual(jobs);
 };
 
-for (const name of ['a-node-is-evacuated', 'live-migrations-and-redirected-io', 'many-faults-at-once'])
+for (const name of [
+  'many-faults-at-once',
+  ...weeklyCases(['a-node-is-evacuated', 'live-migrations-and-redirected-io']),
+])
   test(`given ${name} as the released version stored it, when the console is opened, then all of it is there and continues`, async ({
     page,
   }) => {

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { tabTo } from '../keys.ts';
 
-test('given a cluster, when it is validated, then the report is read by keyboard, printed, and leads to what it finds', async ({
+test('given a cluster, when it is validated, then the report is read by keyboard, printed, and leads to what it finds @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

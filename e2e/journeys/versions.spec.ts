@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given the reference datacenter, when it is opened on 2025, then a failover says why it is longer, and both versions keep their history', async ({
+test('given the reference datacenter, when it is opened on 2025, then a failover says why it is longer, and both versions keep their history @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 
-test('given a machine of 2008 R2 that runs, when a disk is added, then it is written, attached and shown', async ({
+test('given a machine of 2008 R2 that runs, when a disk is added, then it is written, attached and shown @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

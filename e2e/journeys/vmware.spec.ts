@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 
-test('given an ESX host without credentials, when they are entered, then it is OK, and files can be copied', async ({
+test('given an ESX host without credentials, when they are entered, then it is OK, and files can be copied @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from '@playwright/test';
-import { eachNth } from '../../src/testing/sample-size.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { importWeak } from '../inventories.ts';
 import { analyzed, choosePreset, expectWithinLimits, openFold } from '../plan.ts';
+import { weeklyCases, weeklyStep } from '../weekly.ts';
 
-test('given an imported datacenter, when its risks are watched and it is sent, then it stays as it was', async ({
+test('given an imported datacenter, when its risks are watched and it is sent, then it stays as it was @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);
@@ -80,7 +80,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expectWithinLimits(page, what);
   };
   const others = ['hyperconverged', 'replica', 'vmware-beside-hyper-v', 'four-in-two-sites'] as const;
-  for (const name of [...eachNth(3, others), 'reference'] as const) {
+  for (const name of [...weeklyCases(others), 'reference'] as const) {
     await lab.show('Overview');
     await lab.runFile(sample(name), 1_000);
     await lab.show('Risks');
@@ -114,7 +114,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(tiles.filter({ hasText: 'A switch fails' })).toContainText(/Recovers within 15\ss/);
   });
 
-  await test.step('a price with several caveats keeps the limits', async () => {
+  await weeklyStep('a price with several caveats keeps the limits', async () => {
     await lab.show('Overview');
     await lab.runFile(sample('two-sites'), 1_000);
     await lab.show('Risks');
@@ -123,7 +123,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expectReadable('the loss of a site');
   });
 
-  await test.step('a host that is down is named, and its repair comes first', async () => {
+  await weeklyStep('a host that is down is named, and its repair comes first', async () => {
     await lab.show('Overview');
     await lab.runFile(
       {
@@ -140,7 +140,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
   });
 
-  await test.step('a pool gets a replica site, and new targets outdate no result', async () => {
+  await weeklyStep('a pool gets a replica site, and new targets outdate no result', async () => {
     await lab.show('Overview');
     await lab.runFile(sample('hyperconverged'), 1_000);
     await lab.show('Risks');
@@ -160,7 +160,7 @@ test('given each kind of design, then Risks stays within its limits, and a fix i
     await expect(page.getByText('The datacenter has changed since.')).toBeHidden();
   });
 
-  await test.step('an import', async () => {
+  await weeklyStep('an import', async () => {
     await lab.show('Overview');
     await importWeak(lab);
     await page.getByRole('heading', { name: /Prod/, level: 3 }).waitFor();

@@ -1,5 +1,6 @@
 /** Words are explained where they stand: with the keyboard, the pointer and F1. */
 import { expect, test, type Locator, type Page } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
@@ -72,7 +73,13 @@ test('given a small window, when the words nearest to its edges are clicked, the
   await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
   await lab.runFile(withOrders(sample('reference'), powerLoss('HVNODE02')), 46_000);
-  for (const view of ['Overview', 'Hosts', 'Virtual Machines', 'Storage', 'Validation'] as const) {
+  for (const view of eachNth(3, [
+    'Overview',
+    'Hosts',
+    'Virtual Machines',
+    'Storage',
+    'Validation',
+  ] as const)) {
     await lab.show(view);
     if (view !== 'Overview' && view !== 'Validation') {
       await lab.grid(view).getByRole('row').nth(1).click();

@@ -129,12 +129,12 @@ describe('given a LUN that is gone', () => {
     );
     // Presenting the LUN again loses nothing, so the plan prefers it.
     expect(answer(engine, 'recoveryPlan', {}).stages[0].text).toMatch(/^Present /);
-    const { from } = engine.world.vms[vm].outage!;
+    const { from, frozenUntil } = engine.world.vms[vm].outage!;
     accepted(engine, 'restoreVm', RESTORE);
     engine.runUntil(HOUR);
     const back = eventsOf(engine, 'applicationReady').at(-1)!.at;
     expect(engine.world.vms[vm].lastRestore).toMatchObject({
-      workLostMs: 10 * HOUR + from,
+      workLostMs: 10 * HOUR + frozenUntil!,
       downtimeMs: back - from,
     });
     expect(engine.world.vms[vm].group).not.toBeNull();

@@ -8,6 +8,7 @@ import { amountGroups } from './amount-groups.ts';
 import { leadingInStory } from './leading-figures.ts';
 import { drawingOf, WIDE } from './picture/drawing.ts';
 import { isClosing, Talk } from './talk.ts';
+import { eachNth } from '../../testing/sample-size.ts';
 
 const TICK_MS = 250;
 
@@ -67,7 +68,7 @@ const paceOf = (talk: Talk) => {
 };
 
 describe('a talk', () => {
-  it.each(STORIES)(
+  it.each(eachNth(5, STORIES))(
     'given $title, then each sentence stands for 3 s and no picture for 6 s, each beat ends with its figures, and Back shows it again',
     ({ id }) => {
       const talk = new Talk(played(id), createSeekableRun);

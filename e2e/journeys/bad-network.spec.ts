@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, test as base, type Page } from '@playwright/test';
 import { keyedRandom } from '../../src/engine/kernel/random.ts';
 import type { FileList } from '../../src/protocol/offline-copy.ts';
-import { eachNth } from '../../src/testing/sample-size.ts';
 import { FAULTS, startProxy, writeNextBuild } from '../bad-network.ts';
 import { Lab, type ViewTitle } from '../console.ts';
 import { exceedQuota } from '../stored.ts';
@@ -12,7 +11,9 @@ import { exceedQuota } from '../stored.ts';
 const DIST = process.env.E2E_DIST ?? 'dist';
 const SEED = process.env.SEED ?? 'bad network';
 
-const test = base.extend<{ network: Awaited<ReturnType<typeof startProxy>> }>({
+type Network = Awaited<ReturnType<typeof startProxy>>;
+
+const test = base.extend<{ network: Network }>({
   network: async ({ context }, run) => {
     const errors: string[] = [];
     context.on('weberror', (it) => errors.push(it.error().message));
@@ -23,7 +24,7 @@ const test = base.extend<{ network: Awaited<ReturnType<typeof startProxy>> }>({
   },
 });
 
-const VIEWS = eachNth<ViewTitle>(5, [
+const VIEWS: readonly ViewTitle[] = [
   'Hosts',
   'Virtual Machines',
   'Storage',
@@ -36,7 +37,7 @@ const VIEWS = eachNth<ViewTitle>(5, [
   'Cost',
   'Validation',
   'Overview',
-]);
+];
 
 const filesOf = (dir: string) =>
   (JSON.parse(readFileSync(join(dir, 'files.json'), 'utf8')) as FileList).files.toSorted();
@@ -101,12 +102,41 @@ const reopen = async (page: Page, url: string) => {
 
 const buildOf = async (page: Page) => (await page.locator('html').getAttribute('data-build')) ?? 'first';
 
+/** Room for two copies. Chromium remembers the room for a while, and only a larger write makes it look again. */
+const ROOM = 100_000_000;
+
+/** Sets a quota before the first visit. Returns the last step of a journey, which needs a paused clock. */
+const limitQuota = async (page: Page, network: Network) => {
+  const browser = await page.context().newCDPSession(page);
+  const leaveRoom = (quotaSize: number) =>
+    browser.send('Storage.overrideQuotaForOrigin', { origin: new URL(network.url).origin, quotaSize });
+  await leaveRoom(ROOM);
+  const lab = new Lab(page);
+  return (vm: string) =>
+    test.step('the quota falls below what is used: the copy goes, and the work stays', async () => {
+      network.treat('passed');
+      await lab.copied();
+      await leaveRoom(3_000_000);
+      expect(await exceedQuota(page, ROOM)).toBeDefined();
+      await lab.pauseVm(vm);
+      await expect(lab.statusBar.getByText(/no disk space/)).toBeHidden();
+      expect(await copiedFiles(page)).toEqual([]);
+      const latest = await lab.hash();
+      await reopen(page, network.url);
+      expect(await lab.hash()).toBe(latest);
+      // A copy that does not fit is given up.
+      await lab.copied();
+      expect(await copiedFiles(page)).toEqual([]);
+    });
+};
+
 test('given each known failure of loading, when the network recovers, then the console is whole, and so is its copy', async ({
   page,
   context,
   network,
 }) => {
   const lab = new Lab(page);
+  const lowerQuota = await limitQuota(page, network);
   const failed = (file: RegExp) => network.requests.some((it) => it.fate !== 'passed' && file.test(it.file));
   const isLate = (file: string) => /^(assets\/library-view-|stories\/)/.test(file);
   // On a busy machine, the first two steps last so long that the copy would already have this file.
@@ -195,20 +225,16 @@ test('given each known failure of loading, when the network recovers, then the c
     await manual.getByRole('search').getByRole('link').first().waitFor();
     await manual.close();
   });
+
+  await lab.pause();
+  await lowerQuota('FILE01');
 });
 
-/** Room for two copies. Chromium remembers the room for a while, and only a larger write makes it look again. */
-const ROOM = 100_000_000;
-
-test(`given the random faults of the seed "${SEED}", an update and a small quota, then every view is whole, and nothing stored is lost`, async ({
+test(`given the random faults of the seed "${SEED}", an update and a small quota, then every view is whole, and nothing stored is lost @weekly`, async ({
   page,
-  context,
   network,
 }) => {
-  const browser = await context.newCDPSession(page);
-  const leaveRoom = (quotaSize: number) =>
-    browser.send('Storage.overrideQuotaForOrigin', { origin: new URL(network.url).origin, quotaSize });
-  await leaveRoom(ROOM);
+  const lowerQuota = await limitQuota(page, network);
   const lab = new Lab(page);
   // Keyed by file and attempt, so that the order of requests does not matter.
   const attempts = new Map<string, number>();
@@ -255,19 +281,5 @@ test(`given the random faults of the seed "${SEED}", an update and a small quota
     await expectWhole(lab, VIEWS);
   });
 
-  await test.step('the quota falls below what is used: the copy goes, and the work stays', async () => {
-    network.treat('passed');
-    await lab.copied();
-    await leaveRoom(3_000_000);
-    expect(await exceedQuota(page, ROOM)).toBeDefined();
-    await lab.pauseVm('VM-WEB02');
-    await expect(lab.statusBar.getByText(/no disk space/)).toBeHidden();
-    expect(await copiedFiles(page)).toEqual([]);
-    const latest = await lab.hash();
-    await reopen(page, network.url);
-    expect(await lab.hash()).toBe(latest);
-    // A copy that does not fit is given up.
-    await lab.copied();
-    expect(await copiedFiles(page)).toEqual([]);
-  });
+  await lowerQuota('VM-WEB02');
 });

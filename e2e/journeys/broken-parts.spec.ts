@@ -1,5 +1,6 @@
 /** A part breaks, or the server is gone: everything else keeps working, and the person is told what is missing. */
 import { expect, test, type Page } from '@playwright/test';
+import { eachNth } from '../../src/testing/sample-size.ts';
 import { startProxy } from '../bad-network.ts';
 import { Lab, type ViewTitle } from '../console.ts';
 
@@ -60,7 +61,7 @@ test('given a browser without service workers, when the server is gone, then eve
   const lab = new Lab(page);
   await lab.copied();
   network.close();
-  for (const view of VIEWS) await lab.show(view);
+  for (const view of eachNth(3, VIEWS)) await lab.show(view);
   await lab.quickMigrate('VM-SQL01', 'HVNODE03');
   await lab.killNode('HVNODE02');
   await openDialog(page, 'File', /^Open/);

@@ -6,11 +6,12 @@ import { importWeak } from '../inventories.ts';
 import { choosePreset, compared, expectWithinLimits, openQuestions } from '../plan.ts';
 import { openReport } from '../report.ts';
 import { Stage } from '../stage.ts';
-import { weeklyCases, weeklyStep } from '../weekly.ts';
+import { weeklyStep } from '../weekly.ts';
 
 test('given an outage, then its cost is the same everywhere, and targets lead to a design', async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
   const lab = await Lab.open(page);
   const verdict = page.locator('.planning-headline').getByRole('heading');
 
@@ -35,6 +36,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
     await lab.show('Cost');
     await expect(verdict).toHaveText('How long may your machines be down?');
     await choosePreset(page, 'Standard');
+    await expectWithinLimits(page, 'the reference');
     await expect(page.getByText('Recommended')).toBeVisible();
     const target = page.getByLabel('Downtime allowed if a host or switch fails');
     await target.selectOption('Zero');
@@ -82,7 +84,7 @@ test('given an outage, then its cost is the same everywhere, and targets lead to
   });
 });
 
-test('given any kind of datacenter, then Cost fits one screen, with few words and controls', async ({
+test('given any kind of datacenter, then Cost fits one screen, with few words and controls @weekly', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -102,7 +104,7 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
     'replica',
     'four-in-two-sites',
   ] as const;
-  for (const name of weeklyCases(others)) {
+  for (const name of others) {
     await lab.runFile(sample(name), 1_000);
     await expectFit(name);
   }
@@ -111,17 +113,14 @@ test('given any kind of datacenter, then Cost fits one screen, with few words an
   await expect(page.getByLabel('Already owned')).toBeChecked();
   await expectFit('an import');
 
-  const text = await openQuestions(page).first().locator('b').first().innerText();
-  await test.step('an answer by keyboard keeps the focus', async () => {
+  await test.step('an answer by keyboard keeps the focus, outlasts a reload, and is one Undo', async () => {
+    const text = await openQuestions(page).first().locator('b').first().innerText();
     await openQuestions(page).first().getByRole('button').first().focus();
     await page.keyboard.press('Enter');
     await page.getByRole('progressbar').first().waitFor();
     await compared(page);
     await expect(page.locator('.cost-question').first()).toBeFocused();
     await expect(openQuestions(page).filter({ hasText: text })).toBeHidden();
-  });
-
-  await weeklyStep('it outlasts a reload, and is one Undo', async () => {
     await page.reload();
     await compared(page);
     await expect(openQuestions(page).filter({ hasText: text })).toBeHidden();

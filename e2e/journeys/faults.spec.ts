@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { tabTo } from '../keys.ts';
 
-test('given only a keyboard, when a fault is injected through the form, then it is in effect', async ({
+test('given only a keyboard, when a fault is injected through the form, then it is in effect @weekly', async ({
   page,
 }) => {
   const lab = await Lab.open(page);

@@ -3,7 +3,6 @@ import { expect, test } from '@playwright/test';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { newDatacenter } from '../new-datacenter.ts';
-import { weeklyStep } from '../weekly.ts';
 
 test('given a new user, when three hosts for 40 machines are opened and a host is killed, then its machines come back @weekly', async ({
   page,
@@ -31,7 +30,7 @@ test('given a new user, when three hosts for 40 machines are opened and a host i
   expect(await lab.cell('Virtual Machines', 'VM-SQL01', 'Host')).not.toBe(host);
 });
 
-test('given a small screen and the keyboard alone, when a datacenter is made, then it is opened, kept and can be changed', async ({
+test('given a small screen and the keyboard alone, when a datacenter is made, then it is opened, kept and can be changed @weekly', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -50,14 +49,14 @@ test('given a small screen and the keyboard alone, when a datacenter is made, th
     await expect(page.getByRole('heading', { level: 1, name: 'Keys' })).toBeVisible();
   });
 
-  await weeklyStep('it can be changed', async () => {
+  await test.step('it can be changed', async () => {
     await lab.choose('File', /^Change this datacenter/);
     await expect(page.getByRole('textbox', { name: 'Name' })).toHaveValue('Keys (2)');
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
   });
 
-  await weeklyStep('without any action, it is kept and the sample is not', async () => {
+  await test.step('without any action, it is kept and the sample is not', async () => {
     await lab.openDatacenter('Two nodes on a shared SAS array');
     await lab.choose('File', /^Open/);
     await expect(lab.kept).toHaveText([/^Keys/]);

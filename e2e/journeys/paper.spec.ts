@@ -1,7 +1,6 @@
 /** From a new datacenter to a paper that a director can sign; and Risks and that paper for each kind of design. */
 import { expect, test, type Page } from '@playwright/test';
 import { PRESETS, type PresetName } from '../../src/domain/cost/targets.ts';
-import { eachNth } from '../../src/testing/sample-size.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { newDatacenter } from '../new-datacenter.ts';
@@ -75,8 +74,8 @@ const DESIGNS: [string, () => object, PresetName][] = [
   ['16 hosts', sixteenHosts, 'standard'],
 ];
 
-for (const [what, file, preset] of eachNth(DESIGNS.length, DESIGNS))
-  test(`given ${what} with targets, then the paper has two pages, and Risks keeps its limits`, async ({
+for (const [what, file, preset] of DESIGNS)
+  test(`given ${what} with targets, then the paper has two pages, and Risks keeps its limits @weekly`, async ({
     page,
   }) => {
     test.slow(file === sixteenHosts);
@@ -120,6 +119,7 @@ test('given a dropped export, then its proposal is printed with 7 clicks, one fo
     addEventListener('pointerdown', () => (clicks += 1), true);
     window.print = () => void (document.documentElement.dataset.printedAfter = String(clicks));
   });
+  await page.setViewportSize({ width: 1280, height: 720 });
   await Lab.open(page);
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   for (const [i, sheet] of ['vInfo', 'vHost'].entries()) {
@@ -135,8 +135,12 @@ test('given a dropped export, then its proposal is printed with 7 clicks, one fo
   await click('Try again');
   await choosePreset(page, 'Standard');
   await page.getByRole('heading', { name: /^So far, .*: \$[\d,]+ for three years/ }).waitFor();
+  await expectWithinLimits(page, 'an import with questions');
   let answers = 0;
-  for (; await openQuestions(page).first().isVisible(); answers += 1) await answerNext(page);
+  for (; await openQuestions(page).first().isVisible(); answers += 1) {
+    await answerNext(page);
+    if (answers === 0) await expect(page.locator('.cost-question').first()).toBeFocused();
+  }
   expect(answers).toBeLessThanOrEqual(6);
   await expect(page.getByText('Recommended')).toBeVisible();
   const paper = await openPaper(page);

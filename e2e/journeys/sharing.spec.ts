@@ -25,7 +25,9 @@ test('given a shared datacenter, when its file is opened, then it has that state
   await asRecipient(browser, path, async ({ page: there, lab: theirs }) => {
     await theirs.clock.waitFor();
     await expect(there.getByRole('heading', { level: 1 })).toHaveText(MARKUP);
-    expect(await sharedIn(await shareDatacenter(theirs))).toEqual(await sharedIn(path));
+    await weeklyStep('it is shared in turn', async () => {
+      expect(await sharedIn(await shareDatacenter(theirs))).toEqual(await sharedIn(path));
+    });
     await expect(theirs.healthyHosts).toHaveCount(1);
     await theirs.killNode('NODE2');
     await there.reload();

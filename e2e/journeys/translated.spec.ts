@@ -78,10 +78,9 @@ test('given a translated page, then every view, a drill and a talk say during a 
     await inBoth((lab) => lab.page.keyboard.press('Alt+p'));
   });
 
-  await test.step('a talk', async () => {
+  await weeklyStep('a talk', async () => {
     await expectSameAfter(async (lab) => (await Stage.open(lab.page)).choose('A dead node'));
-    for (let beat = 0; beat < sampleSize(2, 4); beat += 1)
-      await expectSameAfter((lab) => new Stage(lab.page).skip());
+    for (let beat = 0; beat < 4; beat += 1) await expectSameAfter((lab) => new Stage(lab.page).skip());
     await inBoth(async (lab) => {
       await lab.page.keyboard.press('Shift');
       await lab.page.getByRole('button', { name: 'Leave the stage' }).click();

@@ -1,25 +1,19 @@
 /** After an update the console opens what a released version stored in the browser: nothing of it is lost. */
 import { expect, test } from '@playwright/test';
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import { isProblem, type Diagnosis } from '../../src/domain/diagnosis.ts';
 import { FAULT_CATALOGUE, type Fault } from '../../src/domain/faults.ts';
 import type { Group } from '../../src/domain/records/groups.ts';
 import type { Job } from '../../src/domain/records/management.ts';
 import type { Vm } from '../../src/domain/records/virtual-machines.ts';
 import { vmStatus } from '../../src/domain/machines/vm-status.ts';
-import { fromJson, type Released } from '../../src/worker/testing/stored-database.ts';
+import { readReleased } from '../../src/testing/released.ts';
+import type { Released } from '../../src/worker/testing/stored-database.ts';
 import { Lab } from '../console.ts';
 import { restoreStored } from '../stored.ts';
 import { weeklyCases } from '../weekly.ts';
 
 // The grids draw only the rows that are in sight, and only the columns that have room.
 test.use({ viewport: { width: 2560, height: 1400 } });
-
-const STORED = new URL('../../released/7ff4477/stored/', import.meta.url);
-
-const readFixture = (name: string) =>
-  fromJson(gunzipSync(readFileSync(new URL(`${name}.json.gz`, STORED))).toString()) as Released;
 
 const named = (things: unknown[]) =>
   new Map((things as { id: string; name: string }[]).map(({ id, name }) => [id, name]));
@@ -91,14 +85,11 @@ const expectShown = async (lab: Lab, { faults, machines, jobs }: ReturnType<type
   await expect.poll(() => read(lab, 'Jobs', ['Number', 'Status'])).toEqual(jobs);
 };
 
-for (const name of [
-  'many-faults-at-once',
-  ...weeklyCases(['a-node-is-evacuated', 'live-migrations-and-redirected-io']),
-])
+for (const name of ['many-faults-at-once', ...weeklyCases(['a-node-is-evacuated'])])
   test(`given ${name} as the released version stored it, when the console is opened, then all of it is there and continues`, async ({
     page,
   }) => {
-    const released = readFixture(name);
+    const released = readReleased(`world-11/${name}.json.gz`);
     await restoreStored(page, released.database);
     const lab = await Lab.open(page);
     await expectShown(lab, expectedOf(released, await lab.read<Diagnosis>('/diagnosis')));

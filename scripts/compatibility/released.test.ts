@@ -1,29 +1,43 @@
-/** The datacenter files and stories that were written for released versions still open. */
-import { describe, expect, it } from 'vitest';
+/** Each of today's formats has a sample, and the samples of datacenter files and stories open. */
+import { expect, it } from 'vitest';
+import { AGENDA_FORMAT } from '../../src/domain/learn/agenda.ts';
+import { DRILL_FORMATS } from '../../src/domain/learn/earlier-formats.ts';
+import { PROGRESS_FORMAT } from '../../src/domain/learn/progress.ts';
+import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../src/domain/learn/result.ts';
+import { WORLD_VERSION } from '../../src/engine/kernel/world.ts';
 import { readStory, withDatacenter } from '../../src/learn/story/read.ts';
+import { STORY_FORMAT } from '../../src/scenario/file-kind.ts';
 import { parseScenarioText } from '../../src/scenario/parse.ts';
-import { readCopy, releasesWith } from './released.ts';
+import { folderOfFormat, samplesIn, sampleText } from '../../src/testing/released.ts';
 
-describe.each(releasesWith('datacenters'))('given the datacenter files in released/%s', (folder) => {
-  it('when they are opened, then none is refused', () => {
-    const files = Object.entries(readCopy(folder, 'datacenters'));
-    const refused = files.flatMap(([path, text]) => {
-      const read = parseScenarioText(text);
-      return read.ok ? [] : read.problems.map(({ field, reason }) => `${path}, ${field}: ${reason}`);
-    });
-    expect(files).not.toEqual([]);
-    expect(refused).toEqual([]);
-  });
+const FORMATS = [
+  ...DRILL_FORMATS,
+  RESULT_FORMAT,
+  HAND_IN_FORMAT,
+  AGENDA_FORMAT,
+  PROGRESS_FORMAT,
+  STORY_FORMAT,
+];
+
+it.each(FORMATS)('given the format %s, then its folder has a sample of it', (format) => {
+  const samples = samplesIn(folderOfFormat(format)).map((path): unknown => JSON.parse(sampleText(path)));
+  expect(samples).toContainEqual(expect.objectContaining({ format }));
 });
 
-describe.each(releasesWith('stories'))('given the stories in released/%s', (folder) => {
-  it.each(Object.entries(readCopy(folder, 'stories')))(
-    'when %s is opened, then it is accepted',
-    (_, files) => {
-      const read = readStory(JSON.parse(files.story));
-      expect(read.ok ? withDatacenter(read.story, JSON.parse(files.datacenter)) : read).toMatchObject({
-        ok: true,
-      });
-    },
-  );
+it("given today's WORLD_VERSION, then its folder has a sample that it saved", () => {
+  const [path] = samplesIn(`world-${WORLD_VERSION}`);
+  expect(JSON.parse(sampleText(path))).toMatchObject({ saved: { version: WORLD_VERSION } });
 });
+
+it.each(samplesIn('datacenter-*'))('given %s, when it is opened, then it is accepted', (path) => {
+  expect(parseScenarioText(sampleText(path))).toMatchObject({ ok: true });
+});
+
+it.each(samplesIn('story-*').filter((path) => path.endsWith('/story.json.gz')))(
+  'given %s, when it is opened with its datacenter, then it is accepted',
+  (path) => {
+    const datacenter: unknown = JSON.parse(sampleText(path.replace('/story.json', '/datacenter.json')));
+    const read = readStory(JSON.parse(sampleText(path)));
+    expect(read.ok ? withDatacenter(read.story, datacenter) : read).toMatchObject({ ok: true });
+  },
+);

@@ -11,7 +11,7 @@ import { askFiles } from '../replay/files/file-worker.ts';
 import { savedFile } from '../replay/files/to-saved-file.ts';
 import { drillFrom } from '../learn/drill/testing/drills.ts';
 import { askTrainer } from '../learn/trainer/ask.ts';
-import { releasedProfiles } from '../worker/testing/released.ts';
+import { readProfile, samplesIn } from '../testing/released.ts';
 import { restoreDatabase } from '../worker/testing/stored-database.ts';
 import { createProfile } from './datacenters/testing/browser.ts';
 import { createParkedStore } from './learn/parked-datacenter.ts';
@@ -28,7 +28,8 @@ const machinesIn = async (bytes: Blob | null | undefined) => {
   return (await lab.json<{ items: unknown[] }>('GET /vms')).items;
 };
 
-describe.each(releasedProfiles())('given a browser in which %s was used', (_, stored) => {
+describe.each(samplesIn('profile-*'))('given a browser with %s', (path) => {
+  const stored = readProfile(path);
   let profile: ReturnType<typeof createProfile>;
 
   beforeEach(async () => {

@@ -78,7 +78,7 @@ export type ScenarioHost = {
   os?: ClusterOs;
   /** Left out: it runs Hyper-V. */
   esx?: EsxSettings;
-  /** Left out: Enterprise, as it was released. */
+  /** Left out: Enterprise. */
   edition?: Edition;
   processorUpdate?: boolean;
   logo?: boolean;

@@ -11,20 +11,19 @@ import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ACTION_GENERATORS } from '../engine/testing/random-actions.ts';
 import { answer as askFiles } from '../replay/files/answer.ts';
 import { savedFile } from '../replay/files/to-saved-file.ts';
-import { IS_THOROUGH } from '../testing/sample-size.ts';
+import { eachNth } from '../testing/sample-size.ts';
 import { createJournal } from './persistence/idb-journal.ts';
 import { parts } from './testing/parts.ts';
-import { readReleased, storedSamples } from './testing/released.ts';
+import { readReleased, samplesIn } from '../testing/released.ts';
 import { restoreDatabase, type Released } from './testing/stored-database.ts';
 
-const samples = new Map(storedSamples().map((file) => [file, readReleased(file)]));
+const samples = new Map(samplesIn('world-*').map((file) => [file, readReleased(file)]));
 const files = [...samples.keys()];
 const sampleIn = (file: string): Released => samples.get(file)!;
 afterAll(() => samples.clear());
 
-const releaseOf = (file: string): string => file.split('/')[0];
-/** Every sample is opened. As a rule, only the first of each release is played on. */
-const playedOn = files.filter((file, i) => IS_THOROUGH || releaseOf(file) !== releaseOf(files[i - 1] ?? ''));
+/** Every sample is opened. As a rule, every third is played on. */
+const playedOn = eachNth(3, files);
 
 /** The management API on a browser's database as the released version left it, and what that version showed. */
 const open = async (file: string) => {

@@ -4,15 +4,13 @@ import { buildReport } from '../../analysis/what-if/report/report.ts';
 import { finished } from '../../analysis/what-if/testing/histories.ts';
 import { createJournal } from '../../worker/persistence/idb-journal.ts';
 import { createLab } from '../../worker/testing/lab.ts';
-import { readReleased, storedSamples } from '../../worker/testing/released.ts';
+import { readReleased, samplesIn } from '../../testing/released.ts';
 import { restoreDatabase } from '../../worker/testing/stored-database.ts';
 import type { IncomingSource } from './datacenter-files.ts';
 import { createProfile, found, openTab } from './testing/browser.ts';
 
-/** Every release has these two. `SAMPLES=.` takes all, some of which other rules make unfit for a link. */
-const samples = storedSamples().filter((path) =>
-  new RegExp(process.env.SAMPLES ?? 'a-node-is-evacuated|quorum-is-forced').test(path),
-);
+/** Corrected rules play some of the other samples differently, which makes them unfit for a link. */
+const samples = samplesIn('world-*').filter((path) => /a-node-is-evacuated|quorum-is-forced/.test(path));
 
 afterEach(() => vi.unstubAllGlobals());
 

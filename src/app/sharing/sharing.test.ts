@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { afterEach, expect, it, vi } from 'vitest';
-import { readCopy, releasesWith } from '../../../scripts/compatibility/released.ts';
+import { sampleText } from '../../testing/released.ts';
 import { COURSE } from '../../domain/learn/course.ts';
 import { MINUTE } from '../../domain/units.ts';
 import { loadMoney } from '../../features/present/saved-amounts.ts';
@@ -136,8 +136,9 @@ it('given an agenda of all lessons and drills, then all of them arrive', async (
   expect(course).toEqual({ title: 'An afternoon', items, isSingleDrill: false });
 });
 
-it.each(releasesWith('shared-contents'))('given what %s shared, then each kind opens', async (release) => {
-  const { datacenter, story, drill, agenda } = readCopy(release, 'shared-contents');
+it('given what an earlier version shared, then each kind opens', async () => {
+  const kinds = ['datacenter', 'story', 'drill', 'agenda'];
+  const [datacenter, story, drill, agenda] = kinds.map((kind) => sampleText(`shared-1/${kind}.txt.gz`));
   const { actions } = await stateOf(await arrive(datacenter));
   expect(actions.map(({ name }) => name)).toContain('forceQuorum');
   expect((await (await openStory(story)).whole).beats.length).toBeGreaterThan(1);

@@ -1,6 +1,14 @@
 /**
  * Migrations of older stored versions that completing records cannot handle: fields with a different name or meaning,
- * and renamed rules in pending entries. Added fields need nothing here.
+ * and renamed rules in pending entries. An added field needs nothing here, but its absence must keep the meaning that it
+ * had in the versions that lack it:
+ *
+ * - `gesture` of an action (before 22): it is an Undo of its own.
+ * - `configurationVersion` of a virtual machine (before 27): that of its host.
+ * - `sizedFor` of the money (before 29): the default company is not scaled.
+ * - `number` of a backup (before 38): it is the first.
+ * - `votes` of a guest cluster (before 41): every vote counts, until the next event of a node.
+ * - `namesInFiles` of an import (before 42): no name is known to be real, so no script may use one.
  */
 import { guestSubnets } from '../../domain/hosts/adapters.ts';
 import { offersAllOf } from '../../domain/hosts/processors.ts';

@@ -2,11 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
-import { readCopy, releasesWith } from '../../../scripts/compatibility/released.ts';
+import { samplesIn, sampleText } from '../../testing/released.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
 import { DRILL_FORMATS } from '../../domain/learn/earlier-formats.ts';
 import { changed } from '../../scenario/testing/small-file.ts';
-import { eachNth } from '../../testing/sample-size.ts';
 import { neutralDrill } from '../trainer/neutral-drill.ts';
 import { judge } from './judge.ts';
 import { playSolution } from './play.ts';
@@ -14,10 +13,6 @@ import { bundledDrill, drillFrom, fixedDrillJson } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';
 
 type Sample = { format: string; title: string; checks: { optional?: boolean }[] };
-
-const SAMPLES = [
-  ...new Set(releasesWith('drills').flatMap((one) => Object.values(readCopy(one, 'drills')))),
-].map((text) => JSON.parse(text) as Sample);
 
 const fitsSchema = new Ajv2020({ strict: false, validateFormats: false }).compile(
   JSON.parse(readFileSync('public/schema/drill.schema.json', 'utf8')) as object,
@@ -43,31 +38,25 @@ it.each(DRILL_FORMATS)(
   },
 );
 
-describe.each([...Map.groupBy(SAMPLES, ({ format }) => format)])(
-  'given the released drills of %s',
-  (format, files) => {
-    it('when they are read, then the schema accepts them, and no check has become essential or optional', () => {
-      for (const file of files) {
-        expect([file.title, fitsSchema(file)]).toEqual([file.title, true]);
-        expect(essentialsOf(drillFrom(file))).toEqual(
-          file.checks.map(({ optional }) => hasEssentials(format) && !optional),
-        );
-      }
-    });
+describe.each(samplesIn('drill-*'))('given %s', (path) => {
+  const file = JSON.parse(sampleText(path)) as Sample;
 
-    it.each(eachNth(8, files))(
-      "when $title is played by today's rules, then its solutions earn 100, and its alternatives pass",
-      (file) => {
-        const drill = drillFrom(file);
-        for (const [variant, { alternatives = [] }] of drill.variants.entries()) {
-          expect(drillVerdictOf(drill, playSolution(drill, variant)).score).toBe(100);
-          for (const way of alternatives)
-            expect(drillVerdictOf(drill, playSolution(drill, variant, way))).toMatchObject({ passed: true });
-        }
-      },
+  it('when it is read, then the schema accepts it, and no check has become essential or optional', () => {
+    expect(fitsSchema(file)).toBe(true);
+    expect(essentialsOf(drillFrom(file))).toEqual(
+      file.checks.map(({ optional }) => hasEssentials(file.format) && !optional),
     );
-  },
-);
+  });
+
+  it("when it is played by today's rules, then its solutions earn 100, and its alternatives pass", () => {
+    const drill = drillFrom(file);
+    for (const [variant, { alternatives = [] }] of drill.variants.entries()) {
+      expect(drillVerdictOf(drill, playSolution(drill, variant)).score).toBe(100);
+      for (const way of alternatives)
+        expect(drillVerdictOf(drill, playSolution(drill, variant, way))).toMatchObject({ passed: true });
+    }
+  });
+});
 
 describe('given one drill in the first format', () => {
   const today = fixedDrillJson('sql-is-unreachable') as Sample;

@@ -74,7 +74,7 @@ export type Released = {
   shown: Shown;
   /** What that version showed of the second branch, if there is one. */
   waiting?: Shown;
-  /** The file that *Save* writes. Release 7ff4477 could not save. */
+  /** The file that *Save* writes. Version 11 could not save. */
   saved?: object;
   /** The part after the app's address in *Copy link*, and in the report's replay link. */
   links?: { present: string; incident?: string };

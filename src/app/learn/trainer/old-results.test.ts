@@ -1,7 +1,7 @@
 /** What learners and trainers saved with earlier versions opens whole, and an old score never counts as verified. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { readCopy, releasesWith } from '../../../../scripts/compatibility/released.ts';
+import { sampleText } from '../../../testing/released.ts';
 import { mergedAgenda, type SavedAgenda, type SavedAttempt } from '../../../domain/learn/agenda.ts';
 import { summaryOf } from '../../../domain/learn/class-grid.ts';
 import { readProgress } from '../../../domain/learn/progress.ts';
@@ -41,8 +41,11 @@ const rows = async () => (await resultsDesk.list()).rows;
 const outcomes = async () => (await rows()).map(({ check }) => check.outcome);
 const OPENED: unknown = expect.stringMatching(/^(verified|recorded)$/);
 
-describe.each(releasesWith('learner-files'))('given the files that a learner saved with %s', (release) => {
-  const files = readCopy(release, 'learner-files');
+describe('given the files that a learner saved with an earlier version', () => {
+  const files = {
+    result: sampleText('result-1/result.json.gz'),
+    progress: sampleText('progress-1/progress.json.gz'),
+  };
 
   it('when the result is added, then it is whole, and is verified or keeps its recorded score', async () => {
     const result = JSON.parse(files.result) as DrillResult;
@@ -66,22 +69,18 @@ describe.each(releasesWith('learner-files'))('given the files that a learner sav
   });
 });
 
-it.each(releasesWith('class-files'))(
-  'given the files of a class that used %s, when they are added, then the agenda and all results are whole',
-  async (release) => {
-    const files = readCopy(release, 'class-files');
-    const agenda = JSON.parse(files.agenda) as { title: string; items: unknown[] };
-    const handIn = JSON.parse(files.handIn) as HandIn;
-    const items = agenda.items.map((item) => (typeof item === 'string' ? item : drillFrom(item).identity));
-    expect(readAgenda(agenda)).toMatchObject({ title: agenda.title, items });
+it('given the files of a class that used an earlier version, when they are added, then the agenda and all results are whole', async () => {
+  const agenda = JSON.parse(sampleText('agenda-1/agenda.json.gz')) as { title: string; items: unknown[] };
+  const handIn = JSON.parse(sampleText('result-2/hand-in.json.gz')) as HandIn;
+  const items = agenda.items.map((item) => (typeof item === 'string' ? item : drillFrom(item).identity));
+  expect(readAgenda(agenda)).toMatchObject({ title: agenda.title, items });
 
-    await add(agenda, handIn);
-    expect((await rows()).toSorted((a, b) => a.id - b.id)).toMatchObject(
-      handIn.results.map((result) => ({ result, check: { outcome: OPENED } })),
-    );
-    expect((await resultsDesk.list()).grid.learners).toMatchObject([{ handIns: [{ items: handIn.items }] }]);
-  },
-);
+  await add(agenda, handIn);
+  expect((await rows()).toSorted((a, b) => a.id - b.id)).toMatchObject(
+    handIn.results.map((result) => ({ result, check: { outcome: OPENED } })),
+  );
+  expect((await resultsDesk.list()).grid.learners).toMatchObject([{ handIns: [{ items: handIn.items }] }]);
+});
 
 const BUNDLED = drillJson('sql-is-unreachable');
 const OLD_FORMAT = {

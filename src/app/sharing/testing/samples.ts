@@ -3,9 +3,7 @@ import { AGENDA_FORMAT } from '../../../domain/learn/agenda.ts';
 import { drillJson } from '../../../learn/drill/testing/drills.ts';
 import { packedStory } from '../../../learn/story/pack.ts';
 import { datacentersOf, fileOf } from '../../../learn/story/testing/files.ts';
-import { writeBytes } from '../../../replay/files/file-bytes.ts';
-import { writeShared, type SharedContent } from '../../../replay/files/shared-file.ts';
-import { readReleased } from '../../../worker/testing/released.ts';
+import type { SharedContent } from '../../../replay/files/shared-file.ts';
 
 const contentOf = (kind: SharedContent['kind'], file: object): SharedContent => ({
   kind,
@@ -23,15 +21,3 @@ export const sharedDrill = (id: string): SharedContent => contentOf('drill', dri
 
 export const sharedAgenda = (items: (string | object)[]): SharedContent =>
   contentOf('agenda', { format: AGENDA_FORMAT, title: 'An afternoon', items });
-
-/** Returns one content of each kind. The datacenter is one that this release has stored. */
-export const sharedContents = async (release: string): Promise<Record<SharedContent['kind'], string>> => {
-  const { saved } = readReleased(`${release}/stored/quorum-is-forced.json.gz`);
-  const agenda = sharedAgenda(['why-quorum', { ...drillJson('empty-a-host'), title: 'Our drill' }]);
-  return {
-    datacenter: await writeShared({ kind: 'datacenter', title: 'Forced', file: await writeBytes(saved!) }),
-    story: await writeShared(sharedStory('a-dead-node')),
-    drill: await writeShared(sharedDrill('empty-a-host')),
-    agenda: await writeShared({ ...agenda, isPackage: true }),
-  };
-};

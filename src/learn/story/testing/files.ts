@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gunzipSync } from 'node:zlib';
 import type { PlayedStory, PresenterMoney } from '../../../domain/replay/story.ts';
+import { sampleText } from '../../../testing/released.ts';
 import { openStory } from '../open.ts';
 import { once } from '../../../testing/once.ts';
 
@@ -36,7 +36,6 @@ export const played = (id: string, money?: PresenterMoney): PlayedStory =>
  * not.
  */
 export const playedAsReleased = (id: string, money?: PresenterMoney): PlayedStory => {
-  const all = gunzipSync(readFileSync(join(FOLDER, '../../released/e63c607c/stories.json.gz'))).toString();
-  const { story, datacenter } = (JSON.parse(all) as Record<string, Record<string, string>>)[id];
-  return storyIn(openStory(JSON.parse(story), JSON.parse(datacenter), money));
+  const read = (name: string): unknown => JSON.parse(sampleText(`story-1/${id}/${name}.json.gz`));
+  return storyIn(openStory(read('story'), read('datacenter'), money));
 };

@@ -17,7 +17,6 @@ import { refusalSchema } from './answers.ts';
 import { faultSchema } from './management.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
-import { UPGRADE_ACTIONS } from '../../domain/actions/upgrades.ts';
 
 const MAX_PAIRS = 100_000;
 const IDS = /^[a-zA-Z]+:\d{1,9}(-\d{1,9})?$/;
@@ -25,18 +24,12 @@ const OFFER =
   'an action and its objects, such as "startVm vm:1-5,vm:9" or "quickMigrate vm:1 host:2", or injectFault and a fault in JSON';
 
 const RANGES = String.raw`[a-zA-Z]+:\d{1,9}(-\d{1,9})?(,[a-zA-Z]+:\d{1,9}(-\d{1,9})?)*`;
-const isUpgrade = (name: string): boolean => name in UPGRADE_ACTIONS;
-const released = (names: readonly string[]): string => names.filter((name) => !isUpgrade(name)).join('|');
 const DIRECT_ACTIONS = ACTION_NAMES.filter(isDirect);
 /**
  * The pattern of an offer in the OpenAPI document. It cannot check the order and size of ranges, or the fields of a
- * fault. Later actions are a further alternative, because a released pattern may only be appended to.
+ * fault.
  */
-const PATTERN = [
-  `^(injectFault |(${released(DIRECT_ACTIONS)}) ${RANGES}$|(${released(FORM_ACTIONS)}) ${RANGES}( ${RANGES})?$)`,
-  `^(${[...DIRECT_ACTIONS, ...FORM_ACTIONS].filter(isUpgrade).join('|')}) ${RANGES}$`,
-  '^choices ',
-].join('|');
+const PATTERN = `^(injectFault |choices |(${DIRECT_ACTIONS.join('|')}) ${RANGES}$|(${FORM_ACTIONS.join('|')}) ${RANGES}( ${RANGES})?$)`;
 
 const isForm = (action: string): boolean => FORM_ACTIONS.some((name) => name === action);
 

@@ -35,7 +35,7 @@ export const playEngine = (engine: Engine, size: Size, simulatedMs: SimMs, rates
   const before = { seq: world.nextSeq, fact: world.nextFact };
   const count = { migrations: 0, migrationMs: 0, failovers: 0, refused: 0 };
   const takeFrame = () => {
-    for (const { kind, ids, data } of engine.takeChanges().facts) {
+    for (const { kind, ids, data } of engine.takeChanges().events) {
       if (kind === 'groupTakenOver' && world.groups[ids.group!].kind === 'vm') count.failovers += 1;
       if (kind !== 'migrationCompleted') continue;
       count.migrations += 1;

@@ -38,7 +38,7 @@ const questionsAbout = (world: World): { [N in WorldQueryName]: QueryArgs<N> } =
   // Large collections are asked for packed.
   entities: { kind: 'clusters' },
   packedEntities: { kind: 'vms' },
-  facts: { limit: 200, text: 'nowhere' },
+  events: { limit: 200, text: 'nowhere' },
   outages: {},
   incidents: {},
   currentIncident: {},

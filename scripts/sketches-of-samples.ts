@@ -20,7 +20,7 @@ const sketchIn = (file: string): SketchData => {
     full: true,
     at: 0,
     transport: { mode: 'paused', speed: 1, reached: 0 },
-    facts: [],
+    events: [],
     datacenter: null,
   });
   return sketchOf(store.getState());

@@ -21,9 +21,9 @@ type Part = { from: number; stepMs: number; shownMs: number };
 
 const partsOf = (): Part[] => {
   const reel = createSeekableRun(scenarioIn({ orders: [], ...FILE }), null);
-  const { facts } = reel.frameAt(300_000);
+  const { events } = reel.frameAt(300_000);
   const working = reel.work().wait!.to!;
-  const times = (name: SimEventName) => facts.filter(({ kind }) => kind === name).map(({ at }) => at);
+  const times = (name: SimEventName) => events.filter(({ kind }) => kind === name).map(({ at }) => at);
   const [died, moved, back] = [
     times('vmDied')[0],
     times('groupOwnerChanged')[0],

@@ -52,6 +52,6 @@ test('given the timeline of outages, then the keyboard and a click go to an inst
   await time.press('Enter');
   await expect.poll(() => lab.seconds()).toBe(8 * 3_600 + 60);
   await expect(time).toBeFocused();
-  await page.locator('.chronicle-front').click();
+  await page.locator('.outage-chart-front').click();
   await expect.poll(() => lab.seconds()).toBeCloseTo(8 * 3_600 + 120, -1);
 });

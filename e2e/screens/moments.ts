@@ -35,8 +35,8 @@ const inLongestGap = (instants: number[]): number => {
  * any gets a second one.
  */
 export const momentsBetween = (scenario: Scenario, ends: number[], count: number): number[] => {
-  const { facts } = createSeekableRun(scenario, null).frameAt(ends.at(-1)!);
-  const kinds = UNDER_WAY.map((find) => facts.flatMap((fact, i) => find(fact, facts.slice(i))));
+  const { events } = createSeekableRun(scenario, null).frameAt(ends.at(-1)!);
+  const kinds = UNDER_WAY.map((find) => events.flatMap((fact, i) => find(fact, events.slice(i))));
   const periods = ends.slice(1).map((to, i) => {
     const isInside = (at: number) => at > ends[i] + APART_MS && at < to - APART_MS;
     return kinds.flatMap((all) => all.find(isInside) ?? []);

@@ -117,8 +117,8 @@ const lab = {
 const reads = {
   events: async ({ ask, query }) => {
     const { sort, q: text, ...filter } = query;
-    const found = await ask('facts', { ...filter, text, oldestFirst: sort === 'at' });
-    return { body: { items: found.facts, total: null, next: found.next } };
+    const found = await ask('events', { ...filter, text, oldestFirst: sort === 'at' });
+    return { body: { items: found.events, total: null, next: found.next } };
   },
   outages: async ({ ask, query: { vm, since, ...query } }) => {
     const found = await ask('outages', { vm, since });

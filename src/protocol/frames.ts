@@ -112,7 +112,7 @@ export type Frame = Partial<Viewpoint> & {
   patched?: Patched;
   removed: Removed;
   /** New events, oldest first; in a full frame the newest `MAX_MIRRORED_EVENTS`. */
-  facts: SimEvent[];
+  events: SimEvent[];
   /** In full frames only, if a node was evicted. */
   evicted?: NodeAndHost[];
   /** The names of the objects that this frame removes; in a full frame, of all removed objects that are still known. */

@@ -209,10 +209,10 @@ type BasicQueries = {
   entities: { args: { kind: Kind }; answer: EntityOf<Kind>[] };
   packedEntities: { args: { kind: Kind }; answer: PackedItem[] };
   /** Events between two others (exclusive), newest first by default. */
-  facts: {
+  events: {
     args: EventFilter & { before?: SimEventId; after?: SimEventId; oldestFirst?: boolean; limit: number };
-    /** `facts` are the events. The next page continues after the event `next`, which is null on the last page. */
-    answer: { facts: SimEvent[]; more: boolean; next: SimEventId | null };
+    /** The next page continues after the event `next`, which is null on the last page. */
+    answer: { events: SimEvent[]; more: boolean; next: SimEventId | null };
   };
   /** Outages of one or all virtual machines; with `since`, those that lasted until then or later. */
   outages: {

@@ -183,10 +183,10 @@ describe('removal', () => {
 
   it('given another run, when its full frame comes, then nothing of the old one is kept, though ids are the same', () => {
     const { store } = filled();
-    applyFrame(store, frame(2, { facts: [event(1), event(2)] }));
+    applyFrame(store, frame(2, { events: [event(1), event(2)] }));
     const before = contents(store);
     applyFrame(store, full(3, smallEngine(), 2));
-    expect(store.getState()).toMatchObject({ facts: [], datacenter: { run: 2 } });
+    expect(store.getState()).toMatchObject({ events: [], datacenter: { run: 2 } });
     for (const [id, vm] of before.vms!) {
       const after = store.getState().tables.vms.get(id as never);
       expect(after).toEqual(vm);
@@ -196,15 +196,15 @@ describe('removal', () => {
 });
 
 describe('events', () => {
-  const ids = (store: DatacenterStore) => store.getState().facts.map(({ id }) => id);
+  const ids = (store: DatacenterStore) => store.getState().events.map(({ id }) => id);
 
   it('given new events, when frames come, then they are listed newest last, each once', () => {
     const { store } = filled();
-    applyFrame(store, frame(2, { facts: [event(1), event(2)] }));
-    const before = store.getState().facts;
+    applyFrame(store, frame(2, { events: [event(1), event(2)] }));
+    const before = store.getState().events;
     applyFrame(store, frame(3));
-    expect(store.getState().facts).toBe(before);
-    applyFrame(store, frame(4, { facts: [event(2), event(3)] }));
+    expect(store.getState().events).toBe(before);
+    applyFrame(store, frame(4, { events: [event(2), event(3)] }));
     expect(ids(store)).toEqual([1, 2, 3]);
   });
 
@@ -212,14 +212,14 @@ describe('events', () => {
     const { store } = filled();
     const many = Array.from({ length: MAX_MIRRORED_EVENTS + 5 }, (_, i) => i + 1);
     const one = event(1);
-    applyFrame(store, frame(2, { facts: many.map((id) => ({ ...one, id })) }));
+    applyFrame(store, frame(2, { events: many.map((id) => ({ ...one, id })) }));
     expect(ids(store)).toEqual(many.slice(5));
   });
 
   it('given a full frame, when it comes, then its events replace what was held', () => {
     const { store, engine } = filled();
-    applyFrame(store, frame(2, { facts: [event(8), event(9)] }));
-    applyFrame(store, { ...full(3, engine), facts: [event(5)] });
+    applyFrame(store, frame(2, { events: [event(8), event(9)] }));
+    applyFrame(store, { ...full(3, engine), events: [event(5)] });
     expect(ids(store)).toEqual([5]);
   });
 });

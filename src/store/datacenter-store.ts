@@ -48,7 +48,7 @@ export type DatacenterState = Viewpoint & {
   /** Whether the datacenter or its history has real names or entered money. */
   isPrivate: boolean;
   /** The latest events, newest last. */
-  facts: readonly SimEvent[];
+  events: readonly SimEvent[];
   /** This object, each table and each record keep their identity until they change. */
   tables: Tables;
   /** Grows with every change of a table, for caches that compare plain data. */
@@ -89,7 +89,7 @@ export const createDatacenterStore = (): DatacenterStore =>
     impact: null,
     planned: [],
     exercise: null,
-    facts: [],
+    events: [],
     isRedacted: false,
     isPrivate: false,
     // `fromEntries` loses the type of each kind's table.

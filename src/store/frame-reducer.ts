@@ -85,10 +85,10 @@ const applyTables = (state: DatacenterState, frame: Frame): TableParts => {
 };
 
 const applyEvents = (known: readonly SimEvent[], frame: Frame): readonly SimEvent[] => {
-  if (frame.full) return frame.facts.slice(-MAX_MIRRORED_EVENTS);
+  if (frame.full) return frame.events.slice(-MAX_MIRRORED_EVENTS);
   const last = known.at(-1)?.id ?? 0;
   // A full frame may have been ahead of the delta that follows it.
-  const fresh = frame.facts.filter(({ id }) => id > last);
+  const fresh = frame.events.filter(({ id }) => id > last);
   return fresh.length === 0 ? known : [...known, ...fresh].slice(-MAX_MIRRORED_EVENTS);
 };
 
@@ -129,7 +129,7 @@ export const reduceFrame = (state: DatacenterState, frame: Frame): DatacenterSta
     at: frame.at,
     transport: latest(state.transport, frame.transport),
     datacenter,
-    facts: applyEvents(state.facts, frame),
+    events: applyEvents(state.events, frame),
     isRedacted: frame.isRedacted === true,
     isPrivate: frame.hasEnteredMoney === true || datacenter?.realNames === true,
     seq: frame.seq,

@@ -126,7 +126,7 @@ describe('frames at the pace of the page', () => {
       held = [];
       expect(vmRows(together)).toEqual(vmRows(one));
       expect(together.getState().tables).toEqual(one.getState().tables);
-      expect(together.getState().facts).toEqual(one.getState().facts);
+      expect(together.getState().events).toEqual(one.getState().events);
     }
   });
 });

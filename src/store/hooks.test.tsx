@@ -30,7 +30,7 @@ const filled = () => {
     const datacenterOf = { ...world.datacenter, seed: 's', timing: world.timing, run: 1 };
     const first =
       seq === 1 ? { changed: allEntities(world), datacenter: datacenterOf } : { datacenter: null };
-    act(() => void applyFrame(store, { ...LIVE, ...frame, facts: [], ...first, ...more }, 5_000));
+    act(() => void applyFrame(store, { ...LIVE, ...frame, events: [], ...first, ...more }, 5_000));
   };
   next();
   const [first, second] = store.getState().tables.vms.values();

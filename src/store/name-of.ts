@@ -36,10 +36,10 @@ export const kindOfId = (prefix: string): Kind | undefined => TABLE_OF[prefix];
 type Gone = { evicted: Map<string, HostId>; names: Map<string, string> };
 const goneOf = new WeakMap<object, Gone>();
 
-export const rememberRemovedNames = (tables: Tables, { full, evicted, names = [], facts }: Frame): void => {
+export const rememberRemovedNames = (tables: Tables, { full, evicted, names = [], events }: Frame): void => {
   if (full) return void goneOf.set(storeKeyOf(tables), { evicted: new Map(evicted), names: new Map(names) });
   const gone = goneOf.get(storeKeyOf(tables));
-  for (const [node, host] of facts.flatMap(evictionOf)) gone?.evicted.set(node, host);
+  for (const [node, host] of events.flatMap(evictionOf)) gone?.evicted.set(node, host);
   for (const [id, name] of names) gone?.names.set(id, name);
 };
 

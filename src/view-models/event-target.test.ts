@@ -22,7 +22,7 @@ const afterFailover = () => {
     transport: { mode: 'paused', speed: 1, reached: 0 },
     changed: allEntities(engine.world),
     removed: {},
-    facts: [],
+    events: [],
     datacenter: null,
   });
   const { tables } = store.getState();

@@ -20,23 +20,23 @@ const DEATHS = 10;
 
 /** The whole history that a window was told, in order, each fact once. */
 const traceOf = (console: FakeWindow): SimEvent[] => {
-  const facts: SimEvent[] = [];
+  const events: SimEvent[] = [];
   for (const frame of console.frames())
-    facts.push(...frame.facts.filter(({ id }) => id > (facts.at(-1)?.id ?? 0)));
-  return facts;
+    events.push(...frame.events.filter(({ id }) => id > (events.at(-1)?.id ?? 0)));
+  return events;
 };
 
 /** The same datacenter without worker, windows and wall time. */
 const plainRun = (seed: string, commands: readonly JournalEntry[], until: number) => {
   const engine = parts.createEngine(randomScenario(seed), { seed });
-  const facts: SimEvent[] = [...engine.takeChanges().facts];
+  const events: SimEvent[] = [...engine.takeChanges().events];
   for (const { at, name, args } of commands) {
     engine.runUntil(at);
     expect(engine.order(name, args)).toMatchObject({ ok: true });
   }
   engine.runUntil(until);
-  facts.push(...engine.takeChanges().facts);
-  return { facts, hash: stateHash(engine.world) };
+  events.push(...engine.takeChanges().events);
+  return { events, hash: stateHash(engine.world) };
 };
 
 /** Plays a random run's orders through a worker under random handling; at each of `deaths` the worker is killed. */
@@ -96,7 +96,7 @@ describe('the same scenario, seed and commands', () => {
       const plain = plainRun(seed, commands, at);
       expect(commands.length).toBeGreaterThan(0);
       expect(hash).toBe(plain.hash);
-      expect(traceOf(console)).toEqual(plain.facts);
+      expect(traceOf(console)).toEqual(plain.events);
     },
   );
 
@@ -107,12 +107,12 @@ describe('the same scenario, seed and commands', () => {
       const plain = plainRun(seed, commands, at);
       expect(died).toBe(DEATHS);
       expect(hash).toBe(plain.hash);
-      const history = await console.query('facts', { limit: 100_000 });
-      const { facts } = (history as { value: { facts: SimEvent[] } }).value;
+      const history = await console.query('events', { limit: 100_000 });
+      const { events } = (history as { value: { events: SimEvent[] } }).value;
       // A long history is cut, but never its end.
-      const kept = new Set(facts.map(({ id }) => id));
-      expect(facts.toReversed()).toEqual(plain.facts.filter(({ id }) => kept.has(id)));
-      expect(facts.length).toBeGreaterThanOrEqual(Math.min(plain.facts.length, 4_000));
+      const kept = new Set(events.map(({ id }) => id));
+      expect(events.toReversed()).toEqual(plain.events.filter(({ id }) => kept.has(id)));
+      expect(events.length).toBeGreaterThanOrEqual(Math.min(plain.events.length, 4_000));
     },
   );
 });

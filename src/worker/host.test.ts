@@ -167,7 +167,7 @@ describe('commands', () => {
 
   it('given another instant or branch, when it is asked about, then the answer says that there is none', async () => {
     const { console } = await createRunningLab();
-    expect(await console.query('facts', { limit: 5 }, { branch: 'what-if', asOf: 'live' })).toMatchObject({
+    expect(await console.query('events', { limit: 5 }, { branch: 'what-if', asOf: 'live' })).toMatchObject({
       ok: false,
       error: 'unknown-view',
     });
@@ -231,7 +231,7 @@ describe('a part that comes later', () => {
     const { console } = await createRunningLab({ parts: { ready } });
     const refused = { ok: false, error: 'not-loaded', message: expect.stringMatching(/could not be loaded/) };
     expect(await console.order('pauseVm', { vm: SQL01 })).toMatchObject(refused);
-    expect(await console.query('facts', { limit: 1 })).toMatchObject(refused);
+    expect(await console.query('events', { limit: 1 })).toMatchObject(refused);
     expect(await console.order('pauseVm', { vm: SQL01 })).toMatchObject({ ok: true });
   });
 });

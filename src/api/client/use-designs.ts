@@ -34,8 +34,8 @@ export const fetchJob = async (
  * Returns a key that changes with every action from any window, except a change of targets, and when an object is added
  * or removed. Other changes restart no comparison, which takes seconds and assumes a repaired datacenter.
  */
-export const designKeyOf = ({ facts, names }: DatacenterState): string =>
-  `${facts.findLast(({ kind, data }) => kind === 'ordered' && data?.command !== TARGETS_COMMAND)?.id} ${names}`;
+export const designKeyOf = ({ events, names }: DatacenterState): string =>
+  `${events.findLast(({ kind, data }) => kind === 'ordered' && data?.command !== TARGETS_COMMAND)?.id} ${names}`;
 
 type Action = { name: string; args: object };
 

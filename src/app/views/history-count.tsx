@@ -7,7 +7,7 @@ import { useDatacenter } from '../../store/hooks.tsx';
 const FAR_FUTURE_MS = 1e14;
 
 export function HistoryCount({ of }: { of: 'jobs' | 'events' | 'outages' }) {
-  const mirrored = useDatacenter(({ tables, facts }) => (of === 'jobs' ? tables.jobs.size : facts.length));
+  const mirrored = useDatacenter(({ tables, events }) => (of === 'jobs' ? tables.jobs.size : events.length));
   // The total does not depend on which outages are listed.
   const { data } = useAnswer('outages', {
     query: { limit: 1, since: FAR_FUTURE_MS },

@@ -18,7 +18,7 @@ const frame = (at: number, mode: 'playing' | 'paused'): Frame => ({
   transport: { mode, speed: 1, reached: 1 },
   changed: {},
   removed: {},
-  facts: [],
+  events: [],
   datacenter: null,
 });
 

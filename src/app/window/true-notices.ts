@@ -16,7 +16,7 @@ import type { Route } from '../routing/routing.ts';
 const scopeOf = ({ datacenter, epoch, isRedacted, exercise }: DatacenterState): string =>
   [datacenter?.run, epoch, isRedacted, exercise?.kind === 'drill' && exercise.phase].join();
 
-const lastEvent = ({ facts }: DatacenterState): number | undefined => facts.at(-1)?.id;
+const lastEvent = ({ events }: DatacenterState): number | undefined => events.at(-1)?.id;
 
 /** Updates a notice that is not about a job after a change of the datacenter. Returns null to dismiss it. */
 const afterChange = (notice: ShownNotice, now: DatacenterState, before: DatacenterState) => {

@@ -1,5 +1,5 @@
 /**
- * Draws an outage chart (`chronicle`). Positions are percentages and names are plain text, so the chart fits any width
+ * Draws an outage chart. Positions are percentages and names are plain text, so the chart fits any width
  * without scaling its font.
  */
 import { Fragment, type MouseEvent } from 'react';
@@ -14,7 +14,7 @@ import { LinkButton } from '../../ui/controls/link-button.tsx';
 import './outage-chart.css';
 import { sumOf } from '../../lib/format/numbers.ts';
 
-type Props = { chronicle: OutageChartData; clock: ClockText; onGo?: (at: SimMs) => void };
+type Props = { chart: OutageChartData; clock: ClockText; onGo?: (at: SimMs) => void };
 
 /** The widths of a numbered badge and of a letter, in pixels. */
 const BADGE = 23;
@@ -40,9 +40,9 @@ function Shape({ from, to, kind, share }: OutageBar) {
   const height = isPart ? 2 + 12 * share : Math.max(2, HEIGHTS[kind] * share);
   return (
     <>
-      {isPart && <rect className="chronicle-whole" {...across} height={16} />}
+      {isPart && <rect className="outage-chart-whole" {...across} height={16} />}
       <rect
-        className={`chronicle-${kind}`}
+        className={`outage-chart-${kind}`}
         {...across}
         y={isPart ? 16 - height : 8 - height / 2}
         height={height}
@@ -66,13 +66,13 @@ const KEY = [
 ] as const;
 
 /** The legend, which lists only the kinds of bar that the chart contains. */
-export function OutageChartLegend({ chronicle }: Pick<Props, 'chronicle'>) {
-  const bars = rowsOf(chronicle).flatMap((lane) => lane.bars);
+export function OutageChartLegend({ chart }: Pick<Props, 'chart'>) {
+  const bars = rowsOf(chart).flatMap((lane) => lane.bars);
   const drawn = KEY.filter(([, kind, share]) =>
     bars.some((it) => it.kind === kind && (kind !== 'failure' || it.share < 1 === share < 1)),
   );
   return (
-    <p className="chronicle-key">
+    <p className="outage-chart-key">
       {drawn.map(([label, kind, share]) => (
         <span key={label}>
           <svg aria-hidden="true" width="18" height="16">
@@ -86,7 +86,7 @@ export function OutageChartLegend({ chronicle }: Pick<Props, 'chronicle'>) {
 }
 
 /** The time axis: the times of the marks and of both ends, where they fit, and below them the skipped durations. */
-function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width: number }) {
+function Axis({ chart: { stretches, marks }, clock, width }: Props & { width: number }) {
   const { placeOf } = chartScaleOf(stretches);
   const end = stretches.at(-1)!.to;
   const roomOf = (text: string) => (100 * LETTER * (text.length + 1)) / width;
@@ -105,7 +105,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
   }));
   const labels = hasRoom ? skips : [{ place: 50, ms: sumOf(skips, ({ ms }) => ms) }];
   return (
-    <svg className="chronicle-axis" height={skips.length > 0 ? 40 : 22}>
+    <svg className="outage-chart-axis" height={skips.length > 0 ? 40 : 22}>
       {times.map(({ place, text }) => (
         <svg key={text} x={percent(place)}>
           <path d="M0 0v5" />
@@ -120,7 +120,7 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
       {labels.map(({ place, ms }) => (
         <text
           key={place}
-          className="chronicle-skipped"
+          className="outage-chart-skipped"
           x={percent(place)}
           y="36"
         >{`${formatDuration(Math.round(ms / MINUTE) * MINUTE)} skipped${hasRoom ? '' : ' in all'}`}</text>
@@ -133,13 +133,8 @@ function Axis({ chronicle: { stretches, marks }, clock, width }: Props & { width
  * The chart itself, with a line at `shownAt`. Clicking a number goes to its event; clicking elsewhere goes to the time
  * under the pointer.
  */
-export function OutageChartPicture({
-  chronicle,
-  clock,
-  onGo,
-  shownAt,
-}: Props & { shownAt?: SimMs | undefined }) {
-  const [{ stretches, marks, ticks }, lanes] = [chronicle, rowsOf(chronicle)];
+export function OutageChartPicture({ chart, clock, onGo, shownAt }: Props & { shownAt?: SimMs | undefined }) {
+  const [{ stretches, marks, ticks }, lanes] = [chart, rowsOf(chart)];
   const [width, ref] = useWidth(450);
   const { placeOf, instantAt } = chartScaleOf(stretches);
   const x = (at: SimMs) => percent(placeOf(at));
@@ -154,12 +149,12 @@ export function OutageChartPicture({
   const results = lanes.map(({ name, result }) => `${name}: ${result || 'Back in service'}`).join('. ');
   return (
     <div
-      className="chronicle"
+      className="outage-chart"
       role="img"
       aria-label={`Timeline of the numbered events. ${results}`}
       data-clickable={onGo && true}
     >
-      <svg className="chronicle-axis" height="30">
+      <svg className="outage-chart-axis" height="30">
         {ticks.map((at) => (
           <line key={at} x1={x(at)} x2={x(at)} y1="24" y2="30" />
         ))}
@@ -173,8 +168,8 @@ export function OutageChartPicture({
           </g>
         ))}
       </svg>
-      <div className="chronicle-lanes">
-        <div ref={ref} className="chronicle-layer chronicle-ground">
+      <div className="outage-chart-lanes">
+        <div ref={ref} className="outage-chart-layer outage-chart-ground">
           <svg>
             {marks.map(({ at }, i) => (
               <line key={i} x1={x(at)} x2={x(at)} y2="100%" />
@@ -184,12 +179,12 @@ export function OutageChartPicture({
         {lanes.map(({ group, name, bars, result, isOpen }, i) => (
           <Fragment key={i}>
             {group !== lanes[i - 1]?.group && (
-              <div className="chronicle-lane">
+              <div className="outage-chart-lane">
                 <b>{group}</b>
                 <span className="ui-muted">{i === 0 && 'Longest'}</span>
               </div>
             )}
-            <div className="chronicle-lane" data-open={isOpen}>
+            <div className="outage-chart-lane" data-open={isOpen}>
               <span title={name} data-may-cut>
                 {name}
               </span>
@@ -200,7 +195,7 @@ export function OutageChartPicture({
                 ))}
                 {isOpen && (
                   <svg x="100%">
-                    <path className="chronicle-failure" d="M2 2l7 6-7 6z" />
+                    <path className="outage-chart-failure" d="M2 2l7 6-7 6z" />
                   </svg>
                 )}
               </svg>
@@ -208,7 +203,7 @@ export function OutageChartPicture({
             </div>
           </Fragment>
         ))}
-        <div className="chronicle-layer chronicle-front">
+        <div className="outage-chart-layer outage-chart-front">
           <svg aria-hidden="true" onClick={goToPointer}>
             {stretches.slice(1).map(({ from }, i) => (
               <rect key={from} x={percent(placeOf(stretches[i].to) + 0.5)} width="2%" height="100%" />
@@ -217,16 +212,16 @@ export function OutageChartPicture({
           </svg>
         </div>
       </div>
-      <Axis chronicle={chronicle} clock={clock} width={width} />
+      <Axis chart={chart} clock={clock} width={width} />
     </div>
   );
 }
 
 /** The list of the chart's numbered events. With `onGo`, each time is a button. */
-export function OutageChartMarks({ chronicle, clock, onGo }: Props) {
+export function OutageChartMarks({ chart, clock, onGo }: Props) {
   return (
-    <ol className="chronicle-marks">
-      {chronicle.marks.map(({ at, isFault, text }, i) => (
+    <ol className="outage-chart-marks">
+      {chart.marks.map(({ at, isFault, text }, i) => (
         <li key={i}>
           <i data-fault={isFault}>{i + 1}</i>
           {onGo ? (

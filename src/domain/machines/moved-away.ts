@@ -18,7 +18,7 @@ type Tables = {
 };
 
 /** The records and events of the page or of the engine. */
-type State = { tables: Tables; facts: readonly SimEvent[] };
+type State = { tables: Tables; events: readonly SimEvent[] };
 
 /** `isForced`: the machine had to leave. `rolling` is the update or upgrade that moved it. */
 type Move = {
@@ -43,16 +43,16 @@ const DRAINS: readonly SimEvent['kind'][] = ['nodeDrainsFirst', 'quarantineDrain
  * Returns a test of whether a machine had to leave its host: that was out of service, was shutting down or quarantined,
  * or had lost the machine's network.
  */
-const hadToLeaveIn = ({ tables: { jobs, nodes }, facts }: State) => {
+const hadToLeaveIn = ({ tables: { jobs, nodes }, events }: State) => {
   const byJobs = [...jobs.values()].flatMap(({ kind, host, startedAt: at }) =>
     OUT.includes(kind) || BACK.includes(kind) ? { host, at, isOut: OUT.includes(kind) } : [],
   );
-  const byCluster = facts.flatMap(({ kind, ids, at }) =>
+  const byCluster = events.flatMap(({ kind, ids, at }) =>
     DRAINS.includes(kind) || kind === 'nodeJoined'
       ? { host: ids.host ?? nodes.get(ids.node!)?.host, at, isOut: kind !== 'nodeJoined' }
       : [],
   );
-  const cutOff = facts.filter(({ kind }) => kind === 'protectedNetworkLost');
+  const cutOff = events.filter(({ kind }) => kind === 'protectedNetworkLost');
   return ({ vm, from, job, startedAt }: EntityOf<'migrations'>): boolean =>
     [byJobs, byCluster].some(
       (all) => all.findLast(({ host, at }) => host === from && at <= startedAt)?.isOut,
@@ -81,12 +81,12 @@ const migrationsIn = (state: State): Move[] => {
 const GROUP_MOVES: readonly SimEvent['kind'][] = ['groupMoving', 'groupFailingBack', 'groupFailingOver'];
 
 /** Returns the failures of machines, and the moves of their groups. */
-const otherMovesIn = ({ tables, facts }: State): Move[] => {
+const otherMovesIn = ({ tables, events }: State): Move[] => {
   const { jobs, nodes, hosts } = tables;
   const rollingJobs = new Map([...jobs.values()].filter(isRolling).map((job) => [job.because, job]));
   const hostsByName = new Map<unknown, HostId>([...hosts.values()].map(({ name, id }) => [name, id]));
   const leaving = new Map<SimEventId, HostId | undefined>();
-  return facts.flatMap(({ id, kind, ids, cause, at, data }): Move[] => {
+  return events.flatMap(({ id, kind, ids, cause, at, data }): Move[] => {
     if (kind === 'nodeLeaving') leaving.set(id, ids.host);
     if (kind === 'vmDied') return [{ vm: ids.vm!, at, from: ids.host!, isForced: true }];
     const from =
@@ -125,7 +125,7 @@ const openAt = (departures: readonly Move[], at: SimMs): Move[] =>
  * running update brings home those that only it has moved.
  */
 const hostsLeftIn = (state: State): [VmId, HostId[]][] => {
-  const since = state.facts.findLast(({ kind }) => kind === 'siteFailedOver')?.at ?? -1;
+  const since = state.events.findLast(({ kind }) => kind === 'siteFailedOver')?.at ?? -1;
   const moves = [...migrationsIn(state), ...otherMovesIn(state)].filter(({ at }) => at > since);
   const byVm = new Map<VmId, Move[]>();
   for (const move of moves.sort((a, b) => a.at - b.at))

@@ -45,15 +45,15 @@ const CAUSED_BY: Partial<Record<SimEventName, SimEventName[]>> = {
  * Infers pairs of node and host from events. In older stored datacenters an eviction does not name its node, but other
  * events of the node almost always reveal its host.
  */
-export const hostsOfNodes = (facts: readonly SimEvent[]): NodeAndHost[] => {
-  const byId = new Map(facts.map((event) => [event.id, event]));
-  const inferred = facts.flatMap(({ kind, ids, cause }): NodeAndHost[] => {
+export const hostsOfNodes = (events: readonly SimEvent[]): NodeAndHost[] => {
+  const byId = new Map(events.map((event) => [event.id, event]));
+  const inferred = events.flatMap(({ kind, ids, cause }): NodeAndHost[] => {
     const before = byId.get(cause);
     const isLinked = before !== undefined && CAUSED_BY[kind]?.includes(before.kind);
     const { node, host } = OF_SERVICE.has(kind) ? ids : isLinked ? { ...before.ids, ...ids } : {};
     return node && host ? [[node, host]] : [];
   });
-  return [...inferred, ...facts.flatMap(evictionOf)];
+  return [...inferred, ...events.flatMap(evictionOf)];
 };
 
 /** Fallback names by id prefix. A witness is the only resource that is removed without its name being kept. */

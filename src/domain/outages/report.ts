@@ -67,7 +67,7 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   slowness: OutageRow[];
   /** A row for each cause that took down applications of guest clusters. */
   applications: OutageRow[];
-  chronicle: OutageChartData;
+  outageChart: OutageChartData;
   /** For Markdown, which has room for everything. */
   uncut: {
     rows: ReportRow[];

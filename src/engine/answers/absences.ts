@@ -36,12 +36,14 @@ const lasts = ({ hosts, nodes }: World, { host, why }: Absence): boolean => {
 };
 
 /** Omits absences whose end event has been trimmed from the history, and those of removed hosts. */
-export const absencesIn = (world: World, facts: readonly SimEvent[]): Absence[] => {
+export const absencesIn = (world: World, events: readonly SimEvent[]): Absence[] => {
   const [over, open] = [[] as Absence[], new Map<string, Absence>()];
   const evicted = new Map<unknown, HostId | undefined>(
-    facts.flatMap(({ kind, data, ids }) => (kind === 'nodeEvicted' ? [[data!.node, ids.host] as const] : [])),
+    events.flatMap(({ kind, data, ids }) =>
+      kind === 'nodeEvicted' ? [[data!.node, ids.host] as const] : [],
+    ),
   );
-  for (const event of facts.filter(changesAbsence)) {
+  for (const event of events.filter(changesAbsence)) {
     const host = event.ids.host ?? world.nodes[event.ids.node!]?.host ?? evicted.get(event.ids.node);
     if (!Object.hasOwn(world.hosts, host)) continue;
     const [why, endsKey] = [BEGINS[event.kind], `${host} ${ENDS[event.kind]}`];

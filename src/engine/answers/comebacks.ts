@@ -18,7 +18,7 @@ const clusterOfEvent = ({ nodes }: World, { ids }: SimEvent): ClusterId | undefi
 export const witnessBackAt = (
   world: World,
   repair: SimEvent,
-  facts: readonly SimEvent[],
+  events: readonly SimEvent[],
 ): SimMs | undefined => {
   const { id, kind, ids, data } = repair;
   const disk = data?.kind === 'lunLost' ? world.luns[ids.lun!] : undefined;
@@ -26,7 +26,7 @@ export const witnessBackAt = (
     ? disk.cluster
     : ['witnessDiskFail', 'witnessShareDown'].includes(String(data?.kind)) && ids.cluster;
   if (kind !== 'faultHealed' || !cluster) return undefined;
-  const own = facts.filter((it) => clusterOfEvent(world, it) === cluster);
+  const own = events.filter((it) => clusterOfEvent(world, it) === cluster);
   const last = own.findLast((it) => it.id < id && (WITNESS_LOSSES.has(it.kind) || isWitnessBack(it)));
   if (!last || isWitnessBack(last)) return undefined;
   const next = own.find(

@@ -14,7 +14,7 @@ import { eventsSince } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { nameIn } from '../checks/names.ts';
 
-type Args = QueryArgs<'facts'>;
+type Args = QueryArgs<'events'>;
 type Passes = (event: SimEvent) => boolean;
 
 const RANK: Record<EventLevel, number> = { info: 0, warning: 1, error: 2, critical: 3 };
@@ -67,17 +67,17 @@ const testsOf = (world: World, args: Args): Passes[] => {
 };
 
 /** Counts the events before `id` by binary search. The list is sorted oldest first. */
-const countBefore = (facts: readonly SimEvent[], id: number): number => {
-  let [low, high] = [0, facts.length];
+const countBefore = (events: readonly SimEvent[], id: number): number => {
+  let [low, high] = [0, events.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (facts[middle].id < id) low = middle + 1;
+    if (events[middle].id < id) low = middle + 1;
     else high = middle;
   }
   return low;
 };
 
-export function* listEvents(world: World, args: Args): Sliced<Answer<'facts'>> {
+export function* listEvents(world: World, args: Args): Sliced<Answer<'events'>> {
   const { before = Number.POSITIVE_INFINITY, after = 0, oldestFirst = false, limit } = args;
   const all = eventsSince(world.history, after + 1);
   const count = countBefore(all, before);
@@ -88,10 +88,10 @@ export function* listEvents(world: World, args: Args): Sliced<Answer<'facts'>> {
     const place = oldestFirst ? i : count - 1 - i;
     // `next` is where the next page continues, which is not always after the last match.
     if (found.length === limit || leftOut === MAX_LEFT_OUT)
-      return { facts: found, more: true, next: all[oldestFirst ? place - 1 : place + 1].id };
+      return { events: found, more: true, next: all[oldestFirst ? place - 1 : place + 1].id };
     if (tests.every((passes) => passes(all[place]))) found.push(all[place]);
     else leftOut += 1;
     if (i % EVENTS_PER_SLICE === 0) yield;
   }
-  return { facts: found, more: false, next: null };
+  return { events: found, more: false, next: null };
 }

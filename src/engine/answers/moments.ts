@@ -61,13 +61,13 @@ export const isOnTimeline = ({ kind, cause }: SimEvent): boolean =>
   kind in EVENTS && (kind !== 'faultHealed' || cause === 0);
 
 /** Returns one moment for events that have the same label. */
-export const momentOf = (facts: readonly SimEvent[], world: World): ChartMoment => {
-  const [first] = facts;
+export const momentOf = (events: readonly SimEvent[], world: World): ChartMoment => {
+  const [first] = events;
   const row = EVENTS[first.kind];
   if (!row) return { at: first.at, isFault: true, text: eventSentence(first, nameIn(world)) };
-  const named = facts.map((event) => row.name(event, world));
+  const named = events.map((event) => row.name(event, world));
   const subjects = [...new Set(named.map(({ subject }) => subject))];
-  const times = subjects.length === 1 && facts.length > 1 ? ` (${facts.length} times)` : '';
+  const times = subjects.length === 1 && events.length > 1 ? ` (${events.length} times)` : '';
   const { label, end = '' } = named[0];
   return { at: first.at, isFault: row.isFault, text: `${label}: ${listed(subjects, 3)}${end}${times}` };
 };

@@ -25,8 +25,8 @@ const MAX_MARKS = 10;
 /** The chart's resolution in percent of its width: about two pixels on paper. */
 const FINEST = 0.4;
 
-/** `facts` are the events. Each of the `groups` of outages gets a lane. */
-type Past = { facts: readonly SimEvent[]; groups: readonly RowOutages[] };
+/** Each of the `groups` of outages gets a lane. */
+type Past = { events: readonly SimEvent[]; groups: readonly RowOutages[] };
 
 /** Returns the total downtime that each event began or ended. */
 const weightsOf = ({ history, now }: World, outages: readonly AnyOutage[]): Map<SimEventId, SimMs> => {
@@ -44,11 +44,11 @@ const weightsOf = ({ history, now }: World, outages: readonly AnyOutage[]): Map<
  * Groups events with the same label that occur together, so that they share a mark. With too many events, the window
  * widens to a minute.
  */
-const repeatsIn = (world: World, facts: readonly SimEvent[]): SimEvent[][] => {
-  const withinMs = facts.length > MAX_MARKS ? MINUTE : 2 * SECOND;
+const repeatsIn = (world: World, events: readonly SimEvent[]): SimEvent[][] => {
+  const withinMs = events.length > MAX_MARKS ? MINUTE : 2 * SECOND;
   const groups: SimEvent[][] = [];
   const latest = new Map<string, SimEvent[]>();
-  for (const event of facts) {
+  for (const event of events) {
     const topic = topicOf(event, world);
     const group = latest.get(topic);
     if (group && event.at - group[0].at < withinMs) group.push(event);
@@ -64,10 +64,10 @@ const repeatsIn = (world: World, facts: readonly SimEvent[]): SimEvent[][] => {
  * Picks the numbered marks: first the events that began or ended the most downtime, then other events before plain
  * actions.
  */
-const marksOf = (world: World, facts: readonly SimEvent[], outages: readonly AnyOutage[]): ChartMoment[] => {
+const marksOf = (world: World, events: readonly SimEvent[], outages: readonly AnyOutage[]): ChartMoment[] => {
   const weights = weightsOf(world, outages);
   const weightOf = ({ id, kind }: SimEvent) => (weights.get(id) ?? 0) + (kind === 'ordered' ? 0 : SECOND);
-  return repeatsIn(world, facts)
+  return repeatsIn(world, events)
     .map((group) => ({ group, weight: sumOf(group, weightOf) }))
     .sort((a, b) => b.weight - a.weight)
     .slice(0, MAX_MARKS)
@@ -91,32 +91,32 @@ const coarse = (bars: readonly OutageBar[], placeOf: (at: SimMs) => number): Out
 };
 
 /** Returns the events of a timeline, including the root event of each failure, whatever its kind. */
-export const timelineEventsIn = ({ history }: World, { facts, groups }: Past): SimEvent[] => {
+export const timelineEventsIn = ({ history }: World, { events, groups }: Past): SimEvent[] => {
   const roots = new Set(
     groups.flatMap(({ outages }) => outages.map((it) => (it.planned ? 0 : rootEventOf(history, it)))),
   );
-  return facts.filter((event) => isOnTimeline(event) || roots.has(event.id));
+  return events.filter((event) => isOnTimeline(event) || roots.has(event.id));
 };
 
 export function* outageChart(world: World, past: Past): Sliced<OutageChartData> {
   const lanes = lanesOf(world, { ...past, services: yield* serviceDowntime(world) });
   yield;
-  const facts = timelineEventsIn(world, past);
-  const away = awayLanesOf(world, past.facts, lanes.length);
+  const events = timelineEventsIn(world, past);
+  const away = awayLanesOf(world, past.events, lanes.length);
   const bars = [...lanes, ...away].flatMap((lane) => lane.bars);
   const down = lanes.flatMap((lane) => (lane.group === 'Broken' ? [] : lane.bars));
   const intervals = intervalsAround(
-    [...facts.map(({ at }) => at), ...bars.flatMap(({ from, to }) => [from, to])],
+    [...events.map(({ at }) => at), ...bars.flatMap(({ from, to }) => [from, to])],
     world.now,
     (at) => down.some(({ from, to }) => from <= at && at < to),
   );
   const { placeOf } = chartScaleOf(intervals);
   const marks = marksOf(
     world,
-    facts,
+    events,
     past.groups.flatMap(({ outages }) => outages),
   );
-  const others = facts.filter(({ at }) => marks.every((mark) => mark.at !== at));
+  const others = events.filter(({ at }) => marks.every((mark) => mark.at !== at));
   return {
     stretches: intervals,
     lanes: lanes.map((lane) => ({ ...lane, bars: coarse(lane.bars, placeOf) })),
@@ -129,7 +129,7 @@ export function* outageChart(world: World, past: Past): Sliced<OutageChartData> 
 function* retainedChart(world: World): Sliced<OutageChartData> {
   const outages = [...world.outages.past, ...openOutages(world)].filter((it) => isCounted(world, it));
   const groups = fewGroups(world, yield* outageGroupsOf(world, outages));
-  return yield* outageChart(world, { facts: allEvents(world.history), groups });
+  return yield* outageChart(world, { events: allEvents(world.history), groups });
 }
 
 /** Builds the chart from the events and outages that the running datacenter still retains. */

@@ -44,8 +44,8 @@ const lasts = ({ to, kind }: Span): boolean => to === null && (kind === 'failure
  * Finds the boot that ends a fault. A host is out until it has booted, and a site until one of its hosts has, minutes
  * after power is back.
  */
-const bootOf = ({ hosts }: World, { id, ids }: SimEvent, facts: readonly SimEvent[]): SimEvent | undefined =>
-  facts.find(
+const bootOf = ({ hosts }: World, { id, ids }: SimEvent, events: readonly SimEvent[]): SimEvent | undefined =>
+  events.find(
     (it) =>
       it.id > id &&
       (it.kind === 'hostBooted' || it.kind === 'hostStarted') &&
@@ -55,10 +55,10 @@ const bootOf = ({ hosts }: World, { id, ids }: SimEvent, facts: readonly SimEven
 type End = Pick<Span, 'to' | 'pending'>;
 
 /** Returns when the host or the site of a fault ran again, or undefined for other faults. */
-const bootEnd = (world: World, fault: SimEvent, facts: readonly SimEvent[]): End | undefined => {
+const bootEnd = (world: World, fault: SimEvent, events: readonly SimEvent[]): End | undefined => {
   const { ids, data } = fault;
   if (!['blueScreen', 'nodePowerLoss', 'siteLoss'].includes(String(data!.kind))) return undefined;
-  const boot = bootOf(world, fault, facts);
+  const boot = bootOf(world, fault, events);
   if (boot) return { to: boot.at };
   const hosts = Object.values(world.hosts).filter(({ id, site }) =>
     ids.host ? id === ids.host : site === ids.site,
@@ -67,8 +67,8 @@ const bootEnd = (world: World, fault: SimEvent, facts: readonly SimEvent[]): End
   return isOut ? { to: world.now, pending: 'Not booted yet' } : undefined;
 };
 
-const repairEnd = (world: World, repair: SimEvent, facts: readonly SimEvent[]): End => {
-  const onlineAt = witnessBackAt(world, repair, facts);
+const repairEnd = (world: World, repair: SimEvent, events: readonly SimEvent[]): End => {
+  const onlineAt = witnessBackAt(world, repair, events);
   return onlineAt === Infinity ? { to: world.now, pending: 'Still offline' } : { to: onlineAt ?? repair.at };
 };
 
@@ -77,22 +77,22 @@ const hasBar = ({ kind, data }: SimEvent): boolean =>
   kind === 'faultInjected' &&
   (data!.kind === 'blueScreen' || FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null);
 
-const brokenRows = (world: World, facts: readonly SimEvent[]): Row[] => {
+const brokenRows = (world: World, events: readonly SimEvent[]): Row[] => {
   const active = new Set(Object.values(world.faults).map(({ because }) => because));
-  const repairs = facts.filter(({ kind }) => kind === 'faultHealed');
+  const repairs = events.filter(({ kind }) => kind === 'faultHealed');
   const endOf = (fault: SimEvent): End | undefined => {
     if (active.has(fault.id)) return { to: null };
     const { kind, subject } = fault.data!;
     const repair = repairs.find(
       ({ id, data }) => id > fault.id && data!.kind === kind && data!.subject === subject,
     );
-    return bootEnd(world, fault, facts) ?? (repair && repairEnd(world, repair, facts));
+    return bootEnd(world, fault, events) ?? (repair && repairEnd(world, repair, events));
   };
   const spansOf = (fault: SimEvent): Span[] => {
     const end = endOf(fault);
     return end ? [{ from: fault.at, kind: 'broken', ...end }] : [];
   };
-  const byPart = Map.groupBy(facts.filter(hasBar), (fault) => brokenPartOf(world, fault));
+  const byPart = Map.groupBy(events.filter(hasBar), (fault) => brokenPartOf(world, fault));
   return Array.from(byPart, ([name, faults]) => ({ name, members: 1, spans: faults.flatMap(spansOf) }));
 };
 
@@ -198,17 +198,17 @@ const lanesIn = (
 };
 
 type Sources = {
-  facts: readonly SimEvent[];
+  events: readonly SimEvent[];
   groups: readonly RowOutages[];
   services: readonly RecentDowntime[];
 };
 
 export const lanesOf = (
   world: World,
-  { facts, groups, services }: Sources,
+  { events, groups, services }: Sources,
   maxLanes: Record<keyof typeof OTHERS, number> = MAX_LANES,
 ): OutageLane[] => [
-  ...lanesIn('Broken', brokenRows(world, facts), maxLanes.Broken, world.now),
+  ...lanesIn('Broken', brokenRows(world, events), maxLanes.Broken, world.now),
   ...lanesIn(
     'Services',
     services.map((service) => serviceRow(world, service)),
@@ -231,10 +231,10 @@ const stops = (event: SimEvent, host: HostId): boolean =>
   (event.kind === 'hostPowerLost' || faultOf(event) === 'nodePowerLoss' || faultOf(event) === 'blueScreen');
 
 /** Ends the absence of a host that was shut down or restarted at a fault, after which it is drawn as broken. */
-const untilFault = (it: Absence, facts: readonly SimEvent[]): Absence & { isCutShort?: true } => {
+const untilFault = (it: Absence, events: readonly SimEvent[]): Absence & { isCutShort?: true } => {
   const end =
     it.why === 'off' &&
-    facts.find(
+    events.find(
       (event) => it.begin.id < event.id && event.id < (it.end?.id ?? Infinity) && stops(event, it.host),
     );
   return end ? { ...it, end, isCutShort: true } : it;
@@ -243,11 +243,11 @@ const untilFault = (it: Absence, facts: readonly SimEvent[]): Absence & { isCutS
 /** Returns lanes for hosts that were out of service. If the `others` leave too few lanes, the hosts share one. */
 export const awayLanesOf = (
   world: World,
-  facts: readonly SimEvent[],
+  events: readonly SimEvent[],
   others: number,
 ): OutageChartData['away'] => {
   const [all, room] = [
-    absencesIn(world, facts).map((it) => untilFault(it, facts)),
+    absencesIn(world, events).map((it) => untilFault(it, events)),
     Math.min(MAX_LANES.away, MAX_LANES.all - others),
   ];
   const byHost = [...Map.groupBy(all, ({ host }) => nameIn(world)(host))];

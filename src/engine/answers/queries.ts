@@ -124,7 +124,7 @@ const slow = {
   packedEntities,
   loadHistory,
   ratings: checkedRatings,
-  facts: listEvents,
+  events: listEvents,
   outages,
   incidents,
   recentDowntime,

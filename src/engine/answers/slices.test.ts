@@ -30,7 +30,7 @@ const questionsAbout = ({ vms, hosts, clusters }: World, dice: Dice): Asked[] =>
   ];
   return [
     ['packedEntities', { kind: 'vms' }],
-    ['facts', { limit: 50, name: 'v' }],
+    ['events', { limit: 50, name: 'v' }],
     ['outages', {}],
     ['incidents', {}],
     ['currentIncident', {}],

@@ -71,7 +71,7 @@ export type Kernel = {
   runUntil(at: SimMs): void;
   /** Processes everything due at the current time. */
   settle(): void;
-  takeChanges(): { changed: Changed; removed: Removed; facts: SimEvent[] };
+  takeChanges(): { changed: Changed; removed: Removed; events: SimEvent[] };
 };
 
 /** Returns a function that ranks an entry by its node and group numbers, which break ties within an instant. */
@@ -344,7 +344,7 @@ export const createKernel = (
       const events = putAside.concat(newEvents());
       firstUntakenId = world.nextFact;
       putAside = [];
-      return { ...takeChangeSets(changeSets), facts: events };
+      return { ...takeChangeSets(changeSets), events };
     },
   };
 };

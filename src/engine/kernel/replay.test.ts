@@ -96,10 +96,10 @@ describe('the same scenario, seed and actions', () => {
       for (const entry of run.journal) {
         engine.runUntil(entry.at);
         apply(engine, entry);
-        emitted.push(...engine.takeChanges().facts);
+        emitted.push(...engine.takeChanges().events);
       }
       engine.runUntil(run.now);
-      emitted.push(...engine.takeChanges().facts);
+      emitted.push(...engine.takeChanges().events);
       expect(emitted.map((event) => event.id)).toEqual(emitted.map((_, i) => i + 1));
       const kept = allEvents(engine.world.history);
       expect(emitted.slice(-kept.length)).toEqual(kept);
@@ -146,10 +146,10 @@ const play = (profile: 'reference' | 'calibrated', script: readonly Step[], pass
   for (const step of script) {
     engine = pass(engine, engine.world.now + step.wait);
     replies.push(give(engine, step));
-    emitted.push(...engine.takeChanges().facts);
+    emitted.push(...engine.takeChanges().events);
   }
   engine = pass(engine, engine.world.now + 15 * 60_000);
-  emitted.push(...engine.takeChanges().facts);
+  emitted.push(...engine.takeChanges().events);
   return {
     hash: stateHash(engine.world),
     trace: JSON.stringify(allEvents(engine.world.history)),

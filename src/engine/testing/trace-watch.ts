@@ -35,7 +35,7 @@ const ROOTS: ReadonlySet<SimEventName> = new Set<SimEventName>([
 
 export type TraceWatch = {
   /** Checks the events emitted since the last call, and returns violations. */
-  see(world: World, facts: readonly SimEvent[]): string[];
+  see(world: World, events: readonly SimEvent[]): string[];
 };
 
 /** Checks I-25 and I-33: events come in order, each after its cause. */
@@ -63,9 +63,9 @@ export const watchTrace = (world: World): TraceWatch => {
   const several = [watchQuorum(world), watchPlacement(world), watchFailback(), watchGroups()];
   const watches: Watch[] = [watchOrder(), watchStates(world), ...several.map((it) => it.fact)];
   return {
-    see: (present, facts) => {
+    see: (present, events) => {
       const wrong: string[] = [];
-      for (const event of facts) for (const watch of watches) wrong.push(...watch(event, present));
+      for (const event of events) for (const watch of watches) wrong.push(...watch(event, present));
       for (const { instant } of several) wrong.push(...instant(present));
       return wrong;
     },

@@ -13,7 +13,7 @@ const STOPS: ReadonlySet<string> = new Set(['shutDownVm', 'turnOffVm', 'saveVm',
 export type Intents = {
   ordered(name: string, args: Record<string, unknown>): void;
   /** Takes new events, and returns a violation for each start that was not requested. */
-  told(facts: readonly SimEvent[]): string[];
+  told(events: readonly SimEvent[]): string[];
   /** Virtual machines and groups that the user wants stopped. */
   readonly stopped: ReadonlySet<string>;
   /** Virtual machines without persistent mode whose cluster has formed since their last start request. */
@@ -42,8 +42,8 @@ export const watchIntents = (world: World): Intents => {
   const isLeftOff = (vm: unknown): boolean =>
     Object.values(world.sites).some(({ failover }) => failover?.leftOff.some((id) => id === vm));
   /** A group that never stopped comes Online in the same instant (R-1354); any other is taken over first. */
-  const clusterForms = (cluster: unknown, facts: readonly SimEvent[]) => {
-    const kept = new Set(facts.flatMap(({ kind, ids }) => (kind === 'groupGoingOnline' ? ids.group! : [])));
+  const clusterForms = (cluster: unknown, events: readonly SimEvent[]) => {
+    const kept = new Set(events.flatMap(({ kind, ids }) => (kind === 'groupGoingOnline' ? ids.group! : [])));
     for (const vm of Object.values(world.vms))
       if (clusterOf(vm) === cluster && !world.groups[vm.group!]!.persistent)
         waiting[kept.has(vm.group!) ? 'delete' : 'add'](vm.id);
@@ -84,8 +84,8 @@ export const watchIntents = (world: World): Intents => {
         waiting.delete(id);
       }
     },
-    told: (facts) =>
-      facts.flatMap(({ id, kind, ids, data }) => {
+    told: (events) =>
+      events.flatMap(({ id, kind, ids, data }) => {
         // Requests made while a node was down are lost with the other changes that it missed.
         if (kind === 'changesLost')
           for (const vm of Object.values(world.vms))
@@ -122,14 +122,14 @@ export const watchIntents = (world: World): Intents => {
         // Starting a group also starts the groups that it needs. A restore job ends with a start.
         if (
           kind === 'vmStartedForSet' ||
-          (kind === 'backupRestored' && !facts.some((it) => it.kind === 'faultHealed'))
+          (kind === 'backupRestored' && !events.some((it) => it.kind === 'faultHealed'))
         )
           for (const asked of [stopped, waiting]) asked.delete(ids.vm!);
         if (kind === 'clusterDown') down.add(ids.cluster);
         // A forced membership starts nothing while another has quorum.
         if (kind === 'clusterFormed' || (kind === 'clusterForced' && down.has(ids.cluster))) {
           down.delete(ids.cluster);
-          clusterForms(ids.cluster, facts);
+          clusterForms(ids.cluster, events);
         }
         return kind === 'vmStarting' || kind === 'vmRestoring' ? starts(ids.vm, id) : [];
       }),

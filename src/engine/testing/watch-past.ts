@@ -36,8 +36,8 @@ export const watchPast = () => {
   const past = (vm: string): ReadonlySet<SimEventName> => pasts.get(vm) ?? NOTHING;
   return {
     past,
-    told: (world: World, facts: readonly SimEvent[]): void => {
-      for (const event of facts) {
+    told: (world: World, events: readonly SimEvent[]): void => {
+      for (const event of events) {
         const runs = event.kind === 'vmStarted' || event.kind === 'vmRestored';
         if (runs && runsForItsGroup(world, world.vms[event.ids.vm!]!)) pasts.delete(event.ids.vm!);
         // The machine never stopped, and its group has returned to its node.

@@ -84,17 +84,17 @@ export const watched = (scenario: Scenario, options: Options = {}): Watched => {
     }
   };
   const sound = (): boolean => {
-    const { facts } = engine.takeChanges();
+    const { events } = engine.takeChanges();
     instants += 1;
-    for (const event of facts) {
+    for (const event of events) {
       count(tally.facts, event.kind);
       for (const met of meets(event, engine.world)) count(tally.sometimes, met);
     }
-    told(engine.world, facts);
+    told(engine.world, events);
     return note(
       ...(instants % every === 0 ? checkInvariants(engine.world) : []),
-      ...watch.see(engine.world, facts),
-      ...intents.told(facts),
+      ...watch.see(engine.world, events),
+      ...intents.told(events),
     );
   };
   const reach = (at: SimMs): boolean =>

@@ -25,8 +25,8 @@ export type Engine = {
   nextAt(): SimMs | null;
   /** Runs to the next instant that emits an event. Returns false if nothing is pending. */
   step(): boolean;
-  /** Returns the entities changed or removed, and the events (`facts`) emitted, since the last call. */
-  takeChanges(): { changed: Changed; removed: Removed; facts: SimEvent[] };
+  /** Returns the entities changed or removed, and the events emitted, since the last call. */
+  takeChanges(): { changed: Changed; removed: Removed; events: SimEvent[] };
   /** A deep copy that can be stored, sent and restored. */
   snapshot(): World;
 };

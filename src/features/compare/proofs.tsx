@@ -37,8 +37,8 @@ export function Proofs({ examined, changes, start, onCompare }: ProofsProps) {
   const run = useDatacenter(({ datacenter }) => datacenter?.run);
   const branch = useDatacenter((state) => state.branch);
   // Each new action can change how an ongoing outage ends, so it restarts the runs.
-  const lastAction = useDatacenter(({ facts }) =>
-    examined.to === null ? facts.findLast(({ kind }) => SIM_EVENTS[kind].area === 'order')?.id : 0,
+  const lastAction = useDatacenter(({ events }) =>
+    examined.to === null ? events.findLast(({ kind }) => SIM_EVENTS[kind].area === 'order')?.id : 0,
   );
   const key = JSON.stringify([run, branch, examined, changes, lastAction]);
   const state = useWhatIf(start, key, async (whatIf, onProgress) => {

@@ -21,7 +21,7 @@ type EventListProps = {
   label: string;
   about: string;
   /** The events, oldest first, as in the store. */
-  facts: readonly SimEvent[];
+  events: readonly SimEvent[];
   /** Whether there are older events than these. */
   more: boolean;
   goTo?: ViewProps['goTo'];
@@ -29,7 +29,7 @@ type EventListProps = {
 
 const rowId = (event: SimEvent): string => String(event.id);
 
-export function EventList({ label, about, facts, more, goTo }: EventListProps) {
+export function EventList({ label, about, events, more, goTo }: EventListProps) {
   const tables = useTables();
   const nameOf = useNameOf();
   const clock = useClockText();
@@ -37,8 +37,8 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
   const [query, setQuery] = useState('');
   const [least, setLeast] = useState<MinLevel>();
   const rows = useMemo(
-    () => facts.filter((event) => levelOf(event).rank >= LEVELS[least ?? 'info'].rank).toReversed(),
-    [facts, least],
+    () => events.filter((event) => levelOf(event).rank >= LEVELS[least ?? 'info'].rank).toReversed(),
+    [events, least],
   );
   const goToTime = useGoToTime();
   const target = (event: SimEvent) => eventDestinationOf(event, tables);
@@ -59,7 +59,7 @@ export function EventList({ label, about, facts, more, goTo }: EventListProps) {
           singleSelect
           filterText={query}
           onActivate={open}
-          emptyText={facts.length === 0 ? 'No events yet.' : 'No events match the level and the filter.'}
+          emptyText={events.length === 0 ? 'No events yet.' : 'No events match the level and the filter.'}
         />
       </div>
       <div className="events-tools">

@@ -65,8 +65,8 @@ describe('events of one thing', () => {
 
   it('given events that the mirror no longer has, then it says that older ones are missing', () => {
     const { render, engine, show, store } = killed();
-    const kept = store.getState().facts.slice(3);
-    show({ full: true, changed: {}, facts: [...kept] });
+    const kept = store.getState().events.slice(3);
+    show({ full: true, changed: {}, events: [...kept] });
     render(<EventsOf about={hostNamed(engine, 'NODE2')} />);
     expect(screen.getByText(/older ones are in the Events view/)).toBeTruthy();
   });

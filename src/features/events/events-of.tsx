@@ -13,20 +13,20 @@ type EventsOfProps = {
 
 /** Lists the events of one object and of its parts. */
 export function EventsOf({ about, goTo }: EventsOfProps) {
-  const facts = useDatacenter((state) => state.facts);
+  const events = useDatacenter((state) => state.events);
   const ids = useDatacenter((state) => idsAbout(state.tables, about));
   const nameOf = useNameOf();
   const found = useMemo(() => {
     const wanted = new Set(ids.split(' '));
-    return facts.filter((event) => concerns(event, wanted));
-  }, [facts, ids]);
+    return events.filter((event) => concerns(event, wanted));
+  }, [events, ids]);
   // An id from the URL may be any string. One without a name is shown as it is.
   return (
     <EventList
       label={`Events of ${nameOf(about as AnyId)}`}
       about={about}
-      facts={found}
-      more={(facts[0]?.id ?? 1) > 1}
+      events={found}
+      more={(events[0]?.id ?? 1) > 1}
       goTo={goTo}
     />
   );

@@ -75,7 +75,7 @@ describe('the list of all events', () => {
 
   it('given a selected event of the cluster, then its details lead to the cluster', async () => {
     const { look, store, goTo } = opened();
-    look({ selected: String(store.getState().facts.find(({ kind }) => kind === 'quorumKept')!.id) });
+    look({ selected: String(store.getState().events.find(({ kind }) => kind === 'quorumKept')!.id) });
     fireEvent.click(await screen.findByRole('button', { name: 'Show CLUSTER1' }));
     expect(goTo).toHaveBeenCalledWith('hosts', 'cluster:1');
   });

@@ -10,8 +10,8 @@ import { levelOf } from '../../components/event-parts.tsx';
 
 /** Never true in a lesson or drill, which sends the learner to events of any level. */
 export const opensOnWarnings = (store: DatacenterStore): boolean => {
-  const { exercise, facts } = store.getState();
-  return exercise === null && facts.some((event) => levelOf(event).rank > 0) && impactsIn(store).size > 0;
+  const { exercise, events } = store.getState();
+  return exercise === null && events.some((event) => levelOf(event).rank > 0) && impactsIn(store).size > 0;
 };
 
 /** Returns when the latest problem began. Events before that belong to an earlier problem. */

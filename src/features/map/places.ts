@@ -45,7 +45,7 @@ const localHostOf = (lun: Lun, tables: Tables): HostId | null =>
 
 /** With `spares`, the frame also gets the LUNs that belong to no cluster and no host. */
 export const placesOf = (state: DatacenterState, frame: ClusterFrame, spares: boolean): FramePlacement => {
-  const { tables, facts } = state;
+  const { tables, events } = state;
   const { cluster } = frame;
   const sites = [...tables.sites.keys()];
   const siteOf = (id: HostId) => sites.indexOf(tables.hosts.get(id)!.site!);
@@ -65,7 +65,7 @@ export const placesOf = (state: DatacenterState, frame: ClusterFrame, spares: bo
     return host === null ? spares : shown.has(host);
   });
   const replicas = copiesByHost(tables);
-  const removals = facts.filter(({ kind }) => kind === 'nodeRemoved');
+  const removals = events.filter(({ kind }) => kind === 'nodeRemoved');
   return {
     ...frame,
     hosts,

@@ -25,15 +25,15 @@ export function OutageTimeline() {
   // Keeps the last data. A jump in time drops all answers, which would unmount the focused button.
   const [previous, setPrevious] = useState({ history, data });
   if (data && data !== previous.data) setPrevious({ history, data });
-  const chronicle = previous.history === history ? previous.data : undefined;
+  const chart = previous.history === history ? previous.data : undefined;
   const [clock, goToTime] = [useClockText(), useGoToTime()];
-  if (!chronicle?.lanes.length) return null;
-  const drawn = { chronicle, clock, onGo: (at: number) => void goToTime(at) };
+  if (!chart?.lanes.length) return null;
+  const drawn = { chart, clock, onGo: (at: number) => void goToTime(at) };
   return (
     <section className="outages-timeline" aria-label="What happened">
       <OutageChartPicture {...drawn} shownAt={shownAt} />
       <div>
-        <OutageChartLegend chronicle={chronicle} />
+        <OutageChartLegend chart={chart} />
         <OutageChartMarks {...drawn} />
       </div>
     </section>

@@ -30,7 +30,7 @@ const LINKS = [
 
 /** Selects the conditions that decide which sections the pane shows. */
 const situation = stableValue((state: DatacenterState) => ({
-  isFirstFault: state.facts.filter(({ kind }) => kind === 'faultInjected').length === 1,
+  isFirstFault: state.events.filter(({ kind }) => kind === 'faultInjected').length === 1,
   isAway: isAwayIn(state),
   // In a drill, the build steps would give away the solution.
   isBuilding:

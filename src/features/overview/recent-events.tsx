@@ -54,24 +54,24 @@ const isNotable = ({ kind }: SimEvent): boolean =>
   SIM_EVENTS[kind].level !== 'info' || WORTH_READING.has(kind);
 
 /** The newest notable events. Scans backward and stops as soon as it has enough. */
-const latest = stableValue(({ facts }: DatacenterState): readonly SimEvent[] => {
+const latest = stableValue(({ events }: DatacenterState): readonly SimEvent[] => {
   const found: SimEvent[] = [];
-  for (let i = facts.length - 1; i >= 0 && found.length < MAX_EVENTS; i -= 1)
-    if (isNotable(facts[i])) found.push(facts[i]);
+  for (let i = events.length - 1; i >= 0 && found.length < MAX_EVENTS; i -= 1)
+    if (isNotable(events[i])) found.push(events[i]);
   return found;
 });
 
 export function RecentEvents({ goTo, max }: Pick<ViewProps, 'goTo'> & { max?: number }) {
-  const facts = useDerived(latest).slice(0, max);
+  const events = useDerived(latest).slice(0, max);
   const clock = useClockText();
   const goToTime = useGoToTime();
   return (
     <Section title="Recent events" link={{ label: 'All events', run: () => goTo('events') }}>
-      {facts.length === 0 && (
+      {events.length === 0 && (
         <p className="ui-muted">No events yet. Failures and migrations are listed here.</p>
       )}
       <ol className="overview-events">
-        {facts.map((event) => (
+        {events.map((event) => (
           <li key={event.id} className="overview-row" data-may-cut>
             <time className="ui-quiet" title="Go back to this event">
               <LinkButton onClick={() => void goToTime(event.at)}>{clock(event.at)}</LinkButton>

@@ -41,7 +41,7 @@ export function Scenery({ position, work, selected, onPick, onHour }: SceneryPro
   const outage = useDerived(currentOutage);
   const now = useDatacenter(({ at }) => at);
   const lastFaultAt = useDatacenter(
-    ({ facts }) => facts.findLast(({ kind }) => kind === 'faultInjected')?.at ?? 0,
+    ({ events }) => events.findLast(({ kind }) => kind === 'faultInjected')?.at ?? 0,
   );
   if (position?.scene.board) return <StageBoard board={boardAt(position.scene.board, position)} />;
   if (position?.scene.insurance)

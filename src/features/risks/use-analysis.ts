@@ -64,11 +64,11 @@ const foundIn = (analysis: Analysis | undefined): number =>
  * Drops the import's faults, which precede any action, and all events that they caused. An analysis already includes
  * them.
  */
-const withoutFound = (facts: readonly SimEvent[], found: number): SimEvent[] => {
-  const first = facts.filter(({ kind, at }) => kind === 'faultInjected' && at === 0).slice(0, found);
+const withoutFound = (events: readonly SimEvent[], found: number): SimEvent[] => {
+  const first = events.filter(({ kind, at }) => kind === 'faultInjected' && at === 0).slice(0, found);
   const known = new Set<SimEvent['cause']>(first.map(({ id }) => id));
-  for (const { id, cause } of facts) if (known.has(cause)) known.add(id);
-  return facts.filter(({ id }) => !known.has(id));
+  for (const { id, cause } of events) if (known.has(cause)) known.add(id);
+  return events.filter(({ id }) => !known.has(id));
 };
 
 const isOfFigures = ({ kind, data }: SimEvent): boolean =>
@@ -78,8 +78,8 @@ const isOfFigures = ({ kind, data }: SimEvent): boolean =>
  * Returns a fingerprint of the state. Every action and state change is an event, so the last event identifies the
  * state.
  */
-const stateOf = ({ facts = [] }: { facts?: readonly SimEvent[] }, found: number): string => {
-  const last = (found > 0 ? withoutFound(facts, found) : facts).findLast((it) => !isOfFigures(it));
+const stateOf = (events: readonly SimEvent[], found: number): string => {
+  const last = (found > 0 ? withoutFound(events, found) : events).findLast((it) => !isOfFigures(it));
   return JSON.stringify([last?.id, last?.at, last?.kind, last?.ids]);
 };
 
@@ -137,7 +137,7 @@ export const useAnalysis = (find: FindRisks) => {
   const last = useValueOf(runOf(store));
   const run = !isRedacted && last?.datacenter === datacenter ? last : null;
   const found = foundIn(run?.result?.analysis);
-  const state = useDatacenter((now) => stateOf(now, found));
+  const state = useDatacenter((now) => stateOf(now.events, found));
   const entered = useAnswer('enteredMoney').data;
   // Staleness is judged by the state that was sent, because the window may have been a few frames behind it.
   const sent = run?.result?.job.saved.state as { facts?: SimEvent[]; money?: OwnMoney } | undefined;
@@ -163,7 +163,7 @@ export const useAnalysis = (find: FindRisks) => {
     isRunning: isMissing || Boolean(run?.running),
     isOutdated:
       sent !== undefined &&
-      (stateOf(sent, found) !== state ||
+      (stateOf(sent?.facts ?? [], found) !== state ||
         (entered !== undefined && figuresOfRisks(entered.figures) !== figuresOfRisks(sent.money))),
     analyzed: run?.analyzed,
     members: run?.members ?? [],

@@ -16,8 +16,8 @@ const restMs = ({ tables }: DatacenterState): number => Math.max(500, tables.vms
 export const presentPositionOf = ({ past, at }: DatacenterState) => past?.now ?? at;
 
 /** Returns a key that changes when the history grows, but not while a window moves through the past. */
-const newsOf = ({ past, facts, epoch }: DatacenterState): string =>
-  past ? `${past.now}` : `${epoch} ${facts.at(-1)?.id}`;
+const newsOf = ({ past, events, epoch }: DatacenterState): string =>
+  past ? `${past.now}` : `${epoch} ${events.at(-1)?.id}`;
 
 const periodToRequest = (zoom: Zoom, now: number) => {
   if (zoom === null) return {};

@@ -14,7 +14,7 @@ export function ApplicationOutage({ vm, goTo }: { vm: VmId; goTo: ViewProps['goT
   const blocked = useDatacenter(({ diagnosis }) =>
     diagnosis.applications?.find(({ guestCluster }) => guestCluster === cluster?.id),
   );
-  const facts = useDatacenter((state) => state.facts);
+  const events = useDatacenter((state) => state.events);
   const [nameOf, clock, now] = [useNameOf(), useClockText(), useNow()];
   if (!cluster?.outage || !blocked) return null;
   const { since, planned, reason } = blocked;
@@ -32,7 +32,7 @@ export function ApplicationOutage({ vm, goTo }: { vm: VmId; goTo: ViewProps['goT
       <p className="why-summary">
         <StatusBadge pill status={planned ? 'info' : 'error'} text="Application down" />
         <span>
-          {whySummary({ outage, causes: chainAmong(facts, because) }, { name, nameOf, clock, now })}
+          {whySummary({ outage, causes: chainAmong(events, because) }, { name, nameOf, clock, now })}
         </span>
       </p>
       <p>

@@ -11,7 +11,7 @@ import { rowText } from './row-text.ts';
 
 type CauseChainProps = {
   title: string;
-  facts: readonly SimEvent[];
+  events: readonly SimEvent[];
   /** The time of the preceding event, so that the first row also shows a gap. */
   after?: SimMs;
   goTo?: ViewProps['goTo'];
@@ -21,16 +21,16 @@ type CauseChainProps = {
 const onClock = (at: SimMs): SimMs => at - (at % SECOND);
 
 /** Events in their order, with the time between them. */
-export function CauseChain({ title, facts, after, goTo }: CauseChainProps) {
+export function CauseChain({ title, events, after, goTo }: CauseChainProps) {
   const clock = useClockText();
   const goToTime = useGoToTime();
   return (
     <section aria-label={title}>
       <h3 className="why-title">{title}</h3>
       <ol className="why-chain">
-        {facts.map((event, index) => {
-          const events = windowsEventIdsText(event);
-          const gap = onClock(event.at) - onClock(index === 0 ? (after ?? event.at) : facts[index - 1].at);
+        {events.map((event, index) => {
+          const ids = windowsEventIdsText(event);
+          const gap = onClock(event.at) - onClock(index === 0 ? (after ?? event.at) : events[index - 1].at);
           return (
             <li key={event.id}>
               <time className="ui-quiet">
@@ -39,7 +39,7 @@ export function CauseChain({ title, facts, after, goTo }: CauseChainProps) {
               <EventShape fact={event} />
               <div>
                 <EventLink fact={event} goTo={goTo} textOf={rowText} />
-                {events && <span className="ui-quiet"> (event {events})</span>}
+                {ids && <span className="ui-quiet"> (event {ids})</span>}
                 {event.kind === 'quorumLost' && <p className="ui-muted">{WHY_HEALTHY_NODES_STOP}</p>}
               </div>
               <span className="ui-quiet">{gap > 0 && `${formatDuration(gap)} later`}</span>

@@ -25,8 +25,8 @@ const FIRST_RETEST_MS = 5 * MINUTE;
 export function OtherCauses({ vm, outage: { from, to, because }, start }: OtherCausesProps) {
   const { apiFetch, run } = useClient();
   const [store, clock] = [useStore(), useClockText()];
-  const key = useDatacenter(({ branch, facts, at }) => {
-    const lastAction = () => facts.findLast(({ kind }) => SIM_EVENTS[kind].area === 'order')?.id;
+  const key = useDatacenter(({ branch, events, at }) => {
+    const lastAction = () => events.findLast(({ kind }) => SIM_EVENTS[kind].area === 'order')?.id;
     const doublings = Math.floor(Math.log2(1 + (at - from) / FIRST_RETEST_MS));
     return JSON.stringify([run, branch, vm, from, because, to ?? [lastAction(), doublings]]);
   });

@@ -7,11 +7,11 @@ import { PhaseBar } from '../../ui/controls/phase-bar.tsx';
 /** The phase bar of an outage. If the store has dropped its events, it uses those that come with the explanation. */
 export function OutageBar({ vm, outage, causes, recovery }: OutageStory & { vm: Vm }) {
   const state = useDatacenter((all) => all);
-  const isMirrored = (state.facts[0]?.id ?? Infinity) <= (causes.at(-2)?.id ?? outage.because);
-  const facts = isMirrored
-    ? state.facts
+  const isMirrored = (state.events[0]?.id ?? Infinity) <= (causes.at(-2)?.id ?? outage.because);
+  const events = isMirrored
+    ? state.events
     : [...causes, ...outage.circumstances, ...recovery].toSorted((a, b) => a.id - b.id);
-  const phases = outagePhases(vm, outage, { ...state, facts });
+  const phases = outagePhases(vm, outage, { ...state, events });
   const elapsedMs = outage.to === null ? state.at - outage.from : undefined;
   return <PhaseBar label={`Downtime of ${vm.name}`} phases={phases} elapsedMs={elapsedMs} />;
 }

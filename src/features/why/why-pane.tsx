@@ -71,7 +71,7 @@ function Causes({ vm: id, from, goTo, start, proofs }: WhyPaneProps) {
   const clock = useClockText();
   const now = useNow();
   const tables = useTables();
-  const facts = useDatacenter((state) => state.facts);
+  const events = useDatacenter((state) => state.events);
   const waiting = useDatacenter((state) => nextStep(vm, state));
   const hasPlan = useDatacenter(({ diagnosis }) => isStuck(diagnosis));
 
@@ -132,12 +132,12 @@ function Causes({ vm: id, from, goTo, start, proofs }: WhyPaneProps) {
         </section>
       )}
       <div className="why-columns">
-        <CauseChain goTo={goTo} title="What took it down" facts={down} />
+        <CauseChain goTo={goTo} title="What took it down" events={down} />
         {next.length > 0 && (
-          <CauseChain title="What happened next" facts={next} after={down.at(-1)?.at} goTo={goTo} />
+          <CauseChain title="What happened next" events={next} after={down.at(-1)?.at} goTo={goTo} />
         )}
       </div>
-      <Advice texts={adviceFor(explanation, { vm, tables, facts })} />
+      <Advice texts={adviceFor(explanation, { vm, tables, events })} />
       {goTo && vm && (
         <p className="why-links">
           {host && <Button onClick={() => goTo('hosts', host)}>Go to {nameOf(host)}</Button>}

@@ -37,8 +37,8 @@ const opened = (name: Parameters<typeof openDatacenter>[0]) => {
     story: (vm: string) => {
       const why = answer(engine, 'why', { vm: vmNamed(engine, vm) })!;
       const { down, next } = whyStory({ ...why, outage: why.outage! });
-      const [before, then] = [down, next].map((facts) =>
-        facts.map((event) => rowText(event, nameIn(engine.world))).join('\n'),
+      const [before, then] = [down, next].map((events) =>
+        events.map((event) => rowText(event, nameIn(engine.world))).join('\n'),
       );
       return { down: before, next: then };
     },

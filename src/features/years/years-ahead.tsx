@@ -24,8 +24,8 @@ const YEARS = `${formatCount(DEFAULT_YEARS)} years`;
  * Returns a key that changes with the open datacenter, and with every action except setting targets, injecting a fault
  * or repairing one.
  */
-const designOf = ({ datacenter, branch, facts }: DatacenterState): string =>
-  `${datacenter?.run} ${branch} ${facts.findLast(({ kind, data }) => kind === 'ordered' && data?.command !== TARGETS_COMMAND)?.id}`;
+const designOf = ({ datacenter, branch, events }: DatacenterState): string =>
+  `${datacenter?.run} ${branch} ${events.findLast(({ kind, data }) => kind === 'ordered' && data?.command !== TARGETS_COMMAND)?.id}`;
 
 const alignOf = (column: number) =>
   column > 0 && column < SERVICE_COLUMNS.length - 1 ? 'ui-numeric' : undefined;

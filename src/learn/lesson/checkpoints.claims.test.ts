@@ -67,7 +67,7 @@ checkClaims('checkpoints', [
         .wait(HOUR);
       const merge = learner
         .sees({ fact: 'mergeCompleted' })
-        .run.facts.find(({ kind }) => kind === 'mergeStarted');
+        .run.events.find(({ kind }) => kind === 'mergeStarted');
       expect(Object.values(merge!.data!).find((value) => typeof value === 'number')).toBeGreaterThan(100_000);
     },
   ),

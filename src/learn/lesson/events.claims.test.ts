@@ -163,9 +163,9 @@ it('given the story about events, then each event that a sentence names is logge
   const story = played('one-outage-read-from-its-events');
   const scenes = story.beats.flatMap((beat) => [{ scene: beat, scenario: story.scenario }, ...beat.whatIfs]);
   const named = scenes.flatMap(({ scene, scenario }) => {
-    const { player, facts } = lessonRunOf({ scenario, actions: [] });
+    const { player, events } = lessonRunOf({ scenario, actions: [] });
     player.runUntil(scene.to);
-    const logged = facts.filter((event) => event.at >= scene.from).flatMap(windowsEventsOf);
+    const logged = events.filter((event) => event.at >= scene.from).flatMap(windowsEventsOf);
     const ids = `${scene.screen} ${scene.result}`.match(/(?<=Event )\d+/g) ?? [];
     return ids.map((id) => [id, logged.some((event) => event.id === Number(id))]);
   });

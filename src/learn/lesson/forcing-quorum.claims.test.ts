@@ -28,7 +28,7 @@ checkClaims('forcing-quorum', [
       .act(link('injectFault'))
       .wait(5 * MINUTE);
     for (const { run } of [begin(threeVotes), cutOff])
-      expect(run.facts.find(({ kind }) => kind === 'quorumLost')?.data).toMatchObject({ votes: 1, need: 2 });
+      expect(run.events.find(({ kind }) => kind === 'quorumLost')?.data).toMatchObject({ votes: 1, need: 2 });
   }),
   always(
     ['A ping without an answer cannot either.', 'It may be off, or only out of reach.'],

@@ -238,8 +238,10 @@ checkClaims('domain-controllers', [
   ),
   here('The hosts start, then the cluster, then the virtual machines.', (begin) => {
     const order = ['hostBooted', 'clusterFormed', 'vmStarting'];
-    const { facts } = begin().solve().wait(LATER).run;
-    expect([...new Set(facts.map(({ kind }) => kind))].filter((kind) => order.includes(kind))).toEqual(order);
+    const { events } = begin().solve().wait(LATER).run;
+    expect([...new Set(events.map(({ kind }) => kind))].filter((kind) => order.includes(kind))).toEqual(
+      order,
+    );
   }),
   on(
     ['2008', '2008R2'],
@@ -248,8 +250,8 @@ checkClaims('domain-controllers', [
       'With Windows Server 2008, both hosts run, but the cluster does not. The Cluster service tries once a minute, and stops with event 1092: no domain controller responds.',
     ],
     (begin) => {
-      const { facts } = begin().wait(SECOND).solve().wait(LATER).sees(DOWN, { all: true, hostsOn: 2 }).run;
-      const logged = facts.filter(
+      const { events } = begin().wait(SECOND).solve().wait(LATER).sees(DOWN, { all: true, hostsOn: 2 }).run;
+      const logged = events.filter(
         (event) => event.ids.node === 'node:1' && windowsEventsOf(event).some(({ id }) => id === 1092),
       );
       expect(new Set(logged.slice(1).map(({ at }, index) => at - logged[index].at))).toEqual(

@@ -28,13 +28,15 @@ const withNames = (condition: Condition, run: LessonRun): Condition => {
   return Object.fromEntries(fields) as Condition;
 };
 
-export const isReached = ({ until, events = [] }: StepOutcome, run: LessonRun): boolean => {
-  const { engine, tally, facts } = run;
+export const isReached = ({ until, events: awaited = [] }: StepOutcome, run: LessonRun): boolean => {
+  const { engine, tally, events } = run;
   const nameOf = nameIn(engine.world);
-  const hasOccurred = ([kind, about]: (typeof events)[number]) =>
-    facts.some((event) => event.kind === kind && Object.values(event.ids).some((id) => nameOf(id) === about));
+  const hasOccurred = ([kind, about]: (typeof awaited)[number]) =>
+    events.some(
+      (event) => event.kind === kind && Object.values(event.ids).some((id) => nameOf(id) === about),
+    );
   return (
-    events.every(hasOccurred) &&
+    awaited.every(hasOccurred) &&
     until.every((condition) => unmet(engine.world, tally, withNames(condition, run)).length === 0)
   );
 };
@@ -71,7 +73,7 @@ export const stepResultOf = ({ result, outages = [] }: StepOutcome, run: LessonR
     const isShared = world.luns[vm.luns[0]].kind === 'csv';
     return {
       name,
-      phases: last ? outagePhasesOf(outageStepsOf(vm, last, run.facts), last.to!, isShared) : [],
+      phases: last ? outagePhasesOf(outageStepsOf(vm, last, run.events), last.to!, isShared) : [],
     };
   });
   return { at: world.now, text: textOf(result, run), outages: drawn };

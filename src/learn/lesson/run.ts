@@ -12,7 +12,7 @@ import { newTake, type Take } from '../story/take.ts';
 export type LessonHistory = { scenario: Scenario; actions: readonly JournalEntry[]; now: SimMs };
 
 /** `times`: when each action is taken. */
-export type LessonRun = Take & { facts: SimEvent[]; player: Player; times: SimMs[] };
+export type LessonRun = Take & { events: SimEvent[]; player: Player; times: SimMs[] };
 
 export const stepOfAction = (action: TimedAction): Step => ({
   at: action.at,
@@ -30,12 +30,12 @@ export const lessonRunOf = (
   more: TimedAction[] = [],
 ): LessonRun => {
   const take = newTake(scenario, null);
-  const facts: SimEvent[] = [];
+  const events: SimEvent[] = [];
   const steps = [...scenario.orders.map(stepOfAction), ...actions.map(ofAction), ...more.map(stepOfAction)];
   const player = createPlayer(
     take.engine,
     steps.toSorted((a, b) => a.at - b.at),
-    { afterInstant: () => facts.push(...updateTally(take.tally, take.engine)) },
+    { afterInstant: () => events.push(...updateTally(take.tally, take.engine)) },
   );
-  return { ...take, facts, player, times: steps.map(({ at }) => at) };
+  return { ...take, events, player, times: steps.map(({ at }) => at) };
 };

@@ -13,7 +13,7 @@ const UPDATE = { do: 'updateCluster', cluster: 'HVCLUSTER01', updates: 'next', a
 const drained = (learner: Learner) => learner.act(drain('HVNODE02')).wait(10 * MINUTE);
 
 const kindsOf = ({ run }: Learner, kinds: string[]) =>
-  run.facts.map(({ kind }) => kind).filter((kind) => kinds.includes(kind));
+  run.events.map(({ kind }) => kind).filter((kind) => kinds.includes(kind));
 
 checkClaims('drain-and-update', [
   shown('About a second.'),

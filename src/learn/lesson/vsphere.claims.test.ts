@@ -77,7 +77,7 @@ checkClaims('coming-from-vsphere', [
           .wait(LATER)
           .act(kill(host))
           .wait(LATER)
-          .run.facts.some(({ kind }) => kind === 'quorumLost'),
+          .run.events.some(({ kind }) => kind === 'quorumLost'),
       );
       expect(stops.toSorted((a, b) => Number(a) - Number(b))).toEqual([false, true]);
     },
@@ -134,7 +134,7 @@ checkClaims('coming-from-vsphere', [
           const { run } = begin(change)
             .act(...pair.map(kill))
             .wait(LATER);
-          return run.facts.some(({ kind }) => kind === 'quorumLost');
+          return run.events.some(({ kind }) => kind === 'quorumLost');
         }).length;
       expect([stopsIn(fourWithoutWitness), stopsIn(withNode('HVNODE04'))]).toEqual([1, 0]);
     },

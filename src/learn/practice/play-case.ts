@@ -11,7 +11,7 @@ import { scenarioOfCase, timeOfStep } from './case-file.ts';
 const COUNTS = new Set<SimEventName>(['quorumKept', 'quorumLost']);
 
 export const playCase = (one: PracticeCase, affectedHosts: string[][]): PlayedCase => {
-  const { engine, player, facts } = lessonRunOf({
+  const { engine, player, events } = lessonRunOf({
     scenario: scenarioOfCase(one, affectedHosts),
     actions: [],
   });
@@ -27,14 +27,14 @@ export const playCase = (one: PracticeCase, affectedHosts: string[][]): PlayedCa
       hosts.includes(world.nodes[holder].name) &&
       votesOf(world, id, [], true).votes > 0;
     player.runUntil(timeOfStep(step + 1) - 1);
-    const logged = facts.splice(0);
-    const events = logged
+    const logged = events.splice(0);
+    const listed = logged
       .filter((event) => COUNTS.has(event.kind) || event.kind === 'votesChanged')
       .map((event) => ({ at: event.at, text: eventText(event, nameIn(world)) }))
       .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index);
     const runs = world.clusters[id].component !== null;
     const isWitnessLeftOut = losesOwner && runs && !logged.some((event) => event.kind === 'arbitrationWon');
-    return { at: timeOfStep(step), hosts, events, isWitnessLeftOut, runs };
+    return { at: timeOfStep(step), hosts, events: listed, isWitnessLeftOut, runs };
   });
   return { start: { total, need }, steps };
 };

@@ -65,7 +65,7 @@ export const createSeekableRun = (
       full,
       at,
       transport: { mode: 'paused', speed: 1, reached: 0 },
-      ...(full ? fullContent(world) : { changed: {}, removed: {}, facts: [] }),
+      ...(full ? fullContent(world) : { changed: {}, removed: {}, events: [] }),
       ...(full && { diagnosis: forFrames(diagnose(world)) }),
       datacenter: full ? replayedInfo(world, seq) : null,
     });

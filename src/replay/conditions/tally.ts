@@ -16,7 +16,7 @@ const NONE: Sums = { downtime: 0, longest: 0, lostMemory: 0 };
 export type Tally = {
   /** Outages count from this time. `lost` has the services whose outage had already cost their memory by then. */
   since: { at: SimMs; lost: ReadonlySet<string> };
-  facts: Map<string, number>;
+  events: Map<string, number>;
   /** The number of boots, by host id. */
   boots: Map<string, number>;
   /** The outages that ended up to `to`, by the id of their service. */
@@ -53,7 +53,7 @@ const noteServices = (tally: Tally, services: readonly Service[] = []): void => 
 
 const emptyTally = (since: Tally['since']): Tally => ({
   since,
-  facts: new Map(),
+  events: new Map(),
   boots: new Map(),
   ended: new Map(),
   obtained: new Map(),
@@ -81,15 +81,15 @@ export const countUp = (counts: Map<string, number>, key: string) =>
 
 /** Adds the changes of the engine, and returns its new events. Call it after every instant. */
 export const updateTally = (tally: Tally, engine: Engine): SimEvent[] => {
-  const { changed, removed, facts } = engine.takeChanges();
-  for (const { kind, ids } of facts) {
-    countUp(tally.facts, kind);
+  const { changed, removed, events } = engine.takeChanges();
+  for (const { kind, ids } of events) {
+    countUp(tally.events, kind);
     if (ids.host && (kind === 'hostStarted' || kind === 'hostBooted')) countUp(tally.boots, ids.host);
   }
   if (removed.vms) for (const outage of engine.world.outages.past) noteOutage(tally, outage.vm, outage);
   noteServices(tally, changed.vms);
   noteServices(tally, changed.guestClusters);
-  return facts;
+  return events;
 };
 
 export const recordAction = (

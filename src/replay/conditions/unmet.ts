@@ -69,7 +69,7 @@ export const findingsOf = (world: World, tally: Tally, c: Condition): Finding[] 
   }
   if ('all' in c) return compare('all', c, ofAll(world, tally));
   if ('fact' in c) {
-    const count = tally.facts.get(c.fact) ?? 0;
+    const count = tally.events.get(c.fact) ?? 0;
     return compare(c.fact, c.count === undefined ? { told: true } : c, {
       told: () => count > 0,
       count: () => count,

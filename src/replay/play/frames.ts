@@ -35,10 +35,10 @@ export const answersIn = (world: World): Answers => ({
 /** Returns the records and events of a full frame. They are the engine's own, not copies. */
 export const fullContent = (
   world: World,
-): Pick<Frame, 'changed' | 'removed' | 'facts' | 'evicted' | 'names' | 'customers'> & Answers => ({
+): Pick<Frame, 'changed' | 'removed' | 'events' | 'evicted' | 'names' | 'customers'> & Answers => ({
   changed: allEntities(world),
   removed: {},
-  facts: eventsSince(world.history, world.nextFact - MAX_MIRRORED_EVENTS),
+  events: eventsSince(world.history, world.nextFact - MAX_MIRRORED_EVENTS),
   ...(hasEvicted(world) && { evicted: evictedIn(world) }),
   ...removedNames(world),
   ...answersIn(world),

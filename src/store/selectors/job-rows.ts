@@ -44,23 +44,23 @@ export type JobRow = {
  * action. Events are sorted by id and causes precede effects, so one pass is enough. Returns null if the failure
  * explains itself, or if the job caused it.
  */
-const firstCause = (event: SimEvent, { because }: Job, facts: readonly SimEvent[]): SimEvent | null => {
+const firstCause = (event: SimEvent, { because }: Job, events: readonly SimEvent[]): SimEvent | null => {
   let first = event;
-  for (let i = facts.indexOf(event) - 1; i >= 0; i -= 1) {
-    if (facts[i].id !== first.cause) continue;
-    if (facts[i].id === because) return null;
-    if (facts[i].kind === 'faultInjected' || facts[i].kind === 'ordered')
+  for (let i = events.indexOf(event) - 1; i >= 0; i -= 1) {
+    if (events[i].id !== first.cause) continue;
+    if (events[i].id === because) return null;
+    if (events[i].kind === 'faultInjected' || events[i].kind === 'ordered')
       return first === event ? null : first;
-    first = facts[i];
+    first = events[i];
   }
   // The start of the chain is no longer stored.
   return null;
 };
 
-const errorOf = (job: Job, facts: readonly SimEvent[]): JobRow['error'] => {
+const errorOf = (job: Job, events: readonly SimEvent[]): JobRow['error'] => {
   if (job.error === null) return null;
-  const event = facts.findLast(({ id }) => id === job.error) ?? null;
-  return { fact: event, cause: event && firstCause(event, job, facts) };
+  const event = events.findLast(({ id }) => id === job.error) ?? null;
+  return { fact: event, cause: event && firstCause(event, job, events) };
 };
 
 /** Activities that a job waits for. The guest that boots afterwards is not part of the job. */
@@ -96,7 +96,7 @@ const progressOf = ({ steps, state }: Job, stepProgress: number | null): number 
 };
 
 const rowsOf = (state: DatacenterState): JobRow[] => {
-  const { tables, facts } = state;
+  const { tables, events } = state;
   const nameOf = nameOfIn(tables);
   return [...tables.jobs.values()]
     .map((job) => {
@@ -121,7 +121,7 @@ const rowsOf = (state: DatacenterState): JobRow[] => {
         steps: job.steps,
         progress: progressOf(job, stepProgress),
         stepProgress,
-        error: errorOf(job, facts),
+        error: errorOf(job, events),
       };
     })
     .toSorted((a, b) => b.number - a.number);

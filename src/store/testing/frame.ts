@@ -9,7 +9,7 @@ export const frame = (seq: number, more: Partial<Frame> = {}): Frame => ({
   transport: { mode: 'playing', speed: 1, reached: 1 },
   changed: {},
   removed: {},
-  facts: [],
+  events: [],
   datacenter: null,
   ...more,
 });

@@ -30,7 +30,7 @@ export const film = createStore<FilmState>(() => ({
   isScripted: false,
 }));
 
-export const lastActionIn = ({ facts }: DatacenterState) => facts.findLast(isActionEvent);
+export const lastActionIn = ({ events }: DatacenterState) => events.findLast(isActionEvent);
 
 /** A clock that the user, a lesson or a program has set is left alone. */
 export const mayStartFilm = ({ transport, exercise }: DatacenterState): boolean => {

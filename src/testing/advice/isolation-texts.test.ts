@@ -27,10 +27,10 @@ const textsOf = (id: string) => {
   const { world } = engine;
   const [listed] = runToCompletion(outages(world, {})).outages;
   const answer = why(world, listed)!;
-  const [outage, vm, facts] = [answer.outage!, world.vms[listed.vm], allEvents(world.history)];
+  const [outage, vm, events] = [answer.outage!, world.vms[listed.vm], allEvents(world.history)];
   return {
-    steps: outageStepsOf(vm, outage, facts).map(({ label }) => label),
-    advice: adviceFor({ ...answer, outage }, { vm, tables: tablesOf(world), facts }).join(' '),
+    steps: outageStepsOf(vm, outage, events).map(({ label }) => label),
+    advice: adviceFor({ ...answer, outage }, { vm, tables: tablesOf(world), events }).join(' '),
   };
 };
 

@@ -112,7 +112,7 @@ it('given a refused live migration, then the node that the machine was to leave 
   inject(engine, { kind: 'liveMigrationRefused', host: from, cause: 'kerberos' });
   accepted(engine, 'liveMigrate', { vm, to: hosts.find(({ id }) => id !== from)!.id });
   wait(engine, MINUTE);
-  const { facts } = state();
-  const logging = hosts.filter((host) => writtenBy(host, facts).some(({ event }) => event.id === 21502));
+  const { events } = state();
+  const logging = hosts.filter((host) => writtenBy(host, events).some(({ event }) => event.id === 21502));
   expect(logging.map(({ id }) => id)).toEqual([from]);
 });

@@ -24,7 +24,7 @@ import { sampleSize } from '../sample-size.ts';
 
 /** What is said about each outage in a world. A virtual machine that was deleted gets no advice. */
 const explained = (world: World) => {
-  const [tables, facts] = [tablesOf(world), allEvents(world.history)];
+  const [tables, events] = [tablesOf(world), allEvents(world.history)];
   const present = runToCompletion(outages(world, {})).outages.filter(({ vm }) => vm in world.vms);
   return present.map((listed) => {
     const answer = why(world, listed)!;
@@ -33,7 +33,7 @@ const explained = (world: World) => {
       ...told,
       vm,
       cause: listed.cause,
-      advice: adviceFor(told, { vm, tables, facts }).join(' '),
+      advice: adviceFor(told, { vm, tables, events }).join(' '),
       changes: changesToTry(told, vm, tables).map(({ kind }) => kind),
     };
   });
@@ -344,9 +344,9 @@ describe('random histories', () => {
       const seed = `advice/${number}`;
       const { engine, file } = randomHistory(seed);
       const { world } = engine;
-      const facts = allEvents(world.history);
+      const events = allEvents(world.history);
       for (const one of explained(world)) {
-        const during = facts.filter(({ at }) => at < (one.outage.to ?? Infinity));
+        const during = events.filter(({ at }) => at < (one.outage.to ?? Infinity));
         yield { ...one, seed, world, file, during };
       }
     }

@@ -83,7 +83,7 @@ describe('given two nodes in each of two sites', () => {
     lab.after(15_000);
     accepted(lab.engine, 'healEverything', {});
     lab.after(30_000);
-    expect(lab.state().facts.filter(({ kind }) => kind === 'regroupStarted')).toEqual([]);
+    expect(lab.state().events.filter(({ kind }) => kind === 'regroupStarted')).toEqual([]);
   });
 });
 

@@ -30,8 +30,8 @@ const looksAt = (id: string, variant: number, isRedacted: boolean, seconds: numb
     .toSorted((a, b) => a - b)
     .map((at) => {
       player.runUntil(at);
-      const { facts } = lab.state();
-      if (isRedacted) lab.store.setState({ facts: redactEvents(facts) });
+      const { events } = lab.state();
+      if (isRedacted) lab.store.setState({ events: redactEvents(events) });
       const outage = currentOutage(lab.store);
       return { outage, headline: headlineOf(lab.store.getState(), outage, []) };
     });

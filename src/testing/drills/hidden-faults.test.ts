@@ -36,9 +36,9 @@ import { openRedactedLab, scenarioWith, stateOf } from './redacted-lab.ts';
 
 /** What an administrator reads in Windows and Virtual Machine Manager. */
 const visibleIn = (state: DatacenterState) => {
-  const { tables, facts } = state;
+  const { tables, events } = state;
   return {
-    events: facts
+    events: events
       .filter((event) => windowsEventsOf(event).length > 0)
       .map((event) => ({ ...event, cause: 0 })),
     machines: [...tables.vms.values()].map((vm) => {
@@ -173,9 +173,9 @@ describe.each(FAULT_KINDS)('given the fault %s in a drill', (kind) => {
     for (const after of [SECOND, 20 * SECOND, 3 * MINUTE]) {
       await reach(at + after);
       const [truth, seen] = [stateOf(plain), stateOf(isRedacted)];
-      expect(truth.facts.some((event) => event.data?.kind === kind)).toBe(true);
+      expect(truth.events.some((event) => event.data?.kind === kind)).toBe(true);
       expect(visibleIn(seen)).toEqual(visibleIn(truth));
-      expect(seen.facts.filter(({ cause }) => cause !== 0)).toEqual([]);
+      expect(seen.events.filter(({ cause }) => cause !== 0)).toEqual([]);
       expect(seen.diagnosis.machines.filter(({ blocker }) => !ORDERLY.includes(blocker.kind))).toEqual([]);
 
       expect(seen.diagnosis.clusters.filter(({ stop, absent }) => stop || absent.length > 0)).toEqual([]);

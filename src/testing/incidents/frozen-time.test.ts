@@ -39,7 +39,7 @@ it('given an array that is off for 3 min, then each outage begins with the fault
 
 it('given a failed controller, then the takeover is downtime in the list, the incident, the cost and the strip', () => {
   const lab = after('reference', CONTROLLER, 5 * MINUTE);
-  const { seconds } = lab.state().facts.find(({ kind }) => kind === 'controllerFailedOver')!.data!;
+  const { seconds } = lab.state().events.find(({ kind }) => kind === 'controllerFailedOver')!.data!;
   const [from, to] = [FAULT_AT, FAULT_AT + Number(seconds) * SECOND];
   const { outages } = answer(lab.engine, 'outages', {});
   expect(outages.map((it) => [it.from, it.to])).toEqual(Array.from({ length: 8 }, () => [from, to]));

@@ -50,10 +50,10 @@ export const gapsOf = (file: Scenario, actions: readonly SavedAction[], now: num
   const runUntil = (at: number) => {
     for (let next = engine.nextAt(); next !== null && next <= at; next = engine.nextAt()) {
       engine.runUntil(next);
-      trace.push(...engine.takeChanges().facts);
+      trace.push(...engine.takeChanges().events);
     }
     engine.runUntil(at);
-    trace.push(...engine.takeChanges().facts);
+    trace.push(...engine.takeChanges().events);
   };
   for (const { at, name, args } of actions) {
     runUntil(at);

@@ -111,13 +111,13 @@ describe('the names in events', () => {
     for (let number = 0; number < sampleSize(10, 400); number += 1) {
       const seed = `names/${number}`;
       const { engine, nodes, followed } = played(seed);
-      const facts = allEvents(engine.world.history);
-      const named = [...new Set(facts.flatMap(({ ids }) => ids.node ?? []))];
+      const events = allEvents(engine.world.history);
+      const named = [...new Set(events.flatMap(({ ids }) => ids.node ?? []))];
       const expectNames = (nameOf: NameOf) => {
         expect.soft(named.map(nameOf), seed).toEqual(named.map((node) => nodes.get(node)));
         expect
           .soft(
-            facts.map((event) => eventSentence(event, nameOf)).filter((text) => ID.test(text)),
+            events.map((event) => eventSentence(event, nameOf)).filter((text) => ID.test(text)),
             seed,
           )
           .toEqual([]);

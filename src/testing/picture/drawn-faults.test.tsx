@@ -150,7 +150,7 @@ describe('in a drill', () => {
       at: world.now,
       transport,
       removed: {},
-      facts: [],
+      events: [],
       datacenter: null,
     };
     const records = structuredClone({ changed: allEntities(world), diagnosis: forFrames(diagnose(world)) });

@@ -35,8 +35,8 @@ export type OutageStory = {
   causes: readonly SimEvent[];
   recovery: readonly SimEvent[];
 };
-/** `facts`: the latest events of the whole datacenter. */
-type About = { vm: Vm | undefined; tables: Tables; facts: readonly SimEvent[] };
+/** `events`: the latest events of the whole datacenter. */
+type About = { vm: Vm | undefined; tables: Tables; events: readonly SimEvent[] };
 type Find = (kind: SimEvent['kind']) => SimEvent | undefined;
 
 const number = (event: SimEvent, word: string): number => Number(event.data?.[word] ?? 0);
@@ -180,26 +180,26 @@ const ofAnyHypervisor = (find: Find, design: VmDesign): string[] => {
 };
 
 /** Whether the virtual machine was clustered when it failed. The first availability change after the failure shows this. */
-const wasClustered = (vm: Vm, { because }: ExplainedOutage, facts: readonly SimEvent[]): boolean => {
-  const change = availabilityChanges(facts).find(({ id, ids }) => id > because && ids.vm === vm.id);
+const wasClustered = (vm: Vm, { because }: ExplainedOutage, events: readonly SimEvent[]): boolean => {
+  const change = availabilityChanges(events).find(({ id, ids }) => id > because && ids.vm === vm.id);
   return change ? wasClusteredBefore(change) : vm.group !== null;
 };
 
 /** Advice on the faults that began the outage, and on the stop of the cluster that followed. */
-const ofFailure = (story: OutageStory, design: VmDesign, facts: readonly SimEvent[]): string[] => {
+const ofFailure = (story: OutageStory, design: VmDesign, events: readonly SimEvent[]): string[] => {
   const { outage, causes, recovery } = story;
   const { circumstances } = outage;
-  const events = [...causes, ...circumstances, ...recovery];
+  const related = [...causes, ...circumstances, ...recovery];
   const cause = causeOf(causes, nameOfIn(design.tables));
   const prevention = cause?.fault ? PREVENTION[cause.fault] : null;
-  const hasChangedAvailability = wasClustered(design.vm, outage, facts) !== (design.vm.group !== null);
+  const hasChangedAvailability = wasClustered(design.vm, outage, events) !== (design.vm.group !== null);
   const text =
     typeof prevention === 'function'
-      ? prevention({ ...design, cause: cause!, events, hasChangedAvailability })
+      ? prevention({ ...design, cause: cause!, events: related, hasChangedAvailability })
       : prevention;
   const own = text ? [text] : [];
   const [stop] = circumstances;
-  const active = stop ? faultsAt(stop, facts, design).filter(({ id }) => id !== causes[0]?.id) : [];
+  const active = stop ? faultsAt(stop, events, design).filter(({ id }) => id !== causes[0]?.id) : [];
   const faults = [...causes.filter(faultOf), ...active];
   const lost = circumstances.find(({ kind }) => kind === 'quorumLost');
   if (!lost) return isBlackout(faults) ? [SEPARATE_POWER] : own;
@@ -211,7 +211,7 @@ const ofFailure = (story: OutageStory, design: VmDesign, facts: readonly SimEven
   return [...quorumAdvice(lost, faults, withClusterOf(story, design)), ...(isOfOtherNode ? [] : own)];
 };
 
-export const adviceFor = (story: OutageStory, { vm, tables, facts }: About): string[] => {
+export const adviceFor = (story: OutageStory, { vm, tables, events }: About): string[] => {
   if (!vm) return [];
   const { outage, causes, recovery } = story;
   const design = vmDesignOf(story, vm, tables);
@@ -220,27 +220,29 @@ export const adviceFor = (story: OutageStory, { vm, tables, facts }: About): str
   const find: Find = (kind) => all.find((event) => event.kind === kind);
   const started = find('arbitrationStarted');
   const waitedForController =
-    wasClustered(vm, outage, facts) &&
-    facts.some(
+    wasClustered(vm, outage, events) &&
+    events.some(
       ({ kind, ids, at }) =>
         kind === 'formUnauthenticated' &&
         ids.cluster === earlier.cluster?.id &&
         at >= outage.from &&
         at <= (outage.to ?? at),
     );
-  const own = facts.filter(({ ids, at }) => ids.vm === vm.id && at >= outage.from && at <= (outage.to ?? at));
+  const own = events.filter(
+    ({ ids, at }) => ids.vm === vm.id && at >= outage.from && at <= (outage.to ?? at),
+  );
   // The events of a freeze name no virtual machine.
   const ofMachine = causes.filter(({ ids }) => ids.vm === vm.id);
   if (ofMachine.length > 0 ? ofMachine.some(isOnEsx) : vm.esx !== null)
     return esxAdvice(causeOf(causes, nameOfIn(tables)), [...all, ...own], design, {
-      failure: outage.planned ? [] : ofFailure(story, design, facts),
+      failure: outage.planned ? [] : ofFailure(story, design, events),
       recovery: ofAnyHypervisor(find, design),
     });
   const texts = [
     ...failoverAdvice(outage, vm, tables),
     ...(waitedForController ? [controllerAdvice(earlier)] : []),
     ...(outage.planned ? [] : resiliencyAdvice([...all, ...own, ...outage.circumstances])),
-    ...(outage.planned ? ofPlanned(find, design) : ofFailure(story, design, facts)),
+    ...(outage.planned ? ofPlanned(find, design) : ofFailure(story, design, events)),
     ...(started && !outage.planned ? ofArbitration(started, all) : []),
     ...ofRecovery(find, design),
     ...unsureAdvice([...all, ...own, ...outage.circumstances], earlier),

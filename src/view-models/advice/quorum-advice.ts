@@ -30,9 +30,9 @@ export const isBlackout = (faults: readonly SimEvent[]): boolean => {
 };
 
 /** Returns the faults that were active when a cluster stopped, except those of other clusters and hosts. */
-export const faultsAt = (stop: SimEvent, facts: readonly SimEvent[], { tables }: VmDesign): SimEvent[] => {
+export const faultsAt = (stop: SimEvent, events: readonly SimEvent[], { tables }: VmDesign): SimEvent[] => {
   const active = new Map<string, SimEvent>();
-  for (const event of facts.filter(({ id }) => id < stop.id)) {
+  for (const event of events.filter(({ id }) => id < stop.id)) {
     const key = `${event.data?.kind} ${event.data?.subject}`;
     if (event.kind === 'faultInjected') active.set(key, event);
     else if (event.kind === 'faultHealed') active.delete(key);

@@ -94,7 +94,7 @@ describe('the console on ESX', () => {
       const texts = [headline, problems, explanations, plan, advice]
         .flat()
         .filter((text) => WINDOWS_WORDS.test(text) && !OF_ARRAY.test(text));
-      const logged = lab.state().facts.filter((event) => windowsEventIdsText(event) !== '');
+      const logged = lab.state().events.filter((event) => windowsEventIdsText(event) !== '');
       return [...texts, ...logged.map(({ kind }) => kind), ...checkDiagnosis(engine)].map(
         (it) => `${seed}: ${it}`,
       );

@@ -39,7 +39,7 @@ const withoutMemory = recordsWhere('vms', ({ phase, outage }) => outage !== null
 
 /** For a host that is not running, returns the virtual machines that went down with it, each with that outage. */
 export const lostWith = ({ id, power }: Host, state: DatacenterState): { vm: Vm; outage: Outage }[] => {
-  const deaths = state.facts.filter(({ kind, at }) => kind === 'vmDied' && at === power.since);
+  const deaths = state.events.filter(({ kind, at }) => kind === 'vmDied' && at === power.since);
   return interrupted(state).flatMap((vm) => {
     const outage = stopsOf(vm).find(
       ({ from, to, planned }) => !planned && from <= power.since && power.since < (to ?? Infinity),
@@ -48,7 +48,7 @@ export const lostWith = ({ id, power }: Host, state: DatacenterState): { vm: Vm;
     if (deaths.some(({ ids }) => ids.vm === vm.id && ids.host === id)) return { vm, outage };
     // The `vmDied` event may be missing: a drill hides it, and a window has only the latest events. Then infer the host
     // from the machine's moves.
-    if (outage.from !== power.since || chainAmong(state.facts, outage.because).length > 0) return [];
+    if (outage.from !== power.since || chainAmong(state.events, outage.because).length > 0) return [];
     const next = doneMoves(moverOf(vm), state).find(({ done }) => done!.at > power.since);
     return (next?.from ?? vm.lastHost) === id ? { vm, outage } : [];
   });

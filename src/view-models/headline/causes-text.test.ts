@@ -21,6 +21,6 @@ it.each<[FaultKind, string]>([
   ['virtualNetworkMissing', 'HOST1 and HOST2 lost their virtual networks'],
   ['partition', 'HOST1 and HOST2 were cut off from the rest of the cluster'],
 ])('given %s twice, then the headline has its plural', (kind, expected) => {
-  const facts = [injected(kind, 1), injected(kind, 2)];
-  expect(causeForms(facts.map((event) => causeOf([event], nameOf)!))[0]).toBe(expected);
+  const events = [injected(kind, 1), injected(kind, 2)];
+  expect(causeForms(events.map((event) => causeOf([event], nameOf)!))[0]).toBe(expected);
 });

@@ -27,8 +27,8 @@ export const restoredVms = recordsWhere(
 );
 
 /** Returns the checkpoints that were restored since an instant. The loss is NaN in the events of earlier versions. */
-export const revertedIn = ({ facts }: DatacenterState, since: SimMs) =>
-  facts.flatMap(({ kind, at, ids, data }) =>
+export const revertedIn = ({ events }: DatacenterState, since: SimMs) =>
+  events.flatMap(({ kind, at, ids, data }) =>
     kind === 'checkpointRestored' && at >= since ? { vm: ids.vm!, workLostMs: Number(data!.workLostMs) } : [],
   );
 
@@ -46,9 +46,9 @@ const lostTime = (workLostMs: SimMs, count: number): string =>
   `${count > 1 ? 'up to ' : ''}${timeLeftText(workLostMs)} of saved work`;
 
 /** The loss is NaN in the events of earlier versions. */
-const lostBy = ({ because }: Job, { facts }: DatacenterState): SimMs =>
+const lostBy = ({ because }: Job, { events }: DatacenterState): SimMs =>
   Number(
-    facts.findLast(({ cause, kind }) => cause === because && kind === 'replicaChanged')?.data?.workLostMs,
+    events.findLast(({ cause, kind }) => cause === because && kind === 'replicaChanged')?.data?.workLostMs,
   );
 
 /** Until a former primary is given up, it still has the work that its failover lost. */

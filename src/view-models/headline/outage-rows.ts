@@ -53,7 +53,7 @@ const ownCausesOf = (of: NonNullable<Reason['of']>, state: DatacenterState): Cau
 /** Returns when the failure began that a reason tells of: the fault of its object, or what last hit these machines. */
 const startOf = ({ of }: Reason, vms: readonly Vm[], state: DatacenterState) => {
   const own = of ? ownCausesOf(of, state) : [];
-  return (own.length > 0 ? own : causesAt(lastCauses(vms, state.facts), state)).at(0)?.at;
+  return (own.length > 0 ? own : causesAt(lastCauses(vms, state.events), state)).at(0)?.at;
 };
 
 /** Puts a cause before a reason, which reads as `after` there. If both do not fit, the reason stays. */
@@ -178,7 +178,7 @@ const ofAwaited = (situation: HeadlineContext): HeadlineContext => {
   return {
     ...situation,
     state: { ...state, diagnosis: { ...state.diagnosis, machines } },
-    outage: { ...outage, causes: causesAt(lastCauses(down, state.facts), state) },
+    outage: { ...outage, causes: causesAt(lastCauses(down, state.events), state) },
     down,
   };
 };

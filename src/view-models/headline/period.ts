@@ -10,7 +10,7 @@ import type { HeadlineContext } from './situation.ts';
 const IN_DRILLS_MS = 10 * SECOND;
 
 /** The store may have dropped the last action. Its oldest event then stands for it. */
-const lastActionOrOldest = (state: DatacenterState) => lastActionIn(state) ?? state.facts.at(0);
+const lastActionOrOldest = (state: DatacenterState) => lastActionIn(state) ?? state.events.at(0);
 
 /** Whether nothing was done after an instant. A repair at that instant is what ended the wait. */
 const isLastNews = (at: SimMs, { state, film }: HeadlineContext): boolean => {

@@ -32,8 +32,8 @@ const result = (state: Forms, rest: string, tone: Account['tone'] = 'good'): Res
 /** The headline replaces this clause if saved work was lost. */
 const NOTHING_SAVED_LOST = 'no saved work was lost';
 
-const ranAsTwo: ResultRule = ({ state: { facts, tables } }, since) => {
-  const met = facts.findLast(({ kind, at }) => kind === 'yieldsToForced' || at < since);
+const ranAsTwo: ResultRule = ({ state: { events, tables } }, since) => {
+  const met = events.findLast(({ kind, at }) => kind === 'yieldsToForced' || at < since);
   if (!met || met.at < since) return null;
   const state = [nameOfIn(tables)(met.ids.cluster!), 'the cluster'].map(
     (name) => `${name} ran as two clusters`,
@@ -56,8 +56,8 @@ const siteTookOver: ResultRule = ({ state }, since) => {
   return forms.length > 0 ? result(forms, NOTHING_SAVED_LOST) : null;
 };
 
-const failoversOf = (vm: VmId, { facts }: HeadlineContext['state'], since: SimMs): number =>
-  facts.filter(({ kind, at, ids }) => kind === 'replicaFailedOver' && ids.vm === vm && at >= since).length;
+const failoversOf = (vm: VmId, { events }: HeadlineContext['state'], since: SimMs): number =>
+  events.filter(({ kind, at, ids }) => kind === 'replicaFailedOver' && ids.vm === vm && at >= since).length;
 
 const restored: ResultRule = ({ state }, since) => {
   const { hosts, sites } = state.tables;
@@ -147,7 +147,7 @@ const MOVE_ENDS: Partial<Record<SimEventName, [tone: 'good' | 'warning', predica
 };
 
 const movedWithFiles: ResultRule = ({ state }, since) => {
-  const event = state.facts.findLast(({ kind, at }) => kind in MOVE_ENDS || at < since);
+  const event = state.events.findLast(({ kind, at }) => kind in MOVE_ENDS || at < since);
   if (!event || event.at < since) return null;
   const [tone, predicate] = MOVE_ENDS[event.kind]!;
   const forms = about([event.ids.vm!], state, ({ who }) => `${who} ${predicate}`);
@@ -172,7 +172,7 @@ const migrated: ResultRule = (situation, since) => {
   if (moves !== failed && awaited && moves.every(({ vm }) => vm !== awaited)) return null;
   const wasThere = ({ vm, to }: (typeof moves)[number]) =>
     all.some((it) => it.vm === vm && it.from === to && it.startedAt < since) ||
-    state.facts.some(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm && ids.host === to);
+    state.events.some(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm && ids.host === to);
   const verb = moves === failed ? 'did not move' : moves.every(wasThere) ? 'moved back' : 'moved';
   const forms = about([...new Set(moves.map(({ vm }) => vm))], state, ({ who }) =>
     destinationText(moves, state).map((to) => `${who} ${verb} ${to}`),

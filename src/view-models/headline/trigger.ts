@@ -35,13 +35,16 @@ const isRepaired = ({ id, fault }: Cause, { faults }: Tables): boolean =>
  * Returns a clause about the repair, to show instead of the causes, if all their faults have been repaired and one
  * verb covers them; otherwise null.
  */
-export const repairedText = (causes: readonly Cause[], { tables, facts }: DatacenterState): string | null => {
+export const repairedText = (
+  causes: readonly Cause[],
+  { tables, events }: DatacenterState,
+): string | null => {
   // The same kind of fault may have occurred again since.
   const isBack = ({ fault: { kind } }: ActiveFault) => causes.some(({ fault }) => fault === kind);
   if (causes.length === 0 || !causes.every((cause) => isRepaired(cause, tables))) return null;
   if ([...tables.faults.values()].some(isBack)) return null;
   // After a later fault, the repair is not worth reporting.
-  if (facts.some(({ kind, id }) => kind === 'faultInjected' && id > causes.at(-1)!.id)) return null;
+  if (events.some(({ kind, id }) => kind === 'faultInjected' && id > causes.at(-1)!.id)) return null;
   const verbs = causes.every(({ fault }) => fault === causes[0].fault)
     ? FAULT_CATALOGUE[causes[0].fault!].back
     : undefined;
@@ -108,7 +111,7 @@ const leadsTo = (cause: Cause, { vms, blocker }: BlockedVms): boolean => {
 const ofStopped = ({ stop, absent }: StoppedCluster, outage: Began, state: DatacenterState): Cause[] => {
   if (stop.witness !== null || stop.array !== null || stop.cuts.length > 0) return [];
   const losses = absent.flatMap(({ host, why }) => {
-    const loss = state.facts.findLast(({ kind, ids }) => LOSSES.has(kind) && ids.host === host);
+    const loss = state.events.findLast(({ kind, ids }) => LOSSES.has(kind) && ids.host === host);
     return loss && (why === 'noPower' || (isBackSoon(why) && loss.at >= outage.since)) ? loss.id : [];
   });
   const causes = losses.length === absent.length ? causesAt(losses, state) : [];
@@ -175,17 +178,17 @@ const STOPS: ReadonlySet<SimEventName> = new Set([
  * Returns the events that the current outages of these virtual machines trace back to. If a machine was hit twice, the
  * later event counts.
  */
-export const lastCauses = (vms: readonly Vm[], facts: readonly SimEvent[]): SimEventId[] => {
-  const stops = new Map(facts.filter(({ kind }) => STOPS.has(kind)).map(({ ids, id }) => [ids.vm, id]));
+export const lastCauses = (vms: readonly Vm[], events: readonly SimEvent[]): SimEventId[] => {
+  const stops = new Map(events.filter(({ kind }) => STOPS.has(kind)).map(({ ids, id }) => [ids.vm, id]));
   return vms.flatMap(({ id, outage }) => (outage ? Math.max(outage.because, stops.get(id) ?? 0) : []));
 };
 
 /** Returns the causes that led to these events, each once and in chronological order. */
-export const causesAt = (ids: readonly SimEventId[], { facts, tables }: DatacenterState): Cause[] => {
+export const causesAt = (ids: readonly SimEventId[], { events, tables }: DatacenterState): Cause[] => {
   const found = new Map<SimEventId, Cause>();
   for (const id of new Set(ids)) {
-    const cause = causeOf(chainAmong(facts, id), nameOfIn(tables));
-    if (cause) found.set(cause.id, asOutage(cause, tables, facts));
+    const cause = causeOf(chainAmong(events, id), nameOfIn(tables));
+    if (cause) found.set(cause.id, asOutage(cause, tables, events));
   }
   return [...found.values()].toSorted((a, b) => a.id - b.id);
 };
@@ -194,9 +197,9 @@ export const causesAt = (ids: readonly SimEventId[], { facts, tables }: Datacent
  * Rewords a cause to explain why it took virtual machines down: a lost storage path was the last one, or a host
  * reconnected after quorum was forced.
  */
-const asOutage = (cause: Cause, tables: Tables, facts: readonly SimEvent[]): Cause => {
+const asOutage = (cause: Cause, tables: Tables, events: readonly SimEvent[]): Cause => {
   const { faults } = tables;
-  const before = cause.fault === null && cause.ids.host ? facts.filter(({ id }) => id <= cause.id) : [];
+  const before = cause.fault === null && cause.ids.host ? events.filter(({ id }) => id <= cause.id) : [];
   if (
     before.at(-1)?.kind === 'faultHealed' &&
     before.at(-1)!.data!.kind === 'partition' &&
@@ -223,10 +226,10 @@ const asOutage = (cause: Cause, tables: Tables, facts: readonly SimEvent[]): Cau
 export const laterCauses = (
   vms: readonly VmId[],
   since: SimMs,
-  { facts, tables }: DatacenterState,
+  { events, tables }: DatacenterState,
 ): SimEventId[] => {
   const hit = new Set<unknown>(vms);
-  return facts.flatMap(({ id, kind, ids, at }) =>
+  return events.flatMap(({ id, kind, ids, at }) =>
     at > since &&
     (STOPS.has(kind) || kind === 'migrationStarted') &&
     hit.has(ids.vm) &&

@@ -12,10 +12,10 @@ export const OF_STORAGE: ReadonlySet<Cause['fault']> = new Set(['arrayDown', 'lu
 const earlierNodeLosses = ({
   decision: lost,
   since,
-  state: { facts, tables },
+  state: { events, tables },
 }: OutageContext): SimEventId[] => {
   if (lost?.kind !== 'quorumLost' || lost.at - since > MINUTE) return [];
-  const before = facts.filter(
+  const before = events.filter(
     ({ id, ids }) =>
       id < lost.id && (ids.cluster ?? tables.nodes.get(ids.node!)?.cluster) === lost.ids.cluster,
   );
@@ -40,7 +40,7 @@ const causeEventsOf = (context: OutageContext): SimEventId[] => {
   if (open.length === 0)
     return [...firstEventsOf(context), ...laterCauses(hit, since, state), ...earlierNodeLosses(context)];
   const vms = open.flatMap((id) => state.tables.vms.get(id) ?? []);
-  return lastCauses(vms, state.facts);
+  return lastCauses(vms, state.events);
 };
 
 /** Returns the latest loss of a host if it counts as a cause, whether or not a virtual machine ran on that host. */

@@ -47,8 +47,8 @@ const recentFailure = (state: DatacenterState, loss: SimEvent | undefined, newsM
     : { outages, hit: vmsOf(outages), open, end };
 };
 
-const latestLoss = ({ facts, at }: DatacenterState, newsMs: number): SimEvent | undefined => {
-  const loss = facts.findLast(({ kind }) => LOSSES.has(kind));
+const latestLoss = ({ events, at }: DatacenterState, newsMs: number): SimEvent | undefined => {
+  const loss = events.findLast(({ kind }) => LOSSES.has(kind));
   return loss && at - loss.at < newsMs ? loss : undefined;
 };
 
@@ -58,8 +58,8 @@ const DECISIONS: ReadonlySet<SimEventName> = new Set(['quorumKept', 'quorumLost'
  * Returns the last event since an instant that kept quorum, or the loss of quorum if the cluster went down. The two sides of
  * a split cluster each emit an event, and the side that continues is the one to report.
  */
-const decisionOf = (facts: readonly SimEvent[], since: SimMs): SimEvent | undefined => {
-  const later = facts.filter(({ at, kind }) => at >= since && DECISIONS.has(kind));
+const decisionOf = (events: readonly SimEvent[], since: SimMs): SimEvent | undefined => {
+  const later = events.filter(({ at, kind }) => at >= since && DECISIONS.has(kind));
   const down = later.findLastIndex(({ kind }) => kind === 'clusterDown');
   return down < 0
     ? later.findLast(({ kind }) => kind === 'quorumKept')
@@ -67,8 +67,8 @@ const decisionOf = (facts: readonly SimEvent[], since: SimMs): SimEvent | undefi
 };
 
 /** Returns whether a cluster has started again since an instant. Forcing quorum beside a running cluster is no restart. */
-const hasStartedAgain = (facts: readonly SimEvent[], since: SimMs): boolean => {
-  const later = facts.filter(({ at }) => at >= since);
+const hasStartedAgain = (events: readonly SimEvent[], since: SimMs): boolean => {
+  const later = events.filter(({ at }) => at >= since);
   const has = (wanted: SimEventName) => later.some(({ kind }) => kind === wanted);
   return has('clusterFormed') || (has('clusterForced') && has('clusterDown'));
 };
@@ -96,8 +96,8 @@ export const outageContextOf = (state: DatacenterState, newsMs: number): OutageC
     since,
     loss,
     undecidedNode: undecidedNodeOf(loss, state.tables),
-    decision: decisionOf(state.facts, since),
-    wasStopped: hasStartedAgain(state.facts, since),
+    decision: decisionOf(state.events, since),
+    wasStopped: hasStartedAgain(state.events, since),
   };
 };
 

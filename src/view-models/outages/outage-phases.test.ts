@@ -33,7 +33,7 @@ describe('the phases of an outage', () => {
       lab.after(ms);
       expect(lab.phases()).toEqual(expected);
     }
-    expect(lab.phases({ facts: [] })).toEqual([['Down', 102_500]]);
+    expect(lab.phases({ events: [] })).toEqual([['Down', 102_500]]);
   });
 
   it('given random lengths of less than an hour in all, then those that are shown add up to the total that is shown', () => {

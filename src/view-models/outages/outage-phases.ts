@@ -40,17 +40,17 @@ export const addingUp = (phases: readonly Phase[], isRunning: boolean): Phase[] 
 
 /**
  * Returns the phases of a past or current outage; a current one includes the expected phases. An outage whose first
- * event has been trimmed from `state.facts` is one phase.
+ * event has been trimmed from `state.events` is one phase.
  */
 export const outagePhases = (
   vm: Vm,
   outage: Outage,
-  state: RecoveryInput & Pick<DatacenterState, 'facts'>,
+  state: RecoveryInput & Pick<DatacenterState, 'events'>,
   now: SimMs = state.at,
 ): Phase[] => {
-  const isKnown = state.facts.some(({ id }) => id === outage.because);
+  const isKnown = state.events.some(({ id }) => id === outage.because);
   const cluster = vm.group ? state.tables.groups.get(vm.group)?.cluster : undefined;
-  const past = outageStepsOf(vm, outage, isKnown ? state.facts : [], cluster);
+  const past = outageStepsOf(vm, outage, isKnown ? state.events : [], cluster);
   const last = past.at(-1)!;
   if (outage.to === null && vm.migration !== null && last.label === 'Saved') last.label = 'Disk';
   const { steps, end } = outage.to === null ? expected(vm, state, now) : { steps: [], end: outage.to };

@@ -108,7 +108,7 @@ function* eventsOfGroups(events: readonly SimEvent[], tables: Tables) {
 
 /** Returns the moves of each group between these hosts, oldest first, including one that is in progress. */
 export const groupMovesOf = (
-  { tables, facts }: Pick<DatacenterState, 'tables' | 'facts'>,
+  { tables, events }: Pick<DatacenterState, 'tables' | 'events'>,
   hosts: readonly HostId[],
 ): Map<MovableId, OwnerMove[]> => {
   const moves = new Map<MovableId, OwnerMove[]>();
@@ -117,7 +117,7 @@ export const groupMovesOf = (
   const turns = new Map<string, number>();
   const add = (group: MovableId, move: OwnerMove) => moves.set(group, [...(moves.get(group) ?? []), move]);
 
-  for (const { event, group, isLate } of eventsOfGroups(facts, tables)) {
+  for (const { event, group, isLate } of eventsOfGroups(events, tables)) {
     const from = sourceIn(event, tables, byName);
     if (from !== null) sources.set(group, { from, begun: event.id });
     const to = isLate ? event.ids.host! : arrivalIn(event, tables);
@@ -146,9 +146,9 @@ const finished = new WeakMap<readonly SimEvent[], Map<MovableId, OwnerMove[]>>()
  */
 export const doneMoves = (
   mover: MovableId | null,
-  state: Pick<DatacenterState, 'tables' | 'facts'>,
+  state: Pick<DatacenterState, 'tables' | 'events'>,
 ): OwnerMove[] => {
-  if (!finished.has(state.facts))
-    finished.set(state.facts, groupMovesOf(state, [...state.tables.hosts.keys()]));
-  return ((mover && finished.get(state.facts)!.get(mover)) ?? []).filter(({ done }) => done !== null);
+  if (!finished.has(state.events))
+    finished.set(state.events, groupMovesOf(state, [...state.tables.hosts.keys()]));
+  return ((mover && finished.get(state.events)!.get(mover)) ?? []).filter(({ done }) => done !== null);
 };

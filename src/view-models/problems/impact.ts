@@ -29,9 +29,9 @@ const OF_CONDITIONS: Partial<Record<VmCondition, Grade>> = {
  * on which it was hit.
  */
 const downtimesIn = (state: DatacenterState): Map<string, number> => {
-  const { tables, facts, at } = state;
+  const { tables, events, at } = state;
   const [all, since] = [new Map<string, number>(), failedAt(state) ?? Infinity];
-  const deaths = facts.filter((event) => event.kind === 'vmDied' && event.at >= since).toReversed();
+  const deaths = events.filter((event) => event.kind === 'vmDied' && event.at >= since).toReversed();
   const diedOn = new Map(deaths.map(({ ids }) => [ids.vm, ids.host]));
   for (const { vm, from, to } of machineOutagesIn(state).failure) {
     const { lastHost, luns } = tables.vms.get(vm)!;

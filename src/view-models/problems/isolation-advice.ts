@@ -9,17 +9,17 @@ export type IsolationAdvice = { text: string; form: RequestedForm };
 
 /** Returns the advice from the beginning of the wait until the host is back, or null if it returned in time. */
 export const isolationAdvice = stableValue(
-  ({ facts, tables, isRedacted }: DatacenterState): IsolationAdvice | null => {
+  ({ events, tables, isRedacted }: DatacenterState): IsolationAdvice | null => {
     const { groups, nodes, resources } = tables;
     const last = isRedacted
       ? undefined
-      : facts.findLast(({ kind }) => kind === 'isolationEnded' || kind === 'groupUnmonitored');
+      : events.findLast(({ kind }) => kind === 'isolationEnded' || kind === 'groupUnmonitored');
     const group = last && groups.get(last.ids.group!);
     const began =
-      group && facts.findLast(({ kind, ids }) => kind === 'groupUnmonitored' && ids.group === group.id);
+      group && events.findLast(({ kind, ids }) => kind === 'groupUnmonitored' && ids.group === group.id);
     if (!began) return null;
     const isWaiting = Boolean(group.unmonitored);
-    const isBack = facts.some(
+    const isBack = events.some(
       ({ id, kind, ids }) => id > last.id && kind === 'nodeJoined' && ids.node === last.ids.node,
     );
     const host = tables.hosts.get(nodes.get(last.ids.node!)?.host ?? 'host:0');

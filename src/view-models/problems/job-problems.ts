@@ -35,7 +35,7 @@ const lastFailure = (state: DatacenterState): Job[] => {
 };
 
 const problemOf = (job: Job, state: DatacenterState): DatacenterProblem => {
-  const { facts, diagnosis } = state;
+  const { events, diagnosis } = state;
   const { id, kind, vm, group, host, cluster, lun, error, endedAt: since } = job;
   const [{ nameOf, clock }, on] = [textContextOf(state), vm ?? group ?? host ?? cluster ?? lun];
   // Omit the event for a blocked start: it says only why the cluster gave up, while the diagnosis says why the start
@@ -43,7 +43,7 @@ const problemOf = (job: Job, state: DatacenterState): DatacenterProblem => {
   const isBlocked =
     kind === 'startVm' &&
     diagnosis.machines.some(({ vms, blocker }) => blocker.kind === 'obstacle' && vms.includes(vm!));
-  const event = !isBlocked && facts.findLast((it) => it.id === error);
+  const event = !isBlocked && events.findLast((it) => it.id === error);
   return {
     id,
     on: id,

@@ -55,7 +55,7 @@ export const consoleOf = (engine: Engine) => {
       at: world.now,
       transport: { mode: 'paused', speed: 1, reached: 0 },
       ...fullContent(world),
-      facts: allEvents(world.history),
+      events: allEvents(world.history),
       diagnosis: forFrames(diagnose(world)),
       datacenter: {
         name: world.datacenter.name,
@@ -115,11 +115,11 @@ export const consoleOf = (engine: Engine) => {
     vms: () => (refresh(), vmRows(store)),
     nextStep: (vm: VmId) => nextStep(refresh().tables.vms.get(vm), store.getState()),
     advice: (id: VmId): string[] => {
-      const { tables, facts } = refresh();
+      const { tables, events } = refresh();
       const why = answer(engine, 'why', { vm: id });
       if (!why?.outage) return [];
       const vm = tables.vms.get(id);
-      return adviceFor({ ...why, outage: why.outage }, { vm, tables, facts });
+      return adviceFor({ ...why, outage: why.outage }, { vm, tables, events });
     },
   };
 };

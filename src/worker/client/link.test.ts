@@ -184,7 +184,7 @@ describe('frames', () => {
     const since = second.frames.length;
     await turn(first.clock, 6_000);
     expect(second.frames.slice(since)).toEqual(first.frames.slice(since - second.frames.length));
-    expect(second.frames.slice(since).flatMap(({ facts }) => facts).length).toBeGreaterThan(5);
+    expect(second.frames.slice(since).flatMap(({ events }) => events).length).toBeGreaterThan(5);
     const [one, two] = [first.store.getState(), second.store.getState()];
     expect(two.tables).toEqual(one.tables);
     expect([two.at, two.transport, two.seq]).toEqual([one.at, one.transport, one.seq]);

@@ -123,7 +123,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
 
   const delta = (from: FrameSource, isUrgent: boolean): Frame | null => {
     const { engine, transport, tree, epoch, past, planned = [], exercise } = from;
-    const { changed, removed, facts } = engine.takeChanges();
+    const { changed, removed, events } = engine.takeChanges();
     const at = engine.world.now;
     const diagnosis = diagnose(engine.world, changed);
     const news = {
@@ -134,7 +134,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
     };
     sent = { diagnosis, planned, exercise };
     const hasNews =
-      Object.keys(news).length > 0 || facts.length > 0 || !isEmpty(changed) || !isEmpty(removed);
+      Object.keys(news).length > 0 || events.length > 0 || !isEmpty(changed) || !isEmpty(removed);
     if (hasNews || !posted || settingOf(posted.transport) !== settingOf(transport)) changedAt = clock.now();
     else if (!isClockDue(from, posted, isUrgent)) return null;
     // Between events, money changes with the seconds of the clock.
@@ -153,7 +153,7 @@ export const createFrameFeed = ({ parts, clock, windows, source, failed }: Optio
       ...patch(changed, removed),
       removed,
       ...removedNames(engine.world, removed),
-      facts,
+      events,
       ...news,
       ...(isImpactDue && newImpact(from)),
       ...(engine.world.customers && { customers: engine.world.customers }),

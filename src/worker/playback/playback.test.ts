@@ -148,7 +148,7 @@ describe('time', () => {
     clock.turn(200);
     const after = await console.hash();
     expect(after.at).toBeGreaterThan(before.at);
-    expect(console.frames().at(-1)?.facts.at(-1)?.at).toBe(after.at);
+    expect(console.frames().at(-1)?.events.at(-1)?.at).toBe(after.at);
   });
 
   it('given nothing that is due, when it is stepped, then the answer says so, until something is', async () => {

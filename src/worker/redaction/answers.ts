@@ -58,7 +58,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
 
   entities: (records, { kind }) => redactRecords(kind, records),
   packedEntities: (items, { kind }) => packed(redactRecords(kind, unpacked(items))),
-  facts: (page) => ({ ...page, facts: redactEvents(page.facts) }),
+  events: (page) => ({ ...page, events: redactEvents(page.events) }),
   outages: (all) => ({ ...all, outages: all.outages.map(redactOutage) }),
   incidents: (all) => all.map((one) => ({ ...one, cause: HIDDEN.short })),
   currentIncident: (one) => one && { ...one, cause: '' },

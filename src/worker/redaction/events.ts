@@ -16,5 +16,5 @@ const withoutMark = (event: SimEvent): SimEvent => {
 };
 
 /** Also removes the causes, because a Windows log does not say which entry led to which. */
-export const redactEvents = (facts: readonly SimEvent[]): SimEvent[] =>
-  facts.filter(isShown).map((event) => ({ ...withoutMark(event), cause: 0 }));
+export const redactEvents = (events: readonly SimEvent[]): SimEvent[] =>
+  events.filter(isShown).map((event) => ({ ...withoutMark(event), cause: 0 }));

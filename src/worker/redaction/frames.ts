@@ -96,7 +96,7 @@ const FIELDS: { [F in keyof Required<Frame>]: Field<F> } = {
   changed: 'records',
   patched: 'records',
   removed: (removed) => ({ ...removed, faults: [] }),
-  facts: redactEvents,
+  events: redactEvents,
   diagnosis: symptomsOf,
   planned: () => [],
   overCommitted: 'shown',

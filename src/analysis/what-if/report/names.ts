@@ -20,9 +20,9 @@ export class CurrentVmNames {
   }
 
   /** Call it with the events of each instant. A rename is an event of its virtual machine. */
-  follow(facts: readonly SimEvent[]): void {
+  follow(events: readonly SimEvent[]): void {
     const { vms } = this.#world;
-    for (const { ids } of facts)
+    for (const { ids } of events)
       if (ids.vm && Object.hasOwn(vms, ids.vm)) this.#bearers.set(vms[ids.vm].name, ids.vm);
   }
 

@@ -36,7 +36,7 @@ import { CurrentVmNames } from './names.ts';
 import { upgradesSince } from './upgrades.ts';
 
 type Watched = ReplayRun & {
-  facts: SimEvent[];
+  events: SimEvent[];
   losses: RecordedLoss[];
   reasons: ReasonTracker;
   upgrades: string[];
@@ -54,19 +54,19 @@ function* runWithEvents(plan: ReplayPlan, to: SimMs, today: VmNames): Interrupti
     const next = work.next();
     if (next.done) {
       reasons.rename(names.apply(notable));
-      const facts = [...new Set([...notable, ...allEvents(world.history)])].sort((a, b) => a.id - b.id);
+      const events = [...new Set([...notable, ...allEvents(world.history)])].sort((a, b) => a.id - b.id);
       return {
         ...next.value,
-        facts,
+        events,
         losses: [...losses, ...destroyedIn(world)],
         reasons,
         upgrades: upgradesIn(world),
       };
     }
-    const facts = eventsSince(world.history, first);
-    names.follow(facts);
-    notable.push(...facts.filter(isNotable));
-    for (const event of facts) noteLoss(losses, event, world);
+    const events = eventsSince(world.history, first);
+    names.follow(events);
+    notable.push(...events.filter(isNotable));
+    for (const event of events) noteLoss(losses, event, world);
     yield next.value;
   }
 }
@@ -148,7 +148,7 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
   const { scenario, at: to } = history;
   const plans = replayPlansOf(history);
   const run = yield* runWithEvents(plans.original, to, names);
-  const { world, facts } = run;
+  const { world, events } = run;
   const outages = run.outages.filter((outage) => isCounted(world, outage));
   const groups = runToCompletion(outageGroupsOf(world, outages));
   const few = fewGroups(world, groups);
@@ -157,7 +157,7 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
   const hasPrice = pricesIn(world);
   const services = runToCompletion(serviceDowntime(world));
   const slowness = runToCompletion(slownessRows(world));
-  const chart = runToCompletion(outageChart(world, { facts, groups: few }));
+  const chart = runToCompletion(outageChart(world, { events, groups: few }));
   const rowFor = (group: RowOutages): ReportRow => ({
     ...outageRowOf(world, group),
     ...(groups.includes(group) && { starts: group.outages.map(({ vm, from }) => ({ vm, from })) }),
@@ -178,11 +178,11 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
     services: serviceCountsOf(services, slowness),
     slowness,
     applications: runToCompletion(applicationRows(world)),
-    chronicle: { ...chart, away: chart.away.slice(0, Math.max(0, MAX_LANES - chart.lanes.length)) },
+    outageChart: { ...chart, away: chart.away.slice(0, Math.max(0, MAX_LANES - chart.lanes.length)) },
     uncut: {
       rows: groups.map(rowFor),
-      moments: timelineEventsIn(world, { facts, groups }).map((event) => momentOf([event], world)),
-      lanes: lanesOf(world, { facts, groups: [], services }, { Broken: Infinity, Services: Infinity }).map(
+      moments: timelineEventsIn(world, { events, groups }).map((event) => momentOf([event], world)),
+      lanes: lanesOf(world, { events, groups: [], services }, { Broken: Infinity, Services: Infinity }).map(
         ({ group, name, result }) => ({ group, name, result }),
       ),
     },

@@ -68,9 +68,9 @@ const EFFECTS: [Partial<State>, SimEventName[]][] = [
 const isUp = ({ executes, isReady, isConnected }: State) => executes && isReady && isConnected;
 
 /** Returns a virtual machine's outages. `by` names the events that began and ended each. */
-const gapsIn = (facts: readonly SimEvent[], state: State) => {
+const gapsIn = (events: readonly SimEvent[], state: State) => {
   const gaps: { from: number; to: number | null; by: SimEventName[] }[] = [];
-  for (const { kind, at, data } of facts) {
+  for (const { kind, at, data } of events) {
     const wasUp = isUp(state);
     if (kind === 'replicaFailoverChanged' && data!.what === 'canceled') state.executes = false;
     for (const [effect, kinds] of EFFECTS) if (kinds.includes(kind)) Object.assign(state, effect);

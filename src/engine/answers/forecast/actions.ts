@@ -101,12 +101,12 @@ type Noted = {
 
 const endingOf = (world: World, after: World): PlayEnding => ({
   after,
-  facts: eventsSince(after.history, world.nextFact),
+  events: eventsSince(after.history, world.nextFact),
   isComplete: (firstAt(after.queue) ?? Infinity) > world.now + HORIZON_MS,
 });
 
-const detachedIn = ({ facts }: PlayEnding): LunId[] => [
-  ...new Set(facts.flatMap(({ kind, ids }) => (kind === 'poolVolumeDetached' ? ids.lun! : []))),
+const detachedIn = ({ events }: PlayEnding): LunId[] => [
+  ...new Set(events.flatMap(({ kind, ids }) => (kind === 'poolVolumeDetached' ? ids.lun! : []))),
 ];
 
 const failedFailover = (
@@ -119,8 +119,8 @@ const failedFailover = (
     return failover?.endedAt === null && endings.every(hasFailed) && !hasFailed(without);
   })?.id;
 
-const endedSetupIn = (world: World, { after, facts }: PlayEnding): Pick<ActionForecast, 'endsSetup'> => {
-  const hosts = facts.flatMap(({ kind, ids }) =>
+const endedSetupIn = (world: World, { after, events }: PlayEnding): Pick<ActionForecast, 'endsSetup'> => {
+  const hosts = events.flatMap(({ kind, ids }) =>
     kind === 'upgradeRolledBack' && world.hosts[ids.host!].upgrade ? ids.host! : [],
   );
   const failsJob = Object.values(world.jobs).some(
@@ -138,9 +138,9 @@ function* withRestarts(
   world: World,
   { host, mayBeRough }: { host: HostId } & ForecastPrecision,
   all: MachineForecast[],
-  { facts }: PlayEnding,
+  { events }: PlayEnding,
 ) {
-  const died = new Set(facts.flatMap(({ kind, ids }) => (kind === 'vmDied' ? ids.vm! : [])));
+  const died = new Set(events.flatMap(({ kind, ids }) => (kind === 'vmDied' ? ids.vm! : [])));
   const restarts = (yield* forecastRestarts(world, host, mayBeRough))!.filter(({ vm }) => died.has(vm));
   const own = new Set(restarts.map(({ vm }) => vm));
   return { machines: all.filter(({ vm }) => !own.has(vm)), restarts };

@@ -47,22 +47,22 @@ const MAKES_AVAILABLE: readonly SimEventName[] = ['applicationReady', 'vmRestore
  * A machine that has never been available has no outage record, so its wait is read from the events before its first
  * outage.
  */
-const firstWaitMs = (world: World, id: VmId, facts: readonly SimEvent[], until = Infinity): number => {
+const firstWaitMs = (world: World, id: VmId, events: readonly SimEvent[], until = Infinity): number => {
   if (isServing(world.vms[id]) || world.vms[id].outage !== null) return 0;
-  const ready = facts.findLast(
+  const ready = events.findLast(
     ({ kind, ids, at }) => ids.vm === id && at <= until && MAKES_AVAILABLE.includes(kind),
   );
   return ready ? ready.at - world.now : 0;
 };
 
 /** Returns a function that observes any virtual machine at the end of one play. */
-const readerOf = (world: World, { after, facts, isComplete }: PlayEnding) => {
+const readerOf = (world: World, { after, events, isComplete }: PlayEnding) => {
   const ended = Map.groupBy(
     after.outages.past.filter(({ to }) => to > world.now),
     ({ vm }) => vm,
   );
   const deaths = Map.groupBy(
-    facts.filter(({ kind }) => kind === 'vmDied'),
+    events.filter(({ kind }) => kind === 'vmDied'),
     ({ ids }) => ids.vm,
   );
   return (id: VmId): Observation => {
@@ -73,7 +73,7 @@ const readerOf = (world: World, { after, facts, isComplete }: PlayEnding) => {
     if (!isComplete && !isServing(vm)) return { outcome: 'unknown', host: null, ms: null, diedAt };
     const ms = outages.reduce(
       (sum, { from, to }) => sum + to - Math.max(from, world.now),
-      firstWaitMs(world, id, facts, outages.at(0)?.from),
+      firstWaitMs(world, id, events, outages.at(0)?.from),
     );
     const outcome = outcomeOf(world.vms[id], vm, outages, diedAt < Infinity);
     return { outcome, host, ms: isServing(vm) ? ms : null, diedAt };
@@ -112,9 +112,9 @@ const comparedTo = (
 };
 
 /** Returns the length of the pause of each machine that loses its storage after the action and times out. */
-const pausesIn = ({ facts }: PlayEnding): Map<VmId, number> => {
+const pausesIn = ({ events }: PlayEnding): Map<VmId, number> => {
   const [began, lasted] = [new Map<VmId, number>(), new Map<VmId, number>()];
-  for (const { kind, ids, at } of facts) {
+  for (const { kind, ids, at } of events) {
     if (kind === 'vmPausedWithoutStorage') began.set(ids.vm!, at);
     if (kind === 'vmStorageTimedOut' && began.has(ids.vm!)) lasted.set(ids.vm!, at - began.get(ids.vm!)!);
   }
@@ -131,7 +131,7 @@ export const machineForecasts = (
   const otherwise = readerOf(world, without);
   // Every change to a machine emits an event that names it, so the thousands of others can be skipped.
   const named = new Set(
-    [...endings, without].flatMap(({ facts }) => facts.flatMap(({ ids }) => ids.vm ?? [])),
+    [...endings, without].flatMap(({ events }) => events.flatMap(({ ids }) => ids.vm ?? [])),
   );
   const pauses = pausesIn(endings[0]);
   // A virtual machine that is being created is deleted if that fails.

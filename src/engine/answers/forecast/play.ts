@@ -39,8 +39,8 @@ export type ForecastAction<T> = {
   limits?: { ms: number; work: number };
 };
 
-/** The end of one play, with its events (`facts`). `isComplete` is false if the work limit cut it short. */
-export type PlayEnding = { after: World; facts: readonly SimEvent[]; isComplete: boolean };
+/** The end of one play, with its events. `isComplete` is false if the work limit cut it short. */
+export type PlayEnding = { after: World; events: readonly SimEvent[]; isComplete: boolean };
 
 /** `until` is the time limit of the play. */
 export type PlayResult<T> = { world: World; started: T; until: number } & WithWarnings;

@@ -8,10 +8,10 @@ import type { World } from '../../kernel/world.ts';
 import type { PlayEnding } from './play.ts';
 
 /** Returns when all remaining volumes are healthy again, or null if they stay healthy or need intervention. */
-const healthyAt = (array: ArrayId, { after, facts }: PlayEnding): SimMs | null => {
+const healthyAt = (array: ArrayId, { after, events }: PlayEnding): SimMs | null => {
   const pool = after.arrays[array].pool!;
   if (pool.gaps.length > 0) return pool.healthyAt;
-  return facts.findLast(({ kind, ids }) => kind === 'poolVolumeHealthy' && ids.array === array)?.at ?? null;
+  return events.findLast(({ kind, ids }) => kind === 'poolVolumeHealthy' && ids.array === array)?.at ?? null;
 };
 
 /** A server that loses heartbeats may drop out at any time, and each time sets the repairs back. */

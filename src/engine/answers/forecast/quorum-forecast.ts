@@ -51,10 +51,10 @@ export const foundersOf = (world: World, copy: World, id: ClusterId): FoundingHo
 };
 
 /** Returns the votes with which a cluster stopped; null if it stopped because its last node had left. */
-const countAtStop = (facts: readonly SimEvent[], down: SimEvent): VoteCount | null => {
-  const lost = facts.find(({ id, kind }) => id === down.cause && kind === 'quorumLost');
+const countAtStop = (events: readonly SimEvent[], down: SimEvent): VoteCount | null => {
+  const lost = events.find(({ id, kind }) => id === down.cause && kind === 'quorumLost');
   if (!lost) return null;
-  const nodes = facts.filter(({ kind, cause }) => kind === 'serviceStopped' && cause === lost.id).length;
+  const nodes = events.filter(({ kind, cause }) => kind === 'serviceStopped' && cause === lost.id).length;
   const { votes, total, need } = lost.data!;
   return { nodes, votes: Number(votes), total: Number(total), need: Number(need), spare: 0 };
 };
@@ -72,13 +72,13 @@ export const isSplit = ({ clusters, nodes }: World, id: ClusterId): boolean => {
   return component !== null && (isForming || (forced !== null && forced !== component));
 };
 
-const seenIn = (world: World, id: ClusterId, { after, facts, isComplete, whileAway }: Watched): Seen => {
+const seenIn = (world: World, id: ClusterId, { after, events, isComplete, whileAway }: Watched): Seen => {
   const { component, forced } = after.clusters[id];
-  const own = facts.filter(({ ids }) => ids.cluster === id);
+  const own = events.filter(({ ids }) => ids.cluster === id);
   const formed = own.findLast(({ kind }) => kind === 'clusterFormed' || kind === 'clusterForced');
   const backMs = formed && component !== null ? formed.at - world.now : null;
   const down = own.find(({ kind }) => kind === 'clusterDown');
-  if (down) return { outcome: 'lost', count: countAtStop(facts, down), backMs };
+  if (down) return { outcome: 'lost', count: countAtStop(events, down), backMs };
   // The sides of a partition still compete for the witness, so the winner may be one that is shown without quorum.
   const isContested = componentsOf(world, id).length > 1 && own.some(({ kind }) => kind === 'arbitrationWon');
   if (isContested || isSplit(world, id) || isSplit(after, id))
@@ -118,8 +118,8 @@ export const quorumForecast = (
   const times = all.flatMap(({ backMs }) => backMs ?? []);
   const arbitrates =
     outcome === 'kept' &&
-    endings.every(({ facts }) =>
-      facts.some(({ kind, ids }) => kind === 'arbitrationWon' && ids.cluster === cluster),
+    endings.every(({ events }) =>
+      events.some(({ kind, ids }) => kind === 'arbitrationWon' && ids.cluster === cluster),
     );
   const backAfter = times.length === all.length ? estimateOf(times) : null;
   const [{ founders }] = endings;

@@ -105,16 +105,16 @@ const stayOf = (world: World, vm: Vm): Stay => {
 };
 
 /** A virtual machine at the end of one play, with the events of that play. */
-type End = { vm: Vm; facts: readonly SimEvent[]; stay: Stay };
+type End = { vm: Vm; events: readonly SimEvent[]; stay: Stay };
 
-const waitOf = (world: World, { vm, facts }: End): SimMs | undefined => {
+const waitOf = (world: World, { vm, events }: End): SimMs | undefined => {
   const { lastHost } = world.vms[vm.id];
   if (vm.esx) {
-    const declared = facts.find(({ kind, ids }) => kind === 'haHostFailed' && ids.host === lastHost);
+    const declared = events.find(({ kind, ids }) => kind === 'haHostFailed' && ids.host === lastHost);
     return declared && declared.at - world.now;
   }
   const [began, ended] = ['groupUnmonitored', 'isolationEnded'].map((name) =>
-    facts.find(({ kind, ids }) => kind === name && ids.group === vm.group),
+    events.find(({ kind, ids }) => kind === name && ids.group === vm.group),
   );
   return began && ended && ended.at - began.at;
 };
@@ -127,8 +127,8 @@ const ARRIVALS: readonly SimEventName[] = [
 ];
 
 /** Returns the machine's host when the outage ended. It may have moved again while the play waited for the others. */
-const hostAt = ({ vm, facts }: End, { endedBy }: Outage): HostId =>
-  facts.findLast(({ id, kind, ids }) => ids.vm === vm.id && id <= endedBy! && ARRIVALS.includes(kind))?.ids
+const hostAt = ({ vm, events }: End, { endedBy }: Outage): HostId =>
+  events.findLast(({ id, kind, ids }) => ids.vm === vm.id && id <= endedBy! && ARRIVALS.includes(kind))?.ids
     .host ?? vm.lastHost;
 
 const restartOf = (world: World, id: VmId, ends: readonly End[]): RestartForecast => {
@@ -157,10 +157,10 @@ const restartOf = (world: World, id: VmId, ends: readonly End[]): RestartForecas
   }
   const downtime = countedSpan(back.map(({ ms }) => ms));
   const typical = back.find(({ ms }) => ms === downtime.ms)!;
-  const { vm, facts, host } = typical;
+  const { vm, events, host } = typical;
   const { frozenUntil: _, ...outage } = typical.outage;
   const waitMs = waitOf(world, typical);
-  const steps = outageStepsOf(vm, { ...outage, from: world.now }, facts);
+  const steps = outageStepsOf(vm, { ...outage, from: world.now }, events);
   return {
     vm: id,
     outcome: 'restarts',
@@ -194,7 +194,7 @@ export function* forecastRestarts(
       isOver: (copy) => hit.every((vm) => !(vm in copy.vms) || isSettled(copy.vms[vm])),
     },
     (after) => {
-      const facts = eventsSince(after.history, world.nextFact);
+      const events = eventsSince(after.history, world.nextFact);
       // A virtual machine that is being created is deleted if that fails.
       const left = hit.map((id) => (id in after.vms ? after.vms[id] : null));
       const ending = [
@@ -204,7 +204,7 @@ export function* forecastRestarts(
       const stays =
         reasons.get(ending) ?? left.map((vm) => (vm && !isActive(vm.phase) ? stayOf(after, vm) : {}));
       reasons.set(ending, stays);
-      return left.map((vm, i): End | null => vm && { vm, facts, stay: stays[i] });
+      return left.map((vm, i): End | null => vm && { vm, events, stay: stays[i] });
     },
   );
   const restarts = hit.map((vm, i): RestartForecast => {

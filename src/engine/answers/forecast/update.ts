@@ -56,11 +56,11 @@ type StartedRun = Pick<ReadUpdateRun, 'because' | 'level' | 'nodes' | 'turn' | '
 /** Cluster-Aware Updating ends in its first instant if it must skip all nodes that need an update. */
 const ENDED_IMMEDIATELY: StartedRun = { because: -1, level: 0, nodes: [], turn: 0, stage: 'returning' };
 
-const movesIn = (world: World, facts: readonly SimEvent[], run: StartedRun): UpdateMove[] => {
+const movesIn = (world: World, events: readonly SimEvent[], run: StartedRun): UpdateMove[] => {
   let during: HostId | null = run.stage === 'returning' ? null : run.nodes[run.turn].host;
   let applicationTo: VmId | undefined;
-  const failbacks = new Set(facts.flatMap(({ kind, id }) => (kind === 'nodeFailsBack' ? id : [])));
-  return facts.flatMap(({ kind, ids, cause }) => {
+  const failbacks = new Set(events.flatMap(({ kind, id }) => (kind === 'nodeFailsBack' ? id : [])));
+  return events.flatMap(({ kind, ids, cause }) => {
     if (cause !== run.because && !failbacks.has(cause)) return [];
     if (kind === 'nodeFailsBack') during = null;
     if (kind === 'nodePaused') during = world.nodes[ids.node!].host;
@@ -79,10 +79,10 @@ const movesIn = (world: World, facts: readonly SimEvent[], run: StartedRun): Upd
 };
 
 /** A turn ends when its node is resumed or, without a restart, has its updates. */
-const turnsIn = (world: World, facts: readonly SimEvent[], run: StartedRun): UpdateForecast['nodes'] => {
+const turnsIn = (world: World, events: readonly SimEvent[], run: StartedRun): UpdateForecast['nodes'] => {
   const ends = run.nodes.map(
     ({ host, restarts }) =>
-      facts.find(
+      events.find(
         ({ kind, ids, cause }) =>
           cause === run.because &&
           (restarts
@@ -148,12 +148,12 @@ export function* forecastUpdate(
   });
   if (played === null) return { ...NOTHING, refusal };
   const { world: after, started: run } = played;
-  const facts = eventsSince(after.history, world.nextFact);
-  const stopped = facts.find(
+  const events = eventsSince(after.history, world.nextFact);
+  const stopped = events.find(
     ({ kind, ids }) => ['updateStopped', 'upgradeStopped'].includes(kind) && ids.cluster === cluster,
   );
   const lowest = Math.min(...hostsOf(world, cluster).map((host) => world.hosts[host].updateLevel));
-  const moves = movesIn(after, facts, run);
+  const moves = movesIn(after, events, run);
   const isOver = after.clusters[cluster].updateRun === null;
   const { all, ...measured } = yield* impact.end(after, isPriced && isOver);
   const machines = machinesOf(moves, all);
@@ -167,7 +167,7 @@ export function* forecastUpdate(
       .updates.slice(lowest, run.level)
       .map(({ title }) => title),
     warnings: played.warnings,
-    nodes: turnsIn(world, facts, run),
+    nodes: turnsIn(world, events, run),
     moves,
     machines,
     ...course.end(after),

@@ -70,8 +70,8 @@ export const warningLog = () => {
   const observe = (engine: Engine, isLast: boolean): void => {
     const { world } = engine;
     if (!isLast && suspects && secondOf(engine.nextAt() ?? Infinity) === secondOf(world.now)) return;
-    const { changed, facts } = engine.takeChanges();
-    if (suspects && facts.length === 0 && Object.values(changed).every(({ length }) => length === 0)) return;
+    const { changed, events } = engine.takeChanges();
+    if (suspects && events.length === 0 && Object.values(changed).every(({ length }) => length === 0)) return;
     if (suspects) updateSuspects(suspects, world, changed);
     else suspects = suspectsIn(world);
     // Skip the virtual machines if none has a replica to warn about, since thousands may be down.

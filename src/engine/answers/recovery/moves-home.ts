@@ -67,7 +67,7 @@ export const homesOf = (world: World): Homes => {
   const last = allOf(vms)
     .filter((vm) => !isOrderedToMove(world, vm) && !isBeingUpdated(world, vm.lastHost))
     .map(({ id, lastHost }) => [id, lastHost] as const);
-  return new Map([...last, ...homesIn({ tables, facts: allEvents(history) })]);
+  return new Map([...last, ...homesIn({ tables, events: allEvents(history) })]);
 };
 
 /**

@@ -66,7 +66,7 @@ const play = (seed: string) => {
   const look = () => {
     const { share, quorumModel, witness, coreGroup } = world.clusters[CLUSTER];
     const lacksDirectory = quorumModel === 'NFSM' && activeOf(world, (it) => it.kind === 'dcDown').length > 0;
-    for (const { kind, ids } of engine.takeChanges().facts) {
+    for (const { kind, ids } of engine.takeChanges().events) {
       if (kind === 'hostPowerLost' && ids.host === open) open = null;
       if (kind === 'formFailed') refused += 1;
       if (!COUNTS.includes(kind)) continue;

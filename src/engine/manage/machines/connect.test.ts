@@ -74,7 +74,7 @@ const play = (seed: string, look: (engine: Engine, guest: GuestByTrace) => void 
     const until = entry.at + dice.pick([0, 300, 4_000, 30_000, 150_700]);
     do {
       engine.runUntil(Math.min(until, engine.world.now + 1_000));
-      for (const event of engine.takeChanges().facts) if (event.ids.vm === vm) guest.read(event);
+      for (const event of engine.takeChanges().events) if (event.ids.vm === vm) guest.read(event);
       guest.pass(engine.world.now);
       look(engine, guest);
     } while (engine.world.now < until);

@@ -50,7 +50,7 @@ export function SearchStep(props: SearchStepProps) {
   const { entries: all, canHit, related, help, connect, state, onState, onChoose } = props;
   // The state from when the dialog opened. With a subscription to the store, results could change just before the user
   // presses Enter.
-  const { tables, facts } = useOpeningState();
+  const { tables, events } = useOpeningState();
   const nameOf = useNameOf();
   const { query, onlyRelated } = state;
   const on = [...related.values()].at(0);
@@ -60,7 +60,7 @@ export function SearchStep(props: SearchStepProps) {
       ? grouped(entries.filter(({ target }) => !('form' in target) || canHit(target.form)))
       : withHelp(
           search({ tables, entries, connect, showsObjects: true }, query),
-          help && !onlyRelated ? helpFor(query, facts, help) : { results: [], isAsked: false },
+          help && !onlyRelated ? helpFor(query, events, help) : { results: [], isAsked: false },
         );
   return (
     <>

@@ -34,7 +34,7 @@ export const openConsole = (given: Shape | Scenario) => {
   const frame = (more: Partial<Frame>): Frame => {
     seq += 1;
     const { now: at } = engine.world;
-    const none = { changed: {}, removed: {}, facts: [], datacenter: null };
+    const none = { changed: {}, removed: {}, events: [], datacenter: null };
     const diagnosis = forFrames(diagnose(engine.world));
     return {
       ...LIVE,
@@ -58,7 +58,7 @@ export const openConsole = (given: Shape | Scenario) => {
   show({
     full: true,
     changed: allEntities(world),
-    facts: allEvents(world.history),
+    events: allEvents(world.history),
     datacenter: datacenterOf,
   });
   act(() => applyStatus(store, { kind: 'live', notice: null }));

@@ -31,7 +31,7 @@ export type HostActionCallbacks = Pick<ViewProps, 'goTo'> & {
 type Context = {
   clusters: readonly Cluster[];
   faults: readonly ActiveFault[];
-  state: Pick<DatacenterState, 'tables' | 'facts' | 'isRedacted'>;
+  state: Pick<DatacenterState, 'tables' | 'events' | 'isRedacted'>;
   order: RunAction;
   callbacks: HostActionCallbacks;
   readOnly: string | undefined;

@@ -21,7 +21,7 @@ export const useHostActions = (callbacks: HostActionCallbacks): ((id: string) =>
   const readOnly = useReadOnly();
   const runAction = useRunAction();
   const tables = useTables();
-  const facts = useDatacenter((state) => state.facts);
+  const events = useDatacenter((state) => state.events);
   const isRedacted = useDatacenter((state) => state.isRedacted);
   const offers = useDrillOffers();
   const request = useExerciseRequest();
@@ -31,7 +31,7 @@ export const useHostActions = (callbacks: HostActionCallbacks): ((id: string) =>
     const context = {
       clusters,
       faults,
-      state: { tables, facts, isRedacted },
+      state: { tables, events, isRedacted },
       order: runAction,
       callbacks,
       readOnly,

@@ -26,7 +26,7 @@ export const useStepState = (guide: LessonGuide, step: LessonStep, since: SimMs)
     };
     void check();
     const stop = store.subscribe((now, before) => {
-      if (now.facts === before.facts && now.epoch === before.epoch) return;
+      if (now.events === before.events && now.epoch === before.epoch) return;
       isStale = true;
       if (!isChecking) void check();
     });

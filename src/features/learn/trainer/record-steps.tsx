@@ -14,8 +14,8 @@ import type { EditorStepProps, DrillEditorService } from './editor-service.ts';
 
 /** Queries the recording, again after each action and whenever another history is opened. */
 const useRecording = (workshop: DrillEditorService, takeover: Takeover | null) => {
-  const latest = useDatacenter(({ datacenter, epoch, facts }) =>
-    [datacenter?.run, epoch, facts.findLast(({ kind }) => SIM_EVENTS[kind].area === 'order')?.id].join(),
+  const latest = useDatacenter(({ datacenter, epoch, events }) =>
+    [datacenter?.run, epoch, events.findLast(({ kind }) => SIM_EVENTS[kind].area === 'order')?.id].join(),
   );
   return useQuery({
     queryKey: ['recording', takeover, latest],

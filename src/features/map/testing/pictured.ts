@@ -22,7 +22,7 @@ export const mirrorOf = ({ world }: Engine) => {
     transport: { mode: 'paused', speed: 1, reached: 0 },
     changed: structuredClone(allEntities(world)),
     removed: {},
-    facts: allEvents(world.history),
+    events: allEvents(world.history),
     diagnosis: forFrames(diagnose(world)),
     datacenter: null,
   });

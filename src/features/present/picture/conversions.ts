@@ -12,11 +12,11 @@ import { cellOf, hostLaneOf, type PlacedPanel } from './panel.ts';
  * Returns the source and target of a current or recent conversion. A converted machine does not record its old host, so
  * that is read from its events.
  */
-const wayOf = ({ vm }: StageMachine, { state: { facts, tables }, view }: PlacedPanel) => {
+const wayOf = ({ vm }: StageMachine, { state: { events, tables }, view }: PlacedPanel) => {
   if (vm.move?.converts) return { from: vm.move.from, to: vm.move.to, isDone: false };
   const last = stopOf(vm) ?? pastStopsOf(vm).at(0);
   if (vm.esx || !last || (last.to ?? Infinity) < view.newsSince) return null;
-  const own = facts.filter(({ ids }) => ids.vm === vm.id);
+  const own = events.filter(({ ids }) => ids.vm === vm.id);
   const to = own.findLast(({ kind, at }) => kind === 'vmConverted' && at >= last.from)?.ids.host;
   const from = own.findLast(({ ids }) => lookUpId(tables.hosts, ids.host ?? '')?.esx)?.ids.host;
   return from && to ? { from, to, isDone: stopOf(vm) === null } : null;

@@ -47,7 +47,7 @@ const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null =>
   const move = (outage && pending) ?? lastMoveOf(panel, machine);
   if (!move || machine.mismatch || (move.done && diedInPlace(panel, machine))) return null;
   const { planned, memory } = outage ?? pastStopsOf(machine.vm)[0];
-  const begun = panel.state.facts.findLast(({ id }) => id === move.begun)?.kind;
+  const begun = panel.state.events.findLast(({ id }) => id === move.begun)?.kind;
   const isLive = begun === 'liveMigrationStarted' || begun === 'vmotionStarted';
   const way = isLive ? 'live' : planned && !memory ? 'quick' : 'restart';
   if (outage && (way !== 'restart' || machine.state !== 'moving')) return null;

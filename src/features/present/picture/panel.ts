@@ -102,7 +102,9 @@ export const panelOf = (frame: StageFrame, state: DatacenterState, view: StageVi
       .map((vm) => stageMachineOf(vm, state, view, [])),
     moves: groupMovesOf(state, frame.hosts),
     newcomers: new Set(
-      state.facts.filter(({ kind }) => kind === 'vmConverted' || kind === 'vmMoved').map(({ ids }) => ids.vm),
+      state.events
+        .filter(({ kind }) => kind === 'vmConverted' || kind === 'vmMoved')
+        .map(({ ids }) => ids.vm),
     ),
     votes: isVoting ? health : null,
   };
@@ -129,7 +131,7 @@ export const lastMoveOf = (panel: StagePanel, machine: StageMachine): OwnerMove 
 
 /** Whether the machine went down on its current host, so that only its group has been elsewhere. */
 export const diedInPlace = ({ state }: StagePanel, { vm, host }: StageMachine): boolean => {
-  const death = state.facts.findLast(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm.id);
+  const death = state.events.findLast(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm.id);
   return death?.ids.host === host && death.at >= ((stopOf(vm) ?? pastStopsOf(vm).at(0))?.from ?? Infinity);
 };
 

@@ -50,12 +50,12 @@ export type StageServer = HostCell &
 const RESTART_IS_NEWS_MS = { story: 2 * HOUR, live: 10 * MINUTE };
 
 /** Whether a host was recently restarted. False after a later fault, because the restart would look like its result. */
-const wasRestarted = ({ id, power }: Host, { state: { facts, at }, view }: PlacedPanel): boolean =>
+const wasRestarted = ({ id, power }: Host, { state: { events, at }, view }: PlacedPanel): boolean =>
   power.kind === 'on' &&
   power.since > 0 &&
   at - power.since < RESTART_IS_NEWS_MS[view.isLive ? 'live' : 'story'] &&
-  !facts.some((it) => it.kind === 'faultInjected' && it.at > power.since) &&
-  facts.findLast(({ kind, ids }) => ids.host === id && (kind === 'hostStarted' || kind === 'hostBooted'))
+  !events.some((it) => it.kind === 'faultInjected' && it.at > power.since) &&
+  events.findLast(({ kind, ids }) => ids.host === id && (kind === 'hostStarted' || kind === 'hostBooted'))
     ?.kind === 'hostStarted';
 
 /** Returns a short warning about a host's connections, for a box that is too narrow for the names of networks. */

@@ -22,7 +22,7 @@ it('given a lost host and later a crashed application, then each cause has its r
     { cause: expect.stringMatching(/^HVNODE02 lost power/), names: { length: 4 }, from: MINUTE },
     { cause: expect.stringMatching(/application/), from: HOUR, to: null, longestMs: MINUTE },
   ]);
-  expect(report.chronicle).toMatchObject({
+  expect(report.outageChart).toMatchObject({
     stretches: { length: 2 },
     marks: [{ at: MINUTE, text: 'Node power loss: HVNODE02' }, { at: HOUR }],
   });
@@ -45,8 +45,8 @@ it('given a repaired host, then all are available, and its lane lasts until it h
   expect(text.headline).toBe(
     '4 of 16 machines had downtime. All are available now. 3 services had downtime.',
   );
-  expect(report.chronicle.marks.at(-1)!.text).toBe('Node power loss: HVNODE02, repaired');
-  expect(report.chronicle.lanes[0].bars[0].to).toBeGreaterThan(REPAIR.at);
+  expect(report.outageChart.marks.at(-1)!.text).toBe('Node power loss: HVNODE02, repaired');
+  expect(report.outageChart.lanes[0].bars[0].to).toBeGreaterThan(REPAIR.at);
 });
 
 it('given a machine that was stopped and deleted, then the headline does not call it available', () => {
@@ -82,16 +82,16 @@ it('given seven causes, then the open and the longest keep their rows in order o
     onVm((i + 1) * HOUR + minutes * MINUTE, 'startVm', i + 9),
   ]);
   const page = pageOf('reference', [...offFor, onVm(7 * HOUR, 'turnOffVm', 16)], 7 * HOUR + MINUTE);
-  const { rows, uncut, chronicle } = page.report;
+  const { rows, uncut, outageChart } = page.report;
   expect(rows.map(({ from }) => from / HOUR)).toEqual([3, 5, 6, 7, 1]);
   expect(rows.at(-1)).toMatchObject({ cause: '3 other outages', names: { length: 3 } });
-  expect(chronicle.lanes.filter(({ group }) => group === 'Machines')).toHaveLength(5);
+  expect(outageChart.lanes.filter(({ group }) => group === 'Machines')).toHaveLength(5);
   expect(uncut.rows).toHaveLength(7);
   expect(markdownOf(page, String).match(/\(planned\)/g)).toHaveLength(7);
 });
 
 it('given a failure of a service that runs into planned downtime, then its lane has the whole outage', () => {
-  const { chronicle } = pageOf(
+  const { outageChart } = pageOf(
     'four-in-two-sites',
     [
       { at: MINUTE, name: 'restartHost', args: { host: 'host:1' } },
@@ -101,12 +101,12 @@ it('given a failure of a service that runs into planned downtime, then its lane 
     HOUR,
   ).report;
   // Its database is down for 2 min 33 s, and it reconnects a minute later.
-  expect(chronicle.lanes.find(({ name }) => name === 'Web shop')!.result).toBe('3 min 33 s');
+  expect(outageChart.lanes.find(({ name }) => name === 'Web shop')!.result).toBe('3 min 33 s');
 });
 
 it('given a host that loses power again while it boots, then it is drawn as broken throughout', () => {
   const { lanes } = pageOf('reference', [POWER_LOSS, REPAIR, { ...POWER_LOSS, at: 22 * MINUTE }], HOUR).report
-    .chronicle;
+    .outageChart;
   expect(lanes[0].bars).toMatchObject([{ from: MINUTE, to: HOUR }]);
 });
 

@@ -32,7 +32,7 @@ const MAX_OTHER_ROWS = 2;
 const MAX_OTHER_CAUSES = 3;
 
 export function IncidentSheet({ report, present, text, link }: IncidentPage) {
-  const drawn = { chronicle: report.chronicle, clock: reportClockOf(report) };
+  const drawn = { chart: report.outageChart, clock: reportClockOf(report) };
   return (
     <article ref={useOnePage()} className="report-sheet ui-printed" aria-label="Incident report">
       <header>
@@ -62,11 +62,11 @@ export function IncidentSheet({ report, present, text, link }: IncidentPage) {
         ))}
       </dl>
       {withOtherRows(report.rows, report).length > 0 && <Outages report={report} />}
-      {report.chronicle.marks.length + report.chronicle.lanes.length > 0 && (
+      {report.outageChart.marks.length + report.outageChart.lanes.length > 0 && (
         <section>
           <div className="report-over">
             <h4>What happened</h4>
-            <OutageChartLegend chronicle={report.chronicle} />
+            <OutageChartLegend chart={report.outageChart} />
           </div>
           <OutageChartPicture {...drawn} />
           <OutageChartMarks {...drawn} />

@@ -48,7 +48,7 @@ export const useReport = (isWanted: boolean, { start, presentOf, linkTo }: Repor
     ]);
     const report = await whatIf.ask('report', { history, names }, onProgress);
     whatIf.close();
-    const replay = { from: Math.max(0, (report.chronicle.marks.at(0)?.at ?? 0) - SECOND), to };
+    const replay = { from: Math.max(0, (report.outageChart.marks.at(0)?.at ?? 0) - SECOND), to };
     const page: IncidentPage = {
       report,
       present,

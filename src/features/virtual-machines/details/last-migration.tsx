@@ -107,7 +107,7 @@ function Outcome({ migration }: { migration: Migration }) {
   const { phase } = migration;
   const nameOf = useNameOf();
   const failure = useDatacenter((state) =>
-    phase.kind === 'failed' ? state.facts.find(({ id }) => id === phase.because) : undefined,
+    phase.kind === 'failed' ? state.events.find(({ id }) => id === phase.because) : undefined,
   );
   const shapes: Record<string, { status: Status; text: string }> = {
     completed: { status: 'good', text: 'Completed' },

@@ -30,7 +30,7 @@ const courseOf = (vm: Vm, outage: Outage, state: DatacenterState) => {
   const end = outage.to ?? state.at;
   const cause = outage.planned
     ? 'Planned downtime'
-    : causeOf(chainAmong(state.facts, outage.because), nameOfIn(state.tables))?.sentence;
+    : causeOf(chainAmong(state.events, outage.because), nameOfIn(state.tables))?.sentence;
   return {
     ms: end - outage.from,
     phases: outagePhases(vm, outage, state, end),

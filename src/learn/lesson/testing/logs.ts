@@ -5,4 +5,4 @@ import type { Learner } from './learner.ts';
 
 /** The times at which an event with this ID was logged. */
 export const timesOf = ({ run }: Learner, id: number): SimMs[] =>
-  run.facts.filter((event) => windowsEventsOf(event).some((event) => event.id === id)).map(({ at }) => at);
+  run.events.filter((event) => windowsEventsOf(event).some((event) => event.id === id)).map(({ at }) => at);

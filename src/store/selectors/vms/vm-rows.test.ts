@@ -29,7 +29,7 @@ const opened = (engine = createEngine(datacenter({ nodes: 3, vmsPerNode: 2 }))) 
       transport: TRANSPORT,
       changed: {},
       removed: {},
-      facts: [],
+      events: [],
       datacenter: null,
       ...more,
     });

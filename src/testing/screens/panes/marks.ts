@@ -15,7 +15,7 @@ const LAYOUT = /^(recharts|ui-(rich|numeric|muted|panes|wide|steady|grid))/;
 
 /** The drawings in which a position or length represents a figure. */
 const TO_SCALE =
-  '[class*=chronicle], [class*=time-], [class*=years], [class*=assessment], [class*=ping], [class*=spark], .recharts-layer, .wiring-gap';
+  '[class*=outage-chart], [class*=time-], [class*=years], [class*=assessment], [class*=ping], [class*=spark], .recharts-layer, .wiring-gap';
 const GEOMETRY = /^(c?[xy][12]?|width|height|d|points|transform)$/;
 
 const rounded = (value: string) =>

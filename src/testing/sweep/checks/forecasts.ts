@@ -56,7 +56,7 @@ type Course = { downMs: number; back: { ms: number; to: HostId } | null };
  */
 type Observed = {
   world: World;
-  facts: readonly SimEvent[];
+  events: readonly SimEvent[];
   courses: Map<VmId, Course>;
   lowest: Map<ClusterId, { members: number; votes: number; since: number; isForced: boolean }>;
 };
@@ -96,7 +96,7 @@ const observe = (before: World, engine: Engine): Observed => {
     }
     engine.runUntil(next);
   }
-  return { world, facts: eventsSince(world.history, before.nextFact), courses, lowest };
+  return { world, events: eventsSince(world.history, before.nextFact), courses, lowest };
 };
 
 const endOf = ({ world, courses }: Observed, vm: VmId) => {
@@ -121,8 +121,8 @@ const returnOf = (ms: number, idleMs: number | null): MachineOutcome | undefined
   return ms > idleMs + NOTICED_SHIFT_MS ? 'delayed' : undefined;
 };
 
-const diedAt = ({ facts }: Observed, vm: VmId): number =>
-  facts.find(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm)?.at ?? Infinity;
+const diedAt = ({ events }: Observed, vm: VmId): number =>
+  events.find(({ kind, ids }) => kind === 'vmDied' && ids.vm === vm)?.at ?? Infinity;
 
 /** Checks what an outcome implies beyond the final state. `dies` means that the action costs the machine its memory. */
 const untrueStatements = (
@@ -200,14 +200,14 @@ const ofQuorum = (
   predicted: QuorumForecast,
   { action }: PlannedAction,
   before: World,
-  { world, facts, lowest }: Observed,
+  { world, events, lowest }: Observed,
 ): string[] => {
   const { cluster, outcome, count, backAfter } = predicted;
   if (outcome === 'unknown') return [];
   const { forced, component } = before.clusters[cluster];
   if (outcome === 'kept' && forced !== null && forced !== component)
     return ['one count is told of two memberships'];
-  const stops = facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === cluster);
+  const stops = events.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === cluster);
   const runs = world.clusters[cluster].component !== null;
   const isDown = outcome === 'staysDown' || (outcome === 'lost' && backAfter === null);
   const isCounted = count !== null && (outcome === 'kept' || outcome === 'lost');
@@ -326,15 +326,15 @@ const ofPool = (predicted: PoolForecast, before: World, engine: Engine): string[
   if (predicted.outcome === 'unknown' || isUpdating) return [];
   engine.runUntil(before.now + Math.max(DAY, (predicted.healthyAfter ?? 0) + 10));
   const { world } = engine;
-  const facts = eventsSince(world.history, before.nextFact);
+  const events = eventsSince(world.history, before.nextFact);
   // The server that a repair waits for may return automatically, as from quarantine.
-  const isBack = facts.some(({ kind, at }) => kind === 'poolServerBack' && at > before.now + HORIZON_MS);
+  const isBack = events.some(({ kind, at }) => kind === 'poolServerBack' && at > before.now + HORIZON_MS);
   if (predicted.outcome === 'waits' && isBack) return [];
   const states = before.arrays[predicted.array].luns.map((lun) => world.luns[lun].inPool!.state);
   const isStuck = states.some((state) => state === 'degraded' || state === 'detached');
-  const healthy = isStuck ? undefined : facts.findLast(({ kind }) => kind === 'poolVolumeHealthy');
+  const healthy = isStuck ? undefined : events.findLast(({ kind }) => kind === 'poolVolumeHealthy');
   const ms = (healthy?.at ?? before.now) - before.now;
-  const lost = facts.flatMap(({ kind, ids }) => (kind === 'poolVolumeLost' ? ids.lun! : []));
+  const lost = events.flatMap(({ kind, ids }) => (kind === 'poolVolumeLost' ? ids.lun! : []));
   return [
     ...(Math.abs(ms - (predicted.healthyAfter ?? 0)) < 10
       ? []

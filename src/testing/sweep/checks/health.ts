@@ -168,9 +168,9 @@ export const untrueTolerance = (running: Engine, dice: Dice): string[] => {
       if (resumed) copy.order('resumeNode', { host: resumed });
       for (const host of hosts) copy.order('injectFault', { fault: { kind: 'nodePowerLoss', host } });
       const { history, vms } = after(copy, HOUR - 1).world;
-      const facts = eventsSince(history, world.nextFact);
+      const events = eventsSince(history, world.nextFact);
       return {
-        stops: facts.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === id),
+        stops: events.some(({ kind, ids }) => kind === 'clusterDown' && ids.cluster === id),
         up: Object.values(vms).flatMap((vm) => (isServing(vm) ? vm.id : [])),
         on: Object.values(vms).flatMap((vm) => (vm.phase.kind === 'running' ? vm.id : [])),
       };

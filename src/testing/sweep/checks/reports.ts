@@ -46,7 +46,7 @@ const noteFrozen = (gaps: Map<VmId, Gap[]>, world: World): void => {
 const watched = ({ scenario, journal }: History, to: SimMs) => {
   const engine = createEngine(scenario);
   const { world } = engine;
-  const facts: SimEvent[] = [];
+  const events: SimEvent[] = [];
   const frozen = new Map<VmId, Gap[]>();
   const actions = journal.filter(({ at }) => at <= to);
   for (let first = world.nextFact, isLast = false; !isLast; first = world.nextFact) {
@@ -56,7 +56,7 @@ const watched = ({ scenario, journal }: History, to: SimMs) => {
       noteFrozen(frozen, world);
       engine.order(actions[0].name, actions[0].args);
     }
-    facts.push(...eventsSince(world.history, first));
+    events.push(...eventsSince(world.history, first));
     noteFrozen(frozen, world);
     isLast = world.now === to;
   }
@@ -66,14 +66,16 @@ const watched = ({ scenario, journal }: History, to: SimMs) => {
     ms <= 2 * SECOND &&
     (end !== null || Boolean(world.migrations[world.vms[vm].migration!]?.live));
   const pauses = new Set(listed.filter(isPause).map(({ id }) => id));
-  const down = new Map<VmId, Gap[]>(outagesInEvents(scenario, facts).map(({ id, outages }) => [id, outages]));
+  const down = new Map<VmId, Gap[]>(
+    outagesInEvents(scenario, events).map(({ id, outages }) => [id, outages]),
+  );
   const rows = Array.from(new Set([...down.keys(), ...frozen.keys()]), (id) => ({
     id,
     gaps: [...(down.get(id) ?? []), ...(frozen.get(id) ?? [])]
       .filter((gap) => gap.to !== gap.from && !pauses.has(`${id}@${gap.from}`))
       .sort((a, b) => a.from - b.from),
   })).filter(({ gaps }) => gaps.length > 0);
-  return { world, facts, rows, counted: listed.filter(({ id }) => !pauses.has(id)) };
+  return { world, events, rows, counted: listed.filter(({ id }) => !pauses.has(id)) };
 };
 
 type Case = ReturnType<typeof watched> & {
@@ -184,40 +186,42 @@ const hasDestroyedData = ({ vms, luns, arrays }: Case['world']): boolean =>
   );
 
 /** A machine has lost at least its largest loss, and at most all of them and the time for which its former primary ran. */
-const ofWorstLoss = ({ told, text, facts, world }: Case): string[] => {
+const ofWorstLoss = ({ told, text, events, world }: Case): string[] => {
   if (told.worstLoss?.isTotal)
     return differs('worst loss of work', [text.figures[1].value, hasDestroyedData(world)], ['All', true]);
   const isUndone = ({ id, kind, ids }: SimEvent) => {
     if (kind !== 'replicaFailedOver') return false;
-    const next = facts.find(
+    const next = events.find(
       (it) =>
         it.id > id &&
         it.ids.vm === ids.vm &&
         (it.kind === kind || it.kind === 'replicaPrepared' || it.data?.what === 'canceled'),
     );
     return next?.kind === kind
-      ? facts.some((it) => it.id === next.cause && it.kind === 'replicaChanged')
+      ? events.some((it) => it.id === next.cause && it.kind === 'replicaChanged')
       : next?.kind === 'replicaFailoverChanged';
   };
   const lostMs = (it: SimEvent) => (isUndone(it) ? 0 : Number(it.data?.workLostMs ?? 0));
   const ranMs = ({ id, kind, ids, at }: SimEvent) =>
     kind === 'formerPrimaryStopped'
       ? at -
-        (facts.findLast((it) => it.id < id && it.kind === 'formerPrimaryRuns' && it.ids.vm === ids.vm)?.at ??
+        (events.findLast((it) => it.id < id && it.kind === 'formerPrimaryRuns' && it.ids.vm === ids.vm)?.at ??
           0)
       : 0;
-  const costly = facts.filter((it) => lostMs(it) + ranMs(it) > 0);
+  const costly = events.filter((it) => lostMs(it) + ranMs(it) > 0);
   const sums = costly.map(({ ids: { vm } }) =>
     sumOf(costly, (it) => ((it.ids.vm ?? vm) === vm ? lostMs(it) + ranMs(it) : 0)),
   );
   // The log of a later recovery counts again what an earlier one has discarded, and the downtime in between.
   const isFirst = ({ id, ids: { vm } }: SimEvent) =>
-    !facts.some((it) => it.id < id && isRecovery(it) && (it.ids.vm ?? vm) === vm);
+    !events.some((it) => it.id < id && isRecovery(it) && (it.ids.vm ?? vm) === vm);
   const loss = told.worstLoss;
   const worst = clamp(
     loss?.workLostMs ?? 0,
     Math.max(0, ...costly.filter((it) => it.ids.vm === undefined || isFirst(it)).map(lostMs)),
-    hasDestroyedData(world) || facts.some(({ kind }) => DISCARDS.has(kind)) ? Infinity : Math.max(0, ...sums),
+    hasDestroyedData(world) || events.some(({ kind }) => DISCARDS.has(kind))
+      ? Infinity
+      : Math.max(0, ...sums),
   );
   if (worst === 0 || loss?.missingDisks) return differs('worst loss of work', loss?.workLostMs ?? 0, worst);
   const figure = formatDuration(Math.ceil(worst / SECOND) * SECOND);
@@ -225,14 +229,14 @@ const ofWorstLoss = ({ told, text, facts, world }: Case): string[] => {
 };
 
 /** The report must not say that no work was lost after an event reported lost mail. */
-const ofLostMail = ({ told, facts }: Case): string[] =>
-  told.worstLoss === null && facts.some(({ kind }) => kind === 'logsNotCopied')
+const ofLostMail = ({ told, events }: Case): string[] =>
+  told.worstLoss === null && events.some(({ kind }) => kind === 'logsNotCopied')
     ? ['worst loss of work: the report has none, although mail was lost']
     : [];
 
 /** Every outage must be drawn, none may begin in skipped time, and an active fault must be shown. */
-const ofTimeline = ({ told: { chronicle }, rows, world }: Case): string[] => {
-  const { lanes, marks, stretches } = chronicle;
+const ofTimeline = ({ told: { outageChart }, rows, world }: Case): string[] => {
+  const { lanes, marks, stretches } = outageChart;
   const bars = lanes.flatMap((lane) => (lane.group === 'Machines' ? lane.bars : []));
   const isDrawn = (at: SimMs) =>
     [bars, stretches].every((all) => all.some(({ from, to }) => from <= at && at <= to));
@@ -248,11 +252,11 @@ const ofTimeline = ({ told: { chronicle }, rows, world }: Case): string[] => {
 };
 
 /** The duration that a migration reports is the time between its events, to a tenth of a second. */
-const ofMigrations = ({ facts }: Case): string[] =>
-  facts.flatMap(({ kind, at, ids, data }) => {
+const ofMigrations = ({ events }: Case): string[] =>
+  events.flatMap(({ kind, at, ids, data }) => {
     const start =
       kind === 'liveMigrationCompleted' &&
-      facts.find((it) => it.kind === 'liveMigrationStarted' && it.ids.migration === ids.migration);
+      events.find((it) => it.kind === 'liveMigrationStarted' && it.ids.migration === ids.migration);
     return start
       ? differs('length of a migration', data!.seconds, Math.round((at - start.at) / 100) / 10)
       : [];
@@ -286,7 +290,7 @@ export const untrueInReport = ({ world }: Engine, dice: Dice, history: History):
     reported.uncut.moments,
     reported.uncut.rows,
     reported.machines,
-    reported.chronicle.marks,
+    reported.outageChart.marks,
     text,
   ]);
   // A LUN or a domain controller that was named after its machine keeps that name.

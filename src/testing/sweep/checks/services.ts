@@ -327,10 +327,10 @@ const POWER = new Set([
  * the shutdown.
  */
 const ofShutdowns = ({ world: { history } }: Engine): string[] => {
-  const facts = allEvents(history);
-  return facts.flatMap(({ id, kind, ids, at, data }, i) => {
+  const events = allEvents(history);
+  return events.flatMap(({ id, kind, ids, at, data }, i) => {
     if (kind !== 'vmDied' || chainOf(history, id).at(-2)?.kind !== 'isolationEnded') return [];
-    const last = facts.slice(0, i).findLast((it) => it.ids.host === ids.host && POWER.has(it.kind));
+    const last = events.slice(0, i).findLast((it) => it.ids.host === ids.host && POWER.has(it.kind));
     const said = JSON.stringify(data);
     return untrue(
       { 'shutdown in Why': said.includes('shutdown') === (last?.kind === 'hostShuttingDown') },

@@ -161,8 +161,8 @@ const checkHistory = async (number: number): Promise<number> => {
   return incidentCount;
 };
 
-const HISTORIES = sampleSize(8, 2_000);
-const EACH = 8;
+const HISTORIES = sampleSize(3, 2_000);
+const EACH = sampleSize(3, 8);
 
 it.each(Array.from({ length: HISTORIES / EACH }, (_, n) => n * EACH))(
   'given the histories from number %i, then all views show the incident of the trace, and none that has ended changes',

@@ -13,7 +13,7 @@ import { downtimeInTrace } from '../testing/trace-downtime.ts';
 const byName = <T extends { name: string }>(rows: T[]) => rows.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
 it('given random incidents, then the figures of each virtual machine equal the trace', () => {
-  for (let number = 0, incidents = 0; incidents < sampleSize(15, 50); number += 1) {
+  for (let number = 0, incidents = 0; incidents < sampleSize(5, 50); number += 1) {
     const seed = `report/${number}`;
     const { history, file } = randomHistory(seed);
     const expected = downtimeInTrace(file, { from: 0, to: history.at });

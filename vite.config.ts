@@ -1,4 +1,3 @@
-import './src/cli/node-20.ts';
 import react from '@vitejs/plugin-react';
 import { msw } from 'msw/vite';
 import { fileURLToPath } from 'node:url';

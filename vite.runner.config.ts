@@ -7,7 +7,7 @@ export default defineConfig({
   build: {
     ssr: true,
     outDir: 'dist-lab',
-    target: 'node20.19',
+    target: 'node26',
     license: { fileName: 'licenses.md' },
     // Code that is shared with the page loads on demand what the runner has anyway.
     rolldownOptions: {

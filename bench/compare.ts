@@ -1,5 +1,5 @@
 /**
- * `npx node bench/compare.ts OTHER`: measures this checkout and another one in turns, and prints the median of the ratios. The
+ * `node bench/compare.ts OTHER`: measures this checkout and another one in turns, and prints the median of the ratios. The
  * speed of a computer often changes more than the code does, so measuring before and after says little.
  */
 import type { Browser } from '@playwright/test';
@@ -16,7 +16,7 @@ import { ENGINE_MEASURES } from './engine-measures.ts';
 import { shown } from './report.ts';
 import type { Row } from './row.ts';
 
-const USAGE = 'npx node bench/compare.ts OTHER_CHECKOUT [--only idle,clicks] [--rounds 3]';
+const USAGE = 'node bench/compare.ts OTHER_CHECKOUT [--only idle,clicks] [--rounds 3]';
 
 const refuse = (reason: string): never => {
   console.error(`${reason}\n${USAGE}`);

@@ -18,7 +18,9 @@ export const openFile = async (context: BrowserContext, path = ONE_FILE, hash = 
     const url = request.url().split('#')[0];
     if (url !== address && !/^(blob|data):/.test(url)) requests.push(url);
   });
-  context.on('console', (message) => void (message.type() === 'error' && errors.push(message.text())));
+  context.on('console', (message) => {
+    if (message.type() === 'error') errors.push(message.text());
+  });
   context.on('weberror', (error) => void errors.push(String(error.error())));
   const page = await context.newPage();
   await page.goto(address + hash);

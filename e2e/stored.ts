@@ -39,11 +39,13 @@ const overwrite = async ({ shelf, store, keys, value }: Overwriting) => {
 export const storedKeys = (page: Page, store: string): Promise<Key[]> =>
   page.evaluate(overwrite, { store, keys: [] });
 
-export const deleteStored = async (page: Page, store: string, keys: Key[]): Promise<void> =>
-  void (await page.evaluate(overwrite, { store, keys }));
+export const deleteStored = async (page: Page, store: string, keys: Key[]): Promise<void> => {
+  await page.evaluate(overwrite, { store, keys });
+};
 
-export const overwriteStored = async (page: Page, store: string, keys: Key[]): Promise<void> =>
-  void (await page.evaluate(overwrite, { store, keys, value: 'damaged' }));
+export const overwriteStored = async (page: Page, store: string, keys: Key[]): Promise<void> => {
+  await page.evaluate(overwrite, { store, keys, value: 'damaged' });
+};
 
 /** Replaces every file of My datacenters, or the one that is set aside, with the word "damaged". */
 export const damageShelf = async (page: Page, shelf: 'kept' | 'aside'): Promise<void> => {

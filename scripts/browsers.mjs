@@ -9,7 +9,6 @@ import {
   findProgram,
   install,
   installWithApt,
-  labNode,
   requireNode,
   run,
 } from './toolchain.mjs';
@@ -39,7 +38,7 @@ async function main() {
   process.env.E2E_DISPLAY_FOLDER = folder;
   const display = ['--auto-servernum', `--server-args=-screen 0 1280x760x24 -fbdir ${folder}`];
   const test = ['node_modules/@playwright/test/cli.js', 'test', '-c', 'e2e/browsers'];
-  return run('xvfb-run', [...display, labNode(), ...test, ...process.argv.slice(2)]);
+  return run('xvfb-run', [...display, process.execPath, ...test, ...process.argv.slice(2)]);
 }
 
 requireNode();

@@ -51,7 +51,9 @@ export const exitsIn = (file: string, code: string): string[] => {
       if (callee.type === 'Identifier' && callee.name === 'print' && given.length === 0)
         found.push('uses print');
     },
-    JSXAttribute: ({ name }) => void (name.name === 'download' && found.push('uses download')),
+    JSXAttribute: ({ name }) => {
+      if (name.name === 'download') found.push('uses download');
+    },
   }).visit(program);
   return found.map((what) => `${file} ${what}`);
 };

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** The command of the installed package. It needs Node 20.19 and the files of the package, nothing else. */
+/** The command of the installed package. It needs Node 26 and the files of the package, nothing else. */
 import { existsSync, readFileSync } from 'node:fs';
 
 const runner = new URL('../dist-lab/runner.js', import.meta.url);

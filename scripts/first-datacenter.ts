@@ -1,20 +1,14 @@
 /** The datacenter that a first visit opens. The build reads and checks it with the app's own reader, and calculates its figures. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { type Plugin, runnerImport } from 'vite';
+import type { Plugin } from 'vite';
 import { parseScenarioText } from '../src/scenario/parse.ts';
 import type * as FirstAnswers from './first-answers.ts';
 
 const ANSWERS = new URL('first-answers.ts', import.meta.url);
 
-/**
- * By its address, or Vite would bundle the engine into its configuration at every start, which takes seconds. Node 20 cannot
- * load TypeScript itself.
- */
-const loadAnswers = async (): Promise<typeof FirstAnswers> =>
-  process.features.typescript
-    ? ((await import(ANSWERS.href)) as typeof FirstAnswers)
-    : (await runnerImport<typeof FirstAnswers>(fileURLToPath(ANSWERS))).module;
+/** By its address, or Vite would bundle the engine into its configuration at every start, which takes seconds. */
+const loadAnswers = async () => (await import(ANSWERS.href)) as typeof FirstAnswers;
 
 export function firstDatacenter(): Plugin {
   const name = 'virtual:first-datacenter';

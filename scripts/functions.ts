@@ -1,7 +1,7 @@
 /** Lists the named functions of the project with what they return, as the compiler infers it where it is not written. */
 import { readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
-import { API, SignatureKind, type Checker } from 'typescript/unstable/sync';
+import { API, SignatureKind, type Checker } from 'typescript/sync';
 import { parseSync, Visitor, type ESTree } from 'vite';
 
 export type NamedFunction = { file: string; name: string; isExported: boolean; returns: string };
@@ -26,7 +26,9 @@ const declarationsIn = (file: string, code: string): Declaration[] => {
       written: type ? code.slice(type.start + 1, type.end).trim() : undefined,
     });
   new Visitor({
-    FunctionDeclaration: (node) => void (node.id && add(node, node.id, node.returnType)),
+    FunctionDeclaration: (node) => {
+      if (node.id) add(node, node.id, node.returnType);
+    },
     VariableDeclarator(node) {
       const { id, init } = node;
       const isFunction = init?.type === 'ArrowFunctionExpression' || init?.type === 'FunctionExpression';
@@ -47,7 +49,7 @@ export const functionsIn = (root: string): NamedFunction[] => {
   const api = new API({ cwd: root });
   try {
     const [{ program, checker }] = api
-      .updateSnapshot({ openProjects: [join(root, 'tsconfig.json')] })
+      .createSnapshot({ openProjects: [join(root, 'tsconfig.json')] })
       .getProjects();
     return program
       .getSourceFileNames()

@@ -40,7 +40,7 @@ function realAnswers(lines: readonly string[]): string[] {
 
 const isRecording = values.mutations === undefined;
 const ours = new Map<string, string>();
-for (const line of isRecording ? LINES : mutatedLines(Number(values.seed), Number(values.mutations))) {
+for (const line of isRecording ? LINES : await mutatedLines(Number(values.seed), Number(values.mutations))) {
   const answer = await answerTo(line);
   if (isRecording || !answer.startsWith('refused')) ours.set(line, answer);
 }

@@ -1,5 +1,5 @@
 /**
- * `npx node scripts/years.ts --years 1000`: the years of the reference datacenter, as `failover-lab years` plays them, but in one
+ * `node scripts/years.ts --years 1000`: the years of the reference datacenter, as `failover-lab years` plays them, but in one
  * thread and with a check of what must always hold at every settled instant.
  */
 import { parseArgs } from 'node:util';

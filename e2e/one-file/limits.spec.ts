@@ -76,10 +76,9 @@ test('given the served app, then it downloads the file only when Help is asked f
   context,
 }) => {
   const downloads: string[] = [];
-  context.on(
-    'request',
-    (request) => void (request.url().includes('failover-lab.html') && downloads.push(request.url())),
-  );
+  context.on('request', (request) => {
+    if (request.url().includes('failover-lab.html')) downloads.push(request.url());
+  });
   const lab = await Lab.visit(page);
   await lab.copied();
   await lab.choose('Help', /^Download as one file/);

@@ -1,7 +1,7 @@
 /** Takes the steps of a test run, and prints a line for each, the output of those that fail, and the totals. */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { labNode, root, run } from '../toolchain.mjs';
+import { root, run } from '../toolchain.mjs';
 
 export type Count = { passed: number; failed: number; skipped: number };
 
@@ -38,7 +38,7 @@ const take = async ({ name, budget, args, count, minutes }: Step): Promise<Taken
   console.log(`${name} ...`);
   const log = join(REPORTS, `${name.replaceAll(' ', '-')}.log`);
   const started = Date.now();
-  const code: unknown = await run(labNode(), args, { minutes, log });
+  const code: unknown = await run(process.execPath, args, { minutes, log });
   const result = count ? readReport(name, count) : { passed: code === 0 ? 1 : 0, failed: 0, skipped: 0 };
   // A suite can fail without a failed test: a file that does not load, a server that does not start.
   if (code !== 0 && result.failed === 0) result.failed = 1;

@@ -1,7 +1,6 @@
 /** The thread that draws the still: the real console on the real worker's first frame, for several screens. */
 import { withFirstAnswers } from '../../src/app/startup/first-answers.ts';
 import { createQueryClient } from '../../src/api/client/client.tsx';
-import '../../src/cli/node-20.ts';
 import { asked, setRoom, setScreen, type Screen } from './screen.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

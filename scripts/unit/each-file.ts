@@ -1,5 +1,5 @@
 /** Test files share a process, so that libraries and the engine load once. None inherits the mocks or module state of another. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { IS_THOROUGH } from '../../src/testing/sample-size.ts';
 

@@ -1,5 +1,4 @@
 /** Connects the headless runner to the file system and the terminal. */
-import './node-20.ts';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';

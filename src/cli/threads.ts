@@ -1,5 +1,4 @@
 /** Runs workers as Node worker threads. */
-import './node-20.ts';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { StartWorker } from '../lib/workers/workers.ts';
 

@@ -120,8 +120,9 @@ describe('the headline', () => {
       datacenter({ ...THREE, vm: (i) => (i === 2 ? { possibleOwners: ['NODE3'] } : {}) }),
     );
     const [headlines, canceling] = [[] as string[], new AbortController()];
-    const onResult = (analysis: Analysis) =>
-      void (headlines.push(risksHeadlineOf(analysis)) === 4 && canceling.abort());
+    const onResult = (analysis: Analysis) => {
+      if (headlines.push(risksHeadlineOf(analysis)) === 4) canceling.abort();
+    };
     const find = findRisksWith(
       inThisThread(() => Promise.resolve(serveRisks())),
       1,

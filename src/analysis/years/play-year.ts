@@ -41,7 +41,9 @@ const injectFailure = (
   const { overlooked } = administrator;
   if ('fault' in scheduled) {
     const reply = engine.order('injectFault', { fault: scheduled.fault });
-    const heal = (fault: FaultId | null) => void (fault && engine.order('healFault', { fault }));
+    const heal = (fault: FaultId | null) => {
+      if (fault) engine.order('healFault', { fault });
+    };
     return reply.ok ? () => heal(reply.value.fault) : null;
   }
   if ('failsOver' in scheduled) return administrator.failOver(scheduled.failsOver);

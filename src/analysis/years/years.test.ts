@@ -153,7 +153,9 @@ describe('years ahead', () => {
 
   it('given a run, when it is canceled, then it ends with the years so far', async () => {
     const canceling = new AbortController();
-    const onProgress = ({ years }: YearsForecast) => void (years === 5 && canceling.abort());
+    const onProgress = ({ years }: YearsForecast) => {
+      if (years === 5) canceling.abort();
+    };
     const job = { state: storedForm(oneHost().world), years: 1_000 };
     const forecast = await playYearsWith(unevenWorkers(), 1)(job, { onProgress, signal: canceling.signal });
     expect(forecast).toEqual(await played(oneHost(), 5));

@@ -43,7 +43,9 @@ export const useNote = (vm: VmId, { note, bootedAt, screen }: GuestReading): Not
   };
 
   // Resends keystrokes that were refused because the guest had just been paused, once it resumes.
-  const sendAgain = useEffectEvent(() => void (draft?.state === 'refused' && type(draft.text)));
+  const sendAgain = useEffectEvent(() => {
+    if (draft?.state === 'refused') type(draft.text);
+  });
   useEffect(() => {
     if (screen === 'desktop') queueMicrotask(sendAgain);
   }, [screen]);

@@ -1,5 +1,5 @@
 /** Random sequences of everything that opens, keeps or sends a datacenter, against a plain model of the user's work. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Scenario } from '../../domain/scenario.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
@@ -185,7 +185,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 it('given any sequence of steps, when it is played, then only Delete and Start over lose anything', () =>
   fc.assert(
-    fc.asyncProperty(sequences, (sequence) => expectNothingLost(sequence)),
+    fc.property(sequences, (sequence) => expectNothingLost(sequence)),
     { numRuns: sampleSize(10, 400) },
   ));
 

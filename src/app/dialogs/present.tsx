@@ -69,11 +69,15 @@ type PresentProps = Omit<PresentationProps, 'library'> & {
 export function Present({ files, onOpen, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
   const carried = hasCarried() ? use(readCarried()) : null;
-  useEffect(() => void delete document.documentElement.dataset.arriving, []);
+  useEffect(() => {
+    delete document.documentElement.dataset.arriving;
+  }, []);
   const worstParts = useWorstParts();
   const store = useStore();
   // Closes the stage, which would cover the banner of an internal error. A story plays its own datacenter, and continues.
-  const onStopped = useEffectEvent(() => void (isStoryAddress() || props.decision || props.onClose()));
+  const onStopped = useEffectEvent(() => {
+    if (!isStoryAddress() && !props.decision) props.onClose();
+  });
   useEffect(
     () =>
       store.subscribe(({ status }, before) => {

@@ -25,7 +25,9 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
   const isResult = drill?.learner !== undefined;
   const [id, turn] = [!isResult && (drill?.id ?? drill?.identity), drill?.turn ?? 0];
   // Records the attempt number, so that Start again counts too.
-  useEffect(() => void (id && saveTurn(id, turn)), [id, turn]);
+  useEffect(() => {
+    if (id) saveTurn(id, turn);
+  }, [id, turn]);
   const nextStep = useNextStep(onOpen, drill?.id ?? drill?.identity);
   const goToTime = useGoToTime();
   const { apiFetch, report } = useClient();
@@ -40,7 +42,9 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
   useEffect(() => follow(isSolution), [isSolution]);
   const leavePlanning = useEffectEvent(() => PLANNING_VIEWS.includes(route.view) && showView('overview'));
   const hasTicket = drill?.phase === 'briefing';
-  useEffect(() => void (hasTicket && leavePlanning()), [hasTicket, run]);
+  useEffect(() => {
+    if (hasTicket) leavePlanning();
+  }, [hasTicket, run]);
   const show = async (at: SimMs) => {
     await goToTime(at);
     showView('overview');

@@ -1,5 +1,5 @@
 /** Plays sessions against scorm-again, and compares the platform's grades with a model that knows only what learners did. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Mark } from '../../domain/learn/agenda.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
@@ -195,7 +195,7 @@ const play = async (world: World, visit: Visit, seen: Set<string>) => {
 it('given any sessions, then the grade on the platform is what that learner earned in that attempt, and Reported is true', async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.boolean(),
       fc.array(visits, { minLength: 6, maxLength: 10 }),
       async (sendsChanges, all) => {

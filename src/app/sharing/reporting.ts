@@ -152,7 +152,7 @@ export const startReporting = async (content: Package, isPackage: boolean): Prom
     { ...content, ...learnerOn(platform), id, marks: marksAt(launch.kept, content.items) },
     launch.isNew ? null : { attempt },
   );
-  if (launch.isGraded) void new Reporter(platform, launch, id);
+  if (launch.isGraded) new Reporter(platform, launch, id);
   else {
     deliver(platform, openingValues(launch));
     useReporting.setState({ isPractice: true }, true);

@@ -18,7 +18,9 @@ const hasDatacenter = async (): Promise<boolean> =>
     ({ name }) => name === `failover-lab ${new URL('.', document.baseURI).pathname}`,
   );
 
-const hide = (): void => void delete page.dataset.still;
+const hide = (): void => {
+  delete page.dataset.still;
+};
 
 const showOnFirstVisit = async (): Promise<void> => {
   if (!isAtOverview() || !hasDefaultAppearance()) return;

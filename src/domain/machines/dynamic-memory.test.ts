@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { balanceMemory, memoryDemandAt, distributeByWeight } from './dynamic-memory.ts';
 import { guaranteedMB, vmMemoryMB } from '../hosts/memory.ts';
@@ -38,8 +38,8 @@ const states = (freeMB: number, ...machines: Machine[]) => [...balanceMemory(fre
 describe('sharing out what is free', () => {
   const needs = fc.array(fc.record({ needMB: fc.nat(70_000), weight: fc.nat(10_000) }), { maxLength: 20 });
 
-  it('gives nobody more than it needs, and never more than there is', () => {
-    fc.assert(
+  it('gives nobody more than it needs, and never more than there is', async () => {
+    await fc.assert(
       fc.property(fc.nat(300_000), needs, (freeMB, all) => {
         const got = distributeByWeight(freeMB, all);
         expect(got.every((mb, i) => mb >= 0 && mb <= all[i]!.needMB)).toBe(true);
@@ -52,8 +52,8 @@ describe('sharing out what is free', () => {
     );
   });
 
-  it('given equal needs, then who weighs more gets no less', () => {
-    fc.assert(
+  it('given equal needs, then who weighs more gets no less', async () => {
+    await fc.assert(
       fc.property(fc.nat(9_000), fc.nat(10_000), fc.nat(10_000), (freeMB, a, b) => {
         const [first, second] = distributeByWeight(freeMB, [
           { needMB: 6_000, weight: Math.max(a, b) },
@@ -98,7 +98,7 @@ describe('what a machine with Dynamic Memory has', () => {
     ]);
   });
 
-  it('never is more than the host has, whatever they need', () => {
+  it('never is more than the host has, whatever they need', async () => {
     const any = fc.record({
       needs: fc.nat(70_000),
       ramMB: fc.integer({ min: 32, max: 4_096 }),
@@ -106,7 +106,7 @@ describe('what a machine with Dynamic Memory has', () => {
       weight: fc.nat(10_000),
       bufferPercent: fc.integer({ min: 5, max: 2_000 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(200_000), fc.array(any, { maxLength: 16 }), (freeMB, all) => {
         const machines = all.map((settings, n) => machine(n, settings));
         const taken = [...balanceMemory(freeMB, machines, 0)].map(

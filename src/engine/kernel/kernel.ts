@@ -176,7 +176,7 @@ export const createKernel = (
       const entity = changeSet.table[id];
       // The message is built only on failure, because this is the hottest line of the engine.
       if (entity === undefined) invariant(false, `${kind} has no ${id}`);
-      if (listeners.length > 0) for (const listener of listeners) listener(kind, entity);
+      for (const listener of listeners) listener(kind, entity);
       noteChanged(changeSet, entity, id);
       return entity;
     },
@@ -269,7 +269,7 @@ export const createKernel = (
     const changeSet = changeSetOf(changeSets, owner.kind);
     const entity = changeSet.table[owner.id];
     if (entity === undefined || entity.timer !== seq) return false;
-    if (listeners.length > 0) for (const listener of listeners) listener(owner.kind, entity);
+    for (const listener of listeners) listener(owner.kind, entity);
     noteChanged(changeSet, entity, owner.id);
     entity.timer = null;
     return true;

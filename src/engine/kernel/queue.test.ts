@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { comesBefore, isQueueEmpty, newQueue, pending, pop, push, type TieBreaker } from './queue.ts';
 import type { QueueEntry } from './world.ts';
@@ -15,8 +15,8 @@ const turns = fc.array(fc.tuple(entry, fc.nat(2)), { maxLength: 200 });
 
 const placed: TieBreaker = () => undefined;
 
-it('pending entries come in the full order, whenever they were put down', () => {
-  fc.assert(
+it('pending entries come in the full order, whenever they were put down', async () => {
+  await fc.assert(
     fc.property(turns, (all) => {
       const queue = newQueue();
       const left: QueueEntry[] = [];

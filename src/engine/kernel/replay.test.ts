@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SimEvent } from '../../domain/events.ts';
 import type { CommandName, JournalEntry } from '../../protocol/commands.ts';
@@ -40,8 +40,8 @@ const seeds = fc.stringMatching(/^[a-z0-9]{1,8}$/);
 const each = (property: (seed: string) => void) => fc.assert(fc.property(seeds, property), RUNS);
 
 describe('the same scenario, seed and actions', () => {
-  it('give the same trace and the same state hash', () => {
-    each((seed) => {
+  it('give the same trace and the same state hash', async () => {
+    await each((seed) => {
       const run = randomRun(seed);
       const again = replay(run);
       expect(again.hash).toBe(run.hash);
@@ -49,8 +49,8 @@ describe('the same scenario, seed and actions', () => {
     });
   });
 
-  it('also after a snapshot, stored as JSON and restored, at ten random settled instants', () => {
-    each((seed) => {
+  it('also after a snapshot, stored as JSON and restored, at ten random settled instants', async () => {
+    await each((seed) => {
       const run = randomRun(seed);
       const straight = replay(run);
       const dice = diceOf(`${seed}/stops`);
@@ -75,8 +75,8 @@ describe('the same scenario, seed and actions', () => {
     });
   });
 
-  it('also when forks are taken in between and go their own way', () => {
-    each((seed) => {
+  it('also when forks are taken in between and go their own way', async () => {
+    await each((seed) => {
       const run = randomRun(seed);
       const astray = (engine: Engine) => {
         const other = fork(engine);
@@ -88,8 +88,8 @@ describe('the same scenario, seed and actions', () => {
     });
   });
 
-  it('emit events in slices that add up to the whole trace', () => {
-    each((seed) => {
+  it('emit events in slices that add up to the whole trace', async () => {
+    await each((seed) => {
       const run = randomRun(seed);
       const engine = createEngine(randomScenario(seed), { seed });
       const emitted: SimEvent[] = [];
@@ -189,8 +189,8 @@ describe('any sequence of commands', () => {
     ['in slices', inSlices],
     ['instant by instant', instantByInstant],
     ['with forks taken in between', withForks],
-  ] as const)('gives the same replies, trace and state hash: %s', (_, pass) => {
-    fc.assert(
+  ] as const)('gives the same replies, trace and state hash: %s', async (_, pass) => {
+    await fc.assert(
       fc.property(profiles, steps, (profile, script) => {
         expect(play(profile, script, pass)).toEqual(play(profile, script, inOneRun));
       }),
@@ -198,9 +198,9 @@ describe('any sequence of commands', () => {
     );
   });
 
-  it('gives the same trace and state hash after a snapshot was stored and restored at ten random instants', () => {
+  it('gives the same trace and state hash after a snapshot was stored and restored at ten random instants', async () => {
     const tenths = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 10, maxLength: 10 });
-    fc.assert(
+    await fc.assert(
       fc.property(profiles, steps, tenths, (profile, script, fractions) => {
         const end = script.reduce((sum, { wait }) => sum + wait, 15 * 60_000);
         const stops = fractions.map((f) => Math.floor(f * end)).toSorted((a, b) => a - b);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { durationText, parseTypedDuration } from './duration.ts';
 
@@ -18,8 +18,8 @@ describe('durations as people write them', () => {
     expect(parseTypedDuration(text)).toBeNull();
   });
 
-  it('given any, when it is written and read, then it is the same', () => {
-    fc.assert(
+  it('given any, when it is written and read, then it is the same', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 10 ** 12 }), (ms) => {
         expect(parseTypedDuration(durationText(ms))).toBe(ms);
       }),

@@ -55,7 +55,9 @@ const LONGEST_SEARCHED = 100;
 const useLevel = ({ tab, onTab, selected, query, within }: ViewProps) => {
   const isPlain = tab === null && selected === null && within === null && query === '';
   const narrows = useDerived((store) => isPlain && opensOnWarnings(store));
-  useEffect(() => void (narrows && onTab('warning')), [narrows, onTab]);
+  useEffect(() => {
+    if (narrows) onTab('warning');
+  }, [narrows, onTab]);
   const level: MinLevel | undefined = isMinLevel(tab) ? tab : undefined;
   return { level: narrows ? 'warning' : level, isOpening: narrows };
 };

@@ -17,7 +17,9 @@ const faultActions = ({ breakages }: PartChoices, tools: CardTools): Action[] =>
       label: heal ?? '',
       icon: 'heal',
       disabled: locked ?? (active === null ? 'This fault is not active.' : undefined),
-      run: () => void (active && tools.order('healFault', { fault: active })),
+      run: () => {
+        if (active) tools.order('healFault', { fault: active });
+      },
     };
     if (fault === null) return [repair];
     const run = () => tools.inject(fault);

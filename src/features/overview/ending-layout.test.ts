@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { placedParts } from './ending-layout.ts';
 
-it('given any parts, then each is as wide as its share, and the labels neither overlap nor leave the bar', () => {
+it('given any parts, then each is as wide as its share, and the labels neither overlap nor leave the bar', async () => {
   const part = fc.record({
     label: fc.string({ minLength: 1, maxLength: 60 }),
     length: fc.constantFrom('3 s', '5 min', '1 h 29 min'),
@@ -23,7 +23,7 @@ it('given any parts, then each is as wide as its share, and the labels neither o
     const longest = Math.max(...parts.map(({ ms }) => ms));
     expect(placed[parts.findIndex(({ ms }) => ms === longest)].label).not.toBeNull();
   };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 1, maxLength: 30 }), fc.integer({ min: 280, max: 2_000 }), check),
     { seed: 1 },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chartRows, tableRows, valueAt, type SeriesLine } from './chart-rows.ts';
 import type { Series } from './measured.ts';
@@ -40,8 +40,8 @@ describe('rows of a chart', () => {
     ]);
   });
 
-  it('given a line of two quantities, then it is their sum at every instant', () => {
-    fc.assert(
+  it('given a line of two quantities, then it is their sum at every instant', async () => {
+    await fc.assert(
       fc.property(steps, steps, (a, b) => {
         const rows = chartRows(
           [both],
@@ -54,8 +54,8 @@ describe('rows of a chart', () => {
     );
   });
 
-  it('given more changes than rows, then no peak is lost, and the ends are exact', () => {
-    fc.assert(
+  it('given more changes than rows, then no peak is lost, and the ends are exact', async () => {
+    await fc.assert(
       fc.property(steps, (a) => {
         const rows = chartRows([one], [series(save(1), a.at, a.values)], 0, 6_000, 12);
         expect(rows.length).toBeLessThanOrEqual(Math.max(12, a.at.length + 2));

@@ -113,7 +113,9 @@ export const usePresentation = ({
 
   const { onWatched } = library;
   const watched = isInLastBeat(talk, position) ? story.id : null;
-  useEffect(() => void (watched !== null && onWatched(watched)), [watched, onWatched]);
+  useEffect(() => {
+    if (watched !== null) onWatched(watched);
+  }, [watched, onWatched]);
 
   const isRunning = position?.isPlaying && cover === null && !story.isLoading;
   useEffect(() => {

@@ -59,7 +59,9 @@ const usePlayedFilm = (latest: Film | null): Film | null => {
   if (isOwn && (own?.start !== start || own.film !== latest)) setOwn({ start, film: latest });
   const isOver = useDatacenter(({ at }) => latest !== null && at >= latest.to);
   const isEnding = mode === 'own' && isNew && (isOver || !isOwn);
-  useEffect(() => void (isEnding && end()), [isEnding]);
+  useEffect(() => {
+    if (isEnding) end();
+  }, [isEnding]);
   return !isOver && (mode === 'on' || isOwn) ? latest : null;
 };
 
@@ -76,7 +78,9 @@ function Pacing({ view }: { view: ViewName }) {
     // Requests must arrive in order. A refused one is harmless: the clock then runs at 1×.
     sent = sent.then(request).catch(() => undefined);
   });
-  useEffect(() => void (legs && send(legs)), [legs, because]);
+  useEffect(() => {
+    if (legs) send(legs);
+  }, [legs, because]);
   const isPaced = legs !== null;
   useEffect(() => (isPaced ? () => send([]) : undefined), [isPaced]);
   return null;

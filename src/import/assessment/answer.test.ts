@@ -1,5 +1,5 @@
 /** The expected figures of the sample were calculated from its table. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_HOSTS } from '../../domain/assessment/clusters.ts';
 import { sizingStepsOf } from '../../domain/assessment/text.ts';
@@ -126,17 +126,12 @@ it('given any servers and hosts, then the datacenter is valid, and survives the 
     }),
   );
   const servers = fc.array(server, { minLength: 1, maxLength: 50, size: 'max' });
-  const property = fc.asyncProperty(
-    servers,
-    hosts,
-    fc.tuple(fc.nat(), fc.nat()),
-    async (all, choice, lost) => {
-      const rows = all.map(([name, ...figures], i) => [`${name} ${i}`, ...figures, 60].join());
-      const findings = await ask(HEADINGS + rows.join('\n'), { hosts: choice });
-      expect(findings.assessment?.plan?.candidates).toBe(all.length);
-      expect(await downAfter(findings, lost.slice(0, choice.spare))).toEqual([]);
-    },
-  );
+  const property = fc.property(servers, hosts, fc.tuple(fc.nat(), fc.nat()), async (all, choice, lost) => {
+    const rows = all.map(([name, ...figures], i) => [`${name} ${i}`, ...figures, 60].join());
+    const findings = await ask(HEADINGS + rows.join('\n'), { hosts: choice });
+    expect(findings.assessment?.plan?.candidates).toBe(all.length);
+    expect(await downAfter(findings, lost.slice(0, choice.spare))).toEqual([]);
+  });
   await fc.assert(property, { seed: 2008, numRuns: sampleSize(15, 1_500) });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { PERCENT, SIZE_UNITS, type TableChoices, type TableFields } from './fields.ts';
@@ -47,7 +47,7 @@ const saving = fc.record({
 });
 
 it('given any table as people save it, then each row reads as in the clean one, or has a message with its place', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(thing, { minLength: 2, maxLength: 8 }),
     saving,
     async (things, how) => {

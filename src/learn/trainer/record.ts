@@ -52,7 +52,9 @@ export const recordDraft = (
   const engine = createEngine(scenario);
   const hidden: Done[] = [];
   const solution: Done[] = [];
-  const note = (list: Done[], done: Done | null) => void (done && list.push(done));
+  const note = (list: Done[], done: Done | null) => {
+    if (done) list.push(done);
+  };
   const steps: Step[] = [
     ...timedActionsOf(scenario).map((action) => ({
       at: action.at,

@@ -28,7 +28,9 @@ const firstError = (text: string): Found | null => {
     found = { code, at, length, open };
     throw new SyntaxError(code);
   };
-  const begin = (at: number) => void (open.push(text[at]) > MAX_LEVELS && stop('TooDeep', at, 1));
+  const begin = (at: number) => {
+    if (open.push(text[at]) > MAX_LEVELS) stop('TooDeep', at, 1);
+  };
   const end = () => void open.pop();
   try {
     visit(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { jsonMistake } from './json-mistake.ts';
@@ -21,14 +21,14 @@ it.each(['[true# a, "b\n,1,# c\n]', '[true/* # */,1, // "\r\n]', '# [\n[true, 1#
   },
 );
 
-it('given JSON with any slip, then a line is named exactly if JSON.parse refuses it', () => {
+it('given JSON with any slip, then a line is named exactly if JSON.parse refuses it', async () => {
   const clean = '{\n  "a": ["b\\n", -1.5e3, true],\n  "c": { "d": null }\n}';
   const slip = fc.constantFrom('', ...'{}[]:,"\\/#\n\t 0.-x\u00A0'.split(''));
   const property = fc.property(fc.nat(clean.length), fc.nat(2), slip, (at, deleted, inserted) => {
     const text = clean.slice(0, at) + inserted + clean.slice(at + deleted);
     expect(/^Line \d, column \d+/.test(jsonMistake(text).reason)).toBe(!isJson(text));
   });
-  fc.assert(property, { seed: 2008, numRuns: sampleSize(300, 20_000) });
+  await fc.assert(property, { seed: 2008, numRuns: sampleSize(300, 20_000) });
 });
 
 it('given brackets that are opened without end, then the mistake is named', () => {

@@ -186,7 +186,9 @@ const convertToJson = utility({
   begin({ Depth = 2, Compress }, call) {
     const items: Value[] = [];
     return {
-      process: ({ InputObject }) => void (InputObject !== undefined && items.push(InputObject)),
+      process: ({ InputObject }) => {
+        if (InputObject !== undefined) items.push(InputObject);
+      },
       end: () =>
         items.length === 0 ? undefined : new JsonWriter(call, Compress).text(fromOutput(items), Depth, 0),
     };

@@ -32,7 +32,9 @@ const newObject = utility({
     ArgumentList: { type: 'any', position: 1, aliases: ['Args'], help: 'Only for a WindowsPrincipal.' },
     Property: { type: 'hashtable' },
   },
-  check: (args) => void (args.TypeName !== undefined && creator(args.TypeName, args.ArgumentList)),
+  check: (args) => {
+    if (args.TypeName !== undefined) creator(args.TypeName, args.ArgumentList);
+  },
   run({ TypeName, ArgumentList, Property }, call) {
     const created = creator(TypeName, ArgumentList)();
     if (!Property) return call.writeWhole(created);

@@ -124,7 +124,9 @@ const pause = utility({
   summary: 'Waits for Enter.',
   example: 'Pause',
   parameters: {},
-  run: async (_, call) => void (await promptUser(call, 'Press Enter to continue...: ')),
+  run: async (_, call) => {
+    await promptUser(call, 'Press Enter to continue...: ');
+  },
 });
 
 const CREDENTIAL = objectType<string>({

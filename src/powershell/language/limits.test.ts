@@ -67,7 +67,7 @@ it('given random and mutated input from the seed 37, when it runs and is complet
   const { commands } = openPrompt();
   const crashes: string[] = [];
   const outcomes = new Set<string>();
-  for (const line of mutatedLines(37, sampleSize(150, 50_000))) {
+  for (const line of await mutatedLines(37, sampleSize(150, 50_000))) {
     try {
       outcomes.add((await openPrompt({ steps: 3000 }).run(line)).outcome);
       isIncomplete(line, commands);

@@ -105,7 +105,9 @@ const stop = cmdlet({
   parameters: ENDING,
   changes: true,
   outputs: [],
-  run: async ({ ComputerName }, call) => void (await end(call, 'shutDownHost', ComputerName)),
+  run: async ({ ComputerName }, call) => {
+    await end(call, 'shutDownHost', ComputerName);
+  },
 });
 
 const hostname = program({

@@ -200,8 +200,9 @@ export const DISK_CMDLETS = [
     parameters: A_DRIVE,
     changes: true,
     outputs: [],
-    run: async (args, call) =>
-      void (await onDrive(call, args, (name, disk) => cmdletAction(name, 'removeDisk', disk))),
+    run: async (args, call) => {
+      await onDrive(call, args, (name, disk) => cmdletAction(name, 'removeDisk', disk));
+    },
   }),
   vmmCmdlet({
     name: 'Convert-VirtualDiskDrive',

@@ -241,7 +241,8 @@ export const HOST_CMDLETS = [
     parameters: { ...THE_HOST, ...CREDENTIAL, Force: { type: 'switch' } },
     changes: true,
     outputs: [],
-    run: async (args, call) =>
-      void (await onHost(call, args, ({ id, name }) => [cmdletAction(name, 'removeHost', { host: id })])),
+    run: async (args, call) => {
+      await onHost(call, args, ({ id, name }) => [cmdletAction(name, 'removeHost', { host: id })]);
+    },
   }),
 ];

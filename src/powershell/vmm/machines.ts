@@ -207,7 +207,9 @@ const remove = vmmCmdlet({
         const { id, name } = await resolveRecord(call.context, 'library', 'library item', input);
         return [cmdletAction(name, 'removeLibraryItem', { libraryItem: id })];
       },
-      async (one) => void (await runVmmActions(call, args, one)),
+      async (one) => {
+        await runVmmActions(call, args, one);
+      },
     ),
 });
 

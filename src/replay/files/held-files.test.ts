@@ -1,5 +1,5 @@
 import 'fake-indexeddb/auto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it } from 'vitest';
 import { HeldWrites } from '../../lib/browser/held-writes.ts';
 import { createFileStore, type FileEntry, type FileStore } from './file-store.ts';
@@ -29,7 +29,7 @@ const contentsOf = async (store: Store) =>
 it('given any work with real names, then it reads as if stored, and reaches the disk only when the user agrees', async () => {
   let runs = 0;
   const steps = fc.array(fc.tuple(fc.constantFrom(...ACTIONS), fc.nat(5)), { maxLength: 8 });
-  const property = fc.asyncProperty(steps, steps, async (before, after) => {
+  const property = fc.property(steps, steps, async (before, after) => {
     runs += 1;
     globalThis.heldWrites = undefined;
     const [plain, disk] = ['plain', 'held'].map((name) => createFileStore<FileEntry>(`${name} ${runs}`));

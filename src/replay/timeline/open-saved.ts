@@ -39,7 +39,9 @@ const played = (parts: TimelineParts, scenario: Scenario, { actions, at }: Saved
   const accepted: SavedAction[] = [];
   const stepOf = (action: SavedAction): Step => ({
     at: action.at,
-    take: () => void (engine.order(action.name, action.args).ok && accepted.push(action)),
+    take: () => {
+      if (engine.order(action.name, action.args).ok) accepted.push(action);
+    },
   });
   try {
     createPlayer(engine, actions.map(stepOf)).runUntil(at);

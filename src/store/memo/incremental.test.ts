@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createEngine, allEntities, type Engine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
@@ -79,9 +79,15 @@ const migrationAmong = (nodes: number, vmsPerNode: number) => {
 };
 
 describe('what is kept up frame by frame', () => {
-  it('given random runs, with frames that come together or that nobody looks at, then it is what a new window derives', () => {
-    const turns = fc.infiniteStream(fc.constantFrom('look', 'look', 'look', 'hold', 'miss'));
-    fc.assert(
+  it('given random runs, with frames that come together or that nobody looks at, then it is what a new window derives', async () => {
+    const [alwaysLooks] = await fc.sample(
+      fc.iterator(fc.constant('look' as const), { minLength: Infinity }),
+      { numRuns: 1 },
+    );
+    const turns = fc.iterator(fc.constantFrom('look', 'look', 'look', 'hold', 'miss'), {
+      minLength: Infinity,
+    });
+    await fc.assert(
       fc.property(fc.stringMatching(/^[a-z0-9]{1,8}$/), turns, (seed, turn) => {
         const engine = createEngine(randomScenario(seed), { seed });
         const [store, next] = [storeOf(engine), framesOf(engine)];
@@ -100,7 +106,7 @@ describe('what is kept up frame by frame', () => {
       // In the example, a host fails again under machines that had stayed off since its first failure.
       {
         numRuns: sampleSize(3, 200),
-        examples: [['m', fc.sample(fc.infiniteStream(fc.constant('look' as const)), 1)[0]]],
+        examples: [['m', alwaysLooks]],
       },
     );
   });
@@ -157,8 +163,8 @@ describe('what is kept up frame by frame', () => {
 describe('a filter that is kept', () => {
   const isEven = (row: number) => row % 2 === 0;
 
-  it('given any lists one after the other, then it answers as a plain filter does', () => {
-    fc.assert(
+  it('given any lists one after the other, then it answers as a plain filter does', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(fc.nat(3), { maxLength: 4 })), (lists) => {
         expect(lists.map(rowsWhere(isEven))).toEqual(lists.map((list) => list.filter(isEven)));
       }),

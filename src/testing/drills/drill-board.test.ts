@@ -23,8 +23,10 @@ import { eachNth } from '../sample-size.ts';
 /** Returns what choosing each entry of these menus would send. */
 const sentBy = (menusOf: (send: (body: DrillAction) => void) => readonly Action[]): DrillAction[] => {
   const sent: DrillAction[] = [];
-  const choose = ({ items, run, disabled }: Action): void =>
-    items ? items.forEach(choose) : void (disabled ?? run!());
+  const choose = ({ items, run, disabled }: Action): void => {
+    if (items) items.forEach(choose);
+    else if (disabled === undefined || disabled === null) run!();
+  };
   menusOf((body) => sent.push(body)).forEach(choose);
   return sent;
 };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createGridModel, type GridArrangement } from './grid-model.ts';
 import type { GridColumn, GridEntry } from './grid-types.ts';
@@ -65,9 +65,9 @@ const arrangements = fc.record({
 const edits = fc.record({ kind: fc.constantFrom('change', 'add', 'add', 'remove'), at: fc.nat(), values });
 
 describe('the lines of a grid', () => {
-  it('given rows that change, come and go, then the lines are those that are made from scratch', () => {
+  it('given rows that change, come and go, then the lines are those that are made from scratch', async () => {
     const frames = fc.array(fc.array(edits, { maxLength: 5 }), { minLength: 10, maxLength: 20 });
-    fc.assert(
+    await fc.assert(
       fc.property(arrangements, frames, (chosen, all) => {
         const arrangement = { ...PLAIN, ...chosen };
         const entriesOf = createGridModel(arrangement);

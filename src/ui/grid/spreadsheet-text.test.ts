@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import Papa from 'papaparse';
 import { expect, it } from 'vitest';
 import { clipboardTextOf, csvOf } from './spreadsheet-text.ts';
@@ -22,8 +22,8 @@ it('given the learner Ada;=1+1; and a drill whose title is a formula, then both 
 
 it.each([',', ';', '\t'])(
   'given any texts, when a spreadsheet separates the file by %j, then it finds no formula',
-  (delimiter) => {
-    fc.assert(
+  async (delimiter) => {
+    await fc.assert(
       fc.property(tables, fc.boolean(), (table, quotesAllText) => {
         expect(formulasIn(csvOf(table, { quotesAllText }), delimiter)).toEqual([]);
       }),
@@ -32,8 +32,8 @@ it.each([',', ';', '\t'])(
   },
 );
 
-it('given any texts, when they are pasted, then no cell is a formula', () => {
-  fc.assert(
+it('given any texts, when they are pasted, then no cell is a formula', async () => {
+  await fc.assert(
     fc.property(tables, (table) => {
       expect(formulasIn(clipboardTextOf(table), '\t')).toEqual([]);
     }),

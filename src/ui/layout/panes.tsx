@@ -98,6 +98,7 @@ function Splitter({ id, side, share, onShare }: SplitterProps) {
     <div
       role="separator"
       className="ui-panes-bar"
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- ARIA makes a separator that takes the focus a control
       tabIndex={0}
       aria-label={`Size of the ${id} pane`}
       aria-orientation={side === 'bottom' ? 'horizontal' : 'vertical'}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KINDS } from '../../domain/records.ts';
 import { createEngine, allEntities, type Engine } from '../../engine/engine.ts';
@@ -35,8 +35,8 @@ const host = (number: number, more: object = {}) => ({ id: `host:${number}`, nam
 const hosts = (...all: object[]) => ({ hosts: all }) as Changed;
 
 describe('patches of records', () => {
-  it('given random runs, then a window that gets patches holds what one holds that gets whole records', () => {
-    fc.assert(
+  it('given random runs, then a window that gets patches holds what one holds that gets whole records', async () => {
+    await fc.assert(
       fc.property(fc.stringMatching(/^[a-z0-9]{1,8}$/), (seed) => {
         const engine = createEngine(randomScenario(seed), { seed });
         const { send, records } = mirrorOf(engine);

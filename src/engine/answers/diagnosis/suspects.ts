@@ -57,7 +57,9 @@ export type Suspects = { [K in Table]: Set<EntityOf<K>['id']> };
 const note = (suspects: Suspects, table: Table, records: readonly { id: string }[]): void => {
   const ids: Set<string> = suspects[table];
   const isSuspect = TESTS[table] as (record: unknown) => boolean;
-  for (const record of records) void (isSuspect(record) ? ids.add(record.id) : ids.delete(record.id));
+  for (const record of records)
+    if (isSuspect(record)) ids.add(record.id);
+    else ids.delete(record.id);
 };
 
 export const suspectsIn = (world: ReadWorld): Suspects => {

@@ -52,7 +52,8 @@ const bestPeriod = (from: SimMs, first: readonly VmId[], changes: readonly Chang
     for (; changes[i]?.at === at; i += 1) {
       const { vm, isDown } = changes[i];
       if (isDown) hit.add(vm);
-      void (isDown ? down.add(vm) : down.delete(vm));
+      if (isDown) down.add(vm);
+      else down.delete(vm);
     }
     if (best !== null && down.size >= best.down.size) continue;
     const within = new Set(down);
@@ -122,7 +123,9 @@ export class Rehearsal {
   downAt(time: SimMs): Set<VmId> {
     const down = new Set(this.#start.down);
     for (const { at, vm, isDown } of this.#changes)
-      if (at <= time) void (isDown ? down.add(vm) : down.delete(vm));
+      if (at <= time)
+        if (isDown) down.add(vm);
+        else down.delete(vm);
     return down;
   }
 
@@ -172,7 +175,8 @@ export class Rehearsal {
       const isDown = !isServing(vm);
       if (isDown === this.down.has(vm.id) || this.#leftAlone.has(vm.id)) continue;
       this.#changes.push({ at, vm: vm.id, isDown });
-      void (isDown ? this.down.add(vm.id) : this.down.delete(vm.id));
+      if (isDown) this.down.add(vm.id);
+      else this.down.delete(vm.id);
       // A machine that fails and recovers repeatedly does not count as progress.
       if (isDown || this.#wasBack.has(vm.id)) continue;
       this.#wasBack.add(vm.id);

@@ -127,7 +127,9 @@ it.each(SINCE_LOSS)(
 it.each(SINCE_LOSS)(
   'given an array that lost its data %i ms ago and no copy, then no repair saves the memory, or is said to',
   (ms) => {
-    const engine = destroyed(ms, (machine) => void delete machine.replica);
+    const engine = destroyed(ms, (machine) => {
+      delete machine.replica;
+    });
     const { problems, plan } = answer(engine, 'diagnosis', {});
     expect(JSON.stringify(problems)).not.toMatch(/without a restart|without losing memory/);
     expect(plan).toMatchObject({ spared: [], back: [vm] });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Box } from '../../../view-models/layout/geometry.ts';
 import { placesIn, type TankChange, type MemoryTank } from './memory-places.ts';
@@ -15,9 +15,9 @@ const overlap = (a: Box, b: Box): boolean =>
   Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x) > TINY &&
   Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y) > TINY;
 
-it('given any machines that fit into a host, then each has the area of its memory, inside the tank and apart from the others', () => {
+it('given any machines that fit into a host, then each has the area of its memory, inside the tank and apart from the others', async () => {
   const sizes = fc.array(fc.constantFrom<number>(0.25, 0.5, 1, 1.5, 2, 3, 4, 6, 8, 12), { maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, (all) => {
       const fit = all.filter((_, i) => all.slice(0, i + 1).reduce((a, b) => a + b) <= 30);
       const places = placesIn(

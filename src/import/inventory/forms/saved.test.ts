@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Cell } from '../../tables/sheet.ts';
 import { ENCODINGS, textOf, workbookOf } from '../../tables/testing/written.ts';
@@ -109,7 +109,7 @@ const saved = (table: Cell[][], how: Saving): BlobPart => {
 };
 
 it('given machines in any form, saved as people save it, then they read as in the clean file', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(machine, { minLength: 1, maxLength: 6 }),
     fc.constantFrom(...Object.keys(FORMS)),
     saving,

@@ -201,7 +201,12 @@ class Checker {
           node.scope === 'env' &&
           !(node.key === 'computername' ? this.#mayBeRemote : this.#assignments.has(node.key))
         )
-          this.later.push({ span: node, run: async () => void (await environmentVariable(node, this.#env)) });
+          this.later.push({
+            span: node,
+            run: async () => {
+              await environmentVariable(node, this.#env);
+            },
+          });
         return node.key === '_' || node.key === 'psitem' ? item : (this.#variables.get(node.key) ?? null);
       case 'group':
         return this.#visit(node.statement, item);

@@ -93,7 +93,9 @@ export class CommandRun implements CommandInvocation<unknown> {
   readonly print = (text: string, color?: string): void => printToHost(this.env, text, color);
   readonly spend = (steps: number): void => this.env.run.meter.spend(steps);
   readonly setVariable = (name: string, value: Value): void => void this.env.scope.set(name, value);
-  readonly verbose = async (text: string): Promise<void> => void (await message(this.env, 'verbose', text));
+  readonly verbose = async (text: string): Promise<void> => {
+    await message(this.env, 'verbose', text);
+  };
 
   readonly hold = (list: readonly Value[]): (() => void) => {
     const { lists } = this.env.run.meter.memory;
@@ -101,7 +103,9 @@ export class CommandRun implements CommandInvocation<unknown> {
     return () => void lists.delete(list);
   };
 
-  readonly debug = async (text: string): Promise<void> => void (await message(this.env, 'debug', text));
+  readonly debug = async (text: string): Promise<void> => {
+    await message(this.env, 'debug', text);
+  };
 
   readonly setStrictMode = (version: number): void => void (this.env.scope.strictMode = version);
 

@@ -97,7 +97,9 @@ export function cmdletStage(
   // object arrives.
   const beginsImmediately = !slot.isPiped || candidates.length === 1;
   return {
-    begin: async () => void (beginsImmediately && (await start(best))),
+    begin: async () => {
+      if (beginsImmediately) await start(best);
+    },
     process(item) {
       if (item === undefined) return run({ candidate: best, args: best.args });
       try {
@@ -197,7 +199,9 @@ export function programStage(
   let exitCode = 1;
   return {
     begin: () => Promise.resolve(),
-    process: async (item) => void (item !== undefined && input.push(...toText(item).split(/\r?\n/))),
+    process: async (item) => {
+      if (item !== undefined) input.push(...toText(item).split(/\r?\n/));
+    },
     async end() {
       await call.attempt(async () => void (exitCode = await program.run(args, call, input, written)));
       slot.env.scope.root.set('LASTEXITCODE', exitCode);

@@ -21,7 +21,7 @@ import type { FunctionParameter, CatchClause, Statement, Switch } from './tree.t
 const PLAIN_LOOP = { kind: 'loop', first: null, next: null, testsAfter: false, isUntil: false } as const;
 
 export class Grammar extends PipelineGrammar {
-  /** Only a test validates the grammar: that takes time, and needs `Object.groupBy`, which Node 20 lacks. */
+  /** Only a test validates the grammar, because that takes time. */
   constructor({ validates = false } = {}) {
     super(T, { maxLookahead: 1, skipValidations: !validates });
     this.performSelfAnalysis();

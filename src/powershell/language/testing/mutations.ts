@@ -1,5 +1,5 @@
 /** Seeded fuzz input: slightly mutated test lines, and random sequences of PowerShell tokens. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VALUE_LINES } from './answers.ts';
 
 // prettier-ignore
@@ -33,9 +33,9 @@ const mutated = fc
 
 const random = fc.array(piece, { minLength: 1, maxLength: 12 }).map((pieces) => pieces.join(''));
 
-export const mutatedLines = (seed: number, count: number): string[] =>
-  fc.sample(fc.oneof({ arbitrary: mutated, weight: 4 }, { arbitrary: random, weight: 1 }), {
+export const mutatedLines = (seed: number, count: number): Promise<string[]> =>
+  fc.sample<string>(fc.oneof({ arbitrary: mutated, weight: 4 }, { arbitrary: random, weight: 1 }), {
     seed,
     numRuns: count,
-    unbiased: true,
+    plugins: [fc.unbiased()],
   });

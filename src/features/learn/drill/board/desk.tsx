@@ -102,10 +102,9 @@ export function Desk({ drill, isBelow, on }: DeskProps) {
   const top = useRef<HTMLDivElement>(null);
   const opener = useRef<Element>(null);
   // The button of the ticket is gone.
-  useEffect(
-    () => void (document.activeElement === document.body && !isDialogOpen() && top.current?.focus()),
-    [],
-  );
+  useEffect(() => {
+    if (document.activeElement === document.body && !isDialogOpen()) top.current?.focus();
+  }, []);
   const isRunning = phase === 'running';
   const hasActed = entries.some(({ key, kind }) => key !== 'start' && kind !== 'hint');
   const ask = () => {

@@ -72,7 +72,9 @@ export function Ticket({ drill, onLeave }: { drill: ShownDrill; onLeave: () => v
   const waiting = sumOf(useWork()?.services ?? [], waitingShareOf);
   const ticket = useRef<HTMLDivElement>(null);
   // The ticket itself takes the focus, so that a screen reader begins with the story.
-  useEffect(() => void (isDialogOpen() || ticket.current?.focus()), []);
+  useEffect(() => {
+    if (!isDialogOpen()) ticket.current?.focus();
+  }, []);
   return (
     <>
       <Spotlight />

@@ -2,6 +2,7 @@
 
 import type { Scenario } from '../../domain/scenario.ts';
 import type { DesignSource } from '../../domain/cost/table.ts';
+import { stopOf } from '../../domain/outages/freezes.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { RisksJob } from '../../domain/risks/analysis.ts';
 import { restoreEngine } from '../../engine/engine.ts';
@@ -13,11 +14,11 @@ import { atRest } from '../years/at-rest.ts';
 import { appliedWithQuote } from './applied/answer.ts';
 
 /**
- * Whether to repair the datacenter before judging it: if a machine has an unplanned outage, or anything is broken. An
- * import keeps its broken parts unless there is such an outage.
+ * Whether to repair the datacenter before judging it: if a failure has stopped a machine, or anything is broken. An
+ * import keeps its broken parts unless there is such a stop. A freeze is none: an imported dead path begins with one.
  */
 export const needsRepair = (world: World, { assumptions }: Scenario): boolean =>
-  Object.values(world.vms).some(({ outage }) => outage?.planned === false) ||
+  Object.values(world.vms).some((vm) => stopOf(vm)?.planned === false) ||
   (!assumptions && isOutOfRepair(world));
 
 /**

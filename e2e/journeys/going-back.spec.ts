@@ -38,6 +38,7 @@ test('given a failover, when it is followed again by keyboard and continued othe
   await expect(lab.grid('Outages').getByText('Ongoing')).toHaveCount(4);
   await lab.strip.press('ArrowLeft');
   await said(/^08:00:03/);
+  // No waiting: the rows of the later instant must be gone as soon as the time is shown.
   expect(await lab.grid('Outages').getByText('Ongoing').count()).toBe(0);
   const before = await lab.read<{ hash: string }>('/datacenter/reproduction?asOf=3000');
 

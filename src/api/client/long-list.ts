@@ -88,6 +88,16 @@ export const createLongList = <T, P extends Page<T>>({
 };
 
 /**
+ * Starts an empty list. The key and the scope are arguments of the same call, because the React Compiler would reuse the
+ * result of `createLongList(options)` alone, with the rows of another instant.
+ */
+const emptyListFor = <T, P extends Page<T>>(key: string, scope: string, options: Options<T, P>) => ({
+  key,
+  scope,
+  list: createLongList(options),
+});
+
+/**
  * Returns the list that `name` identifies, and loads new rows when the datacenter changes. When the name changes, the
  * previous rows stay visible until the first response, but not after a jump in time.
  */
@@ -95,9 +105,9 @@ export const useLongList = <T, P extends Page<T>>(name: string, options: Options
   const { scope } = useClient();
   // Final rows are never reloaded, so the list starts over when names change or a drill begins or stops hiding rows.
   const key = useDatacenter(({ names, isRedacted }) => `${name} ${names} ${isRedacted}`);
-  const [held, hold] = useState(() => ({ key, scope, list: createLongList(options) }));
+  const [held, hold] = useState(() => emptyListFor(key, scope, options));
   // The options depend only on what is in the key, so they need no comparison of their own.
-  if (held.key !== key || held.scope !== scope) hold({ key, scope, list: createLongList(options) });
+  if (held.key !== key || held.scope !== scope) hold(emptyListFor(key, scope, options));
   const { list } = held;
   const state = useSyncExternalStore(list.subscribe, list.get);
   const { error: problem, retry } = useCurrentAnswer({ key: ['list', useId(), key], load: list.load });

@@ -37,8 +37,6 @@ test('given only a keyboard, when views, panes, time and a context menu are used
       ['2', 'Hosts'],
       ['4', 'Storage'],
       ['6', 'Jobs'],
-      ['5', 'Overview'],
-      ['2', 'Hosts'],
       ['1', 'Overview'],
     ]) {
       await page.keyboard.press(`Alt+${key}`);

@@ -56,6 +56,8 @@ const faultsOf = async (lab: ApiLab, route: Route, dice: Dice): Promise<string[]
     !isBodyValid && status < 400 && 'accepted, although the document forbids its body',
     await mismatchOfAnswer(route, response),
   ];
+  // While a script holds the clock, a request to advance waits for its end.
+  if (request.startsWith('PUT /gestures/')) await lab.send(request, { body: { isRunning: false } });
   return faults.flatMap((fault) => (fault ? [`${request} ${JSON.stringify(body)}: ${fault}`] : []));
 };
 

@@ -50,6 +50,6 @@ it('given a dead node of 2022, then the wait is a step of the outage, and the ad
 
 it('given storage that stayed away, then the pause is a step of the outage, and the advice names its timeout', () => {
   const { steps, advice } = textsOf('storage-timeout');
-  expect(steps.slice(0, 2)).toEqual(['Paused-Critical', 'Down']);
+  expect(steps.slice(0, 3)).toEqual(['Frozen', 'Paused-Critical', 'Down']);
   expect(advice).toMatch(/waited 30\smin for its storage and was then turned off/);
 });

@@ -24,9 +24,14 @@ const AT_WORK =
 export const setUpPage = () => {
   beforeAll(() => {
     const { prototype } = HTMLElement;
-    vi.spyOn(prototype, 'clientWidth', 'get').mockReturnValue(1_400);
-    vi.spyOn(prototype, 'clientHeight', 'get').mockReturnValue(480);
-    vi.spyOn(prototype, 'getBoundingClientRect').mockReturnValue(new DOMRect(0, 0, 400, 200));
+    const box = new DOMRect(0, 0, 400, 200);
+    const chartOrPane = (ofChart: number, ofPane: number) =>
+      function size(this: HTMLElement) {
+        return this.classList.contains('recharts-responsive-container') ? ofChart : ofPane;
+      };
+    vi.spyOn(prototype, 'clientWidth', 'get').mockImplementation(chartOrPane(box.width, 1_400));
+    vi.spyOn(prototype, 'clientHeight', 'get').mockImplementation(chartOrPane(box.height, 480));
+    vi.spyOn(prototype, 'getBoundingClientRect').mockReturnValue(box);
   });
   beforeEach(() => {
     stubDatabases();

@@ -64,7 +64,10 @@ const changedSilently = (
 };
 
 describe('random inventories with random choices', () => {
-  const countConverted = checkedCounter('inventories with a datacenter', { tests: SEEDS.length, min: 38 });
+  const countConverted = checkedCounter('inventories with a datacenter', {
+    tests: SEEDS.length,
+    min: 0.95 * SEEDS.length,
+  });
 
   it.each(SEEDS)(
     'given %s, then its datacenter passes the check, accounts for every machine, rests, and survives a run with a fault',

@@ -15,8 +15,8 @@ import {
 } from '../src/engine/testing/exhaust.ts';
 import { caseOf } from '../src/testing/random-runs/case-file.ts';
 import { shrinkCase } from '../src/testing/random-runs/shrink.ts';
-import type { Part } from './exhaust-worker.ts';
-import { shareOut } from './workers.ts';
+import { forEachIn } from '../src/lib/workers/share-out.ts';
+import { withThreads, type RunTasks } from './threads.ts';
 
 const { values } = parseArgs({
   options: {
@@ -63,12 +63,10 @@ let failed = 0;
 for (const world of WORLDS) {
   const began = performance.now();
   const counts = newCounts();
-  const parts = Array.from({ length: FIRSTS }, (_, first): Part => ({ world, first }));
-  await shareOut<Part, Counts>(
-    new URL('./exhaust-worker.ts', import.meta.url),
-    parts,
-    Number(values.workers),
-    (answer) => add(counts, answer),
+  await withThreads(Number(values.workers), (pool) =>
+    forEachIn<RunTasks, number>(pool, 'runs', Array(FIRSTS).keys(), async (ask, first) =>
+      add(counts, await ask('exhaust', [world, first])),
+    ),
   );
   const lengths = counts.sequences.flatMap((n, length) => (n > 0 ? [`${n} of ${length}`] : []));
   console.log(

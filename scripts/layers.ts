@@ -14,7 +14,7 @@ const views = [...components, '@tanstack/react-query', 'zustand', 'zod'];
 /** What a folder may import besides itself and `lib`. */
 const layers: Record<string, Layer> = {
   lib: { folders: [], packages: [] },
-  'lib/workers': { folders: ['domain'], packages: [] },
+  'lib/workers': { folders: [], packages: [] },
   'lib/parsing': { folders: ['domain'], packages: ['@exodus/bytes', 'jsonc-parser'] },
   domain: { folders: [], packages: [] },
   protocol: { folders: ['domain'], packages: [] },
@@ -117,7 +117,7 @@ const layers: Record<string, Layer> = {
     packages: ['idb'],
   },
   'analysis/what-if': {
-    folders: ['replay/play', 'scenario', 'engine', 'protocol', 'domain'],
+    folders: ['lib/workers', 'replay/play', 'scenario', 'engine', 'protocol', 'domain'],
     packages: [],
   },
   cli: {
@@ -144,7 +144,7 @@ const layers: Record<string, Layer> = {
       'protocol',
       'domain',
     ],
-    packages: ['node:'],
+    packages: ['node:', 'comlink'],
   },
   worker: {
     folders: [
@@ -190,6 +190,7 @@ const layers: Record<string, Layer> = {
   },
   app: {
     folders: [
+      'lib/workers',
       'domain',
       'protocol',
       'scenario',
@@ -218,7 +219,7 @@ const layers: Record<string, Layer> = {
       'features',
     ],
     // What the build makes of a file is the app's to load.
-    packages: [...views, 'idb', 'virtual:'],
+    packages: [...views, 'idb', 'comlink', 'virtual:'],
   },
 };
 

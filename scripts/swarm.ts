@@ -17,7 +17,8 @@ import {
   type ShareResult,
 } from '../src/testing/random-runs/swarm-share.ts';
 import { neverJudged } from '../src/testing/sweep/counts.ts';
-import { shareOut } from './workers.ts';
+import { forEachIn } from '../src/lib/workers/share-out.ts';
+import { withThreads, type RunTasks } from './threads.ts';
 
 const { values } = parseArgs({
   options: {
@@ -113,14 +114,12 @@ function* withTimedSweeps(todo: readonly Share[]): Generator<Share> {
 /** Failures are printed as they are found, because a swarm can take long. */
 const runAll = async (todo: Iterable<Share>, workers: number): Promise<ShareResult> => {
   const total = newResult();
-  await shareOut<Share, ShareResult>(
-    new URL('./swarm-worker.ts', import.meta.url),
-    todo,
-    workers,
-    (result) => {
+  await withThreads(workers, (pool) =>
+    forEachIn<RunTasks, Share>(pool, 'runs', todo, async (ask, share) => {
+      const result = await ask('runShare', [share]);
       addResult(total, result);
       result.failures.forEach(tell);
-    },
+    }),
   );
   return total;
 };

@@ -8,9 +8,9 @@ import { checkInvariants } from '../src/engine/invariants.ts';
 import type { World } from '../src/engine/kernel/world.ts';
 import { storedForm } from '../src/engine/stored/form.ts';
 import { forecastLines } from '../src/cli/run-years.ts';
-import { serveYears } from '../src/analysis/years/serve.ts';
-import { inThisThread } from '../src/lib/workers/workers.ts';
-import { playYearsWith } from '../src/analysis/years/share-out.ts';
+import { createYearTasks } from '../src/analysis/years/tasks.ts';
+import { poolInThisThread } from '../src/testing/pool.ts';
+import { playYears } from '../src/analysis/years/client.ts';
 import { PRODUCT_DATACENTERS } from '../src/testing/datacenters/product-datacenters.ts';
 
 const { values } = parseArgs({
@@ -29,13 +29,10 @@ const check = (world: World): void => {
   if (wrong.length > 0) throw new Error(wrong.join('; '));
 };
 
-const play = playYearsWith(
-  inThisThread(() => Promise.resolve(serveYears(check))),
-  1,
-);
+const pool = poolInThisThread({ years: async () => createYearTasks(check) });
 const job = { state: storedForm(createEngine(PRODUCT_DATACENTERS[0]).world), years, seed: values.seed };
 try {
-  const outlook = await play(job, { onProgress: () => {}, signal: new AbortController().signal });
+  const outlook = await playYears(job, {}, pool);
   console.log(
     [...forecastLines(outlook!), `${instants} settled instants checked, no invariant broken`].join('\n'),
   );

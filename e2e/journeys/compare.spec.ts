@@ -19,7 +19,6 @@ test('given two branches, when they and a change are compared by keyboard, then 
     await expect(target).toBeFocused();
   };
   const heard = (side: Locator) => side.locator('[aria-live=polite]').first();
-  const workers = () => page.workers().filter((worker) => worker.url().includes('what-if')).length;
   await openTwoBranches(lab);
   const hash = await lab.hash();
 
@@ -53,9 +52,7 @@ test('given two branches, when they and a change are compared by keyboard, then 
   await keyboard.press('ArrowDown');
   await expect(offers.first()).toBeChecked();
   await expect(sentence).toHaveText(/^People wait .* less/);
-  await expect.poll(workers).toBe(1);
   await keyboard.press('Escape');
-  await expect.poll(workers).toBe(0);
 
   await lab.ending.getByRole('button', { name: /^Why was .* down/ }).press('Enter');
   const advice = lab.details.getByRole('region', { name: 'What would have helped' });

@@ -1,6 +1,7 @@
 /** What the console loads ahead of the first forecast and of Risks. */
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
+import { poolWorkers } from '../pool.ts';
 
 // Playwright sees no request that a service worker answers.
 test.use({ serviceWorkers: 'block' });
@@ -8,19 +9,45 @@ test.use({ serviceWorkers: 'block' });
 test('given an idle page, then Risks begins in a worker that is already running, and the page loads no engine for it', async ({
   page,
 }) => {
-  const ofRisks = () => page.workers().filter((worker) => worker.url().includes('risks.worker'));
   const lab = await Lab.visit(page);
   await page.waitForFunction(() => performance.getEntriesByName('answers prepared').length > 0);
-  await expect.poll(ofRisks).toHaveLength(1);
-  const used = ofRisks()[0].waitForEvent('close');
+  await expect.poll(() => poolWorkers(page)).toHaveLength(1);
+  const [prepared] = poolWorkers(page);
+  const requests = await prepared.evaluateHandle(() => {
+    const all: string[] = [];
+    addEventListener('message', ({ data }) => all.push(JSON.stringify(data)));
+    return all;
+  });
   const ofPage = await page.context().newCDPSession(page);
   const scripts: string[] = [];
   ofPage.on('Debugger.scriptParsed', ({ url }) => scripts.push(url));
 
   await lab.show('Risks');
   await expect(page.locator('main p.ui-visually-hidden[role=status]').first()).toHaveText(/\w/);
-  await used;
+  expect(await requests.jsonValue()).toContainEqual(expect.stringContaining('"task":"open"'));
   await ofPage.send('Debugger.enable');
   expect(scripts).toContainEqual(expect.stringContaining('/risks-'));
   expect(scripts).not.toContainEqual(expect.stringContaining('/actions-and-queries-'));
+});
+
+test('given a pool whose script does not arrive, then Risks says so, and answers when it is tried again', async ({
+  page,
+  context,
+}) => {
+  await page.addInitScript(() => {
+    globalThis.Worker = class extends Worker {
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(document.documentElement.dataset.served ? url : 'missing.js', options);
+      }
+    };
+  });
+  await context.route('**/missing.js', (route) => route.abort());
+  const lab = await Lab.visit(page);
+  await lab.show('Risks');
+  await expect(page.getByRole('main')).toContainText(
+    /could not be loaded\. Check that the server is running/,
+  );
+  await page.evaluate(() => (document.documentElement.dataset.served = 'true'));
+  await page.getByRole('main').getByRole('button', { name: 'Find the weak points' }).click();
+  await expect(page.getByRole('heading', { name: /survives the loss of any one host/ })).toBeVisible();
 });

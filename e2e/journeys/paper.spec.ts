@@ -8,6 +8,7 @@ import { inTwoSites, sample, sixteenHosts } from '../datacenters.ts';
 import { send, TWO_CLUSTERS, VINFO } from '../inventories.ts';
 import { analyzed, answerNext, choosePreset, expectWithinLimits, openQuestions } from '../plan.ts';
 import { expectPaper, readyReport } from '../report.ts';
+import { loseNextTask } from '../pool.ts';
 
 const openPaper = async (page: Page) => {
   await page.getByRole('button', { name: 'Report…' }).click();
@@ -105,15 +106,6 @@ test('given a dropped export, then its proposal is printed with 7 clicks, one fo
   page,
 }) => {
   await page.addInitScript(() => {
-    // The first comparison never gets its job, so that it runs until it is canceled.
-    window.Worker = class extends Worker {
-      constructor(url: string | URL, options?: WorkerOptions) {
-        super(url, options);
-        const { dataset } = document.documentElement;
-        if (String(url).includes('designs.worker') && !dataset.held)
-          this.postMessage = () => void (dataset.held = 'true');
-      }
-    };
     let clicks = 0;
     addEventListener('drop', () => (clicks = 0), true);
     addEventListener('pointerdown', () => (clicks += 1), true);
@@ -121,6 +113,7 @@ test('given a dropped export, then its proposal is printed with 7 clicks, one fo
   });
   await page.setViewportSize({ width: 1280, height: 720 });
   await Lab.open(page);
+  await loseNextTask(page, 'playDesigns');
   const click = (name: string) => page.getByRole('button', { name, exact: true }).click();
   for (const [i, sheet] of ['vInfo', 'vHost'].entries()) {
     await send(page, 'drop', TWO_CLUSTERS[i]);
@@ -129,7 +122,7 @@ test('given a dropped export, then its proposal is printed with 7 clicks, one fo
   await page.getByLabel('Title', { exact: true }).fill('Contoso');
   await click('Import and find weak points');
   await page.getByRole('link', { name: 'Cost', exact: true }).click();
-  await expect(page.locator('html')).toHaveAttribute('data-held');
+  await expect(page.locator('html')).toHaveAttribute('data-lost');
   await click('Cancel');
   await expect(page.getByText('You canceled the comparison.')).toBeVisible();
   await click('Try again');

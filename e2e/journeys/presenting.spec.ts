@@ -5,6 +5,7 @@ import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';
 import { Stage } from '../stage.ts';
 import { weeklyStep } from '../weekly.ts';
+import { loseNextTask } from '../pool.ts';
 
 test.use({ reducedMotion: 'no-preference' });
 
@@ -99,10 +100,8 @@ test('given a board, then the talk comes first, has few words, and prints on one
   await expect(stories).toHaveCount(8);
   await expect(stories.first()).toBeFocused();
   await expect(stage.menu.getByRole('heading')).toHaveText(['Stories', 'Your own']);
-  const worker = page.waitForEvent('worker', (one) => one.url().includes('story.worker'));
   await stage.press('.');
   await expect(stage.sentence).toHaveText('An example: 200 people work with one server.');
-  await worker;
   for (let beat = 1; beat < 9; beat += 1) {
     await settled(page);
     const words = (await stage.screen.innerText()).split(/\s+/).filter((word) => /\p{L}{2}/u.test(word));
@@ -159,14 +158,7 @@ test('given targets, when Cost presents its decision, then the talk prints as sl
   const stage = new Stage(page);
 
   await test.step('while it is prepared, the keyboard can cancel it', async () => {
-    // The first request for a rehearsal is lost, so that the preparation never ends.
-    await page.evaluate(() => {
-      const post = Reflect.get<Worker, 'postMessage'>(Worker.prototype, 'postMessage');
-      Worker.prototype.postMessage = function (this: Worker, message: object) {
-        if (Object.values(message).includes('stageDesign')) Worker.prototype.postMessage = post;
-        else post.call(this, message);
-      };
-    });
+    await loseNextTask(page, 'stageDesign');
     await present.click();
     await stage.screen.getByRole('progressbar').waitFor();
     await stage.press('PageDown', 'Tab');

@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { openFold } from '../plan.ts';
+import { poolWorkers } from '../pool.ts';
 
 test('given the page Cost, when years are simulated and canceled, then the figures so far stay until the datacenter changes', async ({
   page,
@@ -13,18 +14,32 @@ test('given the page Cost, when years are simulated and canceled, then the figur
   await page.evaluate(() => (location.hash = '#/cost'));
   const hash = await lab.hash();
   const years = await openFold(page, 'Averages');
-  const workers = () => page.workers().filter((worker) => worker.url().includes('years'));
 
   await test.step('figures appear while all processors work', async () => {
     await years.getByRole('button', { name: 'Simulate 1,000 years' }).click();
     await expect(years.getByRole('row', { name: /^Order processing/ })).toBeVisible();
-    await expect.poll(workers).toHaveLength(await page.evaluate(() => navigator.hardwareConcurrency));
+    const processors = await page.evaluate(() => navigator.hardwareConcurrency);
+    await expect.poll(() => poolWorkers(page).length).toBeGreaterThanOrEqual(processors);
   });
 
-  await test.step('Cancel ends the workers, and the datacenter is as it was', async () => {
-    await page.keyboard.press('Enter');
+  await test.step('after a visit to another view, the run continues with the years that it has', async () => {
+    const played = () =>
+      years
+        .getByRole('progressbar', { name: 'Years simulated' })
+        .evaluate((bar: HTMLProgressElement) => bar.value);
+    await expect.poll(played).toBeGreaterThan(0);
+    const before = await played();
+    await lab.show('Overview');
+    await page.goBack();
+    await openFold(page, 'Averages');
+    expect(await played()).toBeGreaterThanOrEqual(before);
+    await expect.poll(played).toBeGreaterThan(before);
+  });
+
+  await test.step('Cancel ends the run, and the datacenter is as it was', async () => {
+    await years.getByRole('button', { name: 'Cancel' }).press('Enter');
     await expect(years.getByRole('status')).toHaveText(/^Canceled after \d+ of 1,000 years/);
-    await expect.poll(workers).toEqual([]);
+    await expect.poll(() => poolWorkers(page).length).toBeLessThanOrEqual(2);
     expect(await lab.hash()).toBe(hash);
   });
 

@@ -1,8 +1,9 @@
-import { costOfStored } from '../../src/analysis/cost/averages/start.ts';
+import { planCost } from '../../src/analysis/cost/client.ts';
 import { readFileSync } from 'node:fs';
 import type { ProblemDocument } from '../../src/api/contract/problem.ts';
 import { connectLink, type Link } from '../../src/worker/client/link.ts';
-import { causesOfSaved } from '../../src/analysis/what-if/start.ts';
+import '../../src/testing/pool.ts';
+import { causesOfSaved } from '../../src/analysis/what-if/client.ts';
 import { createPage } from '../../src/worker/client/testing/fake-page.ts';
 import type { LinkError } from '../../src/protocol/messages.ts';
 import { readFile } from '../../src/replay/files/saved-file.ts';
@@ -35,7 +36,7 @@ export const apiOver = (link: Link) => {
     readScenario: readFile,
     openOther: link.open,
     savedFile: async (...saved) => savedFile(...saved),
-    planCost: costOfStored,
+    planCost,
     proveCauses: causesOfSaved,
     openApi,
   };

@@ -24,9 +24,9 @@ import { drillFrom } from '../learn/drill/testing/drills.ts';
 import { saveFile } from '../features/powershell/save-file.ts';
 import { ServicesView } from '../features/services/services-view.tsx';
 import { Script } from '../features/view-script/script-view.tsx';
-import { answer as assess } from '../import/assessment/answer.ts';
+import { answer as assess } from '../import/assessment/tasks.ts';
 import type { AssessmentFindings } from '../import/assessment/question.ts';
-import { askTrainer } from '../learn/trainer/ask.ts';
+import { askTrainer } from '../learn/trainer/client.ts';
 import { CopyReport } from '../ui/loading/copy-report.tsx';
 import { EXPORTS, type ExportKind } from '../ui/export/exports.ts';
 import { StepsToReproduce } from './errors/steps-to-reproduce.tsx';
@@ -364,7 +364,7 @@ describe('real names', () => {
     )();
     const text = await confirmExport('result', 'neutral');
     const results = resultsIn(JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as HandIn);
-    expect(await askTrainer('checkResults', results, [drill])).toMatchObject([{ outcome: 'verified' }]);
+    expect(await askTrainer('checkResults', [results, [drill]])).toMatchObject([{ outcome: 'verified' }]);
   });
 
   it('given a result with neutral names, then a trainer who has nothing else can verify it', async () => {
@@ -373,7 +373,7 @@ describe('real names', () => {
     await press('Save result');
     const text = await confirmExport('result', 'neutral');
     const result = JSON.parse(text.slice(0, text.lastIndexOf('\n'))) as DrillResult;
-    expect(await askTrainer('checkResults', [result], [])).toMatchObject([{ outcome: 'verified' }]);
+    expect(await askTrainer('checkResults', [[result], []])).toMatchObject([{ outcome: 'verified' }]);
   });
 });
 

@@ -7,10 +7,10 @@ import { convertedDraft } from '../domain/learn/earlier-formats.ts';
 import { bestScore, readProgress } from '../domain/learn/progress.ts';
 import { requestAssessment } from '../import/assessment/client.ts';
 import { loadQuestion } from '../import/assessment/saved-question.ts';
-import { askFiles } from '../replay/files/file-worker.ts';
+import { askFiles } from '../replay/files/client.ts';
 import { savedFile } from '../replay/files/to-saved-file.ts';
 import { drillFrom } from '../learn/drill/testing/drills.ts';
-import { askTrainer } from '../learn/trainer/ask.ts';
+import { askTrainer } from '../learn/trainer/client.ts';
 import { readProfile, samplesIn } from '../testing/released.ts';
 import { restoreDatabase } from '../worker/testing/stored-database.ts';
 import { createProfile } from './datacenters/testing/browser.ts';
@@ -21,7 +21,7 @@ import { resultsDesk } from './learn/trainer/results-desk.ts';
 const BASE = new URL('http://lab.test/');
 
 const machinesIn = async (bytes: Blob | null | undefined) => {
-  const read = await askFiles({ type: 'read', bytes: bytes ?? new Blob() });
+  const read = await askFiles('read', [bytes ?? new Blob()]);
   if (!read.ok || !read.past) throw new Error(JSON.stringify(read));
   const lab = await openLab();
   await lab.json('PUT /datacenter', { body: { scenario: savedFile(read.scenario, read.past) } });
@@ -52,8 +52,8 @@ describe.each(samplesIn('profile-*'))('given a browser with %s', (path) => {
     const [{ identity, file, draft }] = await savedDrills.list();
     const same = { ok: true, drill: { identity } };
     expect(draft).not.toBeNull();
-    expect(await askTrainer('readDrill', new Blob([JSON.stringify(file)]))).toMatchObject(same);
-    expect(await askTrainer('readDrill', stored.drillLink)).toMatchObject(same);
+    expect(await askTrainer('readDrill', [new Blob([JSON.stringify(file)])])).toMatchObject(same);
+    expect(await askTrainer('readDrill', [stored.drillLink])).toMatchObject(same);
     const read = readProgress(stored.local['failover-lab progress /']);
     expect(read).toMatchObject({ progress: { lessons: ['what-a-failover-costs'] } });
     expect(read.ok && bestScore(read.progress, identity)).toBe(100);
@@ -71,7 +71,7 @@ describe.each(samplesIn('profile-*'))('given a browser with %s', (path) => {
 
   it("when the trainer's drill is edited, then its draft needs no change, and has the essential checks of its file", async () => {
     const [{ file, draft }] = await savedDrills.list();
-    const tried = await askTrainer('tryDraft', convertedDraft(draft!) as RecordedDraft);
+    const tried = await askTrainer('tryDraft', [convertedDraft(draft!) as RecordedDraft]);
     const essentialsOf = (one: unknown) => drillFrom(one).checks.map(({ essential }) => essential);
     expect(tried.problems).toEqual([]);
     expect(essentialsOf(tried.file)).toEqual(essentialsOf(file));

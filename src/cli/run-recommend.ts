@@ -9,6 +9,7 @@ import { targetsIn } from '../engine/business/money/targets.ts';
 import { priceRangeText } from '../domain/facts/text.ts';
 import { inquire } from '../analysis/cost/facts/inquire.ts';
 import { decide } from '../analysis/cost/search.ts';
+import { playFailuresIn } from '../analysis/cost/client.ts';
 import { DesignComparison } from '../analysis/cost/table.ts';
 import { openForAnalysis } from '../analysis/risks/open.ts';
 import type { RunArguments } from './arguments.ts';
@@ -16,7 +17,7 @@ import { BadInput, type CliEnvironment } from './input.ts';
 import { answeredIn } from './recommend-input.ts';
 import { inquiryLines, questionJson } from './inquiry-lines.ts';
 import { printable } from './run-import.ts';
-import { createThreadPool } from './recommend-threads.ts';
+import { withThreads } from './threads.ts';
 import { workersOf } from './run-years.ts';
 import { findOutFor } from '../domain/cost/order.ts';
 
@@ -143,8 +144,9 @@ const decisionFor = async (args: RunArguments, environment: CliEnvironment): Pro
     );
   const comparison = DesignComparison.of({ saved });
   if (comparison === null) throw new BadInput(`${args.file} has no virtual machines to find a design for.`);
-  const threads = count > 1 ? createThreadPool(count) : undefined;
-  const now = await decide(comparison, requirements, threads?.play).finally(threads?.close);
+  const now = await withThreads(count, (pool) =>
+    decide(comparison, requirements, count > 1 ? playFailuresIn(pool) : undefined),
+  );
   return { ...now, inquiry: (await inquire({ job: { saved }, requirements, origin, now })) ?? undefined };
 };
 

@@ -1,15 +1,15 @@
 import { describe, expect, it, vi } from 'vitest';
-import { inThisThread } from '../lib/workers/workers.ts';
-import { serveRisks } from '../analysis/risks/serve.ts';
+import { sharedPool } from '../lib/workers/shared-pool.ts';
 import { rvtools, csv } from '../analysis/risks/testing/inventories.ts';
 import { readArguments } from './arguments.ts';
 import { runImport } from './run-import.ts';
 import { runRisks } from './run-risks.ts';
 import { runInTerminal } from './terminal.ts';
 import { smallCase } from './testing/outside.ts';
+import type { WithThreads } from './thread-pool.ts';
 
 /** To load the engine into a thread takes seconds, and the test of `years` covers threads. */
-const here = inThisThread(() => Promise.resolve(serveRisks()));
+const here: WithThreads = (_, work) => work(sharedPool());
 
 const runRisksWith = async (
   options: string[],

@@ -2,14 +2,14 @@
 import type { Analysis } from '../domain/risks/analysis.ts';
 import { survivesOneHost } from '../domain/risks/survival.ts';
 import { analysisProgressOf } from '../domain/risks/text.ts';
-import { findRisksWith } from '../analysis/risks/share-out.ts';
+import { findRisks } from '../analysis/risks/client.ts';
 import type { RunArguments } from './arguments.ts';
 import { NO_ANSWER, BadInput, type CliEnvironment } from './input.ts';
 import { savedIn } from './lab.ts';
 import { isInventoryFile } from './run-import.ts';
 import { workersOf } from './run-years.ts';
 import { caseJson, summaryJson, riskLines } from './risks-lines.ts';
-import { inAThread } from './risks-threads.ts';
+import { withThreads } from './threads.ts';
 
 const CANNOT_TELL = 4;
 const CANCELED = 130;
@@ -42,14 +42,14 @@ const find = async (
   args: RunArguments,
   environment: CliEnvironment,
   signal: AbortSignal,
-  start: typeof inAThread,
+  withPool: typeof withThreads,
 ) => {
   const workers = workersOf(args);
   const job = { saved: savedIn(args, environment), singlesOnly: args.singles };
-  const onResult = createProgressPrinter(args, environment);
-  const analysis = await findRisksWith(start, workers)(job, { onResult, signal });
+  const onProgress = createProgressPrinter(args, environment);
+  const analysis = await withPool(workers, (pool) => findRisks(job, { onProgress, signal }, pool));
   if (analysis) {
-    onResult(analysis, true);
+    onProgress(analysis, true);
     for (const line of (args.format === 'text' ? riskLines : summaryJson)(analysis)) environment.out(line);
   }
   if (analysis?.isComplete) return exitCodeOf(analysis);
@@ -62,9 +62,9 @@ export const runRisks = (
   args: RunArguments,
   environment: CliEnvironment,
   signal: AbortSignal,
-  start = inAThread,
+  withPool = withThreads,
 ): Promise<number> =>
-  find(args, environment, signal, start).catch(async (error: Error) => {
+  find(args, environment, signal, withPool).catch(async (error: Error) => {
     environment.err(error.message);
     if (!(error instanceof BadInput)) return NO_ANSWER;
     if (await isInventoryFile(args.file, environment))

@@ -7,12 +7,12 @@ import { serviceCells, yearsSummaryText } from '../domain/years/forecast-text.ts
 import { createEngine } from '../engine/engine.ts';
 import { importedCostsText } from '../domain/import/imported-costs.ts';
 import { storedForm } from '../engine/stored/form.ts';
-import { playYearsWith } from '../analysis/years/share-out.ts';
+import { playYears } from '../analysis/years/client.ts';
 import type { RunArguments } from './arguments.ts';
 import { BadInput, type CliEnvironment } from './input.ts';
 import { readRunInput } from './lab.ts';
 import { caseStartOf } from './resume.ts';
-import { inAThread } from './years-threads.ts';
+import { withThreads } from './threads.ts';
 
 const LIMITS = { years: 1_000_000, workers: 256 };
 
@@ -79,7 +79,7 @@ const play = async (
     if (reached > tenths) environment.err(`${years} of ${counted(job.years, 'year')}`);
     tenths = reached;
   };
-  const forecast = await playYearsWith(inAThread, workers)(job, { onProgress, signal });
+  const forecast = await withThreads(workers, (pool) => playYears(job, { onProgress, signal }, pool));
   if (forecast)
     for (const line of (args.format === 'text' ? forecastLines : jsonLines)(forecast)) environment.out(line);
   if (signal.aborted) environment.err(`Canceled after ${counted(forecast?.years ?? 0, 'year')}.`);

@@ -41,7 +41,7 @@ type WhatIfQuestions = {
     args: { left: SavedHistory; right: SavedHistory | Change; until: SimMs };
     answer: Comparison | NotApplicable;
   };
-  /** Runs one failure of a risk analysis. `down` counts the unavailable machines in equal intervals. Only the worker of the Risks view answers. */
+  /** Runs one failure of a risk analysis. `down` counts the unavailable machines in equal intervals. Only a session of Risks answers. */
   watch: { args: Failure; answer: { from: SimMs; until: SimMs; down: number[]; pace: PaceLeg[] } };
   /** Compares that failure (left) with the same failure after a fix (right). */
   remedy: { args: Failure & { trial: FixCandidate }; answer: Comparison };
@@ -61,14 +61,20 @@ type WhatIfQuestions = {
 };
 
 type WhatIfName = keyof WhatIfQuestions;
-export type WhatIfQuestion = { [N in WhatIfName]: { name: N; args: WhatIfQuestions[N]['args'] } }[WhatIfName];
-export type WhatIfMessage = { progress: number } | { answer: unknown } | { error: string };
+export type WhatIfArgs<N extends WhatIfName> = WhatIfQuestions[N]['args'];
+
+/** The worker's side: a function for each question, which may yield its progress before it answers. */
+export type WhatIfTasks = {
+  [N in WhatIfName]: (
+    args: WhatIfArgs<N>,
+  ) => WhatIfQuestions[N]['answer'] | Generator<number, WhatIfQuestions[N]['answer']>;
+};
 
 export type WhatIf = {
   /** Questions are answered in order. `onProgress` gets a number from 0 to 1. */
   ask: <N extends WhatIfName>(
     name: N,
-    args: WhatIfQuestions[N]['args'],
+    args: WhatIfArgs<N>,
     onProgress?: (fraction: number) => void,
   ) => Promise<WhatIfQuestions[N]['answer']>;
   /** Stops all work and releases its memory. Open questions are never answered. */

@@ -9,7 +9,7 @@ import { runRecoveryPlans } from '../engine/testing/run-recovery-plans.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { diceOf } from '../engine/testing/dice.ts';
 import { followsSoon, mixOf, nextWait, ACTION_GENERATORS } from '../engine/testing/random-actions.ts';
-import { answer as askFiles } from '../replay/files/answer.ts';
+import { askFiles } from '../replay/files/client.ts';
 import { savedFile } from '../replay/files/to-saved-file.ts';
 import { eachNth } from '../testing/sample-size.ts';
 import { createJournal } from './persistence/idb-journal.ts';
@@ -153,7 +153,7 @@ describe.each(files.filter((file) => sampleIn(file).links))('%s', (file) => {
   it.each(Object.entries(links!))(
     'given its link to the %s, when it is followed, then all of its actions are taken again',
     async (to, hash) => {
-      const read = await askFiles({ type: 'link', hash });
+      const read = await askFiles('readLink', [hash]);
       if (!('ok' in read && read.ok && read.past)) throw new Error(JSON.stringify(read));
       const lab = await openLab();
       await lab.json('PUT /datacenter', { body: { scenario: savedFile(read.scenario, read.past) } });

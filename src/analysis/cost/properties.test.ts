@@ -24,7 +24,7 @@ import { openForAnalysis } from '../risks/open.ts';
 import { jobOf } from './open.ts';
 import { outcomesIn } from './outcomes.ts';
 import { decide } from './search.ts';
-import { playDesigns } from './start.ts';
+import { playDesigns } from './client.ts';
 import { DesignComparison, designTableOf } from './table.ts';
 import { pricedIn } from './testing/tables.ts';
 
@@ -214,7 +214,7 @@ describe('the run for a window', () => {
   it('when it is watched, then prices come before any failure, and the parts add up to the whole table', async () => {
     const [job, played] = [{ saved: savedAtStart(datacenterOf(SEEDS[0])) }, [] as number[]];
     const table = await playDesigns(job, {
-      onTable: (it) => void played.push(it.played),
+      onProgress: (it) => void played.push(it.played),
       signal: new AbortController().signal,
     });
     expect([played[0], played.at(-1)]).toEqual([0, table!.of]);

@@ -4,13 +4,22 @@ import {
   staysDown,
   type Analysis,
   type CaseCell,
+  type DownReason,
+  type FailureCase,
+  type Remedy,
   type Survey,
   type Risk,
 } from '../../domain/risks/analysis.ts';
 import { caseOriginOf } from '../../domain/risks/origins.ts';
 import { risksOf } from './group.ts';
 import type { RemedyGoal } from './remedy.ts';
-import type { RisksAnswer, RisksQuestion } from './serve.ts';
+
+/** `place` is the index of the first case, or of the risk. */
+export type RisksQuestion =
+  | { place: number; cases: FailureCase[] }
+  | { place: number; goals: RemedyGoal[]; reasons: DownReason[] };
+
+export type RisksAnswer = { place: number; cells: CaseCell[] } | { place: number; remedy: Remedy };
 
 /** Cases with the same node in maintenance share their setup, so one worker gets several in a batch. */
 const MAX_BATCH_SIZE = 16;
@@ -53,7 +62,7 @@ export class AnalysisAgenda {
     return this.#questions.shift();
   }
 
-  add(answer: Extract<RisksAnswer, { place: number }>): void {
+  add(answer: RisksAnswer): void {
     const { place } = answer;
     if ('remedy' in answer) this.#weakPoints[place] = { ...this.#weakPoints[place], remedy: answer.remedy };
     else this.#cells.splice(place, answer.cells.length, ...answer.cells);

@@ -12,7 +12,7 @@ import { productDatacenter } from '../../testing/datacenters/product-datacenters
 import { AnalysisAgenda } from './agenda.ts';
 import { savedAtStart } from './job.ts';
 import { downReasonsOf } from './reasons.ts';
-import { serveRisks } from './serve.ts';
+import { createRiskTasks } from './tasks.ts';
 import { analyze } from './testing/analyze.ts';
 
 /** Three nodes without a witness: any one may fail, and no two. */
@@ -34,12 +34,12 @@ const shown = (analysis: Analysis, isRunning = false, { hosts, vms } = THREE) =>
 const imported = (more: Partial<Scenario>) => shown(analyze({ saved: savedAtStart({ ...THREE, ...more }) }));
 
 it('given a running analysis, then a tile keeps its place and its words once it is shown, and the worst come first', () => {
-  const serve = serveRisks();
-  const agenda = new AnalysisAgenda((serve({ saved: savedAtStart(THREE) }) as { survey: Analysis }).survey);
+  const { open, answer } = createRiskTasks();
+  const agenda = new AnalysisAgenda(open({ saved: savedAtStart(THREE) }));
   const steps: Analysis[] = [];
   for (let question = agenda.next(); question; question = agenda.next()) {
     steps.push(agenda.analysis());
-    agenda.add(serve(question) as Parameters<AnalysisAgenda['add']>[0]);
+    agenda.add(answer(question));
   }
   const { tiles, sentence, card } = shown(agenda.analysis());
   for (const step of steps) {

@@ -9,12 +9,10 @@ import { remedyText } from '../../domain/risks/risk-text.ts';
 import { createEngine } from '../../engine/engine.ts';
 import { datacenter } from '../../engine/testing/datacenters.ts';
 import { runCase } from '../../replay/conditions/run-case.ts';
-import { inThisThread } from '../../lib/workers/workers.ts';
 import { historyOf } from '../what-if/testing/histories.ts';
 import { doubleCases } from './double-cases.ts';
 import { savedAtStart, savedOf } from './job.ts';
-import { serveRisks } from './serve.ts';
-import { findRisksWith } from './share-out.ts';
+import { findRisks } from './client.ts';
 import { analyze, cellOf, singlesOf } from './testing/analyze.ts';
 
 const THREE = { nodes: 3, vmsPerNode: 1, fabric: 'fc-4g' } as const;
@@ -120,14 +118,10 @@ describe('the headline', () => {
       datacenter({ ...THREE, vm: (i) => (i === 2 ? { possibleOwners: ['NODE3'] } : {}) }),
     );
     const [headlines, canceling] = [[] as string[], new AbortController()];
-    const onResult = (analysis: Analysis) => {
+    const onProgress = (analysis: Analysis) => {
       if (headlines.push(risksHeadlineOf(analysis)) === 4) canceling.abort();
     };
-    const find = findRisksWith(
-      inThisThread(() => Promise.resolve(serveRisks())),
-      1,
-    );
-    const last = await find({ saved }, { onResult, signal: canceling.signal });
+    const last = await findRisks({ saved }, { onProgress, signal: canceling.signal });
     expect(headlines).toEqual([
       'No failure has been played yet.',
       'The loss of 1 of 3 hosts has been played.',

@@ -13,27 +13,25 @@ import { sumOf } from '../../lib/format/numbers.ts';
 import { poolScenario, type PoolShape } from '../../testing/datacenters/pool-files.ts';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 import { referenceAt } from '../../testing/datacenters/reference.ts';
-import { serveYears, type YearsQuestion } from './serve.ts';
-import { playYearsWith } from './share-out.ts';
+import { poolInThisThread } from '../../testing/pool.ts';
+import { playYears } from './client.ts';
+import { createYearTasks } from './tasks.ts';
 
-/** Workers in this thread. The nth one takes n² turns for an answer, so that years overtake each other. */
-const unevenWorkers = (): Parameters<typeof playYearsWith>[0] => {
-  let started = 0;
-  return (receive) => {
-    const [answer, place] = [serveYears(), (started += 1)];
-    let queue = Promise.resolve();
-    const send = (question: YearsQuestion) => {
-      for (let turn = 0; turn < place * place; turn += 1) queue = queue.then();
-      queue = queue.then(() => receive(answer(question)));
+/** Workers in this thread, in which each even year takes longer, so that years overtake each other. */
+const unevenWorkers = (count: number) => {
+  const years = async () => {
+    const { open, play } = createYearTasks();
+    const slowly = async (number: number) => {
+      for (let turn = 0; number % 2 === 0 && turn < 3; turn += 1) await new Promise(setImmediate);
+      return play(number);
     };
-    return { send, close: () => {} };
+    return { open, play: slowly };
   };
+  return poolInThisThread({ years }, count);
 };
 
-const unwatched = { onProgress: () => {}, signal: new AbortController().signal };
-
 const played = async ({ world }: Engine, years: number, workers = 1): Promise<YearsForecast> =>
-  (await playYearsWith(unevenWorkers(), workers)({ state: storedForm(world), years }, unwatched))!;
+  (await playYears({ state: storedForm(world), years }, {}, unevenWorkers(workers)))!;
 
 /** One file server, on a host that is in no cluster. */
 const oneHost = (more: Partial<Scenario> = {}): Engine =>
@@ -157,7 +155,7 @@ describe('years ahead', () => {
       if (years === 5) canceling.abort();
     };
     const job = { state: storedForm(oneHost().world), years: 1_000 };
-    const forecast = await playYearsWith(unevenWorkers(), 1)(job, { onProgress, signal: canceling.signal });
+    const forecast = await playYears(job, { onProgress, signal: canceling.signal });
     expect(forecast).toEqual(await played(oneHost(), 5));
   });
 });

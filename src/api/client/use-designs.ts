@@ -1,6 +1,6 @@
 /**
  * Recommends a design for the datacenter that the window shows. Cost, Risks and the decision paper share one simulation
- * run of the designs, which continues in other views. Targets and the hourly cost are applied afterward, and start no
+ * run of the designs, which pauses while none of them is shown. Targets and the hourly cost are applied afterward, and start no
  * run.
  */
 import { TARGETS_COMMAND } from '../../domain/money/figure-commands.ts';
@@ -12,6 +12,7 @@ import { recommend, type Requirements } from '../../domain/cost/recommend.ts';
 import type { DesignTable, PlayDesigns } from '../../domain/cost/table.ts';
 import type { FindQuestions } from '../../domain/facts/inquiry.ts';
 import type { RisksJob } from '../../domain/risks/analysis.ts';
+import { Audience } from '../../lib/browser/audience.ts';
 import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStoreToSubscribe } from '../../store/hooks.tsx';
 import { call, type ApiFetch } from './call.ts';
@@ -66,6 +67,7 @@ type Played = DesignRequest & { table?: DesignTable | null; error?: Error; isOve
 const CANCELED = new Error('You canceled the comparison.');
 
 class SharedRun {
+  readonly audience = new Audience();
   readonly #listeners = new Set<() => void>();
   #played: Played | undefined;
   #last: { asked: DesignRequest; running: AbortController } | undefined;
@@ -106,8 +108,9 @@ class SharedRun {
     };
     const unsubscribe = store.subscribe((now) => now.datacenter?.run !== asked.datacenter && running.abort());
     try {
-      const onTable = (table: DesignTable) => show({ table, isOver: false });
-      show({ table: await play(asked.job, { onTable, signal: running.signal }), isOver: true });
+      const { whenSeen } = this.audience;
+      const onProgress = (table: DesignTable) => show({ table, isOver: false });
+      show({ table: await play(asked.job, { onProgress, whenSeen, signal: running.signal }), isOver: true });
     } catch (error) {
       if (!running.signal.aborted) this.#last = undefined;
       show({ error: error as Error, isOver: true });
@@ -142,6 +145,7 @@ const usePlayed = (play: PlayDesigns, enabled: boolean) => {
     structuralSharing: false,
   });
   const run = runOf(store);
+  useEffect(() => (enabled ? run.audience.join() : undefined), [run, enabled]);
   useEffect(() => {
     if (asked) run.start(asked, play, store);
   }, [run, asked, play, store]);

@@ -8,11 +8,13 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { isTried, type FixCandidate } from '../../domain/risks/analysis.ts';
 import type { Link } from '../../worker/client/link.ts';
 import type { LinkError } from '../../protocol/messages.ts';
-import type { ChangeOfDesign } from '../../analysis/cost/applied/answer.ts';
 import type { ImportInput } from '../../import/inventory/review.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
-import { requestApplied } from '../../analysis/cost/applied/request.ts';
+import { askFiles } from '../../replay/files/client.ts';
+import { askCost, askFacts } from '../../analysis/cost/client.ts';
+import type { applyFix } from '../../analysis/cost/applied/answer.ts';
+import type { reimported } from '../../analysis/risks/applied/reimported.ts';
+import type { History } from '../../analysis/what-if/history.ts';
 import { writeStored } from '../../ui/stored.ts';
 import { appliedKey, readApplied } from './lazy-files.ts';
 import { ownActions, valueOrThrow, type MyDatacenters } from './my-datacenters.ts';
@@ -57,10 +59,14 @@ export const createAppliedChanges = (link: Link, mine: MyDatacenters, base: URL)
     if (!opened.ok) throw new Error(opened.message);
     return note(steps.slice(0, -1));
   };
-  const change = async (asked: ChangeOfDesign, rename: (name: string) => string, input?: ImportInput) => {
+  const change = async (
+    make: (history: History) => Promise<ReturnType<typeof applyFix | typeof reimported>>,
+    rename: (name: string) => string,
+    input?: ImportInput,
+  ) => {
     const { scenario, past, open } = await present();
     if (open.isExercise) throw new Error(IN_EXERCISE);
-    const made = await requestApplied({ history: { ...past, scenario }, ...asked });
+    const made = await make({ ...past, scenario });
     if ('reason' in made) throw new Error(made.reason);
     const next = {
       scenario: {
@@ -87,17 +93,29 @@ export const createAppliedChanges = (link: Link, mine: MyDatacenters, base: URL)
   };
 
   return {
-    apply: (trial) => change({ trial }, (name) => (isTried(trial) ? changedName(name) : name)),
+    apply: (trial) =>
+      change(
+        (history) => askCost('applyFix', [history, trial]),
+        (name) => (isTried(trial) ? changedName(name) : name),
+      ),
     reimport: async (file, input) => {
-      const [read, before] = await Promise.all([askFiles({ type: 'read', bytes: file }), mine.imported()]);
+      const [read, before] = await Promise.all([askFiles('read', [file]), mine.imported()]);
       if (!read.ok) throw new Error(read.problems[0].reason);
       const isRetitled = input.choices.title !== before?.choices.title;
-      return change({ imported: read.scenario }, (name) => (isRetitled ? read.scenario.name : name), input);
+      return change(
+        (history) => askCost('reimported', [history, read.scenario]),
+        (name) => (isRetitled ? read.scenario.name : name),
+        input,
+      );
     },
     answer: async (answers) => {
       const kept = (await mine.imported()) ?? undefined;
       const choices = kept && { ...kept.choices, answers: { ...kept.choices.answers, ...answers } };
-      return change({ answers, kept }, (name) => name, kept && choices && { ...kept, choices });
+      return change(
+        (history) => askFacts('withAnswers', [history, answers, kept]),
+        (name) => name,
+        kept && choices && { ...kept, choices },
+      );
     },
     open: async (design) => {
       const { open } = await present();

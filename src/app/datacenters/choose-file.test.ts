@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { answer } from '../../replay/files/answer.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import { chooseFile } from './choose-file.ts';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -24,7 +24,7 @@ it('given a folder, whose bytes a browser refuses to read, when it is dropped, t
   const folder = Object.assign(new Blob([]), {
     arrayBuffer: () => Promise.reject(new DOMException('Not found.', 'NotFoundError')),
   });
-  expect(await answer({ type: 'read', bytes: folder })).toMatchObject({
+  expect(await askFiles('read', [folder])).toMatchObject({
     problems: [
       { reason: expect.stringContaining('may be a folder'), next: expect.stringContaining('File, Open') },
     ],

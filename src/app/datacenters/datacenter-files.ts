@@ -17,8 +17,7 @@ import { hasRealNames } from '../../domain/import/real-names.ts';
 import { currenciesIn, hasEnteredMoney } from '../../domain/money/entered-money.ts';
 import type { ImportInput } from '../../import/inventory/review.ts';
 import type { Scenario } from '../../domain/scenario.ts';
-import type { FileQuestion } from '../../replay/files/answer.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
+import { askFiles, askNeutralNames } from '../../replay/files/client.ts';
 import type { Sendable } from '../../replay/files/neutral/sendable.ts';
 import type { ReadFile } from '../../replay/files/saved-file.ts';
 import { REPLAY_MARK } from '../../replay/files/link-start.ts';
@@ -30,7 +29,7 @@ import type { Saved } from '../../protocol/saved.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 
 /** The source of a datacenter: a file that the user chose, or a link. */
-export type IncomingSource = Extract<FileQuestion, { type: 'read' | 'link' }>;
+export type IncomingSource = { type: 'read'; bytes: Blob } | { type: 'link'; hash: string };
 export type FoundDatacenter = Extract<ReadFile, { ok: true }>;
 
 type NeutralCopy = Pick<Sendable, 'title' | 'file' | 'names'> & {
@@ -89,7 +88,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
   const savedOf = async (args: QueryArgs<'saved'>, view?: View) =>
     valueOrThrow(await link.ask('saved', args, view));
   const write = ({ scenario, past }: { scenario: Scenario; past: Saved }) =>
-    askFiles({ type: 'write', scenario, past });
+    askFiles('write', [scenario, past]);
   const open = (found: FoundDatacenter, keep: boolean) => mine.open(found, keep);
 
   const openAtEnd = async (scenario: Scenario) => {
@@ -151,12 +150,12 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     withoutNames: async (replay) => {
       const { scenario, past } = await savedOf({ withState: true }, endOf(replay));
       const whole = replay && (await savedOf({ withState: true })).past;
-      const { hash, isSame, ...copy } = await askFiles({ type: 'rename', scenario, past, whole });
+      const { hash, isSame, ...copy } = await askNeutralNames('sendable', [scenario, past, whole]);
       return { ...copy, link: linkWith(hash, replay), warning: isSame ? undefined : NOT_THE_SAME };
     },
     nameTable: async () => {
       const { scenario, past } = await savedOf({ withState: true });
-      const table = await askFiles({ type: 'names', scenario, past });
+      const table = await askNeutralNames('table', [scenario, past]);
       // The state can have figures whose actions were lost.
       const { figures } = valueOrThrow(await link.ask('enteredMoney', {}));
       const sources = [scenario, past.actions, { money: figures }];
@@ -199,7 +198,8 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
       const { linkText } = await import('../../replay/files/link-text.ts');
       return linkWith(await linkText(await write(saved)), replay);
     },
-    read: askFiles,
+    read: (from) =>
+      from.type === 'link' ? askFiles('readLink', [from.hash]) : askFiles('read', [from.bytes]),
     open,
     play,
     playLegs: async (scenario, legs, keep) => {
@@ -208,7 +208,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     },
     openAtEnd,
     openFile: async (bytes, keep, imported) => {
-      const read = await askFiles({ type: 'read', bytes });
+      const read = await askFiles('read', [bytes]);
       if (read.ok) {
         const opened = await open(read, keep);
         // The user will look for it in My datacenters.

@@ -14,7 +14,7 @@ import { inventorySourceOf } from '../../features/import/use-import.ts';
 import { requestAssessment } from '../../import/assessment/client.ts';
 import { passToAssessment } from '../../import/assessment/saved-question.ts';
 import type { AssessmentQuestion } from '../../import/assessment/question.ts';
-import type { ImportAnswer } from '../../import/inventory/answer.ts';
+import type { ImportAnswer } from '../../import/inventory/tasks.ts';
 import { requestImport } from '../../import/inventory/client.ts';
 import type { InventorySource } from '../../import/inventory/inventory.ts';
 import { SUGGESTED, type ImportInput } from '../../import/inventory/review.ts';
@@ -94,11 +94,8 @@ function Importing({
 const withAnswersOfRisks = async (kept: ImportInput, job: RisksJob): Promise<ImportInput> => {
   const { applied = [] } = job.saved.datacenter as Pick<Scenario, 'applied'>;
   if (!applied.some(({ fixes }) => fixes?.some(({ kind }) => kind === 'answer'))) return kept;
-  const { findQuestions } = await import('../../analysis/cost/start.ts');
-  const inquiry = await findQuestions(
-    { job, kept, requirements: { targets: null, alreadyOwned: true } },
-    { onProgress: () => {}, signal: new AbortController().signal },
-  );
+  const { findQuestions } = await import('../../analysis/cost/client.ts');
+  const inquiry = await findQuestions({ job, kept, requirements: { targets: null, alreadyOwned: true } });
   const given = inquiry!.facts.flatMap((it) =>
     it.origin === 'answered' ? [[it.key, it.value] as const] : [],
   );

@@ -1,5 +1,5 @@
 /** Detects from their content whether files are an inventory. */
-import type { ImportAnswer } from '../../import/inventory/answer.ts';
+import type { ImportAnswer } from '../../import/inventory/tasks.ts';
 import { requestImport } from '../../import/inventory/client.ts';
 import { SUGGESTED } from '../../import/inventory/review.ts';
 import { TABLE_NEXT } from '../../scenario/file-kind.ts';

@@ -2,7 +2,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { PRESETS } from '../../domain/cost/targets.ts';
 import type { FixCandidate } from '../../domain/risks/analysis.ts';
-import { answer } from '../../import/inventory/answer.ts';
+import { answer } from '../../import/inventory/tasks.ts';
 import type { ImportChoices, ImportInput } from '../../import/inventory/review.ts';
 import { createFileStore } from '../../replay/files/file-store.ts';
 import { createProfile, openTab, sample, type Tab } from './testing/browser.ts';

@@ -18,7 +18,7 @@ import type { LinkError, OpenResult } from '../../protocol/messages.ts';
 import type { Answer } from '../../protocol/queries.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import { designSum } from '../../replay/files/designs.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import {
   createFileStore,
   myDatacentersStore,
@@ -97,7 +97,7 @@ const openStored = async (
   open: (read: Next) => Promise<OpenResult>,
   keep: () => Promise<unknown>,
 ): Promise<OpenResult> => {
-  const read = await askFiles({ type: 'read', bytes });
+  const read = await askFiles('read', [bytes]);
   const opened: OpenResult = read.ok
     ? await open(read)
     : { ok: false, error: 'crashed', message: read.problems[0].reason };
@@ -438,7 +438,7 @@ export class MyDatacenters {
       work,
       design: designOf(scenario, past, movesTo?.length ? movesTo : movesOf(entry, scenario)),
     };
-    const bytes = await askFiles({ type: 'write', scenario, past });
+    const bytes = await askFiles('write', [scenario, past]);
     if (entry && !(await this.#shelf.replace(entry, about, bytes))) return null;
     const id = entry?.id ?? (await this.#shelf.add(about, bytes));
     // Links the datacenter to this entry, in case it stays open after all.

@@ -1,5 +1,5 @@
 /** Connects New datacenter to the Map, the reader of files, and the worker that builds its draft. */
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { SmallMap } from '../../features/map/small-map.tsx';
 import { NewDatacenterDialog } from '../../features/new-datacenter/new-datacenter-dialog.tsx';
 import { Part } from '../../ui/loading/part.tsx';

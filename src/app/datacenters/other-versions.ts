@@ -20,7 +20,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import { SECOND } from '../../domain/units.ts';
 import type { Link } from '../../worker/client/link.ts';
 import { designSum, type Moved } from '../../replay/files/designs.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { film } from '../../store/window/film.ts';
 import { carryFigures, carryTargets } from './carried-figures.ts';
@@ -59,7 +59,7 @@ export const createOtherVersions = (
     const { scenario, past, open } = valueOrThrow(await link.ask('saved', { withState: false }));
     const sum = designSum(scenario);
     const { moved } = (known =
-      known?.sum === sum ? known : { sum, moved: await askFiles({ type: 'move', scenario, to: OFFERED }) });
+      known?.sum === sum ? known : { sum, moved: await askFiles('move', [scenario, OFFERED]) });
     const movesTo = moved.flatMap((one) => ('sum' in one ? one.sum : []));
     const own = versionAtStart(scenario);
     // The latest entry comes first: the one that the user has just left. The list is empty if browser storage fails.

@@ -2,10 +2,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { DEFAULT_HOSTS } from '../../domain/assessment/clusters.ts';
 import { isPrivateDrill } from '../../domain/import/real-names.ts';
-import { answer } from '../../import/assessment/answer.ts';
+import { answer } from '../../import/assessment/tasks.ts';
 import type { AssessmentFindings } from '../../import/assessment/question.ts';
 import { SAMPLE_TABLE } from '../../import/assessment/sample.ts';
-import { askTrainer } from '../../learn/trainer/ask.ts';
+import { askTrainer } from '../../learn/trainer/client.ts';
 import { drawNight, OWN_DATACENTER } from '../learn/nights.ts';
 import { createProfile, found, openTab, type Tab } from './testing/browser.ts';
 
@@ -53,7 +53,10 @@ it("given the user's own table, then its datacenter stays marked until its names
     await drawNight(files.exercises, { datacenter: OWN_DATACENTER, night: 1 }),
     'file',
   );
-  expect([night, (await askTrainer('neutralDrill', night)).file].map(isPrivateDrill)).toEqual([true, false]);
+  expect([night, (await askTrainer('neutralDrill', [night])).file].map(isPrivateDrill)).toEqual([
+    true,
+    false,
+  ]);
   expect(await isMarked(tab, (await files.withoutNames()).file), 'with neutral names').toBe(false);
 });
 

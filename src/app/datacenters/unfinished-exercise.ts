@@ -7,7 +7,7 @@ import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import type { DatacenterEntry } from '../../replay/files/file-store.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import type { Link } from '../../worker/client/link.ts';
 
 type Kept = { name: string; state: string; bytes: Blob };
@@ -24,7 +24,7 @@ const keptLesson = async (link: Link, { id, place }: OpenLesson): Promise<Kept |
   if (!saved.ok) throw new Error(saved.message);
   const { scenario, past } = saved.value;
   if (place.step === 0 && past.actions.every(({ order }) => order !== undefined)) return null;
-  const bytes = await askFiles({ type: 'write', scenario, past });
+  const bytes = await askFiles('write', [scenario, past]);
   return { name: lesson.title, state: 'An unfinished lesson', bytes };
 };
 
@@ -52,7 +52,7 @@ export const exerciseIn = async (
 ): Promise<{ scenario: Scenario; past: Saved | null; exercise: Exercise }> => {
   if (exercise.kind === 'drill')
     return { scenario: attemptScenarioOf(exercise.drill, exercise.attempt.variant), past: null, exercise };
-  const read = await askFiles({ type: 'read', bytes });
+  const read = await askFiles('read', [bytes]);
   if (!read.ok) throw new Error(read.problems[0].reason);
   return { scenario: read.scenario, past: read.past, exercise };
 };

@@ -10,7 +10,7 @@ import { openConsole } from '../../features/faults/testing/console.tsx';
 import { WhyPane } from '../../features/why/why-pane.tsx';
 import { LIVE } from '../../protocol/frames.ts';
 import { toFile } from '../../scenario/to-file.ts';
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { historyOf } from '../../analysis/what-if/testing/histories.ts';
 import { ProvedAdvice } from './compare.tsx';
 

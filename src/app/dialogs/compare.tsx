@@ -4,7 +4,7 @@ import { Proofs, type ProofsProps } from '../../features/compare/proofs.tsx';
 import { ExperimentDialog } from '../../features/compare/experiment-dialog.tsx';
 import { SmallMap } from '../../features/map/small-map.tsx';
 import { Part } from '../../ui/loading/part.tsx';
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { experimentOf } from '../practices/experiments.ts';
 
 const map = (

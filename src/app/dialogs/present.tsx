@@ -16,7 +16,7 @@ import { isFromLearn } from '../learn/story-address.ts';
 import { hasCarried, readCarried } from '../sharing/carried.ts';
 import { withSharedStory } from '../sharing/shared-story.ts';
 import { call } from '../../api/client/call.ts';
-import { requestWorstCase } from '../../analysis/risks/worst/request.ts';
+import { askRisks } from '../../analysis/risks/client.ts';
 import type { RisksJob } from '../../domain/risks/analysis.ts';
 import type { RiskQuery } from '../../features/present/requests.ts';
 
@@ -39,7 +39,7 @@ const useWorstParts = (): NonNullable<StoryLibrary['worstParts']> => {
   const find = async (asked: RiskQuery, signal: AbortSignal) => {
     const saved = await call(apiFetch, 'savedDatacenter', { query: { state: 'with' }, view });
     // The contract describes a saved datacenter only as an object.
-    return signal.aborted ? [] : requestWorstCase({ ...asked, saved: saved as RisksJob['saved'] }, signal);
+    return askRisks('worstPartsOf', [{ ...asked, saved: saved as RisksJob['saved'] }], { signal });
   };
   return (asked) =>
     new Promise((resolve) => {

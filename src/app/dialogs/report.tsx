@@ -5,7 +5,7 @@ import type { CompareRequest } from '../../domain/replay/comparison.ts';
 import { readPresentStatus } from '../../features/overview/present.ts';
 import { ReportDialog, type DrawSection } from '../../features/report/report-dialog.tsx';
 import type { ReportSection } from '../../features/report/sections.ts';
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { requestForm } from '../../store/window/requested-form.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';

@@ -7,8 +7,8 @@ import { withHourCost } from '../../features/cost/compared.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { loadAdvice } from '../../lib/browser/load-advice.ts';
 import type { OpenedStory, StorySource, StoryWatch } from '../../features/present/use-story.ts';
-import type { StoryJobs } from '../../learn/story/answer.ts';
-import { startStoryWorker, type StoryWorker } from '../../learn/story/ask.ts';
+import type { storyTasks } from '../../learn/story/tasks.ts';
+import { askStory } from '../../learn/story/client.ts';
 import type { StoryFiles } from '../../learn/story/pack.ts';
 import type { StoryInput } from '../../learn/story/schema.ts';
 import { isStory, STORY_FORMAT, DATACENTER_NEXT_STEPS } from '../../scenario/file-kind.ts';
@@ -50,7 +50,7 @@ const jsonOf = async (file: File): Promise<unknown> => {
 /** What the worker has found of each scenario. */
 const knownMarks = new WeakMap<Scenario, readonly SimMs[]>();
 
-const storyIn = (played: ReturnType<StoryJobs['play']>): PlayedStory => {
+const storyIn = (played: ReturnType<typeof storyTasks.play>): PlayedStory => {
   if (played.ok) {
     for (const [scenario, marks] of played.marks) knownMarks.set(scenario, marks);
     return played.story;
@@ -60,10 +60,10 @@ const storyIn = (played: ReturnType<StoryJobs['play']>): PlayedStory => {
   throw new Error(`${field === '' ? '' : `${field}: `}${reason} ${next}${more}`);
 };
 
-/** Resolves when the first beat is played. The worker then plays the whole story, and ends. */
-const prepare = async (files: StoryFiles, money: PresenterMoney, { ask, close } = startStoryWorker()) => {
-  const first = await ask('play', files, money, 1);
-  const whole = ask('play', files, money, Infinity).finally(close).then(storyIn);
+/** Resolves when the first beat is played. The worker then plays the whole story. */
+const prepare = async (files: StoryFiles, money: PresenterMoney, signal?: AbortSignal) => {
+  const first = await askStory('play', [files, money, 1], { signal });
+  const whole = askStory('play', [files, money, Infinity]).then(storyIn);
   // The caller awaits it later, or never if another story has been opened by then.
   whole.catch(() => {});
   // The message counts the problems of all beats.
@@ -83,14 +83,8 @@ const loadRuns = () => import('../../learn/story/seekable-run.ts');
 
 const inOneFile = (story: unknown): StoryFiles => ({ story, datacenter: undefined, others: new Map() });
 
-/** Gives a job a worker of its own. */
-const withWorker = <T>(job: (worker: StoryWorker) => Promise<T>): Promise<T> => {
-  const worker = startStoryWorker();
-  return job(worker).finally(worker.close);
-};
-
 const asFile = async (files: StoryFiles, own: PresenterMoney, isNeutral: boolean) => {
-  const { file, money, names } = await withWorker(({ ask }) => ask('packed', files, own, isNeutral));
+  const { file, money, names } = await askStory('packed', [files, own, isNeutral]);
   return { title: file.title, file: new Blob([storyText(file)], { type: 'application/json' }), money, names };
 };
 
@@ -99,8 +93,8 @@ const checksumOf = ({ story, datacenter, others }: StoryFiles): string => {
   return `${mix(fold(text, FNV_START))}-${mix(fold(text, text.length))}`;
 };
 
-const ofFiles = async (files: StoryFiles, worker: StoryWorker): Promise<OpenedStory> => {
-  const [preparation, runs] = await Promise.all([prepare(files, {}, worker), loadRuns()]);
+const ofFiles = async (files: StoryFiles, signal?: AbortSignal): Promise<OpenedStory> => {
+  const [preparation, runs] = await Promise.all([prepare(files, {}, signal), loadRuns()]);
   return {
     ...preparation,
     checksum: checksumOf(files),
@@ -119,11 +113,10 @@ const ofFiles = async (files: StoryFiles, worker: StoryWorker): Promise<OpenedSt
         );
       return { ...(await asPage({ kind: 'story', ...content })), names };
     },
-    withNeutralNames: (own) =>
-      withWorker(async ({ ask }) => {
-        const { file, money, names } = await ask('packed', files, own, true);
-        return { story: storyIn(await ask('play', inOneFile(file), money, Infinity)), names };
-      }),
+    withNeutralNames: async (own) => {
+      const { file, money, names } = await askStory('packed', [files, own, true]);
+      return { story: storyIn(await askStory('play', [inOneFile(file), money, Infinity])), names };
+    },
   };
 };
 
@@ -136,11 +129,7 @@ const storyText = ({ files = {}, ...story }: StoryInput): string => {
 };
 
 /** The worker builds and rehearses each design. The texts are written here, because the table is too large to send. */
-const ofDecision = async (
-  request: DecisionToPresent,
-  { ask }: StoryWorker,
-  watch?: StoryWatch,
-): Promise<StoryFiles> => {
+const ofDecision = async (request: DecisionToPresent, watch?: StoryWatch): Promise<StoryFiles> => {
   const [{ outlineOf }, { decisionStory }] = await Promise.all([
     import('../../learn/story/decision/outline.ts'),
     import('../../learn/story/decision/write.ts'),
@@ -148,12 +137,12 @@ const ofDecision = async (
   const outline = outlineOf(request);
   const { today, chosen, job } = outline;
   const staged = async ({ column, outcome }: typeof today) => {
-    const design = await ask('stageDesign', job, column.design.source, outcome);
+    const design = await askStory('stageDesign', [job, column.design.source, outcome], {
+      signal: watch?.signal,
+    });
     // The job may be older than the cost of an hour. The texts have that cost, and the file must show that it was entered.
     return { ...design, datacenter: withHourCost(design.datacenter as Scenario, request.money) };
   };
-  // A worker that was closed before its first question would start after all.
-  watch?.signal.throwIfAborted();
   watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the failure…' });
   const open = await staged(today);
   watch?.onProgress({ fraction: 0.4, text: 'Building the proposal…' });
@@ -162,9 +151,9 @@ const ofDecision = async (
   return inOneFile(decisionStory(outline, open, proposal));
 };
 
-const ofApp = async (id: string, worker: StoryWorker): Promise<StoryFiles> => {
+const ofApp = async (id: string): Promise<StoryFiles> => {
   const story = await fetched(`./stories/${id}/story.json`);
-  const names = await worker.ask('namesIn', story);
+  const names = await askStory('namesIn', [story]);
   const all = await Promise.all(
     names.map(async (name) => [name, await fetched(`./stories/${id}/${name}`)] as const),
   );
@@ -172,35 +161,25 @@ const ofApp = async (id: string, worker: StoryWorker): Promise<StoryFiles> => {
 };
 
 /** Reads the files that the user chose. If the story has only one datacenter, its file may have any name. */
-const ofChosen = async (chosen: readonly File[], worker: StoryWorker): Promise<StoryFiles> => {
+const ofChosen = async (chosen: readonly File[]): Promise<StoryFiles> => {
   const all = await Promise.all(chosen.map(async (file) => [file.name, await jsonOf(file)] as const));
   const [stories, others] = [true, false].map((is) => all.filter(([, file]) => isStory(file) === is));
   if (stories.length !== 1) throw new Error(TWO_FILES);
   const [[, story]] = stories;
-  const [named, names] = [new Map(others), await worker.ask('namesIn', story)];
+  const [named, names] = [new Map(others), await askStory('namesIn', [story])];
   if (others.length === 0 && names.length > 0) throw new Error(TWO_FILES);
   const isAlone = others.length === 1 && names.length < 2;
   return { story, datacenter: isAlone ? others[0][1] : named.get(names[0]), others: named };
 };
 
-const filesOf = (source: StorySource, worker: StoryWorker, watch?: StoryWatch): Promise<StoryFiles> => {
-  if (typeof source === 'string') return ofApp(source, worker);
-  return 'decision' in source ? ofDecision(source, worker, watch) : ofChosen(source, worker);
+const filesOf = (source: StorySource, watch?: StoryWatch): Promise<StoryFiles> => {
+  if (typeof source === 'string') return ofApp(source);
+  return 'decision' in source ? ofDecision(source, watch) : ofChosen(source);
 };
 
-/** Once the signal of `watch` aborts, it may never resolve. */
+/** Rejects once the signal of `watch` aborts. */
 export const loadStory = async (source: StorySource, watch?: StoryWatch): Promise<OpenedStory> => {
-  watch?.signal.throwIfAborted();
-  const worker = startStoryWorker();
-  watch?.signal.addEventListener('abort', worker.close);
   // `ofFiles` reports a failure.
   loadRuns().catch(() => {});
-  try {
-    return await ofFiles(await filesOf(source, worker, watch), worker);
-  } catch (error) {
-    worker.close();
-    throw error;
-  } finally {
-    watch?.signal.removeEventListener('abort', worker.close);
-  }
+  return ofFiles(await filesOf(source, watch), watch?.signal);
 };

@@ -6,7 +6,7 @@
 import type { Exercise } from '../../domain/learn/exercise.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { Link } from '../../worker/client/link.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import type { FileEntry } from '../../replay/files/file-store.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { unopenedText, valueOrThrow, type MyDatacenters } from '../datacenters/my-datacenters.ts';
@@ -30,7 +30,7 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
     const { mode, speed } = store.getState().transport;
     const resume = { keptAs, isPlaying: mode === 'playing', speed, address: location.hash };
     const about = { name: scenario.name, keptAt: new Date().toISOString(), state: '', resume };
-    await parkedStore.put({ about, bytes: await askFiles({ type: 'write', scenario, past }) });
+    await parkedStore.put({ about, bytes: await askFiles('write', [scenario, past]) });
   };
 
   mine.setAside = setAside;
@@ -39,7 +39,7 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
     mine.open({ scenario: await firstDatacenter(), past: null, notice }, true);
 
   const openFile = async (bytes: Blob) => {
-    const read = await askFiles({ type: 'read', bytes });
+    const read = await askFiles('read', [bytes]);
     return read.ok ? mine.open(read, true) : null;
   };
 
@@ -107,7 +107,7 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
       if (!(await mine.isExerciseOpen()))
         return valueOrThrow(await link.ask('saved', { withState: false })).scenario;
       const parked = await parkedStore.get();
-      const read = parked && (await askFiles({ type: 'read', bytes: parked.bytes }));
+      const read = parked && (await askFiles('read', [parked.bytes]));
       return read?.ok ? read.scenario : firstDatacenter();
     },
     /** For the lesson guide, which observes the open datacenter and acts in it. */

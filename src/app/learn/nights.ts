@@ -8,7 +8,7 @@ import {
 } from '../../features/learn/on-call/next-night.ts';
 import { loadAdvice } from '../../lib/browser/load-advice.ts';
 import type { DrawnNight } from '../../learn/drill/on-call/night.ts';
-import { askTrainer } from '../../learn/trainer/ask.ts';
+import { askTrainer } from '../../learn/trainer/client.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { DATACENTERS, fetchSample } from '../datacenters/datacenters.ts';
 import type { StartResult, Exercises } from './exercises.ts';
@@ -43,7 +43,7 @@ export const drawNight = async (
   { datacenter, night }: NightChoice,
 ): Promise<DrawnNight> => {
   const scenario = await scenarioNamed(exercises, datacenter).catch(() => null);
-  return scenario ? askTrainer('nightFile', scenario, night) : NOT_LOADED;
+  return scenario ? askTrainer('nightFile', [scenario, night]) : NOT_LOADED;
 };
 
 export const beginNight = async (

@@ -1,7 +1,7 @@
 /** Checks shared content with the reader of its kind, and adds its drills to Learn. */
 import { newDrillSession } from '../../domain/learn/drill-session.ts';
-import { askTrainer } from '../../learn/trainer/ask.ts';
-import { askFiles } from '../../replay/files/file-worker.ts';
+import { askTrainer } from '../../learn/trainer/client.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import type { ReadShared, SharedContent } from '../../replay/files/shared-file.ts';
 import type { OpenResult } from '../../protocol/messages.ts';
 import type { ScenarioProblem } from '../../scenario/problems.ts';
@@ -27,13 +27,13 @@ const refused = ([{ field, reason }]: readonly ScenarioProblem[]): Refusal => ({
 
 const READERS: Record<SharedContent['kind'], (file: Blob) => Promise<Parts | Refusal>> = {
   datacenter: async (bytes) => {
-    const read = await askFiles({ type: 'read', bytes });
+    const read = await askFiles('read', [bytes]);
     return read.ok ? { open: (open) => open(read.scenario, null, read.past) } : refused(read.problems);
   },
   // The stage reads the story, and shows its problems.
   story: async () => ({}),
   drill: async (file) => {
-    const read = await askTrainer('readDrill', file);
+    const read = await askTrainer('readDrill', [file]);
     if (!read.ok) return refused(read.problems);
     await saveDrill(read);
     const { identity, title } = read.drill;
@@ -46,7 +46,7 @@ const READERS: Record<SharedContent['kind'], (file: Blob) => Promise<Parts | Ref
     };
   },
   agenda: async (file) => {
-    const read = await askTrainer('readAgenda', file);
+    const read = await askTrainer('readAgenda', [file]);
     if (!read.ok) return refused(read.problems);
     for (const drill of read.drills) await saveDrill(drill);
     return { course: { title: read.title, items: read.items, isSingleDrill: false } };

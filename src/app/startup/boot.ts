@@ -4,6 +4,7 @@ import type { Api, StartedApi } from '../../../mocks/browser.ts';
 import type { ApiFetch } from '../../api/client/call.ts';
 import { createQueryClient } from '../../api/client/client.tsx';
 import { untilLoaded } from '../../lib/browser/retries.ts';
+import { provideSharedPool } from '../../lib/workers/shared-pool.ts';
 import { connectLink } from '../../worker/client/link.ts';
 import {
   applyFrames,
@@ -15,6 +16,7 @@ import type { Frame } from '../../protocol/frames.ts';
 import { throttleFrames } from '../../store/frame-throttle.ts';
 import { lazyFiles, type LazyFiles } from '../datacenters/lazy-files.ts';
 import { hasCarried } from '../sharing/carried.ts';
+import { createWindowPool } from '../workers/window-pool.ts';
 import { withFirstAnswers } from './first-answers.ts';
 
 declare global {
@@ -67,6 +69,7 @@ const frameApplier = (firstPicture: Promise<void>, store: DatacenterStore) => {
 export const boot = (firstPicture: Promise<void>): Lab => {
   const base = new URL('.', document.baseURI);
   const store = createDatacenterStore();
+  provideSharedPool(createWindowPool());
   // The first datacenter is parsed and validated at build time. It is fetched while the worker starts, and is unused if
   // a datacenter is already stored.
   const loadFirst = () => import('virtual:first-datacenter');

@@ -2,6 +2,7 @@
  * Gets the first answers ready while a visitor looks at the picture. Loading and compiling their code takes longer than
  * calculating them for a small datacenter. The simulation's worker already has the code of the forecasts.
  */
+import { sharedPool } from '../../lib/workers/shared-pool.ts';
 import type { DatacenterStore } from '../../store/datacenter-store.ts';
 import { idle } from '../../ui/loading/idle.ts';
 import type { Link } from '../../worker/client/link.ts';
@@ -11,23 +12,32 @@ import { loadView } from '../routing/view.tsx';
 /** A larger datacenter would keep the worker busy for longer than the rehearsal saves. */
 const MAX_REHEARSED_VMS = 50;
 
-const prepareRisks = async (link: Link, store: DatacenterStore): Promise<void> => {
-  const { findRisks } = await import('../../analysis/risks/start.ts');
-  findRisks.prepare();
-  const { savedFile } = await import('../../replay/files/to-saved-file.ts');
+const rehearseRisks = async (link: Link, store: DatacenterStore): Promise<void> => {
   if (store.getState().tables.vms.size > MAX_REHEARSED_VMS) return;
+  const { savedFile } = await import('../../replay/files/to-saved-file.ts');
   const saved = await link.ask('saved', { withState: true });
-  if (saved.ok) findRisks.prepare({ rehearsal: savedFile(saved.value.scenario, saved.value.past) });
+  if (saved.ok)
+    await sharedPool().prepare('risks', 'warmUp', [savedFile(saved.value.scenario, saved.value.past)]);
+};
+
+/** One worker of the pool loads the engine, and the code of the most common questions. */
+const prepareWorker = async (link: Link, store: DatacenterStore): Promise<void> => {
+  const pool = sharedPool();
+  await Promise.all([pool.prepare('risks'), rehearseRisks(link, store)]);
+  await Promise.all(['cost', 'files', 'whatIf'].map((subject) => pool.prepare(subject)));
 };
 
 export const prepareAnswers = async (link: Link, store: DatacenterStore): Promise<void> => {
   if (savesData()) return;
+  const worker = idle().then(() => prepareWorker(link, store));
   const steps = [
-    () => prepareRisks(link, store),
     () => import('../dialogs/dialogs.tsx'),
     () => import('../../features/faults/fault-dialog.tsx'),
     () => loadView('weak-points'),
   ];
-  for (const step of steps) await idle().then<unknown>(step);
+  const page = async () => {
+    for (const step of steps) await idle().then<unknown>(step);
+  };
+  await Promise.all([worker, page()]);
   performance.mark('answers prepared');
 };

@@ -18,11 +18,6 @@ const NOT_SAVED_ERROR = {
 
 type ApiContext = { base: URL; files: LazyFiles; store: DatacenterStore };
 
-/** The worker of Cost takes longer to load the engine than to price a small datacenter. The copy has its files. */
-const prepareInBackground = async (base: URL): Promise<void> => {
-  if (await makeOfflineCopy(base)) (await import('../../analysis/cost/start.ts')).playDesigns.prepare();
-};
-
 const holdPrivateWork = (store: DatacenterStore, writes: HeldWrites): void => {
   const check = () => store.getState().isPrivate && writes.holdAll();
   store.subscribe(check);
@@ -40,16 +35,15 @@ export const startApi = async (link: Link, { base, files, store }: ApiContext): 
   const api = await startHandlers({
     link: { ...link, startAgain },
     base,
-    readScenario: async (file) =>
-      (await import('../../replay/files/file-worker.ts')).askFiles({ type: 'check', file }),
+    readScenario: async (file) => (await import('../../replay/files/client.ts')).askFiles('check', [file]),
     openOther: openOtherWith(files),
     savedFile: async (...saved) => (await import('../../replay/files/to-saved-file.ts')).savedFile(...saved),
-    planCost: async (state) => (await import('../../analysis/cost/averages/start.ts')).costOfStored(state),
-    proveCauses: async (...args) => (await import('../../analysis/what-if/start.ts')).causesOfSaved(...args),
+    planCost: async (state) => (await import('../../analysis/cost/client.ts')).planCost(state),
+    proveCauses: async (...args) => (await import('../../analysis/what-if/client.ts')).causesOfSaved(...args),
     openApi: async () =>
       (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,
   });
   prepareAnswers(link, store).catch(() => {});
-  prepareInBackground(base).catch(() => {});
+  makeOfflineCopy(base).catch(() => {});
   return { ...api, fetch: persistAfterFirstAction(api.fetch, navigator.storage) };
 };

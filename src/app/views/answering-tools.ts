@@ -1,5 +1,5 @@
 /** Connects the facts of an import to its stored files, for Risks, Cost and the decision paper. */
-import { findQuestions } from '../../analysis/cost/start.ts';
+import { findQuestions } from '../../analysis/cost/client.ts';
 import type { AnsweringTools } from '../../api/client/use-answering.ts';
 import { changeDesign, type LazyFiles } from '../datacenters/lazy-files.ts';
 

@@ -8,17 +8,13 @@ import { CostView } from '../../features/cost/cost-view.tsx';
 import type { OpenDesign } from '../../features/cost/use-design-action.ts';
 import type { PlayAverages } from '../../features/cost/with-averages.tsx';
 import { YearsAhead } from '../../features/years/years-ahead.tsx';
-import { planCost } from '../../analysis/cost/averages/start.ts';
-import { jobOfDesign, playDesigns } from '../../analysis/cost/start.ts';
-import { playYears } from '../../analysis/years/start.ts';
+import { jobOfDesign, planCost, playDesigns } from '../../analysis/cost/client.ts';
+import { playYears } from '../../analysis/years/client.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { changeDesign, type LazyFiles } from '../datacenters/lazy-files.ts';
 import { answeringToolsOf } from './answering-tools.ts';
-
-// This file is loaded when its view is about to open, so a worker can already load the engine.
-playDesigns.prepare();
 
 const DesignFailure = lazyComponent(async () => (await import('./design-failure.tsx')).DesignFailure);
 

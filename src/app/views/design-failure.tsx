@@ -3,8 +3,8 @@ import { useQuery } from '@tanstack/react-query';
 import { FailureDialog } from '../../features/compare/failure-dialog.tsx';
 import type { ShownFailure } from '../../features/cost/cell-dialog.tsx';
 import { WatchedMap } from '../../features/map/watched-map.tsx';
-import { jobOfDesign } from '../../analysis/cost/start.ts';
-import { startWatching } from '../../analysis/risks/watch/start.ts';
+import { jobOfDesign } from '../../analysis/cost/client.ts';
+import { startWatching } from '../../analysis/risks/watch/client.ts';
 import { Part } from '../../ui/loading/part.tsx';
 
 export function DesignFailure({ job, design, result, ...shown }: ShownFailure) {

@@ -7,17 +7,13 @@ import type { FixCallbacks } from '../../features/risks/applying.tsx';
 import { RisksSection } from '../../features/risks/risks-section.tsx';
 import type { WatchedFailureProps } from '../../features/risks/use-watching.tsx';
 import { RisksView } from '../../features/risks/risks-view.tsx';
-import { playDesigns } from '../../analysis/cost/start.ts';
-import { requestPrices } from '../../analysis/cost/fix-prices/request.ts';
-import { findRisks } from '../../analysis/risks/start.ts';
+import { playDesigns, requestPrices } from '../../analysis/cost/client.ts';
+import { findRisks } from '../../analysis/risks/client.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { DialogPart } from '../../ui/loading/part.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { changeDesign, type LazyFiles } from '../datacenters/lazy-files.ts';
 import { answeringToolsOf } from './answering-tools.ts';
-
-// This file is loaded when its view is about to open, so a worker can already load the engine.
-findRisks.prepare();
 
 const WatchedFailure = lazyComponent(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 

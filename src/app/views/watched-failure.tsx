@@ -4,7 +4,7 @@ import { RemedyDialog } from '../../features/compare/remedy-dialog.tsx';
 import { SmallMap } from '../../features/map/small-map.tsx';
 import { WatchedMap } from '../../features/map/watched-map.tsx';
 import type { WatchedFailureProps } from '../../features/risks/use-watching.tsx';
-import { startWatching } from '../../analysis/risks/watch/start.ts';
+import { startWatching } from '../../analysis/risks/watch/client.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 

@@ -1,6 +1,6 @@
 /** Connects Why? to the worker that tests the causes of an outage. */
 import type { ComponentProps } from 'react';
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { WhyPane } from '../../features/why/why-pane.tsx';
 
 export const Why = (props: Omit<ComponentProps<typeof WhyPane>, 'start'>) => (

@@ -5,7 +5,7 @@ import type { ClusterOs } from '../versions/cluster-os.ts';
 import type { DesignName, DesignShape } from '../money/designs.ts';
 import type { FigureName } from '../money/money.ts';
 import type { Scenario } from '../scenario.ts';
-import type { Signal } from '../../lib/signal.ts';
+import type { Watch } from '../../lib/watch.ts';
 import type { SimMs } from '../units.ts';
 import type { FailureCase, CaseCell, FixCandidate, RisksJob } from '../risks/analysis.ts';
 import type { InventoryGap } from '../risks/gaps.ts';
@@ -263,8 +263,5 @@ export type DesignTable = {
   leftOut?: string[];
 };
 
-/** `onTable` gets the prices first, then the table so far. Resolves to null without machines, or if `signal` aborts. */
-export type PlayDesigns = (
-  job: RisksJob,
-  watch: { onTable: (table: DesignTable) => void; signal: Signal },
-) => Promise<DesignTable | null>;
+/** `onProgress` gets the prices first, then the table so far. Resolves to null without machines. */
+export type PlayDesigns = (job: RisksJob, watch: Watch<DesignTable>) => Promise<DesignTable | null>;

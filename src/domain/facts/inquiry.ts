@@ -1,5 +1,5 @@
 /** What Cost asks about an import: the facts for which another answer changes the recommendation or its price. */
-import type { Signal } from '../../lib/signal.ts';
+import type { Watch } from '../../lib/watch.ts';
 import type { ColumnKey, Requirements } from '../cost/recommend.ts';
 import type { RisksJob } from '../risks/analysis.ts';
 import type { Answer, Fact, FigureFact, KeptImport, OpenFact, OptionFact } from './fact.ts';
@@ -63,11 +63,8 @@ export type Inquiry = {
 export type InquiryJob = { job: RisksJob; requirements: Requirements; kept?: KeptImport | undefined };
 
 /**
- * Tries the answers in a worker: `findQuestions` in `analysis/cost/start.ts`. Call it once the first prices are shown,
+ * Tries the answers in a worker: `findQuestions` in `analysis/cost/client.ts`. Call it once the first prices are shown,
  * and again when the datacenter or the requirements change. `onProgress` gets a rising share from 0 to 1. Resolves to
- * null if the datacenter is no import or has no machines, or if `signal` aborts.
+ * null if the datacenter is no import or has no machines.
  */
-export type FindQuestions = (
-  asked: InquiryJob,
-  watch: { onProgress: (share: number) => void; signal: Signal },
-) => Promise<Inquiry | null>;
+export type FindQuestions = (asked: InquiryJob, watch?: Watch<number>) => Promise<Inquiry | null>;

@@ -10,7 +10,7 @@ import type { SavedHistory } from '../replay/comparison.ts';
 import type { Fault, FaultKind } from '../faults.ts';
 import type { HostId, SiteId, VmId } from '../ids.ts';
 import type { NamedFaultFields, TimedAction } from '../scenario.ts';
-import type { Signal } from '../../lib/signal.ts';
+import type { Watch } from '../../lib/watch.ts';
 import type { CopyLoss } from '../replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
@@ -263,13 +263,10 @@ export type Analysis = Survey & { cells: (CaseCell | null)[]; weakPoints: Risk[]
 export type RisksJob = { saved: SavedHistory & { state: { version: number } }; singlesOnly?: boolean };
 
 /**
- * Runs the analysis, and calls `onResult` repeatedly with the result so far. An abort through `signal` ends it at once
+ * Runs the analysis, and calls `onProgress` repeatedly with the result so far. An abort through `signal` ends it at once
  * with that result, or with null if there is none.
  */
-export type FindRisks = (
-  job: RisksJob,
-  watch: { onResult: (analysis: Analysis) => void; signal: Signal },
-) => Promise<Analysis | null>;
+export type FindRisks = (job: RisksJob, watch: Watch<Analysis>) => Promise<Analysis | null>;
 
 export const staysDown = ({ downtimeMs }: DownedItem): boolean => downtimeMs === null;
 

@@ -1,7 +1,7 @@
 /** What many years of ordinary failures do to a datacenter, per year. See docs/years.md. */
 import type { HourOrigin } from '../money/money.ts';
 import { RATE_NAMES } from '../money/rates.ts';
-import type { Signal } from '../../lib/signal.ts';
+import type { Watch } from '../../lib/watch.ts';
 import { DAY } from '../units.ts';
 
 export const YEAR_MS = 365 * DAY;
@@ -67,7 +67,4 @@ export type YearsJob = { state: { version: number }; years: number; seed?: strin
  * Plays the years, and calls `onProgress` with the forecast so far. An abort through `signal` ends it with that
  * forecast, or with null if no year is finished.
  */
-export type PlayYears = (
-  job: YearsJob,
-  watch: { onProgress: (forecast: YearsForecast) => void; signal: Signal },
-) => Promise<YearsForecast | null>;
+export type PlayYears = (job: YearsJob, watch: Watch<YearsForecast>) => Promise<YearsForecast | null>;

@@ -1,7 +1,7 @@
 import { act, renderHook, waitFor } from '@testing-library/react';
 import { IDBObjectStore } from 'fake-indexeddb';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { answer } from '../../import/assessment/answer.ts';
+import { answer } from '../../import/assessment/tasks.ts';
 import { saveQuestion } from '../../import/assessment/saved-question.ts';
 import type { AssessmentQuestion } from '../../import/assessment/question.ts';
 import { SAMPLE_TABLE } from '../../import/assessment/sample.ts';

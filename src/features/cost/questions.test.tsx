@@ -1,7 +1,7 @@
 /** Cost's questions, with the real designs of an import. The search for questions has its own tests. */
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { playDesigns } from '../../analysis/cost/start.ts';
+import { playDesigns } from '../../analysis/cost/client.ts';
 import { savedOf } from '../../analysis/risks/job.ts';
 import type { ApiFetch } from '../../api/client/call.ts';
 import { ClientProvider } from '../../api/client/client.tsx';
@@ -75,7 +75,7 @@ const opened = async (first: Inquiry, giveAnswers: GiveAnswers) => {
   const apiFetch: ApiFetch = async (path, init) =>
     path.includes('state=with') ? Response.json(saved()) : console.apiFetch(path, init);
   let search = Promise.withResolvers<Inquiry>();
-  const find: FindQuestions = (_, { onProgress }) => (onProgress(0.25), search.promise);
+  const find: FindQuestions = (_, watch) => (watch!.onProgress!(0.25), search.promise);
   /** Ends the search in progress. */
   const found = async (inquiry: Inquiry) => {
     expect(await screen.findByRole('progressbar', { name: 'Answers tried' })).toHaveProperty('value', 25);
@@ -98,7 +98,7 @@ const opened = async (first: Inquiry, giveAnswers: GiveAnswers) => {
       <CostView
         {...{ ...unused, playDesigns, giveAnswers }}
         findQuestions={find}
-        playAverages={() => Promise.resolve(null)}
+        playAverages={() => Promise.resolve({ plan: null, amounts: [] })}
         openDesign={() => Promise.resolve()}
       />
     </ClientProvider>,

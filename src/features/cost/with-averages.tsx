@@ -3,7 +3,7 @@
  * while a section shows them.
  */
 import { useQuery } from '@tanstack/react-query';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useClient } from '../../api/client/client.tsx';
 import { fetchJob, designKeyOf } from '../../api/client/use-designs.ts';
 import { planningProgressText, type PlanText } from '../../domain/money/plan-text.ts';
@@ -12,7 +12,9 @@ import type { CostAnswer, PlanProgress, PlanWatch } from '../../domain/money/pla
 import type { DesignSource } from '../../domain/cost/table.ts';
 import { MINUTE } from '../../domain/units.ts';
 import type { RisksJob } from '../../domain/risks/analysis.ts';
+import { Audience } from '../../lib/browser/audience.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
+import { Button } from '../../ui/controls/button.tsx';
 import { ProgressBar } from '../../ui/controls/progress-bar.tsx';
 
 /**
@@ -23,7 +25,7 @@ export type PlayAverages = (
   job: RisksJob,
   source: DesignSource | undefined,
   watch: PlanWatch,
-) => Promise<CostAnswer | null>;
+) => Promise<CostAnswer>;
 
 type WithAveragesProps = {
   play: PlayAverages;
@@ -31,19 +33,34 @@ type WithAveragesProps = {
   children: (plan: CostPlan & PlanText) => ReactNode;
 };
 
+const audience = new Audience();
+
 function AveragesQuery({ play, source, design, children }: WithAveragesProps & { design: string }) {
   const { apiFetch, view, scope } = useClient();
   const [progress, setProgress] = useState<PlanProgress>();
   const onProgress = (next: PlanProgress) => setProgress((last) => ({ ...last, ...next }));
-  const { data, error } = useQuery({
+  useEffect(() => audience.join(), []);
+  const { whenSeen } = audience;
+  const { data, error, refetch } = useQuery({
     queryKey: [scope, 'costPlan', design, source],
     queryFn: async ({ signal }) =>
-      play(await fetchJob({ apiFetch, view }, signal), source, { onProgress, signal, isAlone: true }),
+      play(await fetchJob({ apiFetch, view }, signal), source, {
+        onProgress,
+        signal,
+        whenSeen,
+        isAlone: true,
+      }),
     staleTime: 'static',
     // Keeps the result cached, because the section may be opened again.
     gcTime: 5 * MINUTE,
   });
-  if (error) return <p role="alert">The averages could not be calculated. {error.message}</p>;
+  if (error)
+    return (
+      <p role="alert">
+        The averages could not be calculated. {error.message}{' '}
+        <Button onClick={() => void refetch()}>Try again</Button>
+      </p>
+    );
   const plan = data ? data.plan : progress?.estimate;
   return (
     <>

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { useOpening, type OpenOther } from '../../api/client/opening.ts';
 import { focusBadFigure } from '../../components/facts/answer-fields.tsx';
-import type { ImportAnswer } from '../../import/inventory/answer.ts';
+import type { ImportAnswer } from '../../import/inventory/tasks.ts';
 import type { ImportInput } from '../../import/inventory/review.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';

@@ -1,6 +1,6 @@
 /** Holds the files and choices of an import, and the result for them. Files are parsed again only when they change. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { ImportAnswer, ImportQuestion } from '../../import/inventory/answer.ts';
+import type { ImportAnswer, ImportQuestion } from '../../import/inventory/tasks.ts';
 import type { InventorySource } from '../../import/inventory/inventory.ts';
 import { SUGGESTED, type ImportChoices, type ImportInput } from '../../import/inventory/review.ts';
 

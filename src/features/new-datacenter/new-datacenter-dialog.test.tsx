@@ -1,7 +1,7 @@
 import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
 import { withChange, FIRST_VALUES } from '../../domain/new-datacenter/values.ts';
 import { readFormText } from '../../scenario/forms/form-file.ts';

@@ -13,6 +13,7 @@ import { csvOf } from '../../ui/grid/spreadsheet-text.ts';
 import { openConsole } from '../faults/testing/console.tsx';
 import type { FixCallbacks } from './applying.tsx';
 import { riskListOf } from './csv.ts';
+import type { Watch } from '../../lib/watch.ts';
 import { RisksView } from './risks-view.tsx';
 
 afterEach(cleanup);
@@ -113,19 +114,23 @@ it('given hosts that each leave other machines down, then the names are those of
   );
 });
 
-it('given a run that continues in another view, when it is canceled, then its cells stay until they are outdated', async () => {
+it('given a run that has paused in another view, when it is canceled, then its cells stay until they are outdated', async () => {
   const cells = ANALYSIS.cells.map((cell, place) => (place === 0 ? cell : null));
   const begun: Analysis = { ...ANALYSIS, cells, weakPoints: [], isComplete: false };
-  let runs = 0;
-  const { showView, engine, show } = opened((_, { onResult, signal }) => {
+  let [runs, watch]: [number, Watch<Analysis>] = [0, {}];
+  const { showView, engine, show } = opened((_, given) => {
+    const { onProgress, signal } = (watch = given);
     runs += 1;
-    onResult(begun);
-    return new Promise((resolve) => signal.addEventListener('abort', () => resolve(begun)));
+    onProgress!(begun);
+    return new Promise((resolve) => signal!.addEventListener('abort', () => resolve(begun)));
   });
   const { unmount } = showView();
   await screen.findByRole('button', { name: /^One host fails Playing… 1 of 3 played/ });
+  const seen = await watch.whenSeen!();
   unmount();
+  await expect.poll(() => seen.aborted).toBe(true);
   showView();
+  expect((await watch.whenSeen!()).aborted).toBe(false);
   fireEvent.click(await screen.findByRole('button', { name: 'More' }));
   fireEvent.click(await screen.findByRole('menuitem', { name: 'Cancel' }));
   await screen.findByRole('heading', { name: /^The loss of 1 of 3\shosts has been played/ });

@@ -1,6 +1,6 @@
 /**
- * Runs the analysis of the window's datacenter, and caches it per store, so that it continues while the user is in
- * another view.
+ * Runs the analysis of the window's datacenter, and caches it per store, so that it survives a visit to
+ * another view. It pauses meanwhile.
  */
 import { FIGURES_COMMAND, TARGETS_COMMAND } from '../../domain/money/figure-commands.ts';
 import { useEffect, useEffectEvent } from 'react';
@@ -14,6 +14,7 @@ import { figuresOfRisks } from '../../domain/money/figures.ts';
 import type { OwnMoney } from '../../domain/money/money.ts';
 import type { Analysis, FindRisks, RisksJob } from '../../domain/risks/analysis.ts';
 import type { ClusterMembers } from '../../domain/risks/page/rows.ts';
+import { Audience } from '../../lib/browser/audience.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import type { DatacenterState, DatacenterStore } from '../../store/datacenter-store.ts';
 import { useDatacenter, useStore } from '../../store/hooks.tsx';
@@ -42,6 +43,8 @@ const SHOW_EVERY_MS = 250;
  * user who is only passing through.
  */
 const isSmall = ({ tables }: DatacenterState): boolean => tables.hosts.size <= 24 && tables.vms.size <= 1_000;
+
+const audience = new Audience();
 
 const runs = new WeakMap<DatacenterStore, StoreApi<CachedAnalysis | null>>();
 
@@ -105,7 +108,7 @@ const analyze = async (store: DatacenterStore, find: FindRisks, fetchJob: () => 
       timer = undefined;
       show({ result: { job, analysis: latest } });
     };
-    const onResult = (analysis: Analysis) => {
+    const onProgress = (analysis: Analysis) => {
       latest = analysis;
       // The first tile does not wait for the timer.
       if (!hasHosts && hasPlayedHosts(analysis)) {
@@ -114,7 +117,7 @@ const analyze = async (store: DatacenterStore, find: FindRisks, fetchJob: () => 
       }
       timer ??= setTimeout(showLatest, SHOW_EVERY_MS);
     };
-    const analysis = await find(job, { onResult, signal: running.signal });
+    const analysis = await find(job, { onProgress, whenSeen: audience.whenSeen, signal: running.signal });
     show({ running: null, result: analysis && { job, analysis } });
   } catch (error) {
     show({ running: null, result: null, error: (error as Error).message });
@@ -152,6 +155,7 @@ export const useAnalysis = (find: FindRisks) => {
     // The view and the Report above it may both try to start the analysis.
     if (runOf(store).getState()?.datacenter !== datacenter) start();
   });
+  useEffect(() => audience.join(), []);
   const isMissing = run === null && !isRedacted && datacenter !== undefined && startsUnasked;
   useEffect(() => {
     if (isMissing) startFirst();

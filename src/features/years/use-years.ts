@@ -1,4 +1,6 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
 import { call } from '../../api/client/call.ts';
 import { useClient } from '../../api/client/client.tsx';
 import {
@@ -7,6 +9,7 @@ import {
   type PlayYears,
   type YearsJob,
 } from '../../domain/years/forecast.ts';
+import { Audience } from '../../lib/browser/audience.ts';
 
 /**
  * `outlook` is the forecast from the years simulated so far. `asOf` identifies the state of the datacenter that they
@@ -22,23 +25,38 @@ export type YearsRun = {
 /** Throttles updates, because figures that change more often cannot be read. */
 const SHOW_EVERY_MS = 250;
 
-/** Caches the last result for each `PlayYears` function, so that the result survives a switch to another view. */
-const cache = new WeakMap<PlayYears, YearsRun>();
+type CachedRun = { run: YearsRun | null; running: AbortController | null };
 
-/** Simulates years of failures for the window's datacenter. Closing the section cancels the run. */
+/** Holds the last run for each `PlayYears` function, so that it survives a switch to another view. */
+const cache = new WeakMap<PlayYears, StoreApi<CachedRun>>();
+
+const cacheOf = (play: PlayYears): StoreApi<CachedRun> =>
+  cache.get(play) ??
+  cache
+    .set(
+      play,
+      createStore<CachedRun>(() => ({ run: null, running: null })),
+    )
+    .get(play)!;
+
+const audience = new Audience();
+
+/** Simulates years of failures for the window's datacenter. The run pauses while its section is not shown. */
 export const useYears = (play: PlayYears, asOf: string) => {
   const { apiFetch, view } = useClient();
-  const [run, setRun] = useState(cache.get(play) ?? null);
-  const running = useRef<AbortController>(null);
-  const cancel = () => running.current?.abort();
-  useEffect(() => () => running.current?.abort(), [asOf]);
+  const cached = cacheOf(play);
+  const { run, running } = useStore(cached);
+  const isOutdated = run?.asOf !== asOf;
+  useEffect(() => (isOutdated ? running?.abort() : audience.join()), [isOutdated, running]);
 
   const start = async () => {
-    const { signal } = (running.current = new AbortController());
-    const show = (forecast: YearsForecast | null, isRunning: boolean, error: string | null = null) => {
-      if (!isRunning) cache.set(play, { asOf, outlook: forecast, isRunning, error });
-      setRun({ asOf, outlook: forecast, isRunning, error });
-    };
+    const started = new AbortController();
+    const { signal } = started;
+    const show = (forecast: YearsForecast | null, isRunning: boolean, error: string | null = null) =>
+      cached.setState({
+        run: { asOf, outlook: forecast, isRunning, error },
+        running: isRunning ? started : null,
+      });
     let shownAt = -Infinity;
     const onProgress = (forecast: YearsForecast) => {
       if (performance.now() - shownAt < SHOW_EVERY_MS) return;
@@ -50,12 +68,15 @@ export const useYears = (play: PlayYears, asOf: string) => {
       const saved = await call(apiFetch, 'savedDatacenter', { query: { state: 'with' }, view, signal });
       // The cast is needed because the API contract types a saved datacenter only as an object.
       show(
-        await play({ state: saved.state as YearsJob['state'], years: DEFAULT_YEARS }, { onProgress, signal }),
+        await play(
+          { state: saved.state as YearsJob['state'], years: DEFAULT_YEARS },
+          { onProgress, signal, whenSeen: audience.whenSeen },
+        ),
         false,
       );
     } catch (error) {
       show(null, false, signal.aborted ? null : (error as Error).message);
     }
   };
-  return { run, start: () => void start(), cancel };
+  return { run, start: () => void start(), cancel: () => running?.abort() };
 };

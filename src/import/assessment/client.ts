@@ -1,7 +1,7 @@
-/** Sends an assessment request to a web worker. */
-import { askingOnce } from '../../lib/workers/ask-once.ts';
+/** Assesses a table in the pool, because a large one takes seconds. */
+import { asking } from '../../lib/workers/shared-pool.ts';
+import type { AssessmentQuestion } from './question.ts';
+import type { assessmentTasks } from './tasks.ts';
 
-export const requestAssessment = askingOnce({
-  newWorker: () => new Worker(new URL('./assessment.worker.ts', import.meta.url), { type: 'module' }),
-  inThePage: () => import('./answer.ts'),
-});
+export const requestAssessment = (question: AssessmentQuestion, signal?: AbortSignal) =>
+  asking<typeof assessmentTasks>('assessment')('answer', [question], { signal });

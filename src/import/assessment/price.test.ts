@@ -5,7 +5,7 @@ import { DEFAULT_HOSTS, type HostChoice } from '../../domain/assessment/clusters
 import { assessedPriceText } from '../../domain/assessment/price.ts';
 import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
-import { answer } from './answer.ts';
+import { answer } from './tasks.ts';
 import type { AssessmentFindings, AssessmentQuestion } from './question.ts';
 import { SAMPLE_TABLE } from './sample.ts';
 

@@ -1,7 +1,6 @@
-/** Sends an import request to a web worker. */
-import { askingOnce } from '../../lib/workers/ask-once.ts';
+/** Reads and converts inventories in the pool, because a large workbook takes seconds. */
+import { asking } from '../../lib/workers/shared-pool.ts';
+import type { ImportQuestion, inventoryTasks } from './tasks.ts';
 
-export const requestImport = askingOnce({
-  newWorker: () => new Worker(new URL('./import.worker.ts', import.meta.url), { type: 'module' }),
-  inThePage: () => import('./answer.ts'),
-});
+export const requestImport = (question: ImportQuestion, signal?: AbortSignal) =>
+  asking<typeof inventoryTasks>('inventory')('answer', [question], { signal });

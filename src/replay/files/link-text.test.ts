@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createEngine } from '../../engine/engine.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
 import { save } from '../timeline/saved.ts';
-import { answer } from './answer.ts';
+import { askFiles } from './client.ts';
 import { writeBytes } from './file-bytes.ts';
 import { isLink } from './link-start.ts';
 import { contentOfLink, linkText, MAX_LINK_LENGTH } from './link-text.ts';
@@ -26,7 +26,7 @@ const lived = () => {
 describe('a datacenter in a link', () => {
   it('given a time to replay from, then it is accepted only inside the history', async () => {
     const hash = await linkText(await writeBytes(savedFile(scenario, lived())));
-    const readFrom = (time: string) => answer({ type: 'link', hash: `${hash}&replay=${time}` });
+    const readFrom = (time: string) => askFiles('readLink', [`${hash}&replay=${time}`]);
     expect(await readFrom('9000')).toMatchObject({ ok: true, replayFrom: 9_000 });
     for (const time of ['60001', '-1', '1.5', '', 'soon'])
       expect(await readFrom(time)).toMatchObject({ ok: false, problems: [{ field: 'replay' }] });
@@ -65,9 +65,9 @@ describe('a datacenter in a link', () => {
   ])('given a link that %s, when it is read, then it is the same', async (_, change) => {
     const past = lived();
     const hash = (await linkText(await writeBytes(savedFile(scenario, past))))!;
-    expect(await answer({ type: 'link', hash: change(hash) })).toEqual({ ok: true, scenario, past });
+    expect(await askFiles('readLink', [change(hash)])).toEqual({ ok: true, scenario, past });
     const replay = change(`${hash}&replay=9000`);
-    expect(await answer({ type: 'link', hash: replay })).toEqual({
+    expect(await askFiles('readLink', [replay])).toEqual({
       ok: true,
       scenario,
       past,

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runLab, smallCase } from '../../cli/testing/outside.ts';
-import { answer } from '../../replay/files/answer.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import { openStory } from '../../learn/story/open.ts';
 import { fileOf } from '../../learn/story/testing/files.ts';
 import { readFormText } from '../forms/form-file.ts';
@@ -68,12 +68,12 @@ describe('a datacenter file typed by hand', () => {
 
   it('when it is opened or dropped, then it reads like the clean file, but the API refuses its values', async () => {
     const text = typed(smallCase());
-    expect(await answer({ type: 'read', bytes: new Blob([text]) })).toEqual({
+    expect(await askFiles('read', [new Blob([text])])).toEqual({
       ...parseScenario(smallCase()),
       ok: true,
       past: null,
     });
-    expect(await answer({ type: 'check', file: jsonOf(text) })).toMatchObject({ ok: false });
+    expect(await askFiles('check', [jsonOf(text)])).toMatchObject({ ok: false });
   });
 
   it('when it is run from the command line, then the trace is that of the clean file', () => {

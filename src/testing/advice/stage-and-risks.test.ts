@@ -7,7 +7,7 @@ import { consoleOf } from '../../view-models/testing/datacenter.ts';
 import { faultsFor, audienceRequestsOf } from '../../features/present/requests.ts';
 import { savedAtStart } from '../../analysis/risks/job.ts';
 import { analyze } from '../../analysis/risks/testing/analyze.ts';
-import { answer } from '../../analysis/risks/worst/answer.ts';
+import { worstPartsOf } from '../../analysis/risks/worst-parts.ts';
 import { nameOfIn } from '../../store/name-of.ts';
 import { membersOf } from '../../components/risk-tiles/members.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
@@ -25,7 +25,7 @@ it.each(['reference', 'four-in-two-sites'] as const)(
     for (const request of requests) {
       const { kind } = request.asked!();
       const { subject } = analysis.cases[risks.find((it) => it.kind === kind)!.place!];
-      for (const fault of faultsFor(request, await answer({ saved, ...request.asked!() })))
+      for (const fault of faultsFor(request, worstPartsOf({ saved, ...request.asked!() })))
         expect(subject).toContain(nameOfIn(state.tables)(Object.values(fault)[1] as never));
     }
   },

@@ -17,7 +17,7 @@ import { renamedTexts, renamer } from '../../lib/format/renamer.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { Saved, SavedAction } from '../../protocol/saved.ts';
 import { runCase } from '../../replay/conditions/run-case.ts';
-import { answer } from '../../replay/files/answer.ts';
+import { askFiles } from '../../replay/files/client.ts';
 import { replacerWith } from '../../replay/files/neutral/fields.ts';
 import { NeutralNames } from '../../replay/files/neutral/names.ts';
 import { renamedDesign } from '../../replay/files/neutral/renamed-design.ts';
@@ -140,12 +140,12 @@ describe('a datacenter with neutral names', () => {
       const shown = JSON.stringify(renamedTexts(past.state, renamer([...names, ...others])));
       expect.soft(shown.match(new RegExp(`(${MARK.source})[^"]*`, 'gi')), seed).toBeNull();
 
-      const read = await answer({ type: 'read', bytes: file });
+      const read = await askFiles('read', [file]);
       if (!('past' in read)) throw new Error(`${seed}: ${JSON.stringify(read)}`);
       expect.soft(hasEnteredMoney(read), seed).toBe(false);
       expect(read.past!.branches!.map(({ name }) => name)).toEqual(['Branch 1', 'Branch 2']);
       const { branches: _, ...current } = read.past!;
-      expect.soft(await answer({ type: 'link', hash: hash! }), seed).toEqual({
+      expect.soft(await askFiles('readLink', [hash!]), seed).toEqual({
         ...read,
         past: { ...current, state: null },
       });

@@ -21,7 +21,7 @@ import { currentProblems } from '../../view-models/problems/problems.ts';
 import { heartbeatText } from '../../features/virtual-machines/details/guest-heartbeat.ts';
 import type { Answer } from '../../protocol/queries.ts';
 import { readState } from '../../protocol/saved.ts';
-import { costOfStored } from '../../analysis/cost/averages/start.ts';
+import { planCost } from '../../analysis/cost/client.ts';
 import { applyFrames, createDatacenterStore, type DatacenterState } from '../../store/datacenter-store.ts';
 import { freeMemory } from '../../store/selectors/hosts/host-memory.ts';
 import { hostRowsIn } from '../../store/selectors/hosts/host-rows.ts';
@@ -257,7 +257,7 @@ describe('given a host that lost power in a drill', () => {
     const { api, plain, isRedacted } = await opened();
     const { value: saved } = (await plain.query('saved', { withState: true })) as { value: Answer<'saved'> };
     readState(saved);
-    expect(await api.json('GET /cost/plan')).toEqual(await costOfStored(saved.past.state!));
+    expect(await api.json('GET /cost/plan')).toEqual(await planCost(saved.past.state!));
     expect(JSON.stringify(await isRedacted.query('repairedState', {}))).not.toMatch(
       /nodePowerLoss|injectFault|faultInjected/,
     );

@@ -12,7 +12,7 @@ import { IncidentLine } from '../../features/outages/incident-line.tsx';
 import { Figures } from '../../features/overview/figures.tsx';
 import { useCaption } from '../../features/present/use-caption.ts';
 import { LIVE } from '../../protocol/frames.ts';
-import { startWhatIf } from '../../analysis/what-if/start.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
 import { DatacenterProvider } from '../../store/hooks.tsx';
 import type { Play } from '../actions/gestures.ts';
 

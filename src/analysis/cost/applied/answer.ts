@@ -2,14 +2,11 @@
  * Applies a fix to a datacenter, and scales the user's price quote with the hardware. Otherwise the fix would appear to
  * be free.
  */
-import type { Answers, KeptImport } from '../../../domain/facts/fact.ts';
 import { isTried, type FixCandidate } from '../../../domain/risks/analysis.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
 import { engineOn } from '../../../engine/wiring/core.ts';
 import { lazyEngineParts } from '../../../engine/wiring/lazy-rules.ts';
 import { wiring } from '../../../engine/wiring/wiring.ts';
 import { appliedWorld } from '../../risks/applied/answer.ts';
-import { reimported } from '../../risks/applied/reimported.ts';
 import { importedIn } from '../../risks/imported.ts';
 import { Variants } from '../../risks/variants.ts';
 import type { History } from '../../what-if/history.ts';
@@ -28,16 +25,7 @@ export const appliedWithQuote: typeof appliedWorld = (history, fixCandidate) => 
   };
 };
 
-/** A fix to apply, a new import of the datacenter's files, or answers to its facts. */
-export type ChangeOfDesign =
-  | { trial: FixCandidate }
-  | { imported: Scenario }
-  | { answers: Answers; kept?: KeptImport | undefined };
-
-export const answer = async ({ history, ...change }: { history: History } & ChangeOfDesign) => {
-  if ('imported' in change) return reimported(history, change.imported);
-  if ('answers' in change)
-    return (await import('../facts/answered.ts')).withAnswers(history, change.answers, change.kept);
-  const result = appliedWithQuote(history, change.trial);
+export const applyFix = (history: History, fixCandidate: FixCandidate) => {
+  const result = appliedWithQuote(history, fixCandidate);
   return 'reason' in result ? result : { ...result.made, leftOut: [] };
 };

@@ -7,7 +7,7 @@ import { IS_THOROUGH, sampleSize } from '../../../testing/sample-size.ts';
 import { productDatacenter } from '../../../testing/datacenters/product-datacenters.ts';
 import { atRest } from '../../years/at-rest.ts';
 import { playYear } from '../../years/play-year.ts';
-import { settingOf } from '../../years/serve.ts';
+import { settingOf } from '../../years/tasks.ts';
 import { Tally } from '../../years/tally.ts';
 import { planIn } from './plan.ts';
 

@@ -26,7 +26,7 @@ import { restoreEngine } from '../../../engine/engine.ts';
 import { copy } from '../../../engine/kernel/copy.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { atRest, availableVmsIn } from '../../years/at-rest.ts';
-import { settingOf } from '../../years/serve.ts';
+import { settingOf } from '../../years/tasks.ts';
 import type { Baseline } from '../baseline.ts';
 import { billAsNew, listPriceShareIn } from '../bill/bills.ts';
 import { totalOutage, unplayedOf, type ImpactBasis, type FailurePlay } from './impacts.ts';

@@ -10,7 +10,7 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import { savedAtStart } from '../../risks/job.ts';
 import { openForAnalysis } from '../../risks/open.ts';
 import { designOf, withApplied } from '../../risks/testing/inventories.ts';
-import { findQuestions } from '../start.ts';
+import { findQuestions } from '../client.ts';
 import {
   askedAbout,
   askedKeys,

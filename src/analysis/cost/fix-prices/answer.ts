@@ -33,5 +33,3 @@ export const pricesOf = ({ job, trials, alreadyOwned }: PriceRequest): Prices =>
     return { currency, years, price: after - before, caveats: notPricedIn(fixCandidate.changes) };
   });
 };
-
-export const answer = (question: PriceRequest) => Promise.resolve(pricesOf(question));

@@ -3,20 +3,14 @@ import type { Scenario } from '../../../domain/scenario.ts';
 import type { Analysis, RisksJob } from '../../../domain/risks/analysis.ts';
 import { AnalysisAgenda } from '../agenda.ts';
 import { savedAtStart } from '../job.ts';
-import { serveRisks } from '../serve.ts';
+import { createRiskTasks } from '../tasks.ts';
 import { openForCases } from '../open.ts';
 import { surveyOf } from '../survey.ts';
 
 export const analyze = (job: RisksJob): Analysis => {
-  const serve = serveRisks();
-  const first = serve(job);
-  if (!('survey' in first)) throw new Error(JSON.stringify(first));
-  const agenda = new AnalysisAgenda(first.survey);
-  for (let question = agenda.next(); question; question = agenda.next()) {
-    const answer = serve(question);
-    if (!('place' in answer)) throw new Error(JSON.stringify(answer));
-    agenda.add(answer);
-  }
+  const { open, answer } = createRiskTasks();
+  const agenda = new AnalysisAgenda(open(job));
+  for (let question = agenda.next(); question; question = agenda.next()) agenda.add(answer(question));
   return agenda.analysis(true);
 };
 

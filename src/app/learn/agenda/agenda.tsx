@@ -2,7 +2,7 @@
 import { attemptsAt, lessonStateIn, type Agenda } from '../../../domain/learn/agenda.ts';
 import { isPrivateDrill } from '../../../domain/import/real-names.ts';
 import { AgendaPage } from '../../../features/learn/agenda/agenda-page.tsx';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import { exportData } from '../../../ui/export/export-data.ts';
 import { PlatformNote } from '../../sharing/platform-note.tsx';
 import { useIsReported } from '../../sharing/reporting.ts';
@@ -28,9 +28,9 @@ export function LearnerAgenda({ agenda, own }: LearnerAgendaProps) {
     const about = agenda.title || 'Agenda';
     const exportRequest = {
       isReal: rows.some(({ file }) => isPrivateDrill(file)),
-      real: async () => resultExportContent((await askTrainer('writeHandIn', work)).file, about),
+      real: async () => resultExportContent((await askTrainer('writeHandIn', [work])).file, about),
       neutral: async () => {
-        const { file, names } = await askTrainer('writeHandIn', work, true);
+        const { file, names } = await askTrainer('writeHandIn', [work, true]);
         return { ...resultExportContent(file, about), names };
       },
     };

@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { useCallback } from 'react';
 import { LearnerDialog } from '../../../features/learn/agenda/learner-dialog.tsx';
 import type { ReadAgenda } from '../../../learn/trainer/agenda-file.ts';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { FormProblem } from '../../../ui/controls/form-row.tsx';
 import type { IncomingSource } from '../../datacenters/datacenter-files.ts';
@@ -55,7 +55,7 @@ function Confirm({
 
 export function IncomingAgenda({ from, onLearn, onClose }: IncomingAgendaProps) {
   const read = useRead(
-    useCallback(() => askTrainer('readAgenda', from.type === 'link' ? from.hash : from.bytes), [from]),
+    useCallback(() => askTrainer('readAgenda', [from.type === 'link' ? from.hash : from.bytes]), [from]),
   );
   const isLoaded = useAgenda() !== undefined;
   if (read === null || !isLoaded) return <ReadingDialog from={from} onClose={onClose} />;

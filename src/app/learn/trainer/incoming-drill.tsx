@@ -4,7 +4,7 @@ import { useOpening } from '../../../api/client/opening.ts';
 import type { Drill } from '../../../domain/learn/drill.ts';
 import { Prose } from '../../../features/learn/prose.tsx';
 import { DRILL_NOT_STORED } from '../../../features/learn/trainer/not-stored.ts';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/layout/dialog.tsx';
 import { FormProblem } from '../../../ui/controls/form-row.tsx';
@@ -18,7 +18,7 @@ type IncomingDrillProps = { exercises: Exercises; from: IncomingSource; onClose:
 
 export function IncomingDrill({ exercises, from, onClose }: IncomingDrillProps) {
   const read = useRead(
-    useCallback(() => askTrainer('readDrill', from.type === 'link' ? from.hash : from.bytes), [from]),
+    useCallback(() => askTrainer('readDrill', [from.type === 'link' ? from.hash : from.bytes]), [from]),
   );
   if (read === null) return <ReadingDialog from={from} onClose={onClose} />;
   if (!read.ok) return <RefusedDialog from={from} problems={read.problems} onClose={onClose} />;

@@ -17,7 +17,7 @@ import { drillSessionOfResult } from '../../../domain/learn/drill-session.ts';
 import { isPrivateDrill } from '../../../domain/import/real-names.ts';
 import { loadAdvice } from '../../../lib/browser/load-advice.ts';
 import type { CheckProgress, ResultsService } from '../../../features/learn/trainer/use-results.ts';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import type { FileEntry } from '../../../replay/files/file-store.ts';
 import { compareTexts } from '../../../ui/text/natural-order.ts';
 import type { StartResult, Exercises } from '../exercises.ts';
@@ -66,11 +66,10 @@ const checkToStore = (one: Unchecked, fresh: ResultCheck): ResultCheck => {
 
 const checkAndSave = async (unchecked: readonly Unchecked[]): Promise<void> => {
   if (unchecked.length === 0) return;
-  const checks = await askTrainer(
-    'checkResults',
+  const checks = await askTrainer('checkResults', [
     unchecked.map(({ result }) => result),
     await drillFilesFor(unchecked),
-  );
+  ]);
   for (const [index, one] of unchecked.entries()) {
     const { fileName, result } = one;
     const checked = { fileName, result, check: checkToStore(one, checks[index]) };
@@ -99,7 +98,7 @@ const handInKey = (handIn: HandIn): string => JSON.stringify([learnerKey(handIn)
 
 /** Saves the drills among the files, and returns what the other files add to the grid. */
 const sortOut = async (files: readonly File[]): Promise<{ intake: ResultIntake; news: NewContent[] }> => {
-  const received = files.length === 0 ? [] : await askTrainer('receive', files);
+  const received = files.length === 0 ? [] : await askTrainer('receive', [files]);
   const keys = new Set([
     ...(await results.list()).map(({ result }) => resultKey(result)),
     ...(await handIns.list()).map(handInKey),
@@ -189,7 +188,7 @@ export const openResult = async (
       ok: false,
       message: `The drill could not be loaded. ${loadAdvice()}`,
     };
-  const drill = await askTrainer('drillOfResult', result, files);
+  const drill = await askTrainer('drillOfResult', [result, files]);
   if (drill === null)
     return { ok: false, message: 'This browser no longer has the drill. Add the file of the drill.' };
   return exercises.begin(drillSessionOfResult(drill, result), keep);

@@ -3,7 +3,7 @@ import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { DrillResult } from '../../../domain/learn/result.ts';
 import { isPrivate } from '../../../domain/import/real-names.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
 import { exportData } from '../../../ui/export/export-data.ts';
 import type { LazyFiles } from '../../datacenters/lazy-files.ts';
@@ -17,7 +17,7 @@ const asFile = (result: DrillResult) => resultExportContent(result, result.drill
 
 const neutralFile = async (original: DrillResult) => {
   const kept = (await savedDrills.list()).find(({ identity }) => identity === original.drill.identity);
-  const { result, names } = await askTrainer('neutralResult', original, kept?.file ?? null);
+  const { result, names } = await askTrainer('neutralResult', [original, kept?.file ?? null]);
   return { ...asFile(result), names };
 };
 
@@ -29,16 +29,18 @@ export function SaveResult({ files }: { files: LazyFiles }) {
   const isReported = useIsReported();
   const save = async ({ identity, title, turn, debrief }: ShownDrill, learner: string) => {
     const { scenario } = valueOrThrow(await link.ask('saved', { withState: false }));
-    const result = await askTrainer('writeResult', {
-      learner,
-      learnerId: chosenAgenda()?.learnerId ?? browserLearnerId(),
-      savedAt: new Date().toISOString(),
-      drill: { identity, title },
-      score: debrief!.verdict.score,
-      attempts: turn + 1,
-      attempt: debrief!.attempt,
-      scenario,
-    });
+    const result = await askTrainer('writeResult', [
+      {
+        learner,
+        learnerId: chosenAgenda()?.learnerId ?? browserLearnerId(),
+        savedAt: new Date().toISOString(),
+        drill: { identity, title },
+        score: debrief!.verdict.score,
+        attempts: turn + 1,
+        attempt: debrief!.attempt,
+        scenario,
+      },
+    ]);
     const exportRequest = {
       isReal: isPrivate(scenario),
       real: () => asFile(result),

@@ -7,7 +7,7 @@ import { formatCount } from '../../../lib/format/format.ts';
 import { writeBytes } from '../../../replay/files/file-bytes.ts';
 import { AGENDA_START, DRILL_START } from '../../../replay/files/link-start.ts';
 import { linkText, MAX_LINK_LENGTH } from '../../../replay/files/link-text.ts';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { CopyExportButton } from '../../../ui/export/copy-export-button.tsx';
 import { useExportData } from '../../../ui/export/use-export-data.ts';
@@ -54,7 +54,7 @@ const FORMS = {
 };
 
 const neutralLink = async (kind: Kind, original: object) => {
-  const { file, names } = await askTrainer(KINDS[kind].neutralJob, original);
+  const { file, names } = await askTrainer(KINDS[kind].neutralJob, [original]);
   const text = await linkOf(kind, file);
   return { ...(text === null ? { ...asFile(kind, file), warning: aboutLink(kind, null) } : { text }), names };
 };
@@ -80,7 +80,7 @@ function Send({ kind, file, isReal }: { kind: Kind; file: object; isReal: boolea
       isReal,
       real: () => FORMS[form](kind, file),
       neutral: async () => {
-        const neutral = await askTrainer(KINDS[kind].neutralJob, file);
+        const neutral = await askTrainer(KINDS[kind].neutralJob, [file]);
         return { ...(await FORMS[form](kind, neutral.file)), names: neutral.names };
       },
     });

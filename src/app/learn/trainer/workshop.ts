@@ -2,7 +2,7 @@
 import type { Recording, Takeover } from '../../../domain/learn/draft.ts';
 import { FNV_START, fold } from '../../../domain/text/text-hash.ts';
 import type { DrillEditorService } from '../../../features/learn/trainer/editor-service.ts';
-import { askTrainer } from '../../../learn/trainer/ask.ts';
+import { askTrainer } from '../../../learn/trainer/client.ts';
 import type { RecordedHistory } from '../../../learn/trainer/record.ts';
 import type { DatacenterFiles } from '../../datacenters/datacenter-files.ts';
 import { valueOrThrow } from '../../datacenters/my-datacenters.ts';
@@ -57,14 +57,14 @@ export const createWorkshop = ({ exercises, mine }: DatacenterFiles): DrillEdito
       const now = await history();
       const takeover = given ?? takeoverIn(now, now.at, now.actions.length);
       if (!contains(now, takeover)) throw new Error(LOST_TAKEOVER);
-      return { takeover, recording: await askTrainer('record', now, takeover) };
+      return { takeover, recording: await askTrainer('record', [now, takeover]) };
     },
-    proposeChecks: (draft) => askTrainer('proposeChecks', draft),
-    proposeSigns: (draft, moves) => askTrainer('proposeSigns', draft, moves),
-    tryOut: (draft) => askTrainer('tryDraft', draft),
+    proposeChecks: (draft) => askTrainer('proposeChecks', [draft]),
+    proposeSigns: (draft, moves) => askTrainer('proposeSigns', [draft, moves]),
+    tryOut: (draft) => askTrainer('tryDraft', [draft]),
     begin: (file, keep) => beginDrill(exercises, file, keep),
     keep: async (file, draft) => {
-      const read = await askTrainer('readDrill', jsonBlob(file));
+      const read = await askTrainer('readDrill', [jsonBlob(file)]);
       return read.ok && saveDrill(read, draft);
     },
   };

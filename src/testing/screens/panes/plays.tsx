@@ -11,8 +11,8 @@ import { ContinueDialog } from '../../../features/time-strip/continue-dialog.tsx
 import { TimeStrip } from '../../../features/time-strip/time-strip.tsx';
 import { WhyPane } from '../../../features/why/why-pane.tsx';
 import { YearsAhead } from '../../../features/years/years-ahead.tsx';
-import { playYears } from '../../../analysis/years/start.ts';
-import { startWhatIf } from '../../../analysis/what-if/start.ts';
+import { playYears } from '../../../analysis/years/client.ts';
+import { startWhatIf } from '../../../analysis/what-if/client.ts';
 import { AROUND, nothing, type Pane } from './pane.ts';
 
 /** Links are stubbed: a real one is compressed in another thread, which these tests cannot wait for. */

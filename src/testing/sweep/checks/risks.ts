@@ -24,7 +24,7 @@ import { savedOf } from '../../../analysis/risks/job.ts';
 import { openForCases } from '../../../analysis/risks/open.ts';
 import { pricesOf } from '../../../analysis/cost/fix-prices/answer.ts';
 import { analyze } from '../../../analysis/risks/testing/analyze.ts';
-import { rehearse } from '../../../analysis/risks/watch/serve.ts';
+import { watchFailure } from '../../../analysis/risks/watch/tasks.ts';
 import type { ReplayRun } from '../../../analysis/what-if/replay.ts';
 import { finished } from '../../../analysis/what-if/testing/histories.ts';
 import { met, skipped } from '../counts.ts';
@@ -101,9 +101,7 @@ export const untrueTiles = (history: History): string[] => {
     if (said === null) return skipped('the tile tells no play');
     met('tile');
     const watched = (steps: typeof cell.steps) => {
-      const { answer, replays } = finished(
-        rehearse({ name: 'watch', args: { job, failure, cell: { ...cell, steps } } }),
-      );
+      const { answer, replays } = finished(watchFailure({ job, failure, cell: { ...cell, steps } }));
       return figureIn(start, finished(replays.left.run(answer.until)), cell.failsAt);
     };
     const played = watched(cell.steps);

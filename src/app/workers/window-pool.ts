@@ -1,0 +1,22 @@
+/** A window's pool of web workers. */
+import { wrap } from 'comlink';
+import { Pool, type StartWorker } from '../../lib/workers/pool.ts';
+import { NOT_LOADED, type Service } from '../../lib/workers/service.ts';
+
+const start: StartWorker = (onLost) => {
+  const worker = new Worker(new URL('./pool.worker.ts', import.meta.url), { type: 'module' });
+  // The event has a message only if the script was loaded.
+  worker.onerror = ({ message }) =>
+    onLost(new Error(message ? `The calculation stopped unexpectedly (${message}). Try again.` : NOT_LOADED));
+  return { service: wrap<Service>(worker), end: () => worker.terminate() };
+};
+
+export const createWindowPool = (): Pool =>
+  new Pool({
+    start,
+    size: navigator.hardwareConcurrency,
+    // Risks and Cost each ask two questions at once.
+    spare: 2,
+    // A worker needs about a second of processor time to load the engine. A short job is over sooner without further ones.
+    aloneMs: 1_000,
+  });

@@ -1,6 +1,6 @@
 /** Serves the API in the browser: through MSW's service worker where the browser allows one, otherwise in the page. */
 import { untilLoaded } from '../src/lib/browser/retries.ts';
-import type { ApiEnvironment } from './http/handling.ts';
+import type { ApiEnvironment } from './http/resolver.ts';
 import { createApi, type Browser, type StartedApi } from './page-api.ts';
 
 export type { Api, StartedApi } from './page-api.ts';
@@ -42,18 +42,17 @@ const isControlled = async (url: string, scope: string): Promise<boolean> => {
 };
 
 /**
- * Starts the service worker, scoped to the app's folder so that several copies can share a server. MSW is loaded only
- * on controlled pages: it reloads any other page that has a registration, and fails on import where site data is
- * blocked.
+ * Starts the service worker, scoped to the app's folder so that several copies can share a server. `setupWorker` is
+ * loaded only on controlled pages, because it reloads any other page that has a registration.
  */
 const startWorker =
-  ({ pathname: scope }: URL): Browser['startWorker'] =>
-  async (root, answer) => {
-    const url = `${scope}api-worker.js`;
+  ({ origin, pathname: scope }: URL): Browser['startWorker'] =>
+  async (handlers) => {
+    const url = `${origin}${scope}api-worker.js`;
     if (!('serviceWorker' in navigator)) return null;
     if (!(await isControlled(url, scope))) return null;
     const { startMsw } = await untilLoaded(() => import('./msw.ts'));
-    return startMsw({ url, scope }, root, answer);
+    return startMsw({ url, scope }, handlers);
   };
 
 export const startApi = (environment: ApiEnvironment): Promise<StartedApi> =>

@@ -1,7 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
 
-const ROOT = 'http://lab.test/api/v1';
-
 afterEach(() => {
   vi.unstubAllGlobals();
   vi.doUnmock('msw/browser');
@@ -32,7 +30,7 @@ const start = async () => {
   const page = new EventTarget();
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page));
   const { startMsw } = await import('./msw.ts');
-  const inCharge = await startMsw({ url: '/api-worker.js', scope: '/' }, ROOT, async () => new Response());
+  const inCharge = await startMsw({ url: 'http://lab.test/api-worker.js', scope: '/' }, []);
   const update = () => {
     serviceWorker.controller = newController();
     serviceWorker.dispatchEvent(new Event('controllerchange'));

@@ -1,12 +1,12 @@
-/** Starts MSW. The page works without it, so only `browser.ts` imports this file, and tolerates its failure. */
+/** Connects MSW to the service worker. The page works without it, so only `browser.ts` imports this file, and tolerates its failure. */
 import { defaultNetworkOptions, setupWorker, type SetupWorker } from 'msw/browser';
-import { http } from 'msw/http';
+import type { HttpHandler } from 'msw/http';
 import type { Browser } from './page-api.ts';
 
 /** `url` is the script of the service worker, and `scope` the pages that it serves. */
 export const startMsw = async (
   { url, scope }: { url: string; scope: string },
-  ...[root, answer]: Parameters<Browser['startWorker']>
+  handlers: HttpHandler[],
 ): ReturnType<Browser['startWorker']> => {
   // Importing MSW 3.0 creates a default source that is never started, and that keeps every request in memory.
   for (const source of defaultNetworkOptions.sources) if ('terminate' in source) void source.terminate();
@@ -24,7 +24,7 @@ export const startMsw = async (
     const { controller } = serviceWorker;
     // This removes MSW's listeners immediately. Its promise waits for a reply that a replaced worker never sends.
     void Promise.resolve(worker?.stop()).catch(() => {});
-    worker = setupWorker(http.all(`${root}/*`, ({ request }) => answer(request)));
+    worker = setupWorker(...handlers);
     // The service worker streams a copy of each response to the page. Reading it closes the stream.
     worker.events.on('response:mocked', ({ response }) => void response.arrayBuffer().catch(() => {}));
     await worker.start({
@@ -41,7 +41,7 @@ export const startMsw = async (
     start();
     serviceWorker.addEventListener('controllerchange', () => {
       // MSW would register its script again, and so displace the worker of another program.
-      if (serviceWorker.controller?.scriptURL !== new URL(url, root).href) return;
+      if (serviceWorker.controller?.scriptURL !== url) return;
       // Two starts that look for the registration at the same time would both answer each request.
       void serviceWorker.getRegistrations().then(start);
     });

@@ -2,9 +2,11 @@
  * Calls the API from a page: through a service worker if one answers, otherwise directly. No request ever reaches a
  * server, and every action runs only once.
  */
+import type { HttpHandler } from 'msw/http';
 import { newKey } from '../src/api/new-key.ts';
-import { answerRequest, API_ROOT, OURS } from './answer.ts';
-import type { ApiEnvironment } from './http/handling.ts';
+import { apiRequest, createApiFetch, createHandlers } from './handlers.ts';
+import type { ApiEnvironment } from './http/resolver.ts';
+import { OURS } from './http/respond.ts';
 
 type ApiMode = 'service-worker' | 'page';
 export type Api = {
@@ -23,8 +25,8 @@ type InCharge = () => boolean;
 
 /** What this code needs from the browser. Tests replace it. */
 export type Browser = {
-  /** Starts a service worker that sends requests to the API to `answer`. Resolves to null if that is not possible. */
-  startWorker: (root: string, answer: (request: Request) => Promise<Response>) => Promise<InCharge | null>;
+  /** Starts a service worker that passes requests to these handlers. Resolves to null if that is not possible. */
+  startWorker: (handlers: HttpHandler[]) => Promise<InCharge | null>;
   fetch: (request: Request, options: { signal: AbortSignal }) => Promise<Response>;
   /** Returns a signal that aborts after this time. */
   timeout: (ms: number) => AbortSignal;
@@ -59,8 +61,8 @@ const over = (signal: AbortSignal): Promise<void> =>
  */
 const NEVER_TO_A_SERVER = { mode: 'same-origin', cache: 'only-if-cached' } as const;
 
-const requestOf = (url: string, init: RequestInit | undefined): Request => {
-  const request = new Request(url, { ...init, ...NEVER_TO_A_SERVER });
+const requestOf = (base: URL, path: string, init?: RequestInit): Request => {
+  const request = apiRequest(base, path, { ...init, ...NEVER_TO_A_SERVER });
   if (request.method !== 'GET' && !request.headers.has('Idempotency-Key'))
     request.headers.set('Idempotency-Key', newKey());
   return request;
@@ -74,15 +76,15 @@ const whole = async (response: Response): Promise<Response> => {
 };
 
 export const createApi = async (environment: ApiEnvironment, browser: Browser): Promise<StartedApi> => {
-  const root = `${environment.base.origin}${environment.base.pathname}${API_ROOT}`;
-  const answer = (request: Request) => answerRequest(request, environment);
+  const handlers = createHandlers(environment);
+  const inPage = createApiFetch(environment, handlers);
   let mode: ApiMode = 'page';
   let inCharge: InCharge = () => false;
   let trusted = true;
   let hasNoWorker = false;
 
   const start = async () => {
-    const started = await browser.startWorker(root, answer).catch(() => null);
+    const started = await browser.startWorker(handlers).catch(() => null);
     hasNoWorker = !started;
     if (!started) return;
     inCharge = started;
@@ -96,7 +98,7 @@ export const createApi = async (environment: ApiEnvironment, browser: Browser): 
    */
   const distrustWorker = () => {
     trusted = false;
-    const question = requestOf(`${root}/transport`, undefined);
+    const question = requestOf(environment.base, '/transport');
     void browser.fetch(question, { signal: question.signal }).then(
       (response) => (trusted = response.headers.has(OURS)),
       () => {},
@@ -129,12 +131,11 @@ export const createApi = async (environment: ApiEnvironment, browser: Browser): 
     ready,
     mode: () => mode,
     fetch: async (path, init) => {
-      const request = requestOf(`${root}${path}`, init);
-      // The copy has the same idempotency key, so the action runs once even if both are answered.
-      const copy = () => requestOf(request.url, { ...init, headers: request.headers });
+      const request = requestOf(environment.base, path, init);
       const response = trusted && inCharge() ? await overWorker(request) : null;
       mode = response ? 'service-worker' : 'page';
-      return response ?? answerRequest(copy(), environment);
+      // The headers have the idempotency key, so the action runs once even if both requests are answered.
+      return response ?? inPage(path, { ...init, headers: request.headers });
     },
   };
 };

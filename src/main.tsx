@@ -1,5 +1,6 @@
 import { startTransition, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { allowMswImport } from '../mocks/blocked-storage.ts';
 import { App } from './app/app.tsx';
 import { boot } from './app/startup/boot.ts';
 import { parseRoute } from './app/routing/routing.ts';
@@ -12,6 +13,8 @@ import { startTheme } from './ui/theme.ts';
 import { startWaitingInput } from './ui/input/waiting-input.ts';
 import './ui/base.css';
 import './app/startup/still.css';
+
+allowMswImport();
 
 const root = document.getElementById('root')!;
 const firstPicture = replaceStill(root);

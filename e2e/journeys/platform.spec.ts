@@ -46,7 +46,7 @@ test.describe('where site data is blocked', () => {
       const errors: string[] = [];
       page.on('pageerror', ({ message }) => errors.push(message));
       const lab = await Lab.open(page);
-      await expect(page.evaluate(() => localStorage.length)).rejects.toThrow(/denied/);
+      await expect(page.evaluate(() => sessionStorage.length)).rejects.toThrow(/denied/);
 
       await lab.pause();
       await lab.pauseVm('VM-WEB01');

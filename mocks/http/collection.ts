@@ -1,7 +1,6 @@
 /** Filters, searches, sorts and pages any collection. */
 import type { Page } from '../../src/api/contract/collections.ts';
 import type { ListQuery } from '../../src/api/contract/query.ts';
-import type { Problem } from './problem.ts';
 import { problem } from './problem.ts';
 
 type Item = { id: string };
@@ -54,7 +53,7 @@ export const pageOf = <T extends Item>(
   all: readonly T[],
   query: ListQuery,
   fields: readonly string[],
-): Page<T> | Problem => {
+): Page<T> => {
   const filters = (query.filter ?? []).map((filter) => predicateFor(filter, fields));
   const words = query.q?.toLowerCase();
   const found = all.filter(
@@ -66,7 +65,7 @@ export const pageOf = <T extends Item>(
   found.sort(comparatorFor(query.sort ?? 'id'));
   const start = query.after === undefined ? 0 : found.findIndex((item) => item.id === query.after) + 1;
   if (query.after !== undefined && start === 0) {
-    return problem('invalid-query', {
+    throw problem('invalid-query', {
       field: 'after',
       detail: `The filtered list does not contain ${query.after}. It may have been removed or changed.`,
       next: 'Start again with the first page.',

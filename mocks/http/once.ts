@@ -3,6 +3,7 @@
  * still in progress: the same request can arrive through the service worker and again in the page.
  */
 import type { Link } from '../../src/worker/client/link.ts';
+import { problem } from './problem.ts';
 
 /** A response that can be sent again. A `Response` would have to be cloned, which is slow in Chromium. */
 export type PlainResponse = { text: string | null; status: number; headers: Record<string, string> };
@@ -20,17 +21,20 @@ const requestsOf = (link: Link): Map<string, RememberedRequest> => {
   return known;
 };
 
-/**
- * Returns null if the key was already used for another request. `request` is the text by which requests are compared.
- */
+/** `request` is the text by which requests are compared. */
 export const once = async (
   link: Link,
   { key, request }: { key: string; request: string },
   run: () => Promise<PlainResponse>,
-): Promise<PlainResponse | null> => {
+): Promise<PlainResponse> => {
   const known = requestsOf(link);
   const first = known.get(key);
-  if (first) return first.request === request ? first.answer : null;
+  if (first?.request === request) return first.answer;
+  if (first)
+    throw problem('idempotency-key-reused', {
+      detail: `The key ${key} was already used for another request.`,
+      field: 'Idempotency-Key',
+    });
   const answer = run();
   known.set(key, { request, answer });
   const [oldest] = known.keys();

@@ -102,55 +102,37 @@ type ProblemDetails = {
   errors?: { field: string; reason: string }[];
 };
 
-export type Problem = { problem: ProblemDocument; headers?: Record<string, string> };
+/** Thrown to end a request. Its document becomes the response. */
+export class Problem extends Error {
+  readonly problem: ProblemDocument;
 
-const document = (code: ProblemCode, fields: Omit<ProblemDocument, 'type'>): ProblemDocument => ({
-  type: `/problems/${code}`,
-  ...fields,
-});
+  constructor(code: ProblemCode, fields: Omit<ProblemDocument, 'type'>) {
+    super(fields.detail);
+    this.problem = { type: `/problems/${code}`, ...fields };
+  }
+}
 
-export const problem = (
-  code: RequestProblemCode,
-  { detail, field = null, next, errors }: ProblemDetails,
-  headers?: Record<string, string>,
-): Problem => {
+export const problem = (code: RequestProblemCode, details: ProblemDetails): Problem => {
   const { status, title, next: defaultNext } = OTHERS[code];
-  return {
-    problem: document(code, {
-      title,
-      status,
-      detail,
-      field,
-      next: next ?? defaultNext,
-      ...(errors && { errors }),
-    }),
-    ...(headers && { headers }),
-  };
+  const { detail, field = null, next = defaultNext, errors } = details;
+  return new Problem(code, { title, status, detail, field, next, ...(errors && { errors }) });
 };
 
-/** The problem document for a refusal of the datacenter. */
+/** The problem for a refusal of the datacenter. */
 export const refused = (refusal: Refusal): Problem => {
-  const { title, reason, next } = refusalText(refusal);
-  return {
-    problem: document(refusal.because, {
-      title,
-      status: statusOf(refusal.because),
-      detail: reason,
-      field: refusal.field,
-      next,
-      facts: refusal.facts,
-    }),
-  };
+  const { because, field, facts } = refusal;
+  const { title, reason: detail, next } = refusalText(refusal);
+  return new Problem(because, { title, status: statusOf(because), detail, field, next, facts });
 };
 
-export const reversedPeriod = (from: number, to: number): Problem | null =>
-  from <= to
-    ? null
-    : problem('invalid-query', {
-        detail: `"from" is ${from}, which is later than "to", ${to}.`,
-        field: 'from',
-        next: 'Set "from" to the same time as "to" or earlier.',
-      });
+export const checkPeriod = (from: number, to: number): void => {
+  if (from > to)
+    throw problem('invalid-query', {
+      detail: `"from" is ${from}, which is later than "to", ${to}.`,
+      field: 'from',
+      next: 'Set "from" to the same time as "to" or earlier.',
+    });
+};
 
 const viewField = ({ asOf }: View) => (asOf === LIVE_VIEW.asOf ? 'branch' : 'asOf');
 

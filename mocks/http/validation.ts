@@ -1,6 +1,7 @@
 /** Errors in a part of a request: the field, the reason, and what is allowed instead. */
 import type { z } from '../../src/api/contract/schema.ts';
 import { shortened, shown } from '../../src/domain/text/shown.ts';
+import { problem, type Problem } from './problem.ts';
 
 export type FieldError = { field: string; reason: string; next: string };
 
@@ -90,15 +91,20 @@ const faultsOf = (issue: z.core.$ZodIssue, { name, value, known }: Part): FieldE
   return [fieldErrorOf(place(issue.path), valueAt(value, issue.path), issue.message)];
 };
 
-export type ReadResult = { ok: true; value: unknown } | { ok: false; faults: FieldError[] };
-
-export const readPart = (schema: z.ZodType, part: Part): ReadResult => {
-  const read = schema.safeParse(part.value, { error: needed });
-  if (read.success) return { ok: true, value: read.data };
-  const faults = read.error.issues.slice(0, MAX_ERRORS).flatMap((issue) => faultsOf(issue, part));
-  return { ok: false, faults: faults.slice(0, MAX_ERRORS) };
+/** Field names are in quotation marks, because some of them are ordinary words. */
+export const invalid = (part: 'query' | 'body' | 'header', ...faults: FieldError[]): Problem => {
+  const [{ field, reason, next }] = faults;
+  return problem(`invalid-${part}`, {
+    detail: `${field === 'body' ? 'The body' : `"${field}"`} ${reason}.`,
+    field,
+    next,
+    ...(faults.length > 1 && { errors: faults.map((it) => ({ field: it.field, reason: it.reason })) }),
+  });
 };
 
-/** Field names are in quotation marks, because some of them are ordinary words. */
-export const sentence = ({ field, reason }: Pick<FieldError, 'field' | 'reason'>): string =>
-  `${field === 'body' ? 'The body' : `"${field}"`} ${reason}.`;
+export const readPart = (schema: z.ZodType, part: Part): unknown => {
+  const read = schema.safeParse(part.value, { error: needed });
+  if (read.success) return read.data;
+  const faults = read.error.issues.slice(0, MAX_ERRORS).flatMap((issue) => faultsOf(issue, part));
+  throw invalid(part.name === 'body' ? 'body' : 'query', ...faults.slice(0, MAX_ERRORS));
+};

@@ -1,6 +1,6 @@
 /** Orders over the API: jobs that can be followed, retries that do nothing twice, and who may order at all. */
 import { describe, expect, it } from 'vitest';
-import { API_ROOT } from '../answer.ts';
+import { API_ROOT } from '../http/respond.ts';
 import { BASE, openLab, type ApiLab } from './api-lab.ts';
 
 type Job = { id: string; kind: string; state: string; steps: { state: string }[]; endedAt: number | null };

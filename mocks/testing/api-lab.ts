@@ -10,8 +10,8 @@ import { readFile } from '../../src/replay/files/saved-file.ts';
 import { savedFile } from '../../src/replay/files/to-saved-file.ts';
 import { settled } from '../../src/worker/testing/hand-clock.ts';
 import { createLab } from '../../src/worker/testing/lab.ts';
-import { answerRequest, API_ROOT } from '../answer.ts';
-import type { ApiEnvironment } from '../http/handling.ts';
+import { createApiFetch } from '../handlers.ts';
+import type { ApiEnvironment } from '../http/resolver.ts';
 import { fiveHosts } from './datacenter.ts';
 
 export type Sent = {
@@ -40,22 +40,17 @@ export const apiOver = (link: Link) => {
     proveCauses: causesOfSaved,
     openApi,
   };
+  const apiFetch = createApiFetch(environment);
   const send = (request: string, { body, text, headers = {} }: Sent = {}): Promise<Response> => {
     const [method, path] = [request.slice(0, request.indexOf(' ')), request.slice(request.indexOf(' ') + 1)];
     const content = text ?? (body === undefined || method === 'GET' ? null : JSON.stringify(body));
     const type: Record<string, string> = content === null ? {} : { 'Content-Type': 'application/json' };
-    return answerRequest(
-      new Request(`${BASE.href}${API_ROOT}${path}`, {
-        method,
-        headers: { ...type, ...headers },
-        body: content,
-      }),
-      environment,
-    );
+    return apiFetch(path, { method, headers: { ...type, ...headers }, body: content });
   };
   const json = async <T>(request: string, sent?: Sent): Promise<T> => (await send(request, sent)).json();
   return {
     environment,
+    apiFetch,
     send,
     json,
     problem: (request: string, sent?: Sent) => json<ProblemDocument>(request, sent),

@@ -16,6 +16,11 @@ export const BAD_PATHS: BadRequest[] = [
     request: 'GET /hosts/',
     says: '404 not-found path: There is nothing at "/hosts/".',
   },
+  {
+    given: 'a path that ends like one of the API',
+    request: 'GET /old/api/v1/hosts',
+    says: '404 not-found path: There is nothing at "/old/api/v1/hosts".',
+  },
   { given: 'the root of the API', request: 'GET ', says: '404 not-found path: There is nothing at "/".' },
   {
     given: 'a method that a collection does not have',

@@ -1,3 +1,4 @@
+import { getResponse } from 'msw/utils/get-response';
 import type { Browser } from '../page-api.ts';
 
 /** What happens to a request to the service worker. */
@@ -43,8 +44,8 @@ export const createBrowser = () => {
   };
 
   const browser: Browser = {
-    startWorker: async (_, take) => {
-      answer = take;
+    startWorker: async (handlers) => {
+      answer = async (request) => (await getResponse(handlers, request))!;
       if (started === 'badly') throw new Error('blocked');
       if (started === 'never') return new Promise<never>(() => {});
       return started === 'well' ? () => inCharge : null;

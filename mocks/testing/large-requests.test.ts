@@ -15,7 +15,8 @@ it.each([
   ['a very long field name in its file', 'PUT /datacenter', { scenario: { ...scenario, [long]: 0 } }, 422],
   ['very many unknown parameters', `GET /hosts?${names.join('=1&')}`, undefined, 400],
   ['a very long parameter twice', `GET /hosts?${long}=1&${long}=2`, undefined, 400],
-  ['a very long path', `DELETE /hosts/${long}`, undefined, 405],
+  ['a long path', `DELETE /hosts/${long.slice(0, 8_000)}`, undefined, 405],
+  ['a very long path', `DELETE /hosts/${long}`, undefined, 404],
   ['too many bytes and unknown fields', 'POST /faults', { ...fields, long }, 413],
 ])('given a request with %s, then it is refused in less than 10 kB', async (...[, request, body, status]) => {
   const response = await (await openLab()).send(request, { body });

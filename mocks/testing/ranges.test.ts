@@ -40,8 +40,7 @@ it.each([...numbersIn('file', datacenterFile), ...IN_REQUESTS])(
   'given a wrong number at %s, when it is read, then its whole range is said',
   (_, schema) => {
     for (const value of [schema.minValue! - 1, schema.maxValue! * 2, Infinity, '1024', null, undefined]) {
-      const read = readPart(schema, { name: 'body', value, known: null });
-      expect(read.ok ? value : read.faults[0].reason).toContain(rangeOf(schema));
+      expect(() => readPart(schema, { name: 'body', value, known: null })).toThrow(rangeOf(schema));
     }
   },
 );

@@ -2,8 +2,8 @@
  * Serves the management API from an engine in this process. Simulated time passes only while a command waits. The
  * file's timed actions run meanwhile, and a refused one is skipped.
  */
-import { answerRequest, API_ROOT } from '../../mocks/answer.ts';
-import type { ApiEnvironment } from '../../mocks/http/handling.ts';
+import { createApiFetch } from '../../mocks/handlers.ts';
+import type { ApiEnvironment } from '../../mocks/http/resolver.ts';
 import { ROUTES } from '../api/client/routes.ts';
 import type { JobId } from '../domain/ids.ts';
 import type { SimMs } from '../domain/units.ts';
@@ -57,7 +57,7 @@ export const engineLine = (engine: Engine, { steps = [], limit }: Options): Data
   // Cmdlets read and act. They open no files, and use neither the clock nor the history.
   const environment = { link: linkTo(engine), base: BASE } as ApiEnvironment;
   return {
-    apiFetch: (path, init) => answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment),
+    apiFetch: createApiFetch(environment),
     routes: () => ROUTES,
     pass: async ({ until, endsWith }) => {
       if (engine.world.now >= limit.at) throw new NotSimulated(limit.message);

@@ -1,7 +1,6 @@
 /** Requests as the client makes them, and what becomes of answers that are none of this lab. */
 import { describe, expect, it } from 'vitest';
-import { API_ROOT, answerRequest } from '../../../mocks/answer.ts';
-import { BASE, openLab } from '../../../mocks/testing/api-lab.ts';
+import { openLab } from '../../../mocks/testing/api-lab.ts';
 import type { OperationName } from '../contract/operations.ts';
 import { call, type CallOptions, type ApiFetch } from './call.ts';
 import { ApiProblem } from './problem.ts';
@@ -71,9 +70,7 @@ describe('requests', () => {
 
 describe('answers', () => {
   it('given the real API, when it says no, then the problem has all that it said', async () => {
-    const { environment } = await openLab();
-    const apiFetch: ApiFetch = (path, init) =>
-      answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment);
+    const { apiFetch } = await openLab();
     expect(await call(apiFetch, 'saveVm', { params: { vm: 'vm:1' } })).toEqual({ job: 'job:1' });
     await expect(call(apiFetch, 'pauseVm', { params: { vm: 'vm:5' } })).rejects.toMatchObject({
       name: 'ApiProblem',

@@ -1,16 +1,12 @@
-import { API_ROOT, answerRequest } from '../../../mocks/answer.ts';
-import { BASE, type ApiLab } from '../../../mocks/testing/api-lab.ts';
+import type { ApiLab } from '../../../mocks/testing/api-lab.ts';
 import { ROUTES } from '../../api/client/routes.ts';
 import type { DatacenterLink } from '../connection/connection.ts';
 
 /** Creates a link to a real worker with a paused clock, which advances a second at a time while a command waits. */
-export const createWorkerLink = ({
-  environment,
-  advance,
-}: ApiLab): DatacenterLink & { jumped: () => void } => {
+export const createWorkerLink = ({ apiFetch, advance }: ApiLab): DatacenterLink & { jumped: () => void } => {
   let jumps = 0;
   return {
-    apiFetch: (path, init) => answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment),
+    apiFetch,
     routes: () => ROUTES,
     pass: () => advance(1_000),
     jumps: () => jumps,

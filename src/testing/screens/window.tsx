@@ -1,7 +1,7 @@
 /** The whole console on the real worker and API, without a browser. Each window has its own store and query cache. */
 import { act, cleanup, render } from '@testing-library/react';
 import { beforeAll, beforeEach, vi } from 'vitest';
-import { answerRequest, API_ROOT } from '../../../mocks/answer.ts';
+import { createApiFetch } from '../../../mocks/handlers.ts';
 import { App } from '../../app/app.tsx';
 import { lazyFiles } from '../../app/datacenters/lazy-files.ts';
 import { openTab, type Tab, type Worker } from '../../app/datacenters/testing/browser.ts';
@@ -53,8 +53,8 @@ export const labOf = ({ link, store, until }: Tab) => {
     openApi: unused,
     savedFile: async (...saved: Parameters<typeof savedFile>) => savedFile(...saved),
   };
-  const fetch = (path: string, init?: RequestInit) =>
-    until(answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment));
+  const inPage = createApiFetch(environment);
+  const fetch = (path: string, init?: RequestInit) => until(inPage(path, init));
   return {
     store,
     queries: createQueryClient(),

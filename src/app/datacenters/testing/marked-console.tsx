@@ -3,7 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { render } from '@testing-library/react';
 import { readFileSync } from 'node:fs';
 import { Suspense, type ReactNode } from 'react';
-import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
+import { createApiFetch } from '../../../../mocks/handlers.ts';
 import { ClientProvider, createQueryClient } from '../../../api/client/client.tsx';
 import { RunActionProvider } from '../../../api/client/run-action.tsx';
 import { LIVE } from '../../../protocol/frames.ts';
@@ -49,8 +49,8 @@ export const openMarkedConsole = async (more: object = { realNames: true }) => {
     openApi: unused,
     savedFile: async (...saved: Parameters<typeof savedFile>) => savedFile(...saved),
   };
-  const apiFetch = (path: string, init?: RequestInit) =>
-    tab.until(answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment));
+  const inPage = createApiFetch(environment);
+  const apiFetch = (path: string, init?: RequestInit) => tab.until(inPage(path, init));
   const show = (view: ReactNode) =>
     render(
       <CircumstancesProvider value={() => ({ datacenter: store.getState().datacenter })}>

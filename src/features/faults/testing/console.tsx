@@ -3,7 +3,7 @@ import { QueryClientProvider } from '@tanstack/react-query';
 import { act, render, waitFor } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { expect } from 'vitest';
-import { answerRequest, API_ROOT } from '../../../../mocks/answer.ts';
+import { createApiFetch } from '../../../../mocks/handlers.ts';
 import { Checking } from '../../../app/checking.tsx';
 import { ClientProvider, createQueryClient } from '../../../api/client/client.tsx';
 import { RunActionProvider } from '../../../api/client/run-action.tsx';
@@ -93,8 +93,7 @@ export const openConsole = (given: Shape | Scenario) => {
     openApi: unused,
   };
   const problems: ApiProblem[] = [];
-  const apiFetch = (path: string, init?: RequestInit) =>
-    answerRequest(new Request(`${BASE.href}${API_ROOT}${path}`, init), environment);
+  const apiFetch = createApiFetch(environment);
   const queries = createQueryClient();
 
   const Providers = ({ children }: { children: ReactNode }) => {

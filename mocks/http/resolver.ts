@@ -1,4 +1,4 @@
-/** The types of handlers. The compiler demands one handler for each operation of the contract. */
+/** The types of resolvers. Each gets a request that fits its operation, and returns the body or throws a `Problem`. */
 import type {
   AnswerOf,
   BodyOf,
@@ -13,7 +13,6 @@ import type { Scenario } from '../../src/domain/scenario.ts';
 import type { Link } from '../../src/worker/client/link.ts';
 import type { Saved } from '../../src/protocol/saved.ts';
 import type { WorkerAccess } from './ask.ts';
-import type { Problem } from './problem.ts';
 
 /** Reads and checks a datacenter file or a saved datacenter. Returns its content or its problems. */
 type ReadScenario = (
@@ -40,8 +39,6 @@ export type ApiEnvironment = {
   openApi: () => Promise<Record<string, unknown>>;
 };
 
-export type Answer<T> = { body: T; location?: string } | Problem;
-
 export type Call<N extends OperationName> = ApiEnvironment &
   WorkerAccess & {
     params: ParamsOf<N>;
@@ -53,5 +50,4 @@ export type Call<N extends OperationName> = ApiEnvironment &
     gesture: string | null;
   };
 
-export type Handler<N extends OperationName> = (call: Call<N>) => Promise<Answer<AnswerOf<N>>>;
-export type Handlers = { [N in OperationName]: Handler<N> };
+export type Resolvers = { [N in OperationName]: (call: Call<N>) => Promise<AnswerOf<N>> };

@@ -1,5 +1,5 @@
-/** Handles the queries about the data of virtual machines: in their guests, replicas and backups. */
-import type { Handlers } from '../http/handling.ts';
+/** Resolves the queries about the data of virtual machines: in their guests, replicas and backups. */
+import type { Resolvers } from '../http/resolver.ts';
 import { problem } from '../http/problem.ts';
 import type { VmId } from '../../src/domain/ids.ts';
 import { idsIn } from '../../src/domain/forecasts/offers.ts';
@@ -39,11 +39,11 @@ export const dataProtection = {
   copies: async ({ ask, params: { vm } }) => orRefused(await ask('copies', { vm })),
   copyThreats: async ({ ask, query }) => {
     const name = ACTION_NAMES.find((it) => it === query.action);
-    if (!name) return problem('invalid-query', { detail: 'There is no such action.', field: 'action' });
+    if (!name) throw problem('invalid-query', { detail: 'There is no such action.', field: 'action' });
     const args = argsOf(name, query.fields);
     if (!args)
-      return problem('invalid-query', { detail: `These are not the fields of ${name}.`, field: 'fields' });
-    return { body: { items: await ask('copyThreats', { name, args }) } };
+      throw problem('invalid-query', { detail: `These are not the fields of ${name}.`, field: 'fields' });
+    return { items: await ask('copyThreats', { name, args }) };
   },
   guest: async ({ ask, params: { vm } }) => orRefused(await ask('guest', { vm })),
   replica: async ({ ask, params: { vm } }) => orRefused(await ask('replica', { vm })),
@@ -53,4 +53,4 @@ export const dataProtection = {
   },
   replicaSetup: async ({ ask, params: { vm }, query: { to, with: others } }) =>
     orRefused(await ask('replicaSetup', { vms: [vm, ...(idsIn(others) as VmId[])], to })),
-} satisfies Partial<Handlers>;
+} satisfies Partial<Resolvers>;

@@ -7,7 +7,7 @@ import {
   withContributors,
 } from '../../src/domain/outages/contributors.ts';
 import type { Why } from '../../src/protocol/queries.ts';
-import type { Call } from '../http/handling.ts';
+import type { Call } from '../http/resolver.ts';
 
 export const withProvenCauses = async (
   { link, view, savedFile, proveCauses }: Call<'why'>,

@@ -74,7 +74,7 @@ const layers: Record<string, Layer> = {
   'one-file': { folders: [], packages: [] },
   'one-file/loader': { folders: ['one-file', 'one-file/scorm', 'manual', 'ui', 'domain'], packages: [] },
   'one-file/scorm': { folders: ['domain'], packages: ['fflate'] },
-  'import/tables': { folders: ['lib/parsing'], packages: ['papaparse', 'fflate', 'saxen'] },
+  'import/tables': { folders: ['lib/parsing'], packages: ['papaparse', '@zip.js/zip.js', 'fflate', 'saxen'] },
   'import/assessment': {
     folders: ['lib/workers', 'analysis/cost', 'replay/files', 'scenario', 'import/tables', 'domain'],
     packages: ['idb'],

@@ -15,7 +15,7 @@ export const readBlobBytes = async (source: Blob): Promise<Uint8Array> => {
 };
 
 const bookOf = async (bytes: Uint8Array): Promise<Book> => {
-  if (isArchive(bytes)) return { form: 'Excel workbook', sheets: readWorkbook(bytes) };
+  if (isArchive(bytes)) return { form: 'Excel workbook', sheets: await readWorkbook(bytes) };
   const { text, encoding } = decode(bytes);
   const { rows, separators } = readDelimited(text);
   return { form: `Text with ${separators}, ${encoding}`, sheets: [{ name: '', rows }] };

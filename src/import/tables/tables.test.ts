@@ -152,9 +152,11 @@ it('given cells without headings, then the fields are missing, and the first row
   expect(records.map(({ name }) => name)).toEqual(['a', 'b']);
 });
 
+const oversized = () => workbookOf({ A: ' '.repeat(TABLE_LIMITS.unpackedBytes + 1) });
+
 /** A workbook whose headers claim that each part has 100 bytes. */
 const understated = (): Uint8Array<ArrayBuffer> => {
-  const bytes = Buffer.from(workbookOf({ A: ' '.repeat(TABLE_LIMITS.unpackedBytes + 1) }));
+  const bytes = Buffer.from(workbookOf({ A: ' '.repeat(1_000_000) }));
   for (const [signature, offset] of [
     ['PK\x03\x04', 22],
     ['PK\x01\x02', 24],
@@ -167,7 +169,8 @@ const cellAt = (address: string) => `<row><c r="${address}"><v>1</v></c></row>`;
 
 it.each<[string, () => BlobPart]>([
   ['The table is larger than 20 MB.', () => new Uint8Array(TABLE_LIMITS.bytes + 1)],
-  ['Unpacked, the workbook is larger than 80 MB.', understated],
+  ['Unpacked, the workbook is larger than 80 MB.', oversized],
+  ['The file is damaged', understated],
   ['more than 50,000 rows', () => 'a,1\n'.repeat(50_001)],
   ['more than 50,000 rows', () => workbookOf({ A: cellAt('A1048576') })],
   ['more than 50,000 rows', () => Buffer.alloc(TABLE_LIMITS.bytes, 'Müller,1\r\n', 'latin1')],

@@ -4,8 +4,10 @@ import { checkTableLimit, cleanCell, UnreadableTableError, type Cell } from './s
 
 const EXCEL_ROWS = 1_048_576;
 
+export class DamagedWorkbookError extends UnreadableTableError {}
+
 export const notAWorkbook = () =>
-  new UnreadableTableError({
+  new DamagedWorkbookError({
     reason: 'The file is damaged, or is another kind of archive than an Excel workbook.',
     next: 'Save the table as an Excel workbook (.xlsx) or as CSV UTF-8.',
   });
@@ -37,6 +39,17 @@ type Visitor = {
 
 const localName = (name: string): string => name.slice(name.indexOf(':') + 1);
 
+const CDATA_OR_TAG = /<!\[CDATA\[.*?(?:\]\]>|$)|(<\w(?:"[^"<]*"|'[^'<]*'|[^"'<>])*>)/gs;
+const VALUE_OR_EQUALS = /("[^"]*"|'[^']*')|(?<!\s)\s*=\s*/g;
+
+/** Removes spaces around the `=` of attributes, which XML allows and saxen does not. Excel writes none. */
+const withPlainAttributes = (xml: string): string =>
+  /=(?:\s+|(?<=\s=))["']/.test(xml)
+    ? xml.replaceAll(CDATA_OR_TAG, (all, tag?: string) =>
+        tag === undefined ? all : tag.replaceAll(VALUE_OR_EQUALS, (_, value?: string) => value ?? '='),
+      )
+    : xml;
+
 /** Throws if the XML is damaged. `rPh` holds the pronunciation of Japanese text, and is skipped. */
 const walk = (xml: string, { open, close }: Visitor): void => {
   if (xml === '') return;
@@ -65,7 +78,7 @@ const walk = (xml: string, { open, close }: Visitor): void => {
     .on('warn', () => {
       throw notAWorkbook();
     })
-    .parse(xml);
+    .parse(withPlainAttributes(xml));
 };
 
 /** Returns the attributes of the elements with this name. With `within`, only of those inside that element. */

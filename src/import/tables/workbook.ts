@@ -1,5 +1,5 @@
 /** Reads an Excel workbook, and stops as soon as it exceeds a limit. */
-import { Unzip, UnzipInflate } from 'fflate';
+import { Uint8ArrayReader, ZipReader, type FileEntry } from '@zip.js/zip.js/lib/zip-core-custom.js';
 import { checkTableLimit, UnreadableTableError, type Sheet } from './sheet.ts';
 import {
   dateStylesIn,
@@ -17,48 +17,25 @@ export type WorkbookOptions = {
   unpackedBytes?: number;
 };
 
-/** Deflate expands at most about 1,000 times, so one step adds no more than 16 MB. */
-const STEP = 16_384;
+/** The files of an archive by name. */
+type Parts = ReadonlyMap<string, FileEntry>;
 
-const joined = (chunks: readonly Uint8Array[]): Uint8Array => {
-  const whole = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0));
-  let at = 0;
-  for (const chunk of chunks) {
-    whole.set(chunk, at);
-    at += chunk.length;
-  }
-  return whole;
+/** Programs differ in how they fill the headers of an archive, so only sizes and checksums decide what is damaged. */
+const ZIP_OPTIONS = { checkCrc32: true, strictness: 'tolerant', useWebWorkers: false } as const;
+
+const partsIn = async (bytes: Uint8Array): Promise<Parts> => {
+  const entries = await new ZipReader(new Uint8ArrayReader(bytes), ZIP_OPTIONS).getEntries();
+  return new Map(entries.flatMap((entry) => (entry.directory ? [] : [[entry.filename, entry]])));
 };
 
-/**
- * Unzips the wanted parts, and returns a function that gives a part's text. Counts the bytes as they are unpacked,
- * because the sizes in an archive's headers can be false.
- */
-const unpack = (bytes: Uint8Array, isWanted: (part: string) => boolean, maxBytes?: number) => {
-  const parts = new Map<string, Uint8Array<ArrayBuffer>[]>();
-  let total = 0;
-  let failure: Error | null = null;
-  const archive = new Unzip((file) => {
-    if (!/^xl\/.*\.(xml|rels)$/.test(file.name) || !isWanted(file.name)) return;
-    const chunks: Uint8Array<ArrayBuffer>[] = [];
-    parts.set(file.name, chunks);
-    file.ondata = (error, chunk) => {
-      if (error) failure = error;
-      else total += chunks[chunks.push(chunk) - 1].length;
-    };
-    file.start();
-  });
-  archive.register(UnzipInflate);
-  for (let at = 0; at < bytes.length && failure === null; at += STEP) {
-    archive.push(bytes.subarray(at, at + STEP), at + STEP >= bytes.length);
-    checkTableLimit('unpackedBytes', total, maxBytes);
-  }
-  if (failure !== null) throw notAWorkbook();
-  return (part: string): string | undefined => {
-    const chunks = parts.get(part);
-    return chunks && new TextDecoder().decode(joined(chunks));
-  };
+/** Checks the limit before anything is unpacked. zip.js stops at a part that exceeds the size in its header. */
+const checkSize = (parts: Parts, names: readonly string[], maxBytes?: number): void => {
+  const bytes = names.reduce((sum, name) => sum + (parts.get(name)?.uncompressedSize ?? 0), 0);
+  checkTableLimit('unpackedBytes', bytes, maxBytes);
 };
+
+const textOf = async (parts: Parts, name: string): Promise<string> =>
+  new TextDecoder().decode(await parts.get(name)?.arrayBuffer());
 
 const [BOOK, LINKS] = ['xl/workbook.xml', 'xl/_rels/workbook.xml.rels'];
 
@@ -66,14 +43,16 @@ const [BOOK, LINKS] = ['xl/workbook.xml', 'xl/_rels/workbook.xml.rels'];
 const firstDayOf = (book: string): number =>
   /^(1|true)$/.test(elementsIn(book, 'workbookPr').at(0)?.date1904 ?? '') ? -24_107 : -25_569;
 
-const indexOf = (bytes: Uint8Array) => {
-  const textOf = unpack(bytes, (part) => part === BOOK || part === LINKS);
-  const book = textOf(BOOK) ?? '';
-  const links = elementsIn(textOf(LINKS) ?? '', 'Relationship').map(({ Id, Type = '', Target = '' }) => ({
-    id: Id,
-    type: Type.split('/').at(-1),
-    part: unescaped(Target).replace(/^(\/?xl\/)?/, 'xl/'),
-  }));
+const indexOf = async (parts: Parts) => {
+  checkSize(parts, [BOOK, LINKS]);
+  const book = await textOf(parts, BOOK);
+  const links = elementsIn(await textOf(parts, LINKS), 'Relationship').map(
+    ({ Id, Type = '', Target = '' }) => ({
+      id: Id,
+      type: Type.split('/').at(-1),
+      part: unescaped(Target).replace(/^(\/?xl\/)?/, 'xl/'),
+    }),
+  );
   const byId = new Map(links.map((it) => [it.id, it]));
   const partOf = (type: string) => links.find((it) => it.type === type)?.part ?? `xl/${type}.xml`;
   // Skips sheets that are charts.
@@ -84,36 +63,35 @@ const indexOf = (bytes: Uint8Array) => {
   // Sheets must not share a part, which would otherwise be read once for each of them.
   if (sheets.length === 0 || new Set(sheets.map(({ part }) => part)).size < sheets.length)
     throw notAWorkbook();
+  // Names have no checksum. Without its styles, a workbook would have numbers in place of its dates.
+  if ([...sheets, ...links.filter(({ type }) => type === 'styles')].some(({ part }) => !parts.has(part)))
+    throw notAWorkbook();
   return { sheets, strings: partOf('sharedStrings'), styles: partOf('styles'), firstDay: firstDayOf(book) };
 };
 
-const sheetsIn = (bytes: Uint8Array, options: WorkbookOptions): Sheet[] => {
-  const { sheets, strings, styles, firstDay } = indexOf(bytes);
+const sheetsIn = async (parts: Parts, options: WorkbookOptions): Promise<Sheet[]> => {
+  const { sheets, strings, styles, firstDay } = await indexOf(parts);
   const skipped = new Set(options.skipped?.(sheets.map(({ name }) => name)));
-  const wanted = new Set([
-    strings,
-    styles,
-    ...sheets.flatMap(({ name, part }) => (skipped.has(name) ? [] : part)),
-  ]);
-  const textOf = unpack(bytes, (part) => wanted.has(part), options.unpackedBytes);
+  const wanted = sheets.flatMap(({ name, part }) => (skipped.has(name) ? [] : part));
+  checkSize(parts, [strings, styles, ...wanted], options.unpackedBytes);
   const shared = {
-    strings: sharedStringsIn(textOf(strings) ?? ''),
-    dateStyles: dateStylesIn(textOf(styles) ?? ''),
+    strings: sharedStringsIn(await textOf(parts, strings)),
+    dateStyles: dateStylesIn(await textOf(parts, styles)),
     firstDay,
   };
+  const read: Sheet[] = [];
   let cells = 0;
-  return sheets.map(({ name, part }) => {
-    const xml = skipped.has(name) ? '' : textOf(part);
-    if (xml === undefined) throw notAWorkbook();
-    const rows = rowsIn(xml, shared, cells);
+  for (const { name, part } of sheets) {
+    const rows = skipped.has(name) ? [] : rowsIn(await textOf(parts, part), shared, cells);
     cells += rows.length * (rows.at(0)?.length ?? 0);
-    return { name, rows };
-  });
+    read.push({ name, rows });
+  }
+  return read;
 };
 
-export const readWorkbook = (bytes: Uint8Array, options: WorkbookOptions = {}): Sheet[] => {
+export const readWorkbook = async (bytes: Uint8Array, options: WorkbookOptions = {}): Promise<Sheet[]> => {
   try {
-    return sheetsIn(bytes, options);
+    return await sheetsIn(await partsIn(bytes), options);
   } catch (error) {
     throw error instanceof UnreadableTableError ? error : notAWorkbook();
   }

@@ -52,7 +52,7 @@ const openSource = async (
       return { plans: [], problem: null };
     }
     seen.push({ name: source.name, bytes });
-    const tables = tablesIn(bytes);
+    const tables = await tablesIn(bytes);
     return { tables, plans: tables.tables.map((table, i) => plannedTable(table, source.choices?.[i])) };
   } catch (error) {
     if (error instanceof UnreadableTableError) return { plans: [], problem: error.problem };

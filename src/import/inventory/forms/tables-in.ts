@@ -2,6 +2,7 @@
 import { decode } from '../../tables/decode.ts';
 import { isArchive } from '../../tables/read-book.ts';
 import { UnreadableTableError } from '../../tables/sheet.ts';
+import { DamagedWorkbookError } from '../../tables/workbook-xml.ts';
 import { readWorkbook } from '../../tables/workbook.ts';
 import { INVENTORY_LIMITS } from './limits.ts';
 import { unstacked } from './stacked.ts';
@@ -19,36 +20,36 @@ const sheetsAmong = (names: string[], kind: RegExp): string[] =>
 export type FileTables = Tables & { savedAs: string; skipped: string[]; tooLarge?: string[] };
 
 /** Skips unneeded sheets, which make up most of a large export and would push it over the limits. */
-const readSheets = (bytes: Uint8Array, withDevices: boolean): FileTables => {
+const readSheets = async (bytes: Uint8Array, withDevices: boolean): Promise<FileTables> => {
   const unread = (names: string[]) => ({
     skipped: sheetsAmong(names, RVTOOLS_EXTRAS),
     tooLarge: withDevices ? [] : sheetsAmong(names, RVTOOLS_DEVICES),
   });
-  const tables = readWorkbook(bytes, {
+  const tables = await readWorkbook(bytes, {
     skipped: (names) => Object.values(unread(names)).flat(),
     unpackedBytes: INVENTORY_LIMITS.unpackedBytes,
   });
   return { tables, stray: [], savedAs: 'Excel workbook', ...unread(tables.map(({ name }) => name)) };
 };
 
-const readWithinLimits = (bytes: Uint8Array): FileTables => {
+const readWithinLimits = async (bytes: Uint8Array): Promise<FileTables> => {
   try {
-    return readSheets(bytes, true);
+    return await readSheets(bytes, true);
   } catch (error) {
-    if (error instanceof UnreadableTableError) return readSheets(bytes, false);
-    throw error;
+    if (error instanceof DamagedWorkbookError) throw error;
+    return readSheets(bytes, false);
   }
 };
 
-const read = (bytes: Uint8Array): FileTables => {
+const read = async (bytes: Uint8Array): Promise<FileTables> => {
   if (isArchive(bytes)) return readWithinLimits(bytes);
   const { text, encoding } = decode(bytes);
   const { kinds, ...found } = readOutputs(text);
   return { ...found, savedAs: [...kinds, encoding].join(', '), skipped: [] };
 };
 
-export const tablesIn = (bytes: Uint8Array): FileTables => {
-  const found = read(bytes);
+export const tablesIn = async (bytes: Uint8Array): Promise<FileTables> => {
+  const found = await read(bytes);
   const tables = found.tables
     .flatMap(unstacked)
     .filter(({ rows }) => rows.some((row) => row.some((cell) => cell !== '')));

@@ -1,5 +1,6 @@
 /** Finds the lines on which the values of a JSON text begin. */
 import { visit, type JSONPath } from 'jsonc-parser';
+import { withoutLongGaps } from '../lib/parsing/long-gaps.ts';
 import { fieldOf } from './problems.ts';
 
 /** A field and everything that contains it, such as `vms[3].luns[0]`, `vms[3].luns`, `vms[3]` and `vms`. */
@@ -16,7 +17,7 @@ const linesOf = (text: string, wanted: ReadonlySet<string>): Map<string, number>
     if (wanted.has(field)) lines.set(field, line + 1);
     return field === '' || wanted.has(field);
   };
-  visit(text, {
+  visit(withoutLongGaps(text).short, {
     onObjectBegin: note,
     onArrayBegin: note,
     // Without these two, the parser does not notice where a skipped value ends.

@@ -4,6 +4,7 @@
  */
 import { printParseErrorCode, visit } from 'jsonc-parser';
 import { textPositionIn } from '../../domain/text/text-position.ts';
+import { withoutLongGaps } from './long-gaps.ts';
 
 type Words = readonly [why: string, next: string];
 type Mistake = readonly [at: number, ...Words];
@@ -21,20 +22,21 @@ const MAX_LEVELS = 500;
 
 /** Returns null if the text is valid JSON. */
 const firstError = (text: string): Found | null => {
+  const { short, original } = withoutLongGaps(text);
   const open: string[] = [];
   let found: Found | null = null;
   // Only an exception stops the parser, which would otherwise continue to the end of the text.
   const stop = (code: Found['code'], at: number, length: number) => {
-    found = { code, at, length, open };
+    found = { code, at: original(at), length: original(at + length) - original(at), open };
     throw new SyntaxError(code);
   };
   const begin = (at: number) => {
-    if (open.push(text[at]) > MAX_LEVELS) stop('TooDeep', at, 1);
+    if (open.push(short[at]) > MAX_LEVELS) stop('TooDeep', at, 1);
   };
   const end = () => void open.pop();
   try {
     visit(
-      text,
+      short,
       {
         onObjectBegin: begin,
         onArrayBegin: begin,

@@ -7,6 +7,7 @@ type Span = readonly [from: number, to: number];
 /** Of tokens and comments. */
 const FIRST_CHARACTERS = '",:{}[]-0123456789tfn/#';
 const LINE_END = /[\r\n]|$/g;
+const SPACES = /[ \t]*/y;
 
 /** Returns the comments and trailing commas, in the order of the text. */
 const extrasIn = (text: string): Span[] => {
@@ -14,6 +15,10 @@ const extrasIn = (text: string): Span[] => {
   const extras: Span[] = [];
   let [last, comma] = ['[', -1];
   while (scanner.getPosition() < text.length) {
+    // The scanner would copy spaces one by one.
+    SPACES.lastIndex = scanner.getPosition();
+    SPACES.test(text);
+    scanner.setPosition(SPACES.lastIndex);
     scanner.scan();
     const from = scanner.getTokenOffset();
     const first = text[from];

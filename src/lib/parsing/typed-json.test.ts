@@ -34,3 +34,13 @@ it('given JSON with any slip, then a line is named exactly if JSON.parse refuses
 it('given brackets that are opened without end, then the mistake is named', () => {
   expect(jsonMistake('['.repeat(200_000)).reason).toContain('nested too deeply');
 });
+
+it('given long runs of spaces, also inside texts, then the mistake keeps its column', async () => {
+  const gap = fc.nat(1_000).map((length) => ' '.repeat(length));
+  const property = fc.property(gap, gap, gap, gap, (a, b, c, d) => {
+    const text = `${a}{"x${b}":${c}"${d}\\q"}`;
+    const column = text.indexOf('\\') + 1;
+    expect(jsonMistake(text).reason).toMatch(new RegExp(`^Line 1, column ${column} .* single backslash`));
+  });
+  await fc.assert(property);
+});

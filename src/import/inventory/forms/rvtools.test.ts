@@ -158,3 +158,8 @@ it('given the same export again, then nothing is counted twice', async () => {
   expect(totalsOf(inventory)).toMatchObject({ hosts: 2, machines: 5, memoryMB: 39_936 });
   expect(countsOf(inventory)).toMatchObject({ 'same-file': 1, 'listed-twice': 5, 'values-differ': 1 });
 });
+
+it('given a damaged sheet of devices, then the workbook is refused, and the sheet is not called too large', async () => {
+  const { files } = await read(workbookOf({ vInfo: rowsOf(SHEETS.vInfo), vCPU: '<row><c>' }));
+  expect(files[0].problem?.reason).toContain('The file is damaged');
+});

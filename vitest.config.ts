@@ -8,7 +8,9 @@ import app from './vite.config.ts';
  */
 const LOADED_BY_NODE = [
   /\/src\/(lib|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
-  /\/src\/(scenario|api|analysis|learn|replay|import|worker)\/(?!client\/|(.*\/)?testing\/).*(?<!\.test)\.ts$/,
+  /\/src\/(scenario|api|analysis|learn|replay|import|worker|powershell)\/(?!client\/|(.*\/)?testing\/).*(?<!\.test)\.ts$/,
+  // What the prompt imports of the client. A second copy of `ApiProblem` would fail `instanceof`.
+  /\/src\/api\/client\/(problem|fetch-route|job-action)\.ts$/,
   /\/src\/testing\/(?!scripts\/|sweep\/|screens\/).*(?<!\.test)\.ts$/,
 ];
 

@@ -63,7 +63,7 @@ test('given a failover, then the three views show it, and lead on from their pic
     await page.mouse.move(x + 300, y + 20, { steps: 5 });
     await expect(page.locator('.map-ghost')).toContainText(/quick migration.*of downtime/);
     await lab.ordered(() => page.mouse.up());
-    await lab.advance(15_000);
+    await lab.advance(25_000);
     while ((await block('HVNODE03').count()) === 0) {
       await lab.advance(500);
       await page

@@ -27,6 +27,7 @@ test('given the quorum practice, when cases are predicted, then the level follow
 
   await test.step('a case plays to its end by itself, and a reload keeps its result', async () => {
     await predict(1, 0, true);
+    await lab.setSpeed('100');
     await expect(panel).toContainText('Right.');
     await page.reload();
     await expect(panel).toContainText('Right.');

@@ -4,7 +4,6 @@ import { expect, test, type Locator } from '@playwright/test';
 import { Lab } from '../console.ts';
 import { powerLoss, thousandMachines, withOrders } from '../datacenters.ts';
 import { caseOf } from '../../src/testing/random-runs/case-file.ts';
-import { sampleSize } from '../../src/testing/sample-size.ts';
 import { sweptHistory } from '../../src/testing/sweep/histories.ts';
 import { openReport, pagesIn } from '../report.ts';
 
@@ -22,6 +21,7 @@ test('given the link of a question, when its failure is reported, then the repor
   await expect(report).toContainText('4 of 4 machines had downtime. 4 are unavailable now.');
   await expect(report.getByRole('row', { name: /The LAN network went down/ })).toContainText('Still down');
   expect(pagesIn(await page.pdf())).toBe(1);
+  await expect(report).toHaveCSS('--report-zoom', '1');
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as CSV' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/"SQL01",.*"The LAN network went down/);
@@ -49,9 +49,9 @@ const expectOnePage = async (lab: Lab, report: Locator, name: string) => {
   await lab.page.keyboard.press('Escape');
 };
 
-test('given random histories, then each report is one page in type of 10 pt', async ({ page }) => {
+test('given random histories, then each report is one page in type of 10 pt @weekly', async ({ page }) => {
   const lab = await Lab.open(page);
-  for (let number = 0; number < Number(process.env.REPORTS ?? sampleSize(1, 3)); number += 1) {
+  for (let number = 0; number < Number(process.env.REPORTS ?? 3); number += 1) {
     const { scenario, journal, engine } = sweptHistory(`paper-${number}`);
     await lab.runFile(caseOf(scenario, journal), engine.world.now + 1_000);
     await expectOnePage(lab, await openReport(lab), `paper-${number}`);

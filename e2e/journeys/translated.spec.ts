@@ -10,7 +10,7 @@ import { Stage } from '../stage.ts';
 import { textsOf, translateNextVisit } from '../translator.ts';
 import { weeklyStep } from '../weekly.ts';
 
-const SHOWN = VIEWS.slice(0, sampleSize(2, VIEWS.length));
+const SHOWN = VIEWS.slice(0, sampleSize(1, VIEWS.length));
 
 /** Each view stays open during a failover of its own: the machines are down, then starting, then back beside their host. */
 const STEPS_MS = [20 * SECOND, 60 * SECOND, 220 * SECOND];

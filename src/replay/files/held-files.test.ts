@@ -2,6 +2,7 @@ import 'fake-indexeddb/auto';
 import * as fc from 'fast-check';
 import { afterEach, expect, it } from 'vitest';
 import { HeldWrites } from '../../lib/browser/held-writes.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { createFileStore, type FileEntry, type FileStore } from './file-store.ts';
 
 afterEach(() => void (globalThis.heldWrites = undefined));
@@ -49,5 +50,5 @@ it('given any work with real names, then it reads as if stored, and reaches the 
     expect(await contentsOf(disk)).toEqual(await contentsOf(plain));
     expect(writes.held()).toBe('nothing');
   });
-  await fc.assert(property, { numRuns: 25, seed: 1 });
+  await fc.assert(property, { numRuns: sampleSize(10, 200), seed: 1 });
 });

@@ -28,9 +28,9 @@ const hasUnjudged = (screen: string): boolean => {
   return kinds.length === 0 || kinds.some(([, times]) => times === 0);
 };
 
-/** The fixed sample has every screen in the first datacenter, and in the others those that still lack a kind of statement. */
-const screensIn = (sample: string) =>
-  SCREENS.filter(([screen]) => IS_THOROUGH || sample === SAMPLES[0] || hasUnjudged(screen));
+/** Returns all screens, or only those that still lack a kind of statement. */
+const screensToRead = (isAll: boolean) =>
+  SCREENS.filter(([screen]) => IS_THOROUGH || isAll || hasUnjudged(screen));
 
 const givenBy = ({ twin, dice }: History): ScreenContext => {
   const { world } = twin;
@@ -87,7 +87,9 @@ const compare = async (history: History, screens: typeof SCREENS) => {
 it.each(SAMPLES)(`given %s and the seed ${SEED}, then each figure is that of the engine`, async (sample) => {
   const history = await beginHistory(productDatacenter(sample), sample);
   const { twin, give, giveAny, wait } = history;
-  const compareScreens = () => compare(history, screensIn(sample));
+  const compareScreens = () => compare(history, screensToRead(false));
+  // The fixed sample reads every screen in the first datacenter, during a failover and after random actions.
+  const compareAllScreens = () => compare(history, screensToRead(sample === SAMPLES[0]));
   const isBooting = () =>
     Object.values(twin.world.vms).some(({ outage, phase }) => outage && phase.kind === 'running');
   await give('turnOffVm', { vm: Object.keys(twin.world.vms).at(-1) });
@@ -98,11 +100,11 @@ it.each(SAMPLES)(`given %s and the seed ${SEED}, then each figure is that of the
   await give('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:2' } });
   for (let turns = 0; turns < 40 && !isBooting(); turns += 1) await wait(10 * SECOND);
   await wait(15 * SECOND);
-  await compareScreens();
+  await compareAllScreens();
   expect(judged.get('Overview: rate')).toBeGreaterThan(0);
   await wait(10 * MINUTE);
   for (const step of [giveAny, wait, giveAny, wait]) await step();
-  await compareScreens();
+  await compareAllScreens();
   await history.tryTo('injectFault', { fault: { kind: 'nodePowerLoss', host: 'host:1' } });
   await wait(10 * MINUTE);
   await compareScreens();

@@ -4,7 +4,7 @@ import { MINUTE } from '../../domain/units.ts';
 import { SEED, type History } from './history.ts';
 import { compareAllOf, compareWithReopened, maxSkipped, type Visit } from './stays-current.ts';
 import { setUpPage } from './window.tsx';
-import { eachNth } from '../sample-size.ts';
+import { eachNth, IS_THOROUGH } from '../sample-size.ts';
 
 setUpPage();
 
@@ -20,14 +20,18 @@ const VIEWS: Visit[] = [
   { sample: 'two-node', address: '#/jobs', before: failedOver },
   { sample: 'three-nodes', address: '#/virtual-machines?selected=vm:1', before: failedOver },
   { sample: 'two-node', address: '#/virtual-machines?selected=vm:3', before: turnedOff },
-  { sample: 'replica', address: '#/virtual-machines?selected=vm:2' },
-  { sample: 'vmware-beside-hyper-v', address: '#/virtual-machines?selected=vm:6' },
   { sample: 'reference', address: '#/overview', before: failedOver },
-  { sample: 'hyperconverged', address: '#/overview?selected=host:2&tab=selection' },
   { sample: 'software-company', address: '#/services', before: failedOver },
   { sample: 'two-node', address: '#/library' },
   { sample: 'two-node', address: '#/events', before: failedOver },
   { sample: 'two-node', address: '#/outages', before: failedOver },
+];
+
+/** Views of the list above in other kinds of datacenter, which only the thorough run opens. */
+const VARIANTS: Visit[] = [
+  { sample: 'replica', address: '#/virtual-machines?selected=vm:2' },
+  { sample: 'vmware-beside-hyper-v', address: '#/virtual-machines?selected=vm:6' },
+  { sample: 'hyperconverged', address: '#/overview?selected=host:2&tab=selection' },
 ];
 
 /** A second failure, more outages than a record keeps, a rename and a repair. */
@@ -77,7 +81,7 @@ const CASES: Record<string, Visit> = {
 
 const seen = new Set<string>();
 
-it.each(VIEWS)(
+it.each([...VIEWS, ...(IS_THOROUGH ? VARIANTS : [])])(
   `given $address in $sample and the seed ${SEED}, then its screens stay current`,
   async (view) => {
     const { judged, skipped } = await compareAllOf(view, seen);
@@ -91,7 +95,7 @@ it.each(Object.entries(CASES))('given %s, then the screen follows', async (_, vi
   expect((await compareWithReopened(visit)).compared).toBe(1);
 });
 
-it.each(eachNth(2, AFTER_MANY_CHANGES))(
+it.each(eachNth(3, AFTER_MANY_CHANGES))(
   'given %s through an eventful history, then the screen follows',
   async (address) => {
     const visit = { sample: 'reference', address: `#/${address}`, before: failedOver, stretches: eventful };

@@ -3,10 +3,9 @@ import type { Page } from '@playwright/test';
 
 type Focus = { text: string; label: string; role: string; type: string };
 
-/** What has the focus once all keys were carried out; the page itself where nothing has. */
+/** What has the focus; the page itself where nothing has. */
 export const focus = (page: Page): Promise<Focus> =>
-  page.evaluate(async () => {
-    while ('inputWaits' in document.documentElement.dataset) await new Promise(requestAnimationFrame);
+  page.evaluate(() => {
     const at = document.activeElement as HTMLElement;
     const of = (name: string) => at.getAttribute(name) ?? '';
     return {

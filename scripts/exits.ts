@@ -20,7 +20,6 @@ const WITHOUT_DATACENTER: Partial<Record<string, string>> = {
 const HARMLESS: Partial<Record<string, string[]>> = {
   'src/one-file/loader/scripts.ts': ['createObjectURL'],
   'src/ui/input/dragging.ts': ['setData'],
-  'src/ui/input/repeat-input.ts': ['execCommand', 'setData'],
 };
 
 const MEMBERS = /^(clipboard|createObjectURL|download|execCommand|setData|showSaveFilePicker|sendBeacon)$/;

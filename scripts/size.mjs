@@ -27,8 +27,8 @@ const scripts = readdirSync(join(dist, 'assets'))
   .map((name) => join(dist, 'assets', name));
 
 /** The one script whose name begins like this. */
-function chunk(start, among = scripts) {
-  const found = among.filter((file) => relative(join(dist, 'assets'), file).startsWith(start));
+function chunk(start) {
+  const found = scripts.filter((file) => relative(join(dist, 'assets'), file).startsWith(start));
   if (found.length === 1) return found[0];
   console.error(`${found.length} scripts are named ${start}…. The build or this script is faulty.`);
   return process.exit(1);
@@ -50,12 +50,7 @@ const weight = (files) => files.reduce((sum, file) => sum + gzipped(file), 0);
 const kB = (bytes) => `${(bytes / 1000).toFixed(1)} kB`;
 const print = (name, ...cells) => console.log(name.padEnd(52), ...cells.map((cell) => cell.padStart(10)));
 
-const first = closure([
-  ...named,
-  chunk('overview-', named.filter(isScript)),
-  chunk('simulation.worker-'),
-  chunk('_virtual_first-datacenter-'),
-]);
+const first = closure([...named, chunk('simulation.worker-'), chunk('_virtual_first-datacenter-')]);
 
 print('before the live picture', 'minified', 'gzip');
 for (const file of [join(dist, 'index.html'), ...first.toSorted((a, b) => gzipped(b) - gzipped(a))])

@@ -4,13 +4,12 @@ import { allowMswImport } from '../mocks/blocked-storage.ts';
 import { App } from './app/app.tsx';
 import { boot } from './app/startup/boot.ts';
 import { parseRoute } from './app/routing/routing.ts';
-import { shortcutOf } from './app/window/shortcuts.ts';
-import { mayShowStill, replaceStill } from './app/startup/still.ts';
+import { reloadAfterFailedChunk } from './app/startup/failed-chunk.ts';
+import { replaceStill } from './app/startup/still.ts';
 import { loadView } from './app/routing/view.tsx';
 import { holdParts } from './ui/loading/lazy.tsx';
 import { watchTranslation } from './ui/text/translation.ts';
 import { startTheme } from './ui/theme.ts';
-import { startWaitingInput } from './ui/input/waiting-input.ts';
 import './ui/base.css';
 import './app/startup/still.css';
 
@@ -21,20 +20,15 @@ const firstPicture = replaceStill(root);
 holdParts(firstPicture);
 watchTranslation();
 startTheme();
-startWaitingInput(shortcutOf);
 const lab = boot(firstPicture);
-const view = loadView(parseRoute(location.hash.slice(1)).view);
+reloadAfterFailedChunk(lab);
+void loadView(parseRoute(location.hash.slice(1)).view);
 
 // A transition is rendered in slices, which keeps the page responsive.
-const draw = () =>
-  startTransition(() =>
-    createRoot(root).render(
-      <StrictMode>
-        <App lab={lab} />
-      </StrictMode>,
-    ),
-  );
-
-// Waits for the view to load, or the window would show less than the prerendered still in index.html.
-if (mayShowStill()) void view.then(draw);
-else draw();
+startTransition(() =>
+  createRoot(root).render(
+    <StrictMode>
+      <App lab={lab} />
+    </StrictMode>,
+  ),
+);

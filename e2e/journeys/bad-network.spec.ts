@@ -140,22 +140,25 @@ test('given each known failure of loading, when the network recovers, then the c
   const failed = (file: RegExp) => network.requests.some((it) => it.fate !== 'passed' && file.test(it.file));
   const isLate = (file: string) => /^(assets\/library-view-|stories\/)/.test(file);
   // On a busy machine, the first two steps last so long that the copy would already have this file.
-  const OF_HOSTS = /^assets\/hosts-view-.*\.css$/;
+  const OF_HOSTS = /^assets\/hosts-[\w-]{8}\.css$/;
   const isWithheld = (file: string) => isLate(file) || OF_HOSTS.test(file);
 
-  await test.step('each file of the start fails at first', async () => {
-    const OF_THE_START =
-      /^(assets\/(index|overview|simulation|_virtual_first|start-api|msw)|api-worker|mockService)/;
+  await test.step('each file that the console requests to start fails at first', async () => {
+    const OF_THE_START = /^(assets\/(simulation|_virtual_first|start-api|msw)|api-worker|mockService)/;
     const attempts = new Map<string, number>();
     network.treat((file) => {
       attempts.set(file, (attempts.get(file) ?? 0) + 1);
-      // A script has a second attempt at once, and the worker is started as a shared one first.
-      const failures = /^assets\/(simulation\.worker|_virtual_first)/.test(file) ? 3 : 1;
+      // The worker is started as a shared one first.
+      const failures = file.startsWith('assets/simulation.worker') ? 3 : 1;
       return isWithheld(file) || (OF_THE_START.test(file) && attempts.get(file)! <= failures)
         ? 'refused'
         : 'passed';
     });
     await page.goto(network.url);
+    await expect.poll(() => attempts.get('')).toBeGreaterThan(1);
+    await page.waitForFunction(
+      () => performance.getEntriesByType('navigation')[0].toJSON().type === 'reload',
+    );
     await lab.clock.waitFor();
     await page.evaluate('failoverLabReady()');
     await expect.poll(() => gapsIn(page, styledClasses())).toEqual([]);
@@ -170,14 +173,15 @@ test('given each known failure of loading, when the network recovers, then the c
     await lab.clock.waitFor();
   });
 
-  await test.step('the server answers 503 while the copy is made, and the connection drops while the pointer is on Hosts', async () => {
+  await test.step('the server answers 503 while the copy is made, and the connection drops while Hosts is opened', async () => {
     network.treat('dropped');
     await page
       .getByRole('navigation', { name: 'Navigation' })
       .getByRole('link', { name: /^Hosts/ })
-      .hover();
+      .click();
     await expect.poll(() => failed(OF_HOSTS)).toBe(true);
     network.treat((file) => (isLate(file) ? 'refused' : 'passed'));
+    await page.getByRole('main').getByRole('button', { name: 'Try again' }).click();
     await expectWhole(lab, ['Hosts']);
     await expect.poll(() => failed(/^assets\/library-view-/)).toBe(true);
     expect(await page.evaluate(() => performance.getEntriesByName('all files copied'))).toEqual([]);
@@ -236,26 +240,27 @@ test(`given the random faults of the seed "${SEED}", an update and a small quota
 }) => {
   const lowerQuota = await limitQuota(page, network);
   const lab = new Lab(page);
+  const isOfPage = (file: string) =>
+    /^($|still\.js|assets\/(index|first|still|rolldown-runtime)-)/.test(file);
   // Keyed by file and attempt, so that the order of requests does not matter.
   const attempts = new Map<string, number>();
   const atRandom = (file: string) => {
     attempts.set(file, (attempts.get(file) ?? 0) + 1);
     const draw = keyedRandom(SEED, 'fate', file.replace(/-[\w-]{8}\./, '.'), attempts.get(file)!);
-    // Nothing could request the very first page or its guard again.
-    const isFirst = ['', 'still.js'].includes(file) && attempts.get(file) === 1;
-    return isFirst ? 'passed' : (FAULTS[Math.floor(draw * 16)] ?? 'passed');
+    // A page without its own files says that it must be reloaded.
+    return isOfPage(file) ? 'passed' : (FAULTS[Math.floor(draw * 16)] ?? 'passed');
   };
-  const browse = async () => {
-    for (const link of await page.getByRole('navigation', { name: 'Navigation' }).getByRole('link').all())
-      await link.hover();
+  const open = async () => {
+    await page.goto(network.url);
+    await lab.clock.waitFor();
   };
 
   network.treat(atRandom);
-  await page.goto(network.url);
-  await lab.clock.waitFor();
-  await browse();
+  await open();
   // An action whose code is missing is refused, so the user works while the network is good.
   network.treat('passed');
+  await leave(page);
+  await open();
   await lab.pauseVm('VM-WEB01');
   await lab.pause();
   const hash = await lab.hash();
@@ -263,14 +268,13 @@ test(`given the random faults of the seed "${SEED}", an update and a small quota
   network.treat(atRandom);
   await page.reload();
   await lab.clock.waitFor();
-  await browse();
   await expect.poll(() => network.requests.length).toBeGreaterThan(filesOf(DIST).length / 2);
   expect(new Set(network.requests.map(({ fate }) => fate))).toEqual(new Set([...FAULTS, 'passed']));
 
   await test.step('the network has recovered', async () => {
     network.treat('passed');
     await lab.copied();
-    if ((await buildOf(page)) === 'first') await page.reload();
+    await page.reload();
     await expectWhole(lab, VIEWS);
   });
 

@@ -1,8 +1,7 @@
 /** A part breaks, or the server is gone: everything else keeps working, and the person is told what is missing. */
 import { expect, test, type Page } from '@playwright/test';
-import { eachNth } from '../../src/testing/sample-size.ts';
 import { startProxy } from '../bad-network.ts';
-import { Lab, type ViewTitle } from '../console.ts';
+import { Lab } from '../console.ts';
 
 /** What was built, where the tests are to look at another build than the last one. */
 const DIST = process.env.E2E_DIST ?? 'dist';
@@ -21,51 +20,55 @@ test('given a view that was not loaded when the server is gone, when it is opene
   const missing = page.getByRole('main').getByRole('alert');
   await openLibrary();
   await expect(missing).toContainText('The Library view could not be loaded.');
-  await expect(missing).toContainText('The web server for this console is not responding.');
+  await missing.getByRole('button', { name: 'Reload' }).click();
+  await expect(missing).toContainText('Not reloaded: the web server for this console is not responding.');
   await lab.show('Hosts');
   await lab.select('Hosts', 'HVNODE02');
   await expect(lab.details).toContainText('HVNODE02');
   await openLibrary();
   await expect(missing).toBeVisible();
   network.treat('passed');
+  await missing.getByRole('button', { name: 'Try again' }).click();
   await expect(page.getByRole('heading', { level: 2, name: 'Library', exact: true })).toBeVisible();
   network.close();
 });
 
-const VIEWS: readonly ViewTitle[] = [
-  'Hosts',
-  'Virtual Machines',
-  'Storage',
-  'Library',
-  'Jobs',
-  'Validation',
-  'Events',
-  'Outages',
-  'Overview',
-];
-
-const openDialog = async (page: Page, menu: string, entry: RegExp) => {
-  await page.getByRole('menuitem', { name: menu, exact: true }).click();
-  await page.getByRole('menuitem', { name: entry }).click();
-  await expect(page.getByRole('dialog')).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(page.getByRole('dialog')).toBeHidden();
-};
-
-test('given a browser without service workers, when the server is gone, then every view and dialog still opens and works', async ({
-  browser,
+test('given a view that the server no longer has, then the page is reloaded once, and never after something was typed', async ({
+  context,
 }) => {
-  const page = await browser.newPage({ serviceWorkers: 'block' });
   const network = await startProxy(DIST);
-  await page.goto(network.url);
-  const lab = new Lab(page);
-  await lab.copied();
+  network.treat((file) => (file.startsWith('assets/library-view-') ? 'refused' : 'passed'));
+  const countLoads = async (before: (lab: Lab) => Promise<void>) => {
+    const page = await context.newPage();
+    let loads = 0;
+    page.on('load', () => (loads += 1));
+    await Lab.saveData(page);
+    await page.goto(network.url);
+    const lab = new Lab(page);
+    await before(lab);
+    return { page, lab, loads: () => loads };
+  };
+  const openLibrary = (page: Page) => page.getByRole('link', { name: 'Library', exact: true }).click();
+  const missing = (page: Page) => page.getByRole('main').getByText('The Library view could not be loaded.');
+
+  const first = await countLoads(async (lab) => {
+    await lab.pauseVm('VM-WEB01');
+    await lab.pause();
+  });
+  const hash = await first.lab.hash();
+  await openLibrary(first.page);
+  await expect.poll(first.loads).toBe(2);
+  await expect(missing(first.page)).toBeVisible();
+  expect([await first.lab.hash(), first.loads()]).toEqual([hash, 2]);
+
+  const second = await countLoads(async ({ page, statusBar }) => {
+    await statusBar.getByRole('button', { name: 'PowerShell' }).click();
+    await page.locator('.powershell textarea').fill('Get-Cluster');
+  });
+  await openLibrary(second.page);
+  await expect(missing(second.page)).toBeVisible();
+  await second.lab.show('Hosts');
+  await expect(second.page.locator('.powershell textarea')).toHaveValue('Get-Cluster');
+  expect(second.loads()).toBe(1);
   network.close();
-  for (const view of eachNth(3, VIEWS)) await lab.show(view);
-  await lab.quickMigrate('VM-SQL01', 'HVNODE03');
-  await lab.killNode('HVNODE02');
-  await openDialog(page, 'File', /^Open/);
-  await openDialog(page, 'Help', /^About/);
-  await expect(page.getByRole('alert')).toHaveCount(0);
-  await page.close();
 });

@@ -1,4 +1,4 @@
-/** Input that comes before the part that handles it. Each test holds chunks back until all of its input was given. */
+/** What the user does while a part is loading. Each test holds chunks back until all of its input was given. */
 import { expect, test, type Page } from '@playwright/test';
 import { Lab } from '../console.ts';
 
@@ -13,46 +13,6 @@ const holdBack = async (page: Page, ...chunks: string[]) => {
   );
   return resolve;
 };
-
-const pressAll = async (page: Page, ...keys: string[]) => {
-  for (const key of keys) await page.keyboard.press(key);
-};
-
-test('given a search that is still loading, when a command is typed and corrected, then its dialog opens', async ({
-  page,
-}) => {
-  const release = await holdBack(page, 'search-dialog');
-  await Lab.open(page);
-  await page.keyboard.press('Control+k');
-  await page.keyboard.type('rain hvnode02');
-  await pressAll(page, 'Backspace', '3', 'Home', 'd', 'Enter');
-  release();
-  await expect(page.getByRole('dialog', { name: /HVNODE03/ })).toBeVisible();
-});
-
-test('given a view that is still loading, when keys are pressed, then each reaches its part in order', async ({
-  page,
-}) => {
-  const release = await holdBack(page, 'hosts-view');
-  const lab = await Lab.visit(page);
-  await pressAll(page, 'Alt+2', 'Control+f');
-  await page.keyboard.type('NODE03');
-  await pressAll(page, 'Tab', 'Enter', 'Escape', 'Shift+F6', 'Shift+F6');
-  release();
-  await expect(lab.statusBar.getByRole('button', { name: 'Pause' })).toBeFocused();
-  await expect(page).toHaveURL(/#\/hosts.*q=NODE03/);
-});
-
-test('given menus that are still loading, when one is clicked and a key follows, then both are executed', async ({
-  page,
-}) => {
-  const release = await holdBack(page, 'menus');
-  await Lab.visit(page);
-  await page.getByText('Help', { exact: true }).click();
-  await pressAll(page, 'ArrowDown', 'ArrowDown', 'Enter');
-  release();
-  await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
-});
 
 test('given a prompt that is still loading, when a menu is opened, then the menu keeps the focus', async ({
   page,

@@ -58,7 +58,7 @@ test('given 400 % zoom, when the search and a menu are opened, then their entrie
   await page.setViewportSize(MAGNIFIED);
   await Lab.open(page);
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('kill a node');
+  await new Lab(page).search.pressSequentially('kill a node');
   const result = page.getByRole('option').first();
   await expectInSight(result);
   await result.click();

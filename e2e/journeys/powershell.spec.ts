@@ -14,7 +14,7 @@ test('given the drawer, when commands are typed and a script is run, then they a
 
   await test.step('a completed command waits for the paused simulation', async () => {
     await keyboard.press('Alt+p');
-    await keyboard.type('move-clusterg');
+    await field.pressSequentially('move-clusterg');
     await keyboard.press('Tab');
     await expect(field).toHaveValue('Move-ClusterGroup');
     await keyboard.insertText(' VM-WEB01 -Node hvnode03');

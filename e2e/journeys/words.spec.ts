@@ -50,7 +50,7 @@ test('given only a keyboard, when words are asked about, then each is explained 
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('split brain');
+  await lab.search.pressSequentially('split brain');
   await page.keyboard.press('Tab');
   await tabTo(page, ({ text }) => text === 'Quorum');
   await expect(explanation(page)).toContainText('More than half of all votes.');

@@ -119,12 +119,12 @@ tour('phone: dialogs', async ({ page, lab, look }) => {
   }
   for (const words of ['move sql01 to hvnode03', 'drain hvnode03', 'new checkpoint']) {
     await page.keyboard.press('Control+k');
-    await page.keyboard.type(`${words}\n`);
+    await lab.search.pressSequentially(`${words}\n`);
     await page.getByText('View Script').waitFor();
     await lookAtDialog(words.split(' ')[0]);
   }
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('reboot hvnode03\n');
+  await lab.search.pressSequentially('reboot hvnode03\n');
   await page.getByText('View each virtual machine').waitFor();
   await lookAtDialog('forecast');
 });

@@ -10,7 +10,7 @@ tour('vmware: a VirtualCenter server is added', async ({ page, lab, look }) => {
   await lab.pause();
   await lab.show('Hosts');
   await page.keyboard.press('Control+k');
-  await page.keyboard.type('add virtualcenter\n');
+  await lab.search.pressSequentially('add virtualcenter\n');
   await page.getByText('View Script').waitFor();
   await look('vmware-add');
   await page.getByRole('dialog').getByRole('button', { name: /^Add/ }).click();

@@ -1,13 +1,8 @@
 /** The scripts of the one file: its loader, and the chunks of the finished build as classic scripts. */
-import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { build, type InlineConfig, type Plugin, type Rolldown } from 'vite';
+import { build, type InlineConfig, type Rolldown } from 'vite';
 import type { ChunkIndex } from '../../src/one-file/format.ts';
 import { ORIGIN } from '../../src/one-file/place.ts';
-
-/** The second attempt that `fetchAgainAfterFailure` adds to each import. */
-const RETRY = /\.catch\(\(\)=>import\(`[^`]+\?`\+Date\.now\(\)\)\)/g;
-const IMPORT = /\bimport\(["'`]\.\/([\w.-]+\.js)["'`]\)/g;
 
 const chunksOf = async (config: InlineConfig, rolldownOptions: Rolldown.RolldownOptions) => {
   const built = await build({
@@ -40,27 +35,17 @@ export const bundleLoader = async (root: string, firstFiles: object): Promise<st
   return code;
 };
 
-/** Converts each chunk by itself into CommonJS, in which `importChunk` stands for `import()`. */
-const asCommonJs = (dist: string, sources: ReadonlyMap<string, string>) => {
-  const ofBuild: Plugin = {
-    name: 'finished-build',
-    enforce: 'pre',
-    resolveId: (id, importer) => (importer ? { id: basename(id), external: true } : `\0${id}`),
-    load: (id) =>
-      sources
-        .get(id.slice(1))
-        ?.replaceAll(RETRY, '')
-        .replaceAll(IMPORT, 'importChunk("$1")')
-        .replaceAll('import.meta.url', `"${ORIGIN}/assets/${id.slice(1)}"`),
-  };
-  return chunksOf(
-    { root: dist, plugins: [ofBuild] },
+/** Converts each chunk into CommonJS, under its own name. Its address is left to the variable `chunkUrl`. */
+const asCommonJs = (dist: string, paths: readonly string[]) =>
+  chunksOf(
+    { root: dist, define: { 'import.meta.url': 'chunkUrl', 'import.meta.resolve': 'undefined' } },
     {
-      input: Object.fromEntries([...sources.keys()].map((name) => [name, name])),
+      input: Object.fromEntries(paths.map((path) => [basename(path), join(dist, path)])),
       preserveEntrySignatures: 'strict',
       treeshake: false,
       output: {
         format: 'cjs',
+        preserveModules: true,
         exports: 'named',
         esModule: true,
         strict: true,
@@ -70,20 +55,19 @@ const asCommonJs = (dist: string, sources: ReadonlyMap<string, string>) => {
       },
     },
   );
-};
 
 /** Returns the code pack before compression. `paths` are those of all chunks. */
 export const packCode = async (dist: string, paths: readonly string[]): Promise<Buffer> => {
-  const sources = new Map(paths.map((path) => [basename(path), readFileSync(join(dist, path), 'utf8')]));
   const index: ChunkIndex = {};
   let end = 0;
-  const scripts = (await asCommonJs(dist, sources)).map(({ fileName, code, imports }) => {
+  const scripts = (await asCommonJs(dist, paths)).map(({ fileName, code, imports, dynamicImports }) => {
     const name = basename(fileName);
-    const script = Buffer.from(`defineChunk("${name}",(exports,require)=>{${code}\n});\n`);
+    const body = `(exports,require,chunkUrl)=>{${code}\n}`;
+    const script = Buffer.from(`defineChunk("${name}","${ORIGIN}/assets/${name}",${body});\n`);
     index[name] = {
       bytes: [end, (end += script.length)],
       imports: imports.map((path) => basename(path)),
-      lazyImports: Array.from(sources.get(name)?.matchAll(IMPORT) ?? [], ([, lazy]) => lazy),
+      lazyImports: dynamicImports.map((path) => basename(path)),
     };
     return script;
   });

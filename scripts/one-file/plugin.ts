@@ -5,18 +5,14 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { Plugin } from 'vite';
 import { FILE_NAME, packOf, PACKS, PAGE_PATH, withPacks } from '../../src/one-file/format.ts';
-import type { FileList } from '../../src/protocol/offline-copy.ts';
 import { filesIn } from '../list-files.ts';
 import { bundleLoader, packCode } from './bundle.ts';
 import { pageWith } from './page.ts';
 
 /** Scripts are in the code pack. With the pictures of the manual, the file would be too large for many mailboxes. */
-const NOT_PACKED = /\.(js|png|gif)$|^(index|failover-lab)\.html$/;
+const NOT_PACKED = /\.(js|png|gif)$|^(index|failover-lab)\.html$|^files\.json$/;
 
 const PICTURE = /<a class="manual-picture"[^>]*><img [^>]*?alt="([^"]*)"[^>]*><\/a>/g;
-
-/** The file needs no offline copy. */
-const NOTHING_TO_COPY: FileList = { files: [], hashes: [] };
 
 const firstFilesOf = (index: string) => ({
   script: /<script type="module"[^>]* src="\.\/assets\/([^"]+)"/.exec(index)![1],
@@ -34,9 +30,7 @@ const writeOneFile = async (root: string, dist: string): Promise<void> => {
     paths
       .filter((path) => !NOT_PACKED.test(path))
       .map((path) => [path, read(path).replaceAll(PICTURE, '<i>Picture, left out of this file: $1</i>')]),
-  )
-    .set('files.json', JSON.stringify(NOTHING_TO_COPY))
-    .set(PAGE_PATH, page);
+  ).set(PAGE_PATH, page);
   const packs = await Promise.all(
     PACKS.map((name) => {
       const own = [...files].filter(([path]) => packOf(path) === name);

@@ -10,7 +10,6 @@ import { createRoot } from 'react-dom/client';
 import * as first from 'virtual:first-datacenter';
 import { App } from '../../src/app/app.tsx';
 import type { Lab } from '../../src/app/startup/boot.ts';
-import { loadView } from '../../src/app/routing/view.tsx';
 import { connectLink } from '../../src/worker/client/link.ts';
 import { createPage } from '../../src/worker/client/testing/fake-page.ts';
 import { applyFrames, applyStatus, createDatacenterStore } from '../../src/store/datacenter-store.ts';
@@ -85,12 +84,10 @@ function textSizes(root: string) {
 function withConsole<T>(lab: Lab, screen: Screen, look: (window: HTMLElement, pane: Element) => T): T {
   setScreen(screen);
   const element = document.createElement('div');
-  const root = createRoot(element, {
-    onCaughtError(error) {
-      throw error;
-    },
-  });
+  const errors: unknown[] = [];
+  const root = createRoot(element, { onCaughtError: (error) => errors.push(error) });
   flushSync(() => root.render(<App lab={lab} />));
+  if (errors.length > 0) throw errors[0];
   const pane = element.querySelector('.map-pane');
   if (!pane) throw new Error(`The still has no picture, but: ${element.textContent}`);
   const seen = look(element, pane);
@@ -99,7 +96,6 @@ function withConsole<T>(lab: Lab, screen: Screen, look: (window: HTMLElement, pa
 }
 
 holdParts(never());
-await loadView('overview');
 const lab = await firstLab();
 const sheet = createSheet();
 

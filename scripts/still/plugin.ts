@@ -1,6 +1,6 @@
 /**
- * Puts a still of the first datacenter into index.html, with its styles and its guard, and lets the page request the Overview
- * at once. The console itself draws the still, in a thread beside the build: see docs/decisions/0010.
+ * Puts a still of the first datacenter into index.html, with its styles and its guard. The
+ * console itself draws the still, in a thread beside the build: see docs/decisions/0010.
  */
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -9,12 +9,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import { build, minify, transformWithOxc, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite';
+import { build, minify, transformWithOxc, type Plugin } from 'vite';
 
 export type Still = { html: string; css: string };
 
 const GUARD = 'still.js';
-const OVERVIEW = 'overview.tsx';
 
 /** The first picture needs no part that is loaded later, and nothing is laid out. */
 const onlyFirstPicture = (root: string): Plugin => ({
@@ -23,7 +22,7 @@ const onlyFirstPicture = (root: string): Plugin => ({
   resolveId(id, _, { kind }) {
     if (id === 'happy-dom')
       return { id: pathToFileURL(createRequire(`${root}/`).resolve(id)).href, external: true };
-    return kind === 'dynamic-import' && !id.endsWith(`/${OVERVIEW}`) ? { id, external: true } : undefined;
+    return kind === 'dynamic-import' ? { id, external: true } : undefined;
   },
   load: { filter: { id: /\.css$/ }, handler: () => '' },
 });
@@ -62,12 +61,6 @@ async function guardOf(root: string): Promise<string> {
   return (await minify(GUARD, `{${code.replace(/^export \{\};?$/m, '')}}`)).code;
 }
 
-const link = (rel: string, file: string): HtmlTagDescriptor => ({
-  tag: 'link',
-  attrs: { rel, crossorigin: true, href: `./${file}` },
-  injectTo: 'head',
-});
-
 /** `plugins`: those that the console needs to be bundled. */
 export function still(plugins: Plugin[]): Plugin {
   let root: string;
@@ -89,20 +82,14 @@ export function still(plugins: Plugin[]): Plugin {
     },
     transformIndexHtml: {
       order: 'post',
-      async handler(html, { bundle }) {
-        const overview = Object.values(bundle!).find(
-          (file): file is Rolldown.OutputChunk => file.type === 'chunk' && file.name === 'overview',
-        )!;
+      async handler(html) {
         const markup = (await drawing).html;
         const guard = `<script async fetchpriority="high" src="./${GUARD}"></script>`;
         return {
           html: html
             .replace('<title>', `${guard}\n    $&`)
             .replace('<div id="still" hidden>', (tag) => tag + markup),
-          tags: [
-            ...[...overview.viteMetadata!.importedCss, styles].map((file) => link('stylesheet', file)),
-            link('modulepreload', overview.fileName),
-          ],
+          tags: [{ tag: 'link', attrs: { rel: 'stylesheet', href: `./${styles}` }, injectTo: 'head' }],
         };
       },
     },

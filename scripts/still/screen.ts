@@ -47,6 +47,10 @@ Object.defineProperties(window.HTMLElement.prototype, {
 const globals = {
   window: Object.assign(window, { matchMedia }),
   document: window.document,
+  Element: window.Element,
+  HTMLElement: window.HTMLElement,
+  Node: window.Node,
+  MutationObserver: window.MutationObserver,
   location: window.location,
   navigator: window.navigator,
   localStorage: window.localStorage,

@@ -9,7 +9,7 @@ const { scope } = self.registration;
 
 /** Several installations can share a host. */
 export const PREFIX = `failover-lab ${scope} `;
-const FILES = `${PREFIX}files`;
+export const FILES = `${PREFIX}files`;
 /** Holds the list of the build in use. It is replaced only when the next build has its page and all assets. */
 const IN_USE = `${PREFIX}in use`;
 const LIST = `${scope}files.json`;

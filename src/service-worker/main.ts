@@ -24,7 +24,8 @@ let activatedAt = 0;
 self.addEventListener('activate', (event) => {
   activatedAt = Date.now();
   event.waitUntil(forgetPages());
-  event.waitUntil(self.registration.navigationPreload?.enable().catch(() => {}));
+  // Workbox would pass on a preloaded page without the checks of `files.ts`.
+  event.waitUntil(self.registration.navigationPreload.disable());
 });
 
 self.addEventListener('message', (event) => {

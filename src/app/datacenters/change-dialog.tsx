@@ -1,5 +1,4 @@
 import { Suspense, use, useState } from 'react';
-import { HoldInput } from '../../ui/input/waiting-input.ts';
 import { NewDialog, type NewDialogProps } from './new-dialog.tsx';
 
 type Props = Omit<NewDialogProps, 'file'>;
@@ -10,7 +9,7 @@ export function ChangeDialog(props: Props) {
   // Only the child suspends. A component that suspends before it mounts loses its state, and would request the file
   // endlessly.
   return (
-    <Suspense fallback={<HoldInput kind="dialog" />}>
+    <Suspense>
       <WithFile {...props} file={file} />
     </Suspense>
   );

@@ -18,7 +18,6 @@ import type { ImportAnswer } from '../../import/inventory/tasks.ts';
 import { requestImport } from '../../import/inventory/client.ts';
 import type { InventorySource } from '../../import/inventory/inventory.ts';
 import { SUGGESTED, type ImportInput } from '../../import/inventory/review.ts';
-import { HoldInput } from '../../ui/input/waiting-input.ts';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { chooseFile } from './choose-file.ts';
 import { changeDesign, type LazyFiles } from './lazy-files.ts';
@@ -114,7 +113,7 @@ export function Import({ isAgain = false, ...props }: ImportProps & { isAgain?: 
   };
   const [again] = useState(() => (isAgain ? readKept().catch(() => null) : undefined));
   return (
-    <Suspense fallback={<HoldInput kind="dialog" />}>
+    <Suspense>
       <Importing {...props} again={again} />
     </Suspense>
   );

@@ -1,4 +1,4 @@
-/** Renders the current view. Each view is a separate chunk, so that a visit waits only for the one that it opens. */
+/** Renders the current view. Each view but the Overview is a separate chunk. */
 import type { CommandName } from '../../api/contract/commands.ts';
 import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
 import type { LoadSubject } from '../../domain/load/history.ts';
@@ -11,9 +11,9 @@ import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { DialogPart, Part } from '../../ui/loading/part.tsx';
 import { ViewTabsContext, type ViewTab } from '../../ui/layout/view-tabs.tsx';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import { Overview } from '../views/overview.tsx';
 import { tabsOf, VIEWS } from './routing.ts';
 
-const OverviewView = lazyComponent(async () => (await import('../views/overview.tsx')).Overview);
 const HostsView = lazyComponent(async () => (await import('../views/hosts.tsx')).Hosts);
 const VirtualMachinesView = lazyComponent(
   async () => (await import('../../features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
@@ -59,7 +59,6 @@ const ReplicationPart = lazyComponent(
 );
 
 const VIEW_PARTS = {
-  overview: OverviewView,
   hosts: HostsView,
   sites: SitesView,
   'virtual-machines': VirtualMachinesView,
@@ -72,10 +71,12 @@ const VIEW_PARTS = {
   assessment: AssessmentView,
   events: EventsView,
   outages: OutagesView,
-} satisfies Record<ViewName, unknown>;
+} satisfies Record<Exclude<ViewName, 'overview'>, unknown>;
 
 /** Preloads a view that is about to be shown. A failure is ignored here, because rendering the view reports it. */
-export const loadView = (name: ViewName): Promise<unknown> => VIEW_PARTS[name].load().catch(() => {});
+export const loadView = async (name: ViewName): Promise<void> => {
+  if (name !== 'overview') await VIEW_PARTS[name].load().catch(() => {});
+};
 
 /** Callbacks for the dialogs and actions that belong to the window rather than to one view. */
 type ViewCallbacks = {
@@ -176,7 +177,7 @@ function Chosen({ name, props, callbacks, files }: ViewSwitchProps) {
   const slots = { charts, performance, events };
   switch (name) {
     case 'overview':
-      return <OverviewView {...props} {...callbacks} />;
+      return <Overview {...props} {...callbacks} />;
     case 'hosts':
       return <HostsView {...props} {...callbacks} slots={{ ...slots, migrate, validation }} />;
     case 'virtual-machines':

@@ -3,7 +3,6 @@ import type { QueryClient } from '@tanstack/react-query';
 import type { Api, StartedApi } from '../../../mocks/browser.ts';
 import type { ApiFetch } from '../../api/client/call.ts';
 import { createQueryClient } from '../../api/client/client.tsx';
-import { untilLoaded } from '../../lib/browser/retries.ts';
 import { provideSharedPool } from '../../lib/workers/shared-pool.ts';
 import { connectLink } from '../../worker/client/link.ts';
 import {
@@ -89,12 +88,12 @@ export const boot = (firstPicture: Promise<void>): Lab => {
   });
   const files = lazyFiles(link, store, base);
   const { api, load } = lazily(firstPicture, async () => {
-    const { loadApi } = await import('./load-api.ts');
-    return (await loadApi()).startApi(link, { base, files, store });
+    const { startApi } = await import('./start-api.ts');
+    return startApi(link, { base, files, store });
   });
   link.onStatus((status) => applyStatus(store, status));
   link.onFrame(pace.take);
-  untilLoaded(load).catch(() => {});
+  load().catch(() => {});
   globalThis.failoverLabReady = async () => (await load()).ready();
   // Any query makes the worker load the rest of the engine, which it needs for its checks.
   void firstPicture.then(() => link.ask('summary', {}));

@@ -3,7 +3,7 @@
  * fetched here is run: the page imports a chunk only when it is about to be shown.
  */
 import { pause } from '../../lib/browser/retries.ts';
-import type { CopyRequest, FileList } from '../../protocol/offline-copy.ts';
+import type { CopyRequest } from '../../protocol/offline-copy.ts';
 import { savesData } from '../../worker/client/saves-data.ts';
 
 /** Leaves the network and the processor to the start of the console and to the first click. */
@@ -36,35 +36,14 @@ const copyInServiceWorker = async (copy: CopyRequest['copy']): Promise<void> => 
   );
 };
 
-/** Fills the browser's HTTP cache, which keeps the chunks because their names contain a hash. */
-const copyInPage = async (base: URL): Promise<void> => {
-  let missing: string[] | undefined;
-  const isFetched = async (file: string) => {
-    const response = await fetch(new URL(file, base), { priority: 'low' });
-    await response.blob();
-    return response.ok;
-  };
-  await untilDone(async () => {
-    missing ??= ((await (await fetch(new URL('files.json', base))).json()) as FileList).files;
-    // One at a time: browsers open six connections to a server, and a chunk that is needed now must not wait.
-    for (const file of missing.splice(0))
-      if (file.startsWith('assets/') && !(await isFetched(file).catch(() => false))) missing.push(file);
-    return missing.length === 0;
-  });
-};
-
-const hasServiceWorker = async () => Boolean((await navigator.serviceWorker.getRegistration())?.active);
-
-/** Resolves to true when the copy is complete, or at once to false if the browser is set to save data. */
-export const makeOfflineCopy = async (base: URL): Promise<boolean> => {
-  // With the browser's own cache, a copy of the page is usually enough for a reload.
-  const page = copyInServiceWorker('page').catch(() => {});
-  if (savesData()) return false;
+/** Resolves when the copy is complete. A browser that is set to save data copies only the page. */
+export const makeOfflineCopy = async (): Promise<void> => {
   // To stop the server, the user has to turn to another window.
-  await Promise.race([pause(START_AFTER_MS), next(window, 'blur')]);
-  // On a bad network, the service worker may arrive only later.
-  const inServiceWorker = page.then(() => copyInServiceWorker('all')).catch(() => {});
-  await ((await hasServiceWorker().catch(() => false)) ? inServiceWorker : copyInPage(base));
+  const later = Promise.race([pause(START_AFTER_MS), next(window, 'blur')]);
+  // With the browser's own cache, a copy of the page is usually enough for a reload.
+  await copyInServiceWorker('page');
+  if (savesData()) return;
+  await later;
+  await copyInServiceWorker('all');
   performance.mark('all files copied');
-  return true;
 };

@@ -32,6 +32,7 @@ export const prepareAnswers = async (link: Link, store: DatacenterStore): Promis
   const worker = idle().then(() => prepareWorker(link, store));
   const steps = [
     () => import('../dialogs/dialogs.tsx'),
+    () => import('../dialogs/search-dialog.tsx'),
     () => import('../../features/faults/fault-dialog.tsx'),
     () => loadView('weak-points'),
   ];

@@ -44,6 +44,6 @@ export const startApi = async (link: Link, { base, files, store }: ApiContext): 
       (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,
   });
   prepareAnswers(link, store).catch(() => {});
-  makeOfflineCopy(base).catch(() => {});
+  makeOfflineCopy().catch(() => {});
   return { ...api, fetch: persistAfterFirstAction(api.fetch, navigator.storage) };
 };

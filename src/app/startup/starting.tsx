@@ -1,6 +1,5 @@
 /** The page while the datacenter starts. A start that takes long gets an explanation and a next step. */
 import { useEffect, useState } from 'react';
-import { HoldInput } from '../../ui/input/waiting-input.ts';
 import '../errors/broken.css';
 
 const SLOW_AFTER_MS = 20_000;
@@ -23,7 +22,6 @@ export function Starting() {
           </p>
         )}
       </div>
-      <HoldInput kind="dialog" />
     </main>
   );
 }

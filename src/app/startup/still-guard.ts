@@ -1,7 +1,6 @@
 /**
  * The only script that the still (the prerendered window in index.html) waits for. It shows the still on a first visit
- * to the Overview, records clicks on it for `still.ts`, and sees that the console starts. The build emits this file alone, so it cannot import
- * anything.
+ * to the Overview, and records clicks on it for `still.ts`. The build emits this file alone, so it cannot import anything.
  */
 const page = document.documentElement;
 
@@ -38,18 +37,7 @@ const notePress = (event: MouseEvent): void => {
   control.dataset.pressed ??= String((presses += 1));
 };
 
-/** Requests the console's script again if it did not arrive. One that has run is not run again. */
-const startConsole = (): void => {
-  const script = document.createElement('script');
-  script.type = 'module';
-  script.src = document.querySelector<HTMLScriptElement>('script[type=module]')!.src;
-  script.onerror = () => setTimeout(startConsole, 3_000);
-  document.head.appendChild(script).remove();
-};
-
 // If storage is blocked, the datacenter that another window shows is unknown, so the still is hidden.
 showOnFirstVisit().catch(hide);
-addEventListener('load', startConsole);
 addEventListener('hashchange', () => isAtOverview() || hide());
-// Captures before the console's own listener, which holds input back during startup.
-addEventListener('click', notePress, { capture: true });
+addEventListener('click', notePress);

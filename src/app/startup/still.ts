@@ -3,15 +3,12 @@
  * `scripts/still`.
  */
 
-/** Selects everything clickable in the first render, where menus are still placeholders. */
-export const CONTROLS =
-  'button, a, [data-id], [role=treeitem], .ui-menu-bar-item, .ui-tool-button[data-stand-in]';
+/** Selects everything clickable in the first render. */
+export const CONTROLS = 'button, a, [data-id], [role=treeitem]';
 
 /** Returns the name that matches a control of the still to its live counterpart. */
 export const nameOfControl = (control: Element): string =>
   control.getAttribute('data-id') ?? control.getAttribute('aria-label') ?? control.textContent;
-
-export const mayShowStill = (): boolean => document.documentElement.dataset.still !== undefined;
 
 /** The timeout for the first paint. A hidden tab never paints, but programs may be waiting for its API. */
 const UNPAINTED_MS = 500;
@@ -38,7 +35,7 @@ const twinOf = (control: Element, root: HTMLElement): HTMLElement | undefined =>
     (live) => nameOfControl(live) === control.getAttribute('data-control'),
   );
 
-/** Clicks with coordinates, which a placeholder uses to find the control that replaces it. */
+/** Clicks the middle of a control. Unlike `click()`, this also works for the SVG elements of the picture. */
 const click = (control: HTMLElement): void => {
   const { x, y, width, height } = control.getBoundingClientRect();
   const place = { clientX: x + width / 2, clientY: y + height / 2 };

@@ -6,13 +6,11 @@ import { useCutInput } from '../../ui/input/cut-input.ts';
 import { useCutText } from '../../ui/text/cut-text.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { Part } from '../../ui/loading/part.tsx';
-import { useWholeFigures } from '../../ui/text/whole-figures.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
 import type { Route } from '../routing/routing.ts';
 import { useViewFocus } from '../routing/use-view-focus.ts';
 import { hasCarried } from '../sharing/carried.ts';
-import { useLoadAhead } from './load-ahead.ts';
 import { useTimeAway } from './time-away.ts';
 import { useTrueNotices } from './true-notices.ts';
 import { useJumped } from '../routing/use-jumped.ts';
@@ -53,12 +51,10 @@ export function Background({ route, go, files, onOpen, onSave }: BackgroundProps
   useViewFocus(route);
   usePasted(route, onOpen);
   useRequestedForm((form) => onOpen(dialogOf(form)));
-  useLoadAhead();
   useTimeAway();
   useCutText();
   useCutInput();
   useLostReview(() => onOpen({ kind: 'import' }));
-  useWholeFigures();
   const status = useDatacenter((state) => state.status);
   return (
     <>

@@ -1,14 +1,10 @@
-/**
- * Global keyboard shortcuts. A key that needs a part of the window is marked in `KEYS`, and waits while that part
- * loads.
- */
+/** Global keyboard shortcuts. */
 import { useEffect, useEffectEvent } from 'react';
 import { usePlaybackControl } from '../../api/client/commands.ts';
 import { toggleDrawer } from '../../store/window/drawer.ts';
 import { useStore } from '../../store/hooks.tsx';
 import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
 import type { ViewName } from '../../ui/layout/view-props.ts';
-import type { ShortcutOf } from '../../ui/input/waiting-input.ts';
 import { VIEWS } from '../routing/routing.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 import { useStep } from './use-step.ts';
@@ -57,35 +53,11 @@ const isIn = ({ target }: KeyboardEvent, selector: string): boolean =>
 const isEscapeTaken = (event: KeyboardEvent): boolean =>
   event.defaultPrevented || isIn(event, '[role=dialog], [role=menu], .ui-search:not(:placeholder-shown)');
 
-/** The shortcuts other than those of the views, and whether each needs a part of the window that may still be loading. */
-const KEYS = {
-  F1: 'in-a-part',
-  F6: 'in-a-part',
-  'ctrl+f': 'in-a-part',
-  'ctrl+ ': 'anywhere',
-  'ctrl+.': 'anywhere',
-  'ctrl+,': 'anywhere',
-  'ctrl+z': 'anywhere',
-  'ctrl+k': 'anywhere',
-  'ctrl+i': 'anywhere',
-  'alt+p': 'anywhere',
-  'alt+7': 'anywhere',
-  Escape: 'anywhere',
-} as const;
-type Key = keyof typeof KEYS;
-
-const keyOf = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): Key | undefined => {
-  const name = ctrlKey || metaKey ? `ctrl+${key.toLowerCase()}` : altKey ? `alt+${key.toLowerCase()}` : key;
-  return name in KEYS ? (name as Key) : undefined;
-};
+const keyOf = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): string =>
+  ctrlKey || metaKey ? `ctrl+${key.toLowerCase()}` : altKey ? `alt+${key.toLowerCase()}` : key;
 
 const viewOf = ({ altKey, ctrlKey, key: pressed }: KeyboardEvent) =>
   altKey && !ctrlKey ? VIEWS.find(({ key }) => key === pressed.toUpperCase()) : undefined;
-
-export const shortcutOf: ShortcutOf = (event) => {
-  const key = keyOf(event);
-  return key ? KEYS[key] : viewOf(event) ? 'anywhere' : null;
-};
 
 export const useShortcuts = ({ goTo, validate, help, commands, inject }: Targets): void => {
   const store = useStore();
@@ -97,7 +69,7 @@ export const useShortcuts = ({ goTo, validate, help, commands, inject }: Targets
     transport.isPending ? transport.variables.kind === 'play' : store.getState().transport.mode === 'playing';
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const [view, key] = [viewOf(event), keyOf(event)];
-    const acts: Record<Key, (() => void) | undefined> = {
+    const acts: Record<string, (() => void) | undefined> = {
       F1: help,
       F6: () => nextPane(event.shiftKey),
       'ctrl+ ': () => transport.mutate({ kind: isPlaying() ? 'pause' : 'play' }),
@@ -111,7 +83,7 @@ export const useShortcuts = ({ goTo, validate, help, commands, inject }: Targets
       'alt+7': validate,
       'ctrl+f': () => document.querySelector<HTMLElement>('.ui-search')?.focus(),
     };
-    const act = view ? () => goTo(view.name) : key && acts[key];
+    const act = view ? () => goTo(view.name) : acts[key];
     if (!act || isDialogOpen()) return;
     event.preventDefault();
     act();

@@ -3,8 +3,7 @@ import { Button } from '../../ui/controls/button.tsx';
 import { useIsColumn } from '../../ui/layout/column.ts';
 import { Icon } from '../../ui/controls/icons.tsx';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import type { BarMenu } from '../../ui/menus/menu-parts.tsx';
-import { MenuBar, MenuButton } from '../../ui/menus/menu.tsx';
+import { MenuBar, MenuButton, type BarMenu } from '../../ui/menus/menu.tsx';
 import { Part } from '../../ui/loading/part.tsx';
 import { VersionSwitch } from './version-switch.tsx';
 import './top-bar.css';
@@ -70,7 +69,6 @@ export function TopBar({ menus, onSearch, onLearn, present }: TopBarProps) {
             icon="screen"
             look={present.checked ? 'primary' : 'plain'}
             aria-pressed={present.checked}
-            data-present
             onClick={present.run}
           >
             Present

@@ -4,7 +4,7 @@ import { mapViewActions } from '../../features/map/view-actions.ts';
 import { toggleDrawer } from '../../store/window/drawer.ts';
 import { useNotOwner } from '../../store/selectors/rows.ts';
 import type { Action } from '../../ui/menus/action.ts';
-import type { BarMenu } from '../../ui/menus/menu-parts.tsx';
+import type { BarMenu } from '../../ui/menus/menu.tsx';
 import { getTheme, setTheme, themes, themeTitles } from '../../ui/theme.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 

@@ -25,7 +25,6 @@ import type { ViewProps } from '../../ui/layout/view-props.ts';
 import { useFolded } from '../../ui/layout/use-media.ts';
 import { lazyComponent } from '../../ui/loading/lazy.tsx';
 import { AboutProvider, DialogPart, Part } from '../../ui/loading/part.tsx';
-import { HoldInput } from '../../ui/input/waiting-input.ts';
 import { ColumnBar } from './column-bar.tsx';
 import type { LazyFiles } from '../datacenters/lazy-files.ts';
 import { useDroppedFile, useOpenedLink } from '../datacenters/incoming.ts';
@@ -178,7 +177,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     </Part>
   );
   const drawer = useDrawer().isOpen ? (
-    <Part name="PowerShell" loading={<HoldInput kind="dialog" />}>
+    <Part name="PowerShell" loading={null}>
       <Drawer />
     </Part>
   ) : null;

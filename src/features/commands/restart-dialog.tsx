@@ -2,13 +2,12 @@
 import { useOneTimeAnswer } from '../../api/client/one-time-answers.ts';
 import type { JobId } from '../../domain/ids.ts';
 import { useEntity } from '../../store/hooks.tsx';
-import { HoldInput } from '../../ui/input/waiting-input.ts';
 import { ActionsDialog, type ActionsDialogProps } from './actions-dialog.tsx';
 
 export function RestartDialog({ job: id, ...props }: Omit<ActionsDialogProps, 'help'> & { job: JobId }) {
   const { data, isPending } = useOneTimeAnswer('jobAction', { params: { job: id } });
   const job = useEntity('jobs', id);
-  if (isPending) return <HoldInput kind="dialog" />;
+  if (isPending) return null;
   // The object to open the dialog on. A job that the datacenter started itself, such as a step of a PRO tip, has no
   // recorded action, so the dialog can only offer the actions for its object.
   const on = job?.vm ?? job?.group ?? job?.guestCluster ?? job?.host ?? job?.cluster ?? job?.lun ?? null;

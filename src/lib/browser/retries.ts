@@ -2,18 +2,6 @@
 
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Calls `load` again after each failure: at once, and then after enough time for the network to recover. */
-export const withRetries = async <T>(load: () => Promise<T>): Promise<T> => {
-  for (const ms of [0, 500, 2_000]) {
-    try {
-      return await load();
-    } catch {
-      await pause(ms);
-    }
-  }
-  return load();
-};
-
 /** Calls `load` until it no longer rejects with a `TypeError`, which is how browsers report a file that did not arrive. */
 export const untilLoaded = async <T>(load: () => Promise<T>): Promise<T> => {
   for (let ms = 500; ; ms = Math.min(2 * ms, 10_000)) {

@@ -35,7 +35,7 @@ const spellingsOf = (name: string): string[] => [
   ...(/^\p{L}+$/u.test(name) ? [] : [name.toLowerCase()]),
 ];
 
-/** The page keeps figures together with no-break spaces, also inside names. */
+/** The stage keeps figures together with no-break spaces, also inside names. */
 const plain = (text: string): string => text.replaceAll('\u00A0', ' ');
 
 /** Where a name begins, counted back from its first word, and how long it is. */

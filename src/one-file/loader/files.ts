@@ -42,18 +42,16 @@ export const serveFiles = (): void => {
 export const styleOf = async (path: string): Promise<HTMLStyleElement> =>
   Object.assign(document.createElement('style'), { textContent: await readPackedFile(path) });
 
-/** Turns the links that `ui/loading/preload.ts` appends into styles. All scripts are there already. */
+/** Turns the links that Vite appends for a chunk into styles. All scripts are there already. */
 export const serveStyles = (present: readonly string[]): void => {
   const { head } = document;
-  const append = head.append.bind(head);
   const load = async (link: HTMLLinkElement) => {
     const path = link.href.slice(`${ORIGIN}/`.length);
-    if (link.rel === 'stylesheet' && !present.includes(path)) append(await styleOf(path));
-    link.dispatchEvent(new Event('load'));
+    if (link.rel === 'stylesheet' && !present.includes(path)) head.append(await styleOf(path));
   };
-  head.append = (...nodes) => {
-    for (const node of nodes)
-      if (node instanceof HTMLLinkElement) void load(node);
-      else append(node);
+  head.appendChild = (node) => {
+    if (node instanceof HTMLLinkElement) void load(node).then(() => node.dispatchEvent(new Event('load')));
+    else head.append(node);
+    return node;
   };
 };

@@ -51,7 +51,8 @@ const adaptWorkers = (code: Code): void => {
 };
 
 const runScript = (src: string): Promise<unknown> => {
-  const script = Object.assign(document.createElement('script'), { src });
+  // Scripts that are not async run in order, so the imports of a defined chunk are always defined.
+  const script = Object.assign(document.createElement('script'), { src, async: false });
   return new Promise((resolve, reject) => {
     script.onload = resolve;
     script.onerror = () => reject(new TypeError('A script of this file could not be run.'));
@@ -72,7 +73,5 @@ export const runApp = async (pack: ArrayBuffer, entry: string): Promise<void> =>
     return Promise.all(names.map((name) => defined.get(name)!));
   };
   adaptWorkers(code);
-  const requireChunk = startRegistry(define);
-  await define(entry);
-  requireChunk(entry);
+  await startRegistry(define)(entry);
 };

@@ -8,11 +8,10 @@ import { NotLoaded } from './lazy.tsx';
 import { ReloadButton } from './reload-button.tsx';
 import { errorText } from './report.ts';
 import { StatusBadge } from '../controls/status-badge.tsx';
-import { missingTitle, NO_SERVER, type MissingReason, REPLACED } from './use-missing.ts';
 import './broken-part.css';
 import '../layout/dialog.css';
 
-export type BrokenPartProps = {
+type BrokenPartProps = {
   /** The name of the part, capitalized to start a sentence: `The status bar`. */
   name: string;
   /** `line`: for places with room for only one line. `dialog`: in its own dialog, with `name` as the title. */
@@ -20,15 +19,11 @@ export type BrokenPartProps = {
   /** Closes the dialog. */
   onClose?: () => void;
   broken: CaughtError;
-  why: MissingReason;
-  onTryAgain: () => void;
 };
 
-const WHY: Record<MissingReason, string> = {
-  unknown: adviceOr('Checking the connection to the web server for this console…'),
-  'no-server': NO_SERVER,
-  replaced: REPLACED,
-};
+const MISSING = adviceOr(
+  'If the web server for this console is not responding, try again when it is back. If the console was updated, reload the page.',
+);
 
 const CRASHED =
   'An internal error stopped this part of the console. Everything else keeps working, and the datacenter is still running.';
@@ -44,10 +39,11 @@ export function BrokenPart({ look, onClose, ...props }: BrokenPartProps) {
 
 type MessageProps = Omit<BrokenPartProps, 'look' | 'onClose'> & { look: 'pane' | 'line' };
 
-function Message({ name, look, broken: { error, tries }, why, onTryAgain }: MessageProps) {
+function Message({ name, look, broken: { error, tries, onTryAgain } }: MessageProps) {
   const isMissing = error instanceof NotLoaded;
-  const title = missingTitle(name, error);
-  const text = isMissing ? WHY[why] : `${tries > 0 ? 'This part failed again. ' : ''}${CRASHED}`;
+  const title = `${name} could not be ${isMissing ? 'loaded' : 'shown'}.`;
+  const text = isMissing ? MISSING : `${tries > 0 ? 'This part failed again. ' : ''}${CRASHED}`;
+  const tryAgain = isMissing ? () => void error.load().then(onTryAgain, onTryAgain) : onTryAgain;
   return (
     <div className={`ui-broken ui-broken-${look}`} role="alert">
       <p className="ui-broken-title" title={look === 'line' ? text : undefined}>
@@ -56,8 +52,8 @@ function Message({ name, look, broken: { error, tries }, why, onTryAgain }: Mess
       {look === 'pane' && <p>{text}</p>}
       {look === 'pane' && !isMissing && <code>{errorText(error).message}</code>}
       <div className="ui-broken-buttons">
-        <Button onClick={onTryAgain}>Try again</Button>
-        {isMissing && why === 'replaced' && <ReloadButton />}
+        <Button onClick={tryAgain}>Try again</Button>
+        {isMissing && <ReloadButton />}
         <CopyReport error={error} />
       </div>
     </div>

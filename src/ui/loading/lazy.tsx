@@ -1,11 +1,6 @@
-/**
- * Lazy loading of parts that have their own chunks. A chunk is imported when it is first shown, or just before, when the
- * pointer or the focus reaches its control (`app/window/load-ahead.ts`).
- */
+/** Parts that have their own chunks, which are imported when they are first shown. */
 import { lazy, useState, useSyncExternalStore, type ComponentType } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { withRetries } from '../../lib/browser/retries.ts';
-import { holdInput } from '../input/waiting-input.ts';
 
 /** A part could not be loaded. Unlike other errors of a part, it may be resolved by calling `load` again. */
 export class NotLoaded extends Error {
@@ -27,8 +22,8 @@ export const loadedParts = createStore(() => 0);
 let firstPicture: Promise<void> | null = null;
 
 /**
- * Delays the requests of parts that render before `picture` resolves. They would compete with the first view for
- * network and CPU.
+ * Delays the requests of parts that render before `picture` resolves. The first live picture then equals the still,
+ * which the build draws with a promise that never resolves.
  */
 export const holdParts = (picture: Promise<void>): void => {
   firstPicture = picture;
@@ -46,7 +41,7 @@ export const lazyComponent = <P extends object>(load: () => Promise<ComponentTyp
   let isFailed = false;
   const send = (after: Promise<void> | null = null) => {
     isFailed = false;
-    const request = (after ? after.then(() => withRetries(load)) : withRetries(load)).then(
+    const request = (after ? after.then(load) : load()).then(
       (part) => {
         loadedParts.setState((count) => count + 1);
         return (loaded = part);
@@ -87,10 +82,7 @@ export const lazyValue = <T extends object>(load: () => Promise<T>) => {
   });
   const subscribe = (listener: () => void) => {
     listeners.add(listener);
-    if (loaded === null) {
-      const release = holdInput('part');
-      void (firstPicture?.then(Missing.load) ?? Missing.load()).then(release, release);
-    }
+    if (loaded === null) (firstPicture?.then(Missing.load) ?? Missing.load()).catch(() => {});
     return () => void listeners.delete(listener);
   };
   // Declared outside the hook, because the React Compiler would hoist it out of the scope of `loaded`.

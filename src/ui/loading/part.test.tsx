@@ -10,7 +10,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   cleanup();
-  vi.useRealTimers();
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
@@ -78,11 +77,6 @@ describe('a part that breaks', () => {
 
 describe('a part that is loaded later', () => {
   const Details = () => <p>Details</p>;
-  const failing = (times: number) => {
-    const load = vi.fn<() => Promise<typeof Details>>();
-    for (let i = 0; i < times; i += 1) load.mockRejectedValueOnce(new TypeError('Failed to fetch'));
-    return load.mockResolvedValue(Details);
-  };
   const withServer = (answers: () => boolean) =>
     vi.stubGlobal('fetch', async () => {
       if (!answers()) throw new TypeError('Failed to fetch');
@@ -96,52 +90,30 @@ describe('a part that is loaded later', () => {
       </Part>,
     );
   };
-  const pass = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
 
-  it('given a request that fails once, then it is sent again, and nobody notices', async () => {
-    const load = failing(1);
+  it('given a chunk that failed, when it is tried again, then the part is missing until the chunk arrives', async () => {
+    const load = vi.fn<() => Promise<typeof Details>>().mockRejectedValue(new TypeError('Failed to fetch'));
     show(load);
+    expect((await screen.findByRole('alert')).textContent).toMatch(/^The details pane could not be loaded\./);
+    await act(async () => tryAgain());
+    expect(screen.getByRole('alert').textContent).toMatch(/^The details pane could not be loaded\./);
+    load.mockResolvedValue(Details);
+    tryAgain();
     expect(await screen.findByText('Details')).toBeTruthy();
-    expect(load).toHaveBeenCalledTimes(2);
+    expect(load).toHaveBeenCalledTimes(3);
   });
 
-  it('given no server, then it says so and appears once the server is back', async () => {
-    vi.useFakeTimers();
+  it('given a chunk that failed, then a reload is offered, and done only while the server responds', async () => {
     let isUp = false;
-    withServer(() => isUp);
-    show(async () => {
-      if (!isUp) throw new TypeError('Failed to fetch');
-      return Details;
-    });
-    await pass(3_000);
-    await pass(3_000);
-    expect(screen.getByRole('alert').textContent).toMatch(
-      /^The details pane could not be loaded\.The web server for this console is not responding\./,
-    );
-    expect(screen.queryByRole('button', { name: 'Reload' })).toBeNull();
-    isUp = true;
-    await pass(10_000);
-    expect(screen.getByText('Details')).toBeTruthy();
-  });
-
-  it('given a server that no longer has the file, then a reload is offered, and done only while the server responds', async () => {
-    vi.useFakeTimers();
-    let isUp = true;
     withServer(() => isUp);
     const reload = vi.spyOn(location, 'reload').mockImplementation(() => {});
     show(() => Promise.reject(new TypeError('Failed to fetch')));
-    await pass(3_000);
-    await pass(3_000);
-    expect(screen.getByRole('alert').textContent).toContain('The console was probably updated');
-    isUp = false;
-    fireEvent.click(screen.getByRole('button', { name: 'Reload' }));
-    await pass(0);
+    fireEvent.click(await screen.findByRole('button', { name: 'Reload' }));
+    await screen.findByText(/^Not reloaded/);
     expect(reload).not.toHaveBeenCalled();
-    expect(screen.getByText(/^Not reloaded/)).toBeTruthy();
     isUp = true;
     fireEvent.click(screen.getByRole('button', { name: 'Reload' }));
-    await pass(0);
-    expect(reload).toHaveBeenCalledOnce();
+    await expect.poll(() => reload).toHaveBeenCalledOnce();
   });
 });
 
@@ -167,24 +139,16 @@ describe('a value that is loaded later', () => {
     expect(await screen.findByText('GB')).toBeTruthy();
   });
 
-  it('given no server, then only the part that cannot do without it is missing, until the server is back', async () => {
-    vi.useFakeTimers();
+  it('given a chunk that failed, then only the part that cannot do without it is missing, until it is tried again', async () => {
     let isUp = false;
-    vi.stubGlobal('fetch', async () => {
-      if (!isUp) throw new TypeError('Failed to fetch');
-      return new Response();
-    });
     show(async () => {
       if (!isUp) throw new TypeError('Failed to fetch');
       return { unit: 'GB' };
     });
-    const pass = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));
-    await pass(3_000);
-    await pass(3_000);
+    expect((await screen.findByRole('alert')).textContent).toContain('The units could not be loaded.');
     expect(screen.getByText('4 …')).toBeTruthy();
-    expect(screen.getByRole('alert').textContent).toContain('The units could not be loaded.');
     isUp = true;
-    await pass(10_000);
+    await act(async () => tryAgain());
     expect(screen.getByText('4 GB')).toBeTruthy();
     expect(screen.getByText('GB')).toBeTruthy();
   });

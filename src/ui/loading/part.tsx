@@ -1,7 +1,6 @@
 /**
  * An error boundary with `Suspense` for one part of the window, so that a crash or a failed load affects only that
- * part. It wraps every view, pane, tab, dialog and chart. While the part loads, input that may be meant for it is
- * queued.
+ * part. It wraps every view, pane, tab, dialog and chart.
  */
 import {
   createContext,
@@ -13,28 +12,19 @@ import {
   type ReactNode,
 } from 'react';
 import { Boundary, type CaughtError } from './boundary.tsx';
-import type { BrokenPartProps } from './broken-part.tsx';
-import { Button } from '../controls/button.tsx';
+import { BrokenPart } from './broken-part.tsx';
 import { EmptyState } from '../controls/empty-state.tsx';
-import { lazyComponent, loadedParts } from './lazy.tsx';
-import { ReloadButton } from './reload-button.tsx';
-import { missingTitle, NO_SERVER, useMissing, REPLACED } from './use-missing.ts';
-import { dropWaitingInput, HoldInput } from '../input/waiting-input.ts';
-
-const BrokenPart = lazyComponent(async () => (await import('./broken-part.tsx')).BrokenPart);
+import { loadedParts } from './lazy.tsx';
 
 const AboutContext = createContext('');
 /** Provides a key for what the user is viewing. A change resets the errors of all parts inside. */
 export const AboutProvider = AboutContext.Provider;
 
-type Missing = Pick<BrokenPartProps, 'name' | 'look' | 'onClose'>;
-type PartProps = Omit<Missing, 'look' | 'onClose'> & {
-  look?: Missing['look'];
+type PartProps = {
+  name: string;
+  look?: 'pane' | 'line';
   children: ReactNode;
-  /**
-   * The placeholder until the part is loaded. If it looks like the part, give it `data-stand-in` to have its clicks
-   * replayed.
-   */
+  /** The placeholder until the part is loaded. */
   loading?: ReactNode;
 };
 
@@ -75,27 +65,16 @@ export function Part({
   children,
   loading = <EmptyState title="Loading…" />,
 }: PartProps) {
-  const instead = (broken: CaughtError) => <InsteadOfPart name={name} look={look} broken={broken} />;
+  const instead = (broken: CaughtError) => <BrokenPart name={name} look={look} broken={broken} />;
   return (
     <Boundary about={useContext(AboutContext)} instead={instead}>
-      <PromptSuspense
-        fallback={
-          <>
-            <HoldInput kind="part" />
-            {loading}
-          </>
-        }
-      >
-        {children}
-      </PromptSuspense>
+      <PromptSuspense fallback={loading}>{children}</PromptSuspense>
     </Boundary>
   );
 }
 
 type DialogPartProps = {
   title: string;
-  /** Identifies what the dialog is opened on. A change resets the error. */
-  about?: string;
   /** Hides the error of a closed menu, which stays mounted. */
   open?: boolean;
   onClose: () => void;
@@ -103,69 +82,21 @@ type DialogPartProps = {
 };
 
 /** Like `Part`, for a dialog or a menu. An error is shown in its own dialog. */
-export function DialogPart({ title, about = '', open = true, onClose, children }: DialogPartProps) {
+export function DialogPart({ title, open = true, onClose, children }: DialogPartProps) {
   const instead = (broken: CaughtError) =>
-    open && <InsteadOfPart name={title} look="dialog" broken={broken} onClose={onClose} />;
+    open && <BrokenPart name={title} look="dialog" broken={broken} onClose={onClose} />;
   return (
-    <Boundary about={about} instead={instead}>
-      <PromptSuspense fallback={open && <HoldInput kind="dialog" />}>{children}</PromptSuspense>
+    <Boundary about="" instead={instead}>
+      <PromptSuspense fallback={null}>{children}</PromptSuspense>
     </Boundary>
   );
 }
 
-const showModal = (dialog: HTMLDialogElement | null) => dialog?.showModal();
-
-function InsteadOfPart(props: Missing & { broken: CaughtError }) {
-  'use no memo'; // It rarely renders, and compiler output would enlarge the initial bundle.
-  const { why, tryNow } = useMissing(props.broken);
-  useEffect(() => {
-    if (props.look === 'dialog') dropWaitingInput();
-  }, [props.look]);
-  const title = missingTitle(props.name, props.broken.error);
-  const reload = why === 'replaced' && <ReloadButton />;
-  const plain = {
-    pane: (
-      <EmptyState title={title}>
-        {why === 'no-server' && <p>{NO_SERVER}</p>}
-        {reload && <p>{REPLACED}</p>}
-        {reload || <Button onClick={tryNow}>Try again</Button>}
-      </EmptyState>
-    ),
-    line: (
-      <span role="alert">
-        {title} {reload}
-      </span>
-    ),
-    dialog: reload && (
-      <dialog ref={showModal} onCancel={props.onClose} aria-label={props.name}>
-        <EmptyState title={title}>
-          <p>{REPLACED}</p>
-          {reload}
-          <Button onClick={props.onClose}>Close</Button>
-        </EmptyState>
-      </dialog>
-    ),
-  };
+/** Shows `plain` while `children` load, and if they fail. */
+export function WithPlain({ plain, children }: { plain: ReactNode; children: ReactNode }) {
   return (
-    <WithPlain plain={plain[props.look]}>
-      <BrokenPart {...props} why={why} onTryAgain={tryNow} />
-    </WithPlain>
-  );
-}
-
-type WithPlainProps = { plain: ReactNode; children: ReactNode };
-
-/** Shows `plain` until `children` have loaded. The error message is itself a lazy chunk, and may be missing too. */
-export function WithPlain({ plain, children }: WithPlainProps) {
-  'use no memo';
-  return (
-    <Boundary about="" instead={(broken) => <Plain broken={broken}>{plain}</Plain>}>
+    <Boundary about="" instead={() => plain}>
       <Suspense fallback={plain}>{children}</Suspense>
     </Boundary>
   );
-}
-
-function Plain({ broken, children }: { broken: CaughtError; children: ReactNode }) {
-  useMissing(broken);
-  return children;
 }

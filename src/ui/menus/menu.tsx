@@ -1,44 +1,38 @@
-/**
- * Lazy wrappers for the menus: a static placeholder renders immediately, and the working menu loads when the page is
- * idle.
- */
-import { useState } from 'react';
+/** The three kinds of menu: at a point, under a button, and the menu bar. */
+import { Menu } from '@base-ui/react/menu';
+import { Menubar } from '@base-ui/react/menubar';
+import { useState, type ReactNode } from 'react';
 import type { Action } from './action.ts';
-import { idle } from '../loading/idle.ts';
-import { lazyComponent } from '../loading/lazy.tsx';
-import { MenuFace } from './menu-face.tsx';
-import type { ContextMenuProps, MenuBarProps, MenuButtonProps, MenuPoint } from './menu-parts.tsx';
-import { DialogPart, Part } from '../loading/part.tsx';
-import { inputWaits } from '../input/waiting-input.ts';
+import { Icon, type IconName } from '../controls/icons.tsx';
+import { MenuSurface } from './menu-entries.tsx';
 import './menu.css';
 
-export type { MenuPoint } from './menu-parts.tsx';
+export type MenuPoint = { x: number; y: number };
 
-const LazyContextMenu = lazyComponent(async () => (await import('./menu-parts.tsx')).ContextMenu);
-
-/** Waits for idle time or queued input, so that the menus of the first view do not delay its paint. */
-const partsWhenIdle = async () => {
-  await Promise.race([idle(), inputWaits]);
-  return import('./menu-parts.tsx');
+type ContextMenuProps = {
+  actions: readonly Action[];
+  /** The position of the menu; null while it is closed. */
+  at: MenuPoint | null;
+  onClose: () => void;
+  label?: string;
 };
-const LazyMenuButton = lazyComponent(async () => (await partsWhenIdle()).MenuButton);
-const LazyMenuBar = lazyComponent(async () => (await partsWhenIdle()).MenuBar);
 
 /** A menu at a point of the window: at the pointer, or at an element if opened by keyboard. */
-export function ContextMenu(props: ContextMenuProps) {
-  const [used, setUsed] = useState(false);
-  if (props.at !== null && !used) setUsed(true);
-  // The menu stays mounted after its first use, so that closing it restores the focus.
-  return used ? (
-    <DialogPart
-      title="Menu"
-      about={JSON.stringify(props.at)}
-      open={props.at !== null}
-      onClose={props.onClose}
-    >
-      <LazyContextMenu {...props} />
-    </DialogPart>
-  ) : null;
+export function ContextMenu({ actions, at, onClose, label = 'Context menu' }: ContextMenuProps) {
+  const open = at !== null && actions.length > 0;
+  return (
+    <Menu.Root open={open} onOpenChange={(next) => !next && onClose()}>
+      {at && (
+        <MenuSurface
+          actions={actions}
+          label={label}
+          // Beside its anchor, the menu can shift up as far as needed. Below the anchor, it could only flip.
+          side="inline-end"
+          anchor={{ getBoundingClientRect: () => new DOMRect(at.x, at.y, 0, 0) }}
+        />
+      )}
+    </Menu.Root>
+  );
 }
 
 /** `const menu = useContextMenu()`: call `menu.open(at, actions)`, render `menu.element`. */
@@ -61,35 +55,45 @@ export function menuPointOf(element: Element): MenuPoint {
   return { x: box.left + 16, y: box.bottom };
 }
 
-export function MenuButton(props: MenuButtonProps) {
+type MenuButtonProps = {
+  label: string;
+  icon?: IconName;
+  actions: readonly Action[];
+  /** Shows only the icon. The label becomes the accessible name. */
+  iconOnly?: boolean;
+  children?: ReactNode;
+};
+
+export function MenuButton({ label, icon, actions, iconOnly, children }: MenuButtonProps) {
   return (
-    <Part
-      name={`The menu "${props.label}"`}
-      look="line"
-      loading={
-        <span className="ui-tool-button" data-stand-in>
-          <MenuFace {...props} />
-        </span>
-      }
-    >
-      <LazyMenuButton {...props} />
-    </Part>
+    <Menu.Root>
+      <Menu.Trigger
+        className="ui-tool-button"
+        aria-label={iconOnly || children ? label : undefined}
+        title={iconOnly ? label : undefined}
+      >
+        {icon && <Icon name={icon} />}
+        {children ?? (!iconOnly && <span>{label}</span>)}
+        <Icon name="chevron-down" size={10} />
+      </Menu.Trigger>
+      <MenuSurface actions={actions} />
+    </Menu.Root>
   );
 }
 
-export function MenuBar(props: MenuBarProps) {
-  const placeholder = (
-    <div className="ui-menu-bar" data-stand-in>
-      {props.menus.map(({ id, label }) => (
-        <span key={id} className="ui-menu-bar-item">
-          {label}
-        </span>
-      ))}
-    </div>
-  );
+export type BarMenu = { id: string; label: string; actions: readonly Action[] };
+
+type MenuBarProps = { menus: readonly BarMenu[]; label?: string };
+
+export function MenuBar({ menus, label = 'Main menu' }: MenuBarProps) {
   return (
-    <Part name="The menu bar" look="line" loading={placeholder}>
-      <LazyMenuBar {...props} />
-    </Part>
+    <Menubar className="ui-menu-bar" aria-label={label}>
+      {menus.map((menu) => (
+        <Menu.Root key={menu.id}>
+          <Menu.Trigger className="ui-menu-bar-item">{menu.label}</Menu.Trigger>
+          <MenuSurface actions={menu.actions} />
+        </Menu.Root>
+      ))}
+    </Menubar>
   );
 }

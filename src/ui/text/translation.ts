@@ -17,8 +17,6 @@ const parents = new WeakMap<Node, Node>();
 
 let isWatched = false;
 
-export const isTranslated = (): boolean => isWatched;
-
 const hasText = ({ oldValue, addedNodes, removedNodes }: MutationRecord): boolean =>
   oldValue !== null || [...addedNodes, ...removedNodes].some(({ nodeName }) => /#text|FONT/.test(nodeName));
 

@@ -20,7 +20,7 @@ type Of<Kind> = Extract<Obstacle, { kind: Kind }>;
 
 /**
  * Builds the subjects of a sentence: the virtual machines with their verbs `v`, and the hosts with their verbs `h`.
- * `isBrief`: the sentence has already named the machines.
+ * `isBrief`: names the machines only where the clause needs them.
  */
 const subjectsOf = (
   vms: readonly VmId[],
@@ -31,7 +31,7 @@ const subjectsOf = (
   node: onEsx ? 'host' : 'node',
   who: machinesText(vms, textContext),
   subject: mentionOf(vms, textContext).subject,
-  disks: isBrief && vms.length > 2 ? 'their disks' : `the disks of ${machinesText(vms, textContext)}`,
+  disks: isBrief && vms.length > 2 ? 'storage' : `the disks of ${machinesText(vms, textContext)}`,
   needed: (comma: string) =>
     isBrief
       ? ''
@@ -222,8 +222,8 @@ export const EVERYWHERE: ReadonlySet<Obstacle['kind']> = new Set([
 ]);
 
 /**
- * Returns the obstacle as a clause to follow "because" or "Also,". `isBrief`: the sentence has already named the
- * virtual machines.
+ * Returns the obstacle as a clause to follow "because" or "Also,". `isBrief`: names the virtual machines only
+ * where the clause needs them.
  */
 export const obstacleClause = (
   vms: readonly VmId[],

@@ -53,8 +53,10 @@ export const obstacleReason = (
     if (obstacle.kind === 'noPath' || obstacle.kind === 'lun') return `${who} cannot reach ${its} disks`;
     return `${who} cannot start`;
   };
-  const whole = obstacleClause(vms, blocker, textContextOf(state), true).slice(0, -1);
-  return { forms: [...(obstacle.kind === 'memory' ? [] : [whole]), ...about(vms, state, briefly)] };
+  const clause = (isBrief: boolean) =>
+    obstacleClause(vms, blocker, textContextOf(state), isBrief).slice(0, -1);
+  const whole = obstacle.kind === 'noPath' ? [clause(false), clause(true)] : [clause(true)];
+  return { forms: [...(obstacle.kind === 'memory' ? [] : whole), ...about(vms, state, briefly)] };
 };
 
 export const clusterReason = (cluster: StoppedCluster, state: DatacenterState): Reason => {

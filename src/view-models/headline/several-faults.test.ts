@@ -74,6 +74,13 @@ it('given the loss of a node beside one without storage, then the loss is the ca
   expect(lab.headline().detail).toMatch(/^HVNODE02 lost power, and HVNODE01 has no working path/);
 });
 
+it('given a host that loses its storage, then the headline says whose disks are out of reach', () => {
+  const lab = openDatacenter('reference');
+  lab.inject({ kind: 'hostStorageLoss', host: 'host:4' });
+  lab.after(5 * SECOND);
+  expect(lab.headline().detail).toBe('HVNODE04 has no working path to the disks of 4 virtual machines.');
+});
+
 it('given a lost LUN on an array that goes down, then the list keeps the reason that outlasts the array', () => {
   const lab = openDatacenter('cloud-witness');
   const { id } = Object.values(lab.engine.world.luns).find(({ name }) => name === 'Volume2')!;

@@ -120,6 +120,16 @@ describe('given a database whose guest hangs', () => {
     expect([verdict.score, ...review.lost.map(({ points }) => points)]).toEqual([60, 20, 1, 19]);
   });
 
+  it('when useless repairs cost more points than are left, then their row says so', () => {
+    const moves = Array.from({ length: 6 }, (_, i) => ({
+      at: start + i * MINUTE,
+      repair: `application:${vm}`,
+    }));
+    const { verdict, review } = reviewed(drill, 0, [...moves, ...drill.variants[0].solution]);
+    expect(verdict.score).toBe(0);
+    expect(review.lost[0].text).toBe('6 useless repairs (120 points, but the score stops at 0)');
+  });
+
   it('when only an answer is wrong, then it leads, and without it the success does', () => {
     const { solution, answers } = drill.variants[0];
     const wrong = reviewed(drill, 0, solution, answers.with(1, +!answers[1])).review;

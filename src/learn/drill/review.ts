@@ -91,7 +91,8 @@ const lostOf = (drill: Drill, played: PlayedAttempt, verdict: DrillVerdict): Rev
   const rows = verdict.rows.flatMap((row, index) => {
     const points = row.kind === 'danger' ? 0 : Math.min(row.of - row.points, left);
     left -= points;
-    return points > 0 ? { text: lostText(drill, played, row, index), points } : [];
+    const cap = points < -row.points ? ` (${-row.points} points, but the score stops at 0)` : '';
+    return points > 0 ? { text: lostText(drill, played, row, index) + cap, points } : [];
   });
   const total = (some: Review['lost']) => sum(some.map(({ points }) => points));
   const all = [...Map.groupBy(rows, ({ text }) => text)]

@@ -58,13 +58,17 @@ export const recordedScore = ({ check, result }: ResultRow): number | undefined 
 export const confirmedReplay = ({ check }: ResultRow): ResultRow['check']['played'] =>
   check.outcome === 'failed' ? null : check.played;
 
-/** The attempts of a learner at a drill: the verified ones, then the old ones, each with the best first. */
+/**
+ * The attempts of a learner at a drill: the verified ones, then those that an earlier version verified, then the other
+ * old ones, each with the best first.
+ */
 export const resultsAt = ({ results }: Learner, title: string): ResultRow[] =>
   results
     .filter(({ result }) => result.drill.title === title)
     .toSorted(
       (a, b) =>
         (verifiedScore(b) ?? -1) - (verifiedScore(a) ?? -1) ||
+        (confirmedReplay(b)?.score ?? -1) - (confirmedReplay(a)?.score ?? -1) ||
         (recordedScore(b) ?? -1) - (recordedScore(a) ?? -1),
     );
 

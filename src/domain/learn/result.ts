@@ -1,4 +1,5 @@
 /** The result that a learner sends, and the trainer's check of it. */
+import { same } from '../../lib/same.ts';
 import type { SimMs } from '../units.ts';
 import type { Attempt } from './attempt.ts';
 
@@ -146,10 +147,29 @@ export const learnerNamesOf = (files: readonly Signed[]): Map<string, string> =>
 export const resultKey = (result: DrillResult): string =>
   JSON.stringify([learnerKey(result), result.drill.identity, result.score, result.attempt]);
 
-export const resultRowsOf = (
-  results: readonly (CheckedResult & { id: number })[],
-  handIns: readonly Signed[],
-): ResultRow[] => {
+type StoredResult = CheckedResult & { id: number };
+
+/**
+ * Fails an old result that no replay has confirmed, if its attempt was already added with another score by the same
+ * rules. Nothing else shows that such a score was edited.
+ */
+const withEditsFailed = (results: readonly StoredResult[]): StoredResult[] => {
+  const keyOf = ({ result }: StoredResult) =>
+    [learnerKey(result), result.drill.identity, result.scoring].join();
+  const sound = results.filter(({ check }) => check.outcome !== 'failed').sort((a, b) => a.id - b.id);
+  const alike = Map.groupBy(sound, keyOf);
+  return results.map((one) => {
+    if (one.check.outcome !== 'recorded' || one.check.played) return one;
+    const { score } = alike
+      .get(keyOf(one))!
+      .find(({ result }) => same(result.attempt, one.result.attempt))!.result;
+    const reason = `The file says ${one.result.score} points, but the same attempt was added before with ${score}.`;
+    return score === one.result.score ? one : { ...one, check: { ...one.check, outcome: 'failed', reason } };
+  });
+};
+
+export const resultRowsOf = (stored: readonly StoredResult[], handIns: readonly Signed[]): ResultRow[] => {
+  const results = withEditsFailed(stored);
   const names = learnerNamesOf([...results.map(({ result }) => result), ...handIns]);
   const alike = Map.groupBy(results, ({ check }) => check.trace);
   return results.map((one) => {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { sampleText } from '../../../testing/released.ts';
 import { mergedAgenda, type SavedAgenda, type SavedAttempt } from '../../../domain/learn/agenda.ts';
-import { summaryOf } from '../../../domain/learn/class-grid.ts';
+import { resultsAt, summaryOf } from '../../../domain/learn/class-grid.ts';
 import { readProgress } from '../../../domain/learn/progress.ts';
 import {
   RESULT_FORMAT,
@@ -81,6 +81,22 @@ it('given the files of a class that used an earlier version, when they are added
   );
   expect((await resultsDesk.list()).grid.learners).toMatchObject([{ handIns: [{ items: handIn.items }] }]);
 });
+
+it.each(['result-1/result.json.gz', 'result-2/hand-in.json.gz'])(
+  'given %s, when a copy with other scores follows, then the grid keeps its scores',
+  async (sample) => {
+    const cells = async () => {
+      const { learners, columns } = (await resultsDesk.list()).grid;
+      return gridColumns(columns).map(({ value }) => value(learners[0]));
+    };
+    const text = sampleText(sample);
+    await add(JSON.parse(text));
+    const before = await cells();
+    await add(JSON.parse(text, (key, value: unknown) => (key === 'score' ? Number(value) + 1 : value)));
+    expect(await cells()).toEqual(before);
+    expect(await outcomes()).toContain('failed');
+  },
+);
 
 const BUNDLED = drillJson('sql-is-unreachable');
 const OLD_FORMAT = {
@@ -196,6 +212,30 @@ describe('given a check that an earlier version stored', () => {
       await add();
       expect(await rows()).toMatchObject(kept);
       expect(summaryOf((await resultsDesk.list()).grid.learners, result.drill.title).passed).toBe(1);
+    },
+  );
+
+  it.each([
+    ['its score', {}, 'failed'],
+    ['its score and its attempt', { hints: 1 }, 'recorded'],
+  ])(
+    'when it verified a result, and a copy follows with %s edited, then the score stays, with a warning',
+    async (_, edit, outcome) => {
+      const result = resultOf(GONE, { score: 90 });
+      await store(result, { outcome: 'verified', played });
+      await add({ ...result, score: 100, attempt: { ...result.attempt, ...edit } });
+      const {
+        learners: [learner],
+        columns,
+      } = (await resultsDesk.list()).grid;
+      const results = resultsAt(learner, result.drill.title);
+      expect(gridColumns(columns).map(({ value }) => value(learner))).toEqual([
+        'Ada',
+        '90, not checked again',
+        '90, not checked again',
+      ]);
+      expect(attemptsBadgeOf(results).status).toBe('warning');
+      expect(results[1].check.outcome).toBe(outcome);
     },
   );
 

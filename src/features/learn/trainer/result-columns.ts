@@ -52,7 +52,9 @@ const recordedBadgeOf = (
   score: number,
 ): ReturnType<typeof attemptsBadgeOf> => {
   const first = recordedScore(firstOf(results)) ?? score;
-  const hasWarning = results.some(({ check, sameAs }) => check.outcome !== 'recorded' || sameAs.length > 0);
+  const hasWarning = results.some(
+    ({ check, result, sameAs }) => check.outcome !== 'recorded' || sameAs.length > 0 || result.score > score,
+  );
   return {
     status: hasWarning ? 'warning' : 'info',
     text: `${score}${first === score ? '' : ` (first ${first})`}, ${NOT_CHECKED}`,

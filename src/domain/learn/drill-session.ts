@@ -1,8 +1,9 @@
 import type { Scenario } from '../scenario.ts';
+import type { SimMs } from '../units.ts';
 import { newAttempt } from './attempt.ts';
 import { attemptScenarioOf, type Drill } from './drill.ts';
 import type { DrillSession } from './exercise.ts';
-import type { DrillResult } from './result.ts';
+import { SCORING, type DrillResult } from './result.ts';
 
 /** Returns the scenario and session for a new attempt. Each `turn` uses the next variant. */
 export const newDrillSession = (
@@ -27,11 +28,20 @@ export const newDrillSession = (
   };
 };
 
+export const finishedSession = (session: DrillSession, finishedAt: SimMs): DrillSession => ({
+  ...session,
+  scoring: SCORING,
+  attempt: { ...session.attempt, finishedAt },
+});
+
 /** Returns the scenario and session in which a trainer reviews a learner's finished attempt. */
 export const drillSessionOfResult = (
   drill: Drill,
-  { learner, attempt }: DrillResult,
+  { learner, attempt, score, scoring }: DrillResult,
 ): ReturnType<typeof newDrillSession> => {
   const { scenario, exercise } = newDrillSession(drill, null, attempt.variant);
-  return { scenario, exercise: { ...exercise, attempt, isStarted: true, learner } };
+  return {
+    scenario,
+    exercise: { ...exercise, attempt, isStarted: true, learner, scoring, recordedScore: score },
+  };
 };

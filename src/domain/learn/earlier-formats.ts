@@ -79,8 +79,8 @@ export const convertedDraft = (draft: Draft): Draft => ({
   checks: draft.checks.map((check) => ({ ...check, isEssential: check.isEssential === true })),
 });
 
-/** Whether a result or a check was made by the rules of an earlier version. The first versions stored no `scoring`. */
-export const hasEarlierScoring = ({ scoring = 0 }: Pick<DrillResult, 'scoring'>): boolean =>
+/** Whether a result, a check or a finished attempt was scored by the rules of an earlier version. The first versions stored no `scoring`. */
+export const hasEarlierScoring = ({ scoring = 0 }: { scoring?: number | undefined }): boolean =>
   scoring < SCORING;
 
 /** Whether an earlier version can have written a result. Anyone can claim that, so it never makes a result verified. */

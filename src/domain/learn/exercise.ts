@@ -38,6 +38,10 @@ export type DrillSession = {
   showsSolution: boolean;
   /** The learner's name, if a trainer has opened a result. It does not count toward the trainer's progress. */
   learner?: string;
+  /** `SCORING` of the app in which the attempt was finished. */
+  scoring?: number | undefined;
+  /** The score in the file, if a trainer has opened a result. */
+  recordedScore?: number;
 };
 
 export type Exercise = OpenLesson | DrillSession;
@@ -86,8 +90,12 @@ type PublishedDrill = DrillCard &
     debrief: Debrief | null;
   };
 
-/** Frames also carry what only the console draws. `review` comes with the debrief. */
-export type ShownDrill = PublishedDrill & { outlook: DrillForecast; review: Review | null };
+/** Frames also carry what only the console draws. `review` comes with the debrief, and `earlier` with one whose attempt was scored by other rules. */
+export type ShownDrill = PublishedDrill & {
+  outlook: DrillForecast;
+  review: Review | null;
+  earlier?: Pick<DrillSession, 'recordedScore'>;
+};
 
 export type ShownExercise = OpenLesson | ShownDrill;
 /** `format` is the number of the drill format, into which every drill is converted. */
@@ -95,7 +103,7 @@ export type PublishedExercise = OpenLesson | (PublishedDrill & { format: 7 });
 
 export const published = (shown: ShownExercise | null): PublishedExercise | null => {
   if (shown?.kind !== 'drill') return shown;
-  const { outlook: _, review: __, ...drill } = shown;
+  const { outlook: _, review: __, earlier: ___, ...drill } = shown;
   return { ...drill, format: 7 };
 };
 

@@ -25,6 +25,8 @@ export type FinishedAttempt = Pick<
   'learner' | 'learnerId' | 'savedAt' | 'drill' | 'score' | 'attempts' | 'attempt'
 > & {
   scenario: Scenario;
+  /** An earlier version gave the score. */
+  isEarlier?: boolean;
 };
 
 export const writeResult = ({
@@ -36,6 +38,7 @@ export const writeResult = ({
   attempts,
   attempt,
   scenario,
+  isEarlier,
 }: FinishedAttempt): DrillResult => ({
   format: RESULT_FORMAT,
   version: WORLD_VERSION,
@@ -43,7 +46,7 @@ export const writeResult = ({
   ...(learnerId && { learnerId }),
   savedAt,
   score,
-  scoring: SCORING,
+  ...(!isEarlier && { scoring: SCORING }),
   ...(attempts !== undefined && { attempts }),
   drill:
     nightNumber(drill.title) === null ? drill : { ...drill, datacenter: toFile({ ...scenario, orders: [] }) },

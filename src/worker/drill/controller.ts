@@ -10,7 +10,7 @@
 import type { TakenAction } from '../../domain/learn/attempt.ts';
 import { isForbidden } from '../../domain/learn/drill.ts';
 import type { Exercise, DrillSession } from '../../domain/learn/exercise.ts';
-import { newDrillSession } from '../../domain/learn/drill-session.ts';
+import { finishedSession, newDrillSession } from '../../domain/learn/drill-session.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { PlaybackCommand } from '../../protocol/frames.ts';
 import type { TimelineRequestName } from '../../protocol/timeline.ts';
@@ -96,15 +96,19 @@ export const drillControllerOf = (
       const { mode } = playbackSetting;
       const isOver = world.now >= drill.scenario.untilMs;
       if (isCutOff && (isOver || (!isAdvancing && !judge.run(attempt, world.now).isCutOff))) {
-        const next = { ...drillSession(), attempt: { ...attempt, finishedAt: isOver ? world.now : null } };
+        const next = isOver
+          ? finishedSession(drillSession(), world.now)
+          : { ...drillSession(), attempt: { ...attempt, finishedAt: null } };
         return void continueWith(
           revealed(stage.parts, record, next, world.now),
           isOver ? PAUSED : playbackSetting,
         );
       }
       if (!isOver || (mode === 'paused' && attempt.finishedAt !== null)) return;
-      const finished = attempt.finishedAt === null ? { ...attempt, finishedAt: world.now } : attempt;
-      void setExercise({ ...drillSession(), attempt: finished }, PAUSED);
+      void setExercise(
+        attempt.finishedAt === null ? finishedSession(drillSession(), world.now) : drillSession(),
+        PAUSED,
+      );
     },
   };
 };

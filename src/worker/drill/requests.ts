@@ -1,6 +1,7 @@
 /** Handles the requests of the drill panel. */
 import type { Attempt } from '../../domain/learn/attempt.ts';
 import { attemptScenarioOf } from '../../domain/learn/drill.ts';
+import { finishedSession } from '../../domain/learn/drill-session.ts';
 import type { DrillAction, DrillPhase, DrillSession } from '../../domain/learn/exercise.ts';
 import { repairIn } from '../../domain/learn/repairs.ts';
 import type { SimMs } from '../../domain/units.ts';
@@ -111,15 +112,10 @@ const HANDLERS: {
   finish: {
     phases: ['running', 'solution'],
     run: async ({ parts, session, drillSession, playback, now }) => {
-      const attempt = drillSession.showsSolution
-        ? drillSession.attempt
-        : { ...drillSession.attempt, finishedAt: now };
+      const next = drillSession.showsSolution ? drillSession : finishedSession(drillSession, now);
       if (drillSession.isCutOff)
-        return session.continueWith(
-          revealed(parts, session.current()!.record, { ...drillSession, attempt }, now),
-          PAUSED,
-        );
-      const stored = session.setExercise({ ...drillSession, attempt }, PAUSED);
+        return session.continueWith(revealed(parts, session.current()!.record, next, now), PAUSED);
+      const stored = session.setExercise(next, PAUSED);
       await Promise.all([
         stored,
         playback.order({ kind: 'advance', ms: drillSession.drill.scenario.untilMs - now }),

@@ -17,6 +17,17 @@ const started = async (drill = unreachable, turn = 0) => {
   return room;
 };
 
+it.each(['Finish', 'the end of its time'])(
+  'given an attempt that ends by %s, then its score is not taken for that of an earlier version',
+  async (end) => {
+    const room = await started();
+    await (end === 'Finish' ? room.panel({ kind: 'finish' }) : room.advance(unreachable.scenario.untilMs));
+    await room.reload();
+    const { phase, earlier } = await room.shown();
+    expect({ phase, earlier }).toEqual({ phase: 'debrief', earlier: undefined });
+  },
+);
+
 describe('given a drill at its briefing', () => {
   it('then its history has been played, and neither time nor actions are possible before Start', async () => {
     const room = await openExamRoom(unreachable);

@@ -2,6 +2,7 @@
 import { answersInOrder } from '../../domain/learn/answer-order.ts';
 import type { Attempt } from '../../domain/learn/attempt.ts';
 import type { Drill } from '../../domain/learn/drill.ts';
+import { hasEarlierScoring } from '../../domain/learn/earlier-formats.ts';
 import {
   EVIDENCE_KINDS,
   EVIDENCE_DURATIONS,
@@ -75,7 +76,7 @@ export const shownDrill = (
   now: SimMs,
   { run, live, outlook }: Judge,
 ): ShownDrill => {
-  const { kind, id, turn, resumesAt, drill, attempt } = drillSession;
+  const { kind, id, turn, resumesAt, drill, attempt, recordedScore } = drillSession;
   const { identity, title, level, takes, story, task, takeoverMs } = drill;
   const phase = phaseOf(drillSession, now);
   const played = run(playedIn(drillSession), now);
@@ -87,6 +88,8 @@ export const shownDrill = (
     turn,
     isRetry: resumesAt !== undefined,
     ...(drillSession.learner !== undefined && { learner: drillSession.learner }),
+    ...(attempt.finishedAt !== null &&
+      hasEarlierScoring(drillSession) && { earlier: recordedScore === undefined ? {} : { recordedScore } }),
     identity,
     title,
     level,

@@ -2,6 +2,7 @@ import { use } from 'react';
 import type { ShownDrill } from '../../../domain/learn/exercise.ts';
 import type { DrillResult } from '../../../domain/learn/result.ts';
 import { isPrivate } from '../../../domain/import/real-names.ts';
+import { useEarlierScore } from '../../../features/learn/drill/earlier-score.ts';
 import { ResultForm } from '../../../features/learn/trainer/result-form.tsx';
 import { askTrainer } from '../../../learn/trainer/client.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
@@ -27,6 +28,7 @@ export function SaveResult({ files }: { files: LazyFiles }) {
   const drill = useDatacenter(({ exercise }) => (exercise?.kind === 'drill' ? exercise : null));
   const agenda = useAgenda();
   const isReported = useIsReported();
+  const recorded = useEarlierScore(drill)?.score;
   const save = async ({ identity, title, turn, debrief }: ShownDrill, learner: string) => {
     const { scenario } = valueOrThrow(await link.ask('saved', { withState: false }));
     const result = await askTrainer('writeResult', [
@@ -35,7 +37,8 @@ export function SaveResult({ files }: { files: LazyFiles }) {
         learnerId: chosenAgenda()?.learnerId ?? browserLearnerId(),
         savedAt: new Date().toISOString(),
         drill: { identity, title },
-        score: debrief!.verdict.score,
+        score: recorded ?? debrief!.verdict.score,
+        isEarlier: recorded !== undefined,
         attempts: turn + 1,
         attempt: debrief!.attempt,
         scenario,

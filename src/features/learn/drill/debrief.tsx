@@ -18,6 +18,7 @@ import { Marked, Prose } from '../prose.tsx';
 import { Axis, DownwardAxis, wordsOfAxis } from './debrief-axis.tsx';
 import { Details, Topic } from './debrief-details.tsx';
 import { debriefNotesOf, shortenedNotes, wordsIn } from './debrief-notes.ts';
+import { useEarlierScore } from './earlier-score.ts';
 import './debrief.css';
 
 /** The words of the first page: in all, of its fixed labels and buttons, of its notes at most, and for steps. */
@@ -42,13 +43,18 @@ type DebriefProps = {
 type PageProps = DebriefProps & { review: Review };
 type Page = 'summary' | 'details' | 'save';
 
-function Result({ verdict: { score, passed } }: { verdict: DrillVerdict }) {
+function Result({ drill, verdict: { score, passed } }: { drill: ShownDrill; verdict: DrillVerdict }) {
+  const recorded = useEarlierScore(drill)?.score;
   return (
     <p className="debrief-result">
       <span>
-        <b>{score}</b> of {FULL_SCORE}
+        <b>{recorded ?? score}</b> of {FULL_SCORE}
       </span>{' '}
-      <StatusBadge status={passed ? 'good' : 'error'} text={passed ? 'Passed' : 'Not passed'} />
+      {recorded === undefined ? (
+        <StatusBadge status={passed ? 'good' : 'error'} text={passed ? 'Passed' : 'Not passed'} />
+      ) : (
+        <StatusBadge status="info" text="Not checked again" />
+      )}
     </p>
   );
 }
@@ -57,15 +63,11 @@ function Result({ verdict: { score, passed } }: { verdict: DrillVerdict }) {
 const causeOf = ({ cause }: DrillVerdict): string => cause.split('\n')[0];
 
 /** Takes the focus, so that a key that was meant for the console presses no button. */
-function Head({
-  drill: { learner, title },
-  debrief: { verdict },
-  review,
-  onClose,
-}: PageProps & { onClose: () => void }) {
+function Head({ drill, debrief: { verdict }, review, onClose }: PageProps & { onClose: () => void }) {
   const clockText = useClockText();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
+  const { learner, title } = drill;
   const { lead, flags } = review;
   const kicker =
     lead.kind === 'mistake'
@@ -87,7 +89,7 @@ function Head({
           </p>
         )}
       </div>
-      <Result verdict={verdict} />
+      <Result drill={drill} verdict={verdict} />
       <ToolButton
         iconOnly
         action={{ id: 'close', label: 'Close, and look at the console', icon: 'close', run: onClose }}
@@ -206,6 +208,7 @@ export function Debrief({ notice, children, ...given }: DebriefProps) {
   const { trouble } = useProgress();
   const runAction = useExerciseRequest();
   const { drill, debrief, next } = given;
+  const earlier = useEarlierScore(drill);
   const close = () => setPage(null);
   // A dialog that is still open when the datacenter reopens would be reported as interrupted.
   const closing =
@@ -233,7 +236,7 @@ export function Debrief({ notice, children, ...given }: DebriefProps) {
     );
   return (
     <div className="debrief-brief" role="group" aria-label="Result">
-      <Result verdict={debrief.verdict} />
+      <Result drill={drill} verdict={debrief.verdict} />
       {drill.isRetry && <p className="ui-muted">{NOT_RECORDED}</p>}
       <p>{props.review.lead.text}</p>
       <Button look="primary" onClick={() => setPage('summary')}>
@@ -242,6 +245,7 @@ export function Debrief({ notice, children, ...given }: DebriefProps) {
       <Dialog open={page !== null} title="Debrief" hidesTitle onClose={close} buttons={buttons}>
         <div className="debrief" key={page}>
           <Head {...props} onClose={close} />
+          {earlier && <p role="status">{earlier.note}</p>}
           {isRecorded && notice}
           {isRecorded && trouble === 'blocked' && (
             <p role="alert">

@@ -10,6 +10,7 @@ import { LearnPanel } from '../panel.tsx';
 import { recordScore } from '../progress-store.ts';
 import { Board } from './board/board.tsx';
 import { Debrief } from './debrief.tsx';
+import { useEarlierScore } from './earlier-score.ts';
 import { DrillNews } from './news.tsx';
 import { Solution } from './solution.tsx';
 import './drill.css';
@@ -32,7 +33,8 @@ export function DrillPanel({ drill, onShow, next, onLeave, notice, children }: D
   const runAction = useExerciseRequest();
   const notify = useNotify();
   const restart = useStartAgain();
-  const score = learner === undefined ? debrief?.verdict.score : undefined;
+  const earlier = useEarlierScore(drill);
+  const score = learner === undefined && !earlier ? debrief?.verdict.score : undefined;
   useEffect(() => {
     if (score !== undefined && !isRetry) recordScore(id, score);
   }, [id, score, isRetry]);

@@ -18,8 +18,9 @@ const about = (label: string, kind: 'cluster' | 'array' | 'vm' | 'site', isFault
   name: ({ ids }, world) => ({ label, subject: nameIn(world)(ids[kind]!) }),
 });
 
+/** The earliest stored versions have only the label of a fault in its events. */
 const fault = ({ data }: SimEvent): Named => ({
-  label: FAULT_CATALOGUE[data!.kind as FaultKind].label,
+  label: data!.kind === undefined ? String(data!.fault) : FAULT_CATALOGUE[data!.kind as FaultKind].label,
   subject: String(data!.subject),
 });
 

@@ -72,9 +72,10 @@ const repairEnd = (world: World, repair: SimEvent, events: readonly SimEvent[]):
   return onlineAt === Infinity ? { to: world.now, pending: 'Still offline' } : { to: onlineAt ?? repair.at };
 };
 
-/** A fault that needs no repair has only a mark, unless it stops a host. */
+/** A fault that needs no repair has only a mark, unless it stops a host. So has one whose stored event lacks its kind. */
 const hasBar = ({ kind, data }: SimEvent): boolean =>
   kind === 'faultInjected' &&
+  data!.kind !== undefined &&
   (data!.kind === 'blueScreen' || FAULT_CATALOGUE[data!.kind as FaultKind].heal !== null);
 
 const brokenRows = (world: World, events: readonly SimEvent[]): Row[] => {

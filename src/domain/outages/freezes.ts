@@ -51,8 +51,22 @@ export const withEnded = (pastOutages: readonly Outage[], ended: Outage): Outage
   return kept;
 };
 
-/** Returns since when users have waited without a break. A freeze that another cause ended is an outage of its own. */
-export const unavailableSince = ({ outage, pastOutages }: Recorded): SimMs | undefined => {
-  const last = pastOutages.at(0);
-  return last && isFreeze(last) && last.to === outage?.from ? last.from : outage?.from;
+/**
+ * Joins the outages of one machine or application that adjoin, and returns them oldest first. Records are split by
+ * cause, such as a freeze that another fault ends, but the length of a downtime is not.
+ */
+export const unbroken = <O extends Outage>(outages: readonly O[]): O[] => {
+  const joined: O[] = [];
+  for (const next of outages.toSorted((a, b) => a.from - b.from || (a.to ?? Infinity) - (b.to ?? Infinity))) {
+    const last = joined.at(-1)?.to === next.from ? joined.pop() : undefined;
+    joined.push(last ? { ...next, from: last.from, planned: last.planned && next.planned } : next);
+  }
+  return joined;
 };
+
+export const unbrokenOutagesOf = ({ outage, pastOutages }: Recorded): Outage[] =>
+  unbroken(outage ? [...pastOutages, outage] : pastOutages);
+
+/** Returns since when users have waited without a break. */
+export const unavailableSince = (record: Recorded): SimMs | undefined =>
+  record.outage ? unbrokenOutagesOf(record).at(-1)!.from : undefined;

@@ -1,9 +1,10 @@
 /** Describes an incident that is over: what caused it, and where its time went. */
 import type { Stage, StageMark } from '../../domain/film/stages.ts';
 import { causeOf } from '../../domain/outages/causes.ts';
+import { unbroken } from '../../domain/outages/freezes.ts';
 import type { IncidentEnding, IncidentPart } from '../../domain/services/business-impact.ts';
 import type { Sliced } from '../../lib/slices.ts';
-import type { AnyOutage } from '../business/downtime.ts';
+import { outageLengthOf, type AnyOutage } from '../business/downtime.ts';
 import { affectedMs, type FoundIncident, type Disruption } from '../business/incident-period.ts';
 import { machineOutages } from '../business/money/losses.ts';
 import { nameIn } from '../checks/names.ts';
@@ -66,6 +67,13 @@ const partsOf = (incident: FoundIncident, stages: readonly Mark[]): IncidentPart
   return parts;
 };
 
+const downtimeAround = (world: World, { vm, from }: AnyOutage) => {
+  const whole = unbroken(machineOutages(world).filter((it) => it.vm === vm)).findLast(
+    (it) => it.from <= from,
+  )!;
+  return { vm, from, ms: outageLengthOf(world, whole) };
+};
+
 /** Returns the bar of an incident that is over, and the `stages` in time that it was measured from. */
 export const barOf = (world: World, incident: FoundIncident) => {
   const waits = incident.hindrances.filter((it) => !isSlow(it));
@@ -76,7 +84,7 @@ export const barOf = (world: World, incident: FoundIncident) => {
   return {
     stages,
     parts: partsOf(incident, stages),
-    machine: outage?.to ? { vm: outage.vm, from: outage.from, ms: outage.to - outage.from } : null,
+    machine: outage?.to ? downtimeAround(world, outage) : null,
   };
 };
 

@@ -1,6 +1,6 @@
 /** Describes incidents for the API and the command line, with the machines and applications that they interrupted. */
 import type { VmId } from '../../domain/ids.ts';
-import { isFreeze } from '../../domain/outages/freezes.ts';
+import { unbroken } from '../../domain/outages/freezes.ts';
 import type { DescribedIncident, ListedIncident } from '../../domain/outages/incidents.ts';
 import { causesOf } from '../../domain/services/causes-text.ts';
 import { isUnavailable } from '../../domain/services/intervals.ts';
@@ -64,11 +64,10 @@ const isOpen = ({ to }: MemberOutage): boolean => to === null;
 const machinesOf = (outages: readonly MemberOutage[]): VmId[] =>
   [...new Set(outages.filter(isOfMachine).map(({ vm }) => vm))].sort((a, b) => numberOf(a) - numberOf(b));
 
-/** Returns the current wait for one machine or application, with a freeze just before it, or else its whole downtime. */
+/** Returns the current wait for one machine or application, or else its whole downtime. */
 const waitOf = (world: World, own: readonly MemberOutage[]): SimMs => {
-  const open = own.find(isOpen);
-  const counted = open ? own.filter((it) => it === open || (isFreeze(it) && it.to === open.from)) : own;
-  return sumOf(counted, (it) => outageLengthOf(world, it));
+  const open = unbroken(own).find(isOpen);
+  return sumOf(open ? [open] : own, (it) => outageLengthOf(world, it));
 };
 
 /** Those that are still down come before those that are back, and failures before planned downtime. */

@@ -2,6 +2,7 @@
 import { attemptDowntimeText } from '../../domain/learn/attempt.ts';
 import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
 import { listed } from '../../domain/text/listed.ts';
+import { unavailableSince } from '../../domain/outages/freezes.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { named } from '../../engine/checks/names.ts';
 import { ofAll } from '../../replay/conditions/readings.ts';
@@ -44,7 +45,7 @@ const longestText = (run: DrillRun): string => {
   const { world, tally } = run;
   const longest = runTotalOf(run, 'longest');
   const isOpen = Object.values(world.vms).some(
-    ({ outage }) => outage !== null && world.now - Math.max(outage.from, tally.since.at) === longest,
+    (vm) => world.now - Math.max(unavailableSince(vm) ?? Infinity, tally.since.at) === longest,
   );
   return lengthText(longest, isOpen);
 };

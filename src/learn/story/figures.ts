@@ -1,5 +1,6 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { pingGapsOf } from '../../domain/connect/pings.ts';
+import { unbroken } from '../../domain/outages/freezes.ts';
 import { disksText, joinedLoss, type CopyLoss } from '../../domain/replication/loss.ts';
 import { listed } from '../../domain/text/listed.ts';
 import { runToCompletion } from '../../lib/slices.ts';
@@ -91,10 +92,12 @@ const costWithoutCluster = (scope: Scope): number => {
 
 /** The tally includes old outages that the machines' records have dropped. */
 const longest = (scope: Scope): SimMs =>
-  outagesOf(scope).reduce(
-    (longest, { from, to }) => Math.max(longest, (to ?? scope.world.now) - from),
-    scope.since === undefined ? sums(scope).longest : 0,
-  );
+  scope.services
+    .flatMap((one) => unbroken(outagesOf({ ...scope, services: [one] })))
+    .reduce(
+      (longest, { from, to }) => Math.max(longest, (to ?? scope.world.now) - from),
+      scope.since === undefined ? sums(scope).longest : 0,
+    );
 
 const downtime = (scope: Scope): SimMs => sums(scope).downtime;
 

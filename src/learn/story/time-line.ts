@@ -1,4 +1,5 @@
 /** The timeline of a story's outages and repairs so far. After a failover to a copy, it also shows the lost work. */
+import { unbrokenOutagesOf } from '../../domain/outages/freezes.ts';
 import { joinedFlaws, losesAnything } from '../../domain/replication/loss.ts';
 import type { StorySide, TimeLine } from '../../domain/replay/story.ts';
 import type { Scenario } from '../../domain/scenario.ts';
@@ -25,9 +26,7 @@ const laneOf = ({ vms, now }: World, side?: StorySide): Lane => {
     ({ name, outage, pastOutages }) =>
       (side?.vms.includes(name) ?? true) && (outage ?? pastOutages.length > 0),
   );
-  const spans = hit
-    .flatMap(({ outage, pastOutages }) => [...pastOutages, ...(outage ? [outage] : [])])
-    .map(({ from, to }) => ({ from, to: to ?? now }));
+  const spans = hit.flatMap(unbrokenOutagesOf).map(({ from, to }) => ({ from, to: to ?? now }));
   const longest = spokenTime(Math.max(0, ...spans.map(({ from, to }) => to - from))).value;
   const length = hit.some(({ outage }) => outage) ? `${longest} so far` : `up to ${longest}`;
   const text = side ? `${formatQuantity(hit.length, 'machine')} down, ${length}` : length;

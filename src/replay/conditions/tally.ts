@@ -19,8 +19,8 @@ export type Tally = {
   events: Map<string, number>;
   /** The number of boots, by host id. */
   boots: Map<string, number>;
-  /** The outages that ended up to `to`, by the id of their service. */
-  ended: Map<string, Sums & { to: SimMs }>;
+  /** The outages that ended up to `to`, by the id of their service. `lastMs` is the unbroken downtime until then. */
+  ended: Map<string, Sums & { to: SimMs; lastMs: SimMs }>;
   /** In a drill: the evidence that has arrived, by its kind. */
   obtained: Map<string, number>;
   /** The outcome of each timed action, by its index in the file. `refused` is the reason for a refusal. */
@@ -33,17 +33,20 @@ const plus = (a: Sums, b: Sums): Sums => ({
   lostMemory: a.lostMemory + b.lostMemory,
 });
 
-const sumsUntil = ({ since }: Tally, id: string, { from, memory }: Outage, to: SimMs): Sums => {
+const sumsUntil = ({ since, ended }: Tally, id: string, { from, memory }: Outage, to: SimMs): Sums => {
   const ms = to - Math.max(from, since.at);
   const wasLost = from <= since.at && since.lost.has(id);
-  return { downtime: ms, longest: ms, lostMemory: Number(memory === 'lost' && !wasLost) };
+  const before = ended.get(id);
+  const longest = ms + (before?.to === from ? before.lastMs : 0);
+  return { downtime: ms, longest, lostMemory: Number(memory === 'lost' && !wasLost) };
 };
 
 const noteOutage = (tally: Tally, id: string, outage: Outage): void => {
   const before = tally.ended.get(id) ?? { ...NONE, to: tally.since.at };
   const { to } = outage;
-  if (to !== null && to > before.to)
-    tally.ended.set(id, { ...plus(before, sumsUntil(tally, id, outage, to)), to });
+  if (to === null || to <= before.to) return;
+  const own = sumsUntil(tally, id, outage, to);
+  tally.ended.set(id, { ...plus(before, own), to, lastMs: own.longest });
 };
 
 const noteServices = (tally: Tally, services: readonly Service[] = []): void => {
@@ -70,7 +73,7 @@ export const tallyFromNow = ({ now, vms }: World): Tally => {
 export const newTally = ({ outages, guestClusters }: World): Tally => {
   const tally = emptyTally({ at: 0, lost: new Set() });
   for (const [id, dropped] of Object.entries(outages.dropped))
-    tally.ended.set(id, { ...NONE, downtime: dropped?.ms ?? 0, to: 0 });
+    tally.ended.set(id, { ...NONE, downtime: dropped?.ms ?? 0, to: 0, lastMs: 0 });
   for (const outage of outages.past) noteOutage(tally, outage.vm, outage);
   noteServices(tally, Object.values(guestClusters));
   return tally;

@@ -3,7 +3,7 @@
  * and machines that nobody waits for belong to none, so their failures must also be told without one.
  */
 import type { VmId } from '../../domain/ids.ts';
-import { recentOutagesOf } from '../../domain/outages/freezes.ts';
+import { recentOutagesOf, unavailableSince } from '../../domain/outages/freezes.ts';
 import type { Outage } from '../../domain/records/virtual-machines.ts';
 import type { IncidentPeriod } from '../../domain/services/business-impact.ts';
 import { MINUTE, type SimMs } from '../../domain/units.ts';
@@ -82,7 +82,10 @@ const downtimeWithin = (
   const counted = shown.filter((it) => it.planned === isPlanned);
   if (counted.length === 0) return null;
   const sums = new Map<VmId, SimMs>();
-  for (const { vm, from, to } of counted) sums.set(vm, (sums.get(vm) ?? 0) + (to ?? state.at) - from);
+  for (const { vm, from, to } of counted) {
+    const length = to === null ? state.at - unavailableSince(state.tables.vms.get(vm)!)! : to - from;
+    sums.set(vm, (sums.get(vm) ?? 0) + length);
+  }
   const ms = [...sums.values()].reduce((a, b) => Math.max(a, b));
   const to = open.length > 0 ? null : counted.reduce((last, it) => Math.max(last, it.to!), 0);
   // Planned downtime that should be over does not count as planned.

@@ -12,7 +12,7 @@ import { productDatacenter } from '../../../../testing/datacenters/product-datac
 import { reportText } from '../text.ts';
 import { NOTHING_PRESENT } from './present.ts';
 
-const playedTo = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
+export const playedTo = (sample: string, actions: JournalEntry[], to: number, changes = {}) => {
   const scenario = { ...productDatacenter(sample), ...changes };
   const engine = createEngine(scenario);
   for (const { at, name, args } of actions) {

@@ -1,12 +1,15 @@
 /** A history as steps that can be repeated, in its own datacenter and in a changed one. */
 import { isNoteAction } from '../../domain/actions/notes.ts';
 import type { Change } from '../../domain/replay/changes.ts';
-import type { NotApplicable, RefusedAction } from '../../domain/replay/comparison.ts';
+import type { NotApplicable, RefusedAction, SavedHistory } from '../../domain/replay/comparison.ts';
 import { eventSentence } from '../../domain/outages/event-text.ts';
 import { refusalText } from '../../domain/refusals.ts';
 import type { Scenario, TimedAction } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
+import { serviceDowntime } from '../../engine/answers/recent.ts';
 import { buildWorld } from '../../engine/build.ts';
+import { applicationOutages, memberOfOutage } from '../../engine/business/downtime.ts';
+import { machineOutages } from '../../engine/business/money/losses.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import { eventOf } from '../../engine/kernel/history.ts';
 import { shownChecksum } from '../../engine/kernel/shown-checksum.ts';
@@ -14,6 +17,9 @@ import type { World } from '../../engine/kernel/world.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { runTimedAction } from '../../engine/wiring/by-name.ts';
 import { timedActionsOf } from '../../engine/random-faults.ts';
+import { readWorld } from '../../engine/stored/read.ts';
+import { same } from '../../lib/same.ts';
+import { runToCompletion } from '../../lib/slices.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import { applyChange } from './changes/apply.ts';
@@ -22,7 +28,8 @@ import { actionFinder, MissingObjectError, matchingRandomSource } from './counte
 import type { ReplayPlan } from './replay.ts';
 import type { SimEventId } from '../../domain/ids.ts';
 
-export type History = Pick<Saved, 'actions' | 'at' | 'shown'> & { scenario: Scenario };
+export type History = Pick<Saved, 'actions' | 'at' | 'shown'> &
+  Pick<SavedHistory, 'state'> & { scenario: Scenario };
 
 type ActionRunner = Pick<Engine, 'world' | 'order'>;
 
@@ -122,7 +129,25 @@ export type RedesignedPlan = Omit<ReplayPlan, 'steps'> & {
   steps: (ReplayPlan['steps'][number] & { order: TimedAction | undefined })[];
 };
 
+/** Lists all downtime and slowness. The checksum `shown` covers only the last stops of machines, and no frozen time. */
+const downtimeListOf = (world: World): string[] =>
+  [
+    ...[...machineOutages(world), ...applicationOutages(world)].map((it) => [
+      memberOfOutage(it),
+      it.from,
+      it.to,
+      it.planned,
+    ]),
+    ...runToCompletion(serviceDowntime(world)).flatMap(({ of, spans }) =>
+      spans.map(({ from, to, kind }) => [of, from, to, kind]),
+    ),
+  ]
+    .map(String)
+    .sort();
+
 export type ReplayPlans = {
+  /** The state that the history has led to, if it came with one. */
+  record: World | null;
   original: ReplayPlan;
   /**
    * Returns the plan with changes. It can run only as far as the original has run. Only the first change may alter the
@@ -140,13 +165,17 @@ export type ReplayPlans = {
 export const replayPlansOf = (history: History): ReplayPlans => {
   const { scenario } = history;
   const actions = actionsOf(history);
+  const record = history.state ? readWorld(history.state, scenario) : null;
+  const isAsRecorded = (world: World) =>
+    shownChecksum(world) === history.shown &&
+    (!record || same(downtimeListOf(world), downtimeListOf(record)));
   let isFaithful = true;
   const steps: ReplayPlan['steps'] = [
     ...actions.map((action) => ({
       at: action.at,
       take: (engine: Engine) => void action.give(noting(engine, action, scenario)),
     })),
-    { at: history.at, take: ({ world }) => void (isFaithful = shownChecksum(world) === history.shown) },
+    { at: history.at, take: ({ world }) => void (isFaithful = isAsRecorded(world)) },
   ];
   const planFor = (changed: Scenario, change: Change | null, kept: readonly Action[]) => ({
     scenario: changed,
@@ -158,6 +187,7 @@ export const replayPlansOf = (history: History): ReplayPlans => {
     })),
   });
   return {
+    record,
     original: { scenario, steps: steps.toSorted((a, b) => a.at - b.at) },
     isFaithful: () => isFaithful,
     taken: () =>

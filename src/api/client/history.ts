@@ -43,14 +43,21 @@ export const useAllOutages = (vm: VmId | null) =>
     isFinal: ({ to }) => to !== null,
   });
 
-/** Fetches the datacenter file and the actions of a branch, up to its end or an earlier time. */
+/**
+ * Fetches the datacenter file and the actions of a branch, up to its end or an earlier time. If another version ran a
+ * part of it, a replay may turn out differently, so the state is fetched too.
+ */
 export const fetchHistory = async (
   apiFetch: ApiFetch,
   branch: string,
   until?: SimMs,
-): Promise<SavedHistory> =>
-  // The contract describes a saved datacenter only as an object.
-  (await call(apiFetch, 'savedDatacenter', {
-    query: { state: 'without' },
-    view: { branch, asOf: until ?? 'live' },
-  })) as SavedHistory;
+): Promise<SavedHistory> => {
+  const saved = async (state: 'with' | 'without') =>
+    // The contract describes a saved datacenter only as an object.
+    (await call(apiFetch, 'savedDatacenter', {
+      query: { state },
+      view: { branch, asOf: until ?? 'live' },
+    })) as SavedHistory & { exact: boolean };
+  const history = await saved('without');
+  return history.exact ? history : saved('with');
+};

@@ -57,6 +57,8 @@ export type Report = Pick<Scenario, 'name' | 'startsAt'> & {
   longest: { name: string; ms: SimMs; planned: boolean; isOpen: boolean } | null;
   /** The largest loss of saved work on one machine. A whole disk ranks above any time, and time above log files. */
   worstLoss: (WorkLoss & { name: string }) | null;
+  /** False if more work was lost than `worstLoss` and `machines` say, and only a faithful replay could measure it. */
+  isLossKnown: boolean;
   /** The number of machines whose downtime has no price. */
   unpriced: number;
   /** The numbers of services, each by the worst that happened to it. */

@@ -117,8 +117,14 @@ export type CompareRequest = {
   practice?: ShownPractice;
 };
 
-/** A saved datacenter without its state, as the API returns it. */
-export type SavedHistory = { datacenter: unknown; actions: readonly unknown[]; at: SimMs; shown: string };
+/** A saved datacenter, as the API returns it. Its state is needed only if the actions may lead to another. */
+export type SavedHistory = {
+  datacenter: unknown;
+  actions: readonly unknown[];
+  at: SimMs;
+  shown: string;
+  state?: { version: number } | null;
+};
 
 /** The same failure in two small datacenters: the left one follows a best practice, and the right one breaks it. */
 export type Experiment = {

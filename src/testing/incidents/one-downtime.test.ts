@@ -6,6 +6,8 @@ import type { ListedIncident } from '../../domain/outages/incidents.ts';
 import type { Downtime } from '../../domain/records/outages.ts';
 import type { Vm } from '../../domain/records/virtual-machines.ts';
 import { MINUTE, SECOND } from '../../domain/units.ts';
+import { answer } from '../../engine/answers/queries.ts';
+import { fault, pageOf, playedTo } from '../../features/report/incident/testing/pages.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { runCase } from '../../replay/conditions/run-case.ts';
 import { parseScenario } from '../../scenario/parse.ts';
@@ -26,7 +28,11 @@ it.each([
   ['a freeze that ends in a crash', [lose('10s')], 290 * SECOND],
   ['a freeze that another fault ends', [lose('10s'), cutPower('15s')], 290 * SECOND],
 ])('given %s, then every way of asking gives its downtime', async (_, orders, ms) => {
-  const file = smallCase({ orders, until: '5m', expect: [{ vm: 'SQL01', downtime: `${ms}ms` }] });
+  const file = smallCase({
+    orders,
+    until: '5m',
+    expect: [{ vm: 'SQL01', downtime: `${ms}ms`, longest: `${ms}ms` }],
+  });
 
   const api = await openLab();
   await api.json('PUT /datacenter', { body: { scenario: file } });
@@ -50,6 +56,21 @@ it.each([
     incident.waitMs,
     (JSON.parse(diagnosed) as { incident: ListedIncident }).incident.waitMs,
     downMs(vmSpans('vm:1', state, new Map()), END),
-  ]).toEqual([ms, ms, ms, ms, ms]);
+    downtimeIn(state)?.ms,
+  ]).toEqual([ms, ms, ms, ms, ms, ms]);
   expect(downtimeIn(state)?.to).toBe(outage ? null : pastOutages[0].to);
+});
+
+it('given a machine that one fault after another keeps down, then the Overview and the report give its whole downtime', () => {
+  const faults = [
+    fault(20 * SECOND, { kind: 'hostStorageLoss', host: 'host:2' }),
+    fault(32 * SECOND, { kind: 'nodePowerLoss', host: 'host:2' }),
+    fault(36 * SECOND, { kind: 'controllerFailover', array: 'array:1', controller: 'A' }),
+  ];
+  const { engine } = playedTo('reference', faults, 10 * MINUTE);
+  const { machine } = answer(engine, 'businessImpact', {}).incident!.ending!;
+  const [second, first] = answer(engine, 'outages', { vm: machine!.vm }).outages;
+  const ms = second.to! - 20 * SECOND;
+  expect(first).toMatchObject({ from: 20 * SECOND, to: second.from });
+  expect([machine!.ms, pageOf('reference', faults, 10 * MINUTE).report.longest?.ms]).toEqual([ms, ms]);
 });

@@ -9,6 +9,7 @@ import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.
 import { joinedFlaws, losesAnything, copyLossText, type CopyLoss } from '../../../domain/replication/loss.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
+import { allEvents } from '../../../engine/kernel/history.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { clamp, sumOf } from '../../../lib/format/numbers.ts';
@@ -82,6 +83,22 @@ const lostBy = ({ kind, ids, data }: SimEvent, world: World): Lost | undefined =
       return undefined;
   }
 };
+
+/** The events of `lostBy`. */
+const LOSING = new Set<SimEvent['kind']>([
+  'backupRestored',
+  'replicaFailedOver',
+  'checkpointRestored',
+  'copyMadeWritable',
+  'logsNotCopied',
+  'twoTruthsEnded',
+]);
+
+/** Lists the events that have lost work, in a form that is equal in two runs with the same losses. */
+export const losingEventsIn = ({ history }: World): string[] =>
+  allEvents(history).flatMap(({ kind, at, ids, data }) =>
+    LOSING.has(kind) ? [kind, at, ids.vm, data?.workLostMs, data?.logs].join() : [],
+  );
 
 /** A failback recovers the disks that the failover left behind. */
 const forgetReturnedDisks = (losses: readonly RecordedLoss[], vm: World['vms'][string]): void => {

@@ -13,10 +13,11 @@ export class CurrentVmNames {
   /** The last virtual machine that had each name. */
   readonly #bearers: Map<string, VmId>;
 
-  constructor(world: World, today: VmNames) {
+  /** `first`: the start of the history, if `world` is already past it. */
+  constructor(world: World, today: VmNames, first = world) {
     this.#world = world;
     this.#today = today;
-    this.#bearers = new Map(Object.values(world.vms).map(({ id, name }) => [name, id]));
+    this.#bearers = new Map(Object.values(first.vms).map(({ id, name }) => [name, id]));
   }
 
   /** Call it with the events of each instant. A rename is an event of its virtual machine. */

@@ -3,6 +3,13 @@ import { expect, it } from 'vitest';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { outages as listOutages } from '../../../engine/answers/outage-list.ts';
+import { isFreeze } from '../../../domain/outages/freezes.ts';
+import { storedForm } from '../../../engine/stored/form.ts';
+import { fault, playedTo } from '../../../features/report/incident/testing/pages.ts';
+import { shownChecksum } from '../../../engine/kernel/shown-checksum.ts';
+import { compareRuns } from '../compare.ts';
+import { proveCauses } from '../contributors.ts';
+import { NOT_REPEATED } from '../prove.ts';
 import { scenarioIn } from '../../../testing/random-runs/case-file.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { headless } from '../testing/headless.ts';
@@ -52,4 +59,42 @@ it('given a mail server that fails before its last log is copied, then that log 
   const { worstLoss, machines } = finished(buildReport(caseOf('ccr-loses-its-last-logs').history));
   expect(worstLoss).toEqual({ name: 'EX01', workLostMs: 0, logs: 1 });
   expect(machines).toMatchObject([{ name: 'EX01', workLost: 'the mail in 1 log file' }]);
+});
+
+it('given a record without a freeze that a replay has, then the report tells the record, and no what-if passes for it', () => {
+  const actions = [
+    fault(10 * SECOND, { kind: 'storagePathLoss', host: 'host:3', path: 'active' }),
+    fault(60 * SECOND, { kind: 'nodePowerLoss', host: 'host:2' }),
+  ];
+  const {
+    scenario,
+    engine: { world },
+  } = playedTo('reference', actions, 400 * SECOND);
+  const history = { scenario, actions, at: world.now, shown: shownChecksum(world) };
+  const state = structuredClone(storedForm(world));
+  expect(finished(buildReport({ ...history, state }))).toMatchObject({
+    isFaithful: true,
+    machines: { length: 8 },
+  });
+
+  state.outages.past = state.outages.past.filter((outage) => !isFreeze(outage));
+  const earlier = { ...history, state };
+  expect(finished(buildReport(earlier))).toMatchObject({
+    machines: { length: 4 },
+    isLossKnown: true,
+    untested: expect.stringContaining('shows what was recorded'),
+  });
+  expect(finished(compareRuns(earlier, history, world.now))).toMatchObject({
+    comparison: { isFaithful: false },
+  });
+  expect(() => finished(proveCauses(earlier))).toThrow(NOT_REPEATED);
+});
+
+it('given a record that a replay does not repeat, then lost work is given only if the replay loses the same', () => {
+  const { file, history } = caseOf('ccr-loses-its-last-logs');
+  const state = structuredClone(storedForm(headless({ ...file, untilMs: history.at })));
+  const reported = () => finished(buildReport({ ...history, shown: 'by other rules', state }));
+  expect(reported()).toMatchObject({ isLossKnown: true, worstLoss: { logs: 1 } });
+  state.facts.find(({ kind }) => kind === 'logsNotCopied')!.data = { logs: 2 };
+  expect(reported()).toMatchObject({ isLossKnown: false, worstLoss: null });
 });

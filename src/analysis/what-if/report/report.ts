@@ -1,8 +1,12 @@
-/** Builds the data of a report. The history is replayed, because a running datacenter drops old events and outages. */
+/**
+ * Builds the data of a report. The history is replayed, because a running datacenter drops old events and outages. If
+ * today's rules do not repeat what another version recorded, the report is made from that record instead.
+ */
 import type { SimEvent } from '../../../domain/events.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
 import { NOT_TESTED } from '../../../domain/outages/contributors.ts';
+import { unbroken } from '../../../domain/outages/freezes.ts';
 import { LONGEST_PAUSE_MS } from '../../../domain/outages/outage-chart.ts';
 import type { DownSpan, RecentDowntime } from '../../../domain/outages/recent.ts';
 import type { MachineDowntime, Report, ReportRow, VmNames } from '../../../domain/outages/report.ts';
@@ -21,24 +25,36 @@ import {
 } from '../../../engine/answers/outage-rows.ts';
 import { slownessRows } from '../../../engine/answers/slowness-rows.ts';
 import { serviceDowntime } from '../../../engine/answers/recent.ts';
+import { buildWorld } from '../../../engine/build.ts';
 import { isCounted, outageLengthOf, type AnyOutage } from '../../../engine/business/downtime.ts';
 import { listedAmounts } from '../../../engine/business/money/figures.ts';
+import { machineOutages } from '../../../engine/business/money/losses.ts';
 import { servicesIn } from '../../../engine/business/services/defined.ts';
 import { nameIn } from '../../../engine/checks/names.ts';
 import { allEvents, eventsSince } from '../../../engine/kernel/history.ts';
 import type { World } from '../../../engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
+import { same } from '../../../lib/same.ts';
 import { replayPlansOf, type History } from '../history.ts';
 import { ReasonTracker } from '../reasons.ts';
 import { Replay, type ReplayPlan, type ReplayRun, type InterruptibleWork } from '../replay.ts';
-import { destroyedIn, workLossOf, noteLoss, workLossText, worstLossOf, type RecordedLoss } from './losses.ts';
+import {
+  destroyedIn,
+  losingEventsIn,
+  workLossOf,
+  noteLoss,
+  workLossText,
+  worstLossOf,
+  type RecordedLoss,
+} from './losses.ts';
 import { CurrentVmNames } from './names.ts';
 import { upgradesSince } from './upgrades.ts';
 
-type Watched = ReplayRun & {
-  events: SimEvent[];
-  losses: RecordedLoss[];
-  reasons: ReasonTracker;
+type Watched = Pick<ReplayRun, 'world' | 'outages'> & {
+  events: readonly SimEvent[];
+  /** The losses that events have caused; null if they are not known. */
+  losses: RecordedLoss[] | null;
+  reasons: ReasonTracker | null;
   upgrades: string[];
 };
 
@@ -58,7 +74,7 @@ function* runWithEvents(plan: ReplayPlan, to: SimMs, today: VmNames): Interrupti
       return {
         ...next.value,
         events,
-        losses: [...losses, ...destroyedIn(world)],
+        losses,
         reasons,
         upgrades: upgradesIn(world),
       };
@@ -71,12 +87,31 @@ function* runWithEvents(plan: ReplayPlan, to: SimMs, today: VmNames): Interrupti
   }
 }
 
+const AS_RECORDED =
+  'This version replays the history differently, so the report shows what was recorded. Other causes were not tested.';
+
+/** A record does not say how much work an event lost, so that is known only if the replay had the same events. */
+const fromRecord = (world: World, replayed: Watched, { scenario }: History, today: VmNames): Watched => {
+  const first = buildWorld(scenario, scenario.seed);
+  new CurrentVmNames(world, today, first).apply([]);
+  const lost = losingEventsIn(world);
+  return {
+    world,
+    outages: machineOutages(world),
+    events: allEvents(world.history),
+    losses: same(lost, losingEventsIn(replayed.world)) ? replayed.losses : lost.length === 0 ? [] : null,
+    reasons: null,
+    upgrades: upgradesSince(first)(world),
+  };
+};
+
 /** The reason for frozen machines. The sampled diagnosis covers only machines that are down. */
 const FROZEN = 'Its disk I/O was paused.';
 
 const machinesOf = (
-  { world, reasons, losses }: Watched,
+  { world, reasons }: Watched,
   groups: readonly RowOutages[],
+  losses: readonly RecordedLoss[],
 ): MachineDowntime[] => {
   const longestFirst = groups
     .flatMap(({ cause, outages }) =>
@@ -87,26 +122,28 @@ const machinesOf = (
     Map.groupBy(longestFirst, ({ vm }) => vm),
     ([vm, own]) => {
       const inOrder = own.toSorted((a, b) => a.from - b.from);
+      const downtimeMs = sumOf(own, ({ ms }) => ms);
+      const frozenMs = sumOf(own, ({ from, frozenUntil = from }) => (frozenUntil ?? world.now) - from);
       return {
         vm,
         name: nameIn(world)(vm),
         firstDownAt: inOrder[0].from,
         lastBackAt: inOrder.at(-1)!.to,
         outages: own.length,
-        downtimeMs: sumOf(own, ({ ms }) => ms),
+        downtimeMs,
         plannedMs: sumOf(own, ({ planned, ms }) => (planned ? ms : 0)),
         lostMemory: own.some(({ memory }) => memory === 'lost'),
         workLost: workLossText(workLossOf(losses, vm)),
         causes: [...new Set(own.map(({ cause }) => cause))],
-        reason:
-          reasons.textOf(vm) || (own.some(({ frozenUntil }) => frozenUntil !== undefined) ? FROZEN : ''),
+        reason: (reasons?.textOf(vm) ?? '') || (2 * frozenMs > downtimeMs ? FROZEN : ''),
       };
     },
   ).sort((a, b) => b.downtimeMs - a.downtimeMs);
 };
 
 const longestOf = (world: World, outages: readonly AnyOutage[]): Report['longest'] => {
-  const longest = outages.toSorted((a, b) => outageLengthOf(world, b) - outageLengthOf(world, a)).at(0);
+  const whole = [...Map.groupBy(outages, ({ vm }) => vm).values()].flatMap(unbroken);
+  const longest = whole.toSorted((a, b) => outageLengthOf(world, b) - outageLengthOf(world, a)).at(0);
   if (!longest) return null;
   const { vm, planned, to } = longest;
   return { name: nameIn(world)(vm), ms: outageLengthOf(world, longest), planned, isOpen: to === null };
@@ -147,12 +184,15 @@ const MAX_LANES = 13;
 export function* buildReport(history: History, names: VmNames = {}): InterruptibleWork<Report> {
   const { scenario, at: to } = history;
   const plans = replayPlansOf(history);
-  const run = yield* runWithEvents(plans.original, to, names);
+  const replayed = yield* runWithEvents(plans.original, to, names);
+  const record = plans.isFaithful() ? null : plans.record;
+  const run = record ? fromRecord(record, replayed, history, names) : replayed;
   const { world, events } = run;
   const outages = run.outages.filter((outage) => isCounted(world, outage));
   const groups = runToCompletion(outageGroupsOf(world, outages));
   const few = fewGroups(world, groups);
-  const machines = machinesOf(run, groups);
+  const losses = [...(run.losses ?? []), ...destroyedIn(world)];
+  const machines = machinesOf(run, groups, losses);
   const deleted = machines.filter(({ vm }) => !Object.hasOwn(world.vms, vm));
   const hasPrice = pricesIn(world);
   const services = runToCompletion(serviceDowntime(world));
@@ -172,7 +212,8 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
     machines,
     hasDeleted: deleted.length > 0,
     longest: longestOf(world, outages),
-    worstLoss: worstLossOf(world, run.losses),
+    worstLoss: worstLossOf(world, losses),
+    isLossKnown: run.losses !== null,
     unpriced: machines.filter(({ vm }) => !hasPrice(vm)).length,
     rows: few.map(rowFor),
     services: serviceCountsOf(services, slowness),
@@ -187,7 +228,7 @@ export function* buildReport(history: History, names: VmNames = {}): Interruptib
       ),
     },
     upgrades: run.upgrades,
-    untested: canHaveOthers ? NOT_TESTED : '',
+    untested: record ? AS_RECORDED : canHaveOthers ? NOT_TESTED : '',
     isFaithful: plans.isFaithful(),
   };
 }

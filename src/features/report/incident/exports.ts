@@ -14,10 +14,10 @@ import type { IncidentPage, ReportTools } from './use-report.ts';
 const WITH_LINK =
   'Its replay link contains the whole datacenter and all its actions, including text that was typed in Connect.';
 
-export const csvExport = ({ report: { name, machines, startsAt } }: IncidentPage): ExportRequest =>
+export const csvExport = ({ report: { name, machines, ...report } }: IncidentPage): ExportRequest =>
   textExportRequest('reportCsv', (rename) => ({
     title: `${rename(name)} report`,
-    file: new Blob([reportCsvOf({ machines: renamedTexts(machines, rename), startsAt })], {
+    file: new Blob([reportCsvOf({ ...report, machines: renamedTexts(machines, rename) })], {
       type: 'text/csv',
     }),
     extension: 'csv',

@@ -10,6 +10,7 @@ import {
   rowCellsOf,
   reportClockOf,
   LINK_LABEL,
+  LOSS_NOT_KNOWN,
   NO_LINK,
   otherCauseTexts,
   ROW_COLUMNS,
@@ -96,7 +97,12 @@ const CSV_COLUMNS: Record<string, (machine: MachineDowntime, startsAt: string) =
   'Saved work lost': ({ workLost }) => workLost,
 };
 
-export const reportCsvOf = ({ machines, startsAt }: Pick<Report, 'machines' | 'startsAt'>): string => {
-  const rows = machines.map((machine) => Object.values(CSV_COLUMNS).map((cell) => cell(machine, startsAt)));
+export const reportCsvOf = ({
+  machines,
+  startsAt,
+  isLossKnown,
+}: Pick<Report, 'machines' | 'startsAt' | 'isLossKnown'>): string => {
+  const shown = isLossKnown ? machines : machines.map((it) => ({ ...it, workLost: LOSS_NOT_KNOWN }));
+  const rows = shown.map((machine) => Object.values(CSV_COLUMNS).map((cell) => cell(machine, startsAt)));
   return csvOf([Object.keys(CSV_COLUMNS), ...rows], { quotesAllText: true });
 };

@@ -29,6 +29,7 @@ type Value = { label: string; value: string; tone?: 'error' | 'warning' | undefi
 type Figure = Value & { caption: string };
 export type ReportText = { period: string; headline: string; status: Value[]; figures: Figure[] };
 
+export const LOSS_NOT_KNOWN = 'Not known';
 export const LINK_LABEL = 'Replay this incident in Failover Lab';
 export const NO_LINK: Record<NoLink['because'], string> = {
   'too-large': 'This history is too large for a link. To share it, choose File, Save.',
@@ -118,8 +119,9 @@ const lossValue = ({ isTotal, missingDisks, workLostMs, logs }: WorkLoss): strin
     : formatQuantity(logs, 'mail log');
 };
 
-const lossFigure = ({ worstLoss, machines }: Report): Figure => {
+const lossFigure = ({ worstLoss, machines, isLossKnown }: Report): Figure => {
   const label = 'Saved work lost';
+  if (!isLossKnown) return { label, value: LOSS_NOT_KNOWN, caption: '', tone: 'warning' };
   const unsaved = machines.filter(({ lostMemory }) => lostMemory).length;
   if (!worstLoss)
     return {

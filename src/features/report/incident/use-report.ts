@@ -54,12 +54,12 @@ export const useReport = (isWanted: boolean, { start, presentOf, linkTo }: Repor
       present,
       text: reportText(report, present, { cost, impact }),
       replay,
-      link: await linkTo(replay),
+      link: report.isFaithful ? await linkTo(replay) : { because: 'not-repeatable' },
     };
     return { page, asked: { history, names } };
   });
   const made = 'value' in state ? state.value : null;
-  const asked = made?.page.report.untested ? made.asked : null;
+  const asked = made?.page.report.untested && made.page.report.isFaithful ? made.asked : null;
   const testing = useCauseProof(start, asked && 'report', (whatIf, onProgress) =>
     whatIf.ask('causes', asked!, onProgress),
   );

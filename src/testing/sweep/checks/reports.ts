@@ -171,8 +171,13 @@ const ofHeadline = ({ told, text, rows, world }: Case): string[] => {
   ];
 };
 
-const ofWorstOutage = ({ told, counted }: Case): string[] =>
-  differs('worst outage', told.longest?.ms ?? 0, Math.max(0, ...counted.map(({ ms }) => ms)));
+const ofWorstOutage = ({ told, counted }: Case): string[] => {
+  const withSequels = ({ vm, to, ms }: ListedOutage): SimMs => {
+    const next = counted.find((it) => it.vm === vm && it.from === to && it.ms > 0);
+    return ms + (next ? withSequels(next) : 0);
+  };
+  return differs('worst outage', told.longest?.ms ?? 0, Math.max(0, ...counted.map(withSequels)));
+};
 
 /** These events discard an unstated amount of work, so the worst loss can exceed any event's figure. */
 const DISCARDS = new Set<SimEventName>(['checkpointRestored', 'twoTruthsEnded', 'replicaFailoverChanged']);

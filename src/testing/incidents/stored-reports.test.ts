@@ -1,0 +1,43 @@
+/** A report tells what a stored datacenter recorded, also where today's rules replay its history differently. */
+import { IDBFactory } from 'fake-indexeddb';
+import { expect, it } from 'vitest';
+import { openLab } from '../../../mocks/testing/api-lab.ts';
+import { startWhatIf } from '../../analysis/what-if/client.ts';
+import { fetchHistory } from '../../api/client/history.ts';
+import { LONGEST_PAUSE_MS } from '../../domain/outages/outage-chart.ts';
+import type { ListedOutage } from '../../domain/records/outages.ts';
+import { createJournal } from '../../worker/persistence/idb-journal.ts';
+import { restoreDatabase } from '../../worker/testing/stored-database.ts';
+import { readReleased, samplesIn } from '../released.ts';
+
+const opened = async (file: string) => {
+  const [{ database }, browser] = [readReleased(file), new IDBFactory()];
+  await restoreDatabase(browser, database);
+  const lab = await openLab({
+    journal: createJournal({ factory: () => browser, name: database.name, id: 'new', now: () => 0 }),
+  });
+  const history = await fetchHistory(
+    (path, init) => lab.send(`GET ${path}`, { headers: init?.headers as never }),
+    'main',
+  );
+  const { items } = await lab.json<{ items: ListedOutage[] }>('GET /outages?limit=1000');
+  return {
+    history,
+    outages: items.filter(({ planned, ms, to }) => !planned || ms > LONGEST_PAUSE_MS || to === null),
+  };
+};
+
+it.each(samplesIn('world-*'))(
+  'given %s, then the report has the downtime that the API lists',
+  async (file) => {
+    const { history, outages } = await opened(file);
+    const whatIf = startWhatIf();
+    const { machines, isFaithful, untested } = await whatIf
+      .ask('report', { history, names: {} })
+      .finally(whatIf.close);
+    const listed: Record<string, number> = {};
+    for (const { name, ms } of outages) listed[name] = (listed[name] ?? 0) + ms;
+    expect(Object.fromEntries(machines.map(({ name, downtimeMs }) => [name, downtimeMs]))).toEqual(listed);
+    expect(untested.includes('what was recorded')).toBe(!isFaithful);
+  },
+);

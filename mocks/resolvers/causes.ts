@@ -15,7 +15,10 @@ export const withProvenCauses = async (
 ): Promise<AnswerOf<'why'>> => {
   const { vm, outage } = why;
   if (outage === null || outage.planned) return why;
-  const saved = await link.ask('saved', { withState: false }, view);
+  const plain = await link.ask('saved', { withState: false }, view);
+  // A replay of what another build ran is checked against its state.
+  const saved =
+    plain.ok && !plain.value.past.exact ? await link.ask('saved', { withState: true }, view) : plain;
   if (!saved.ok) return { ...why, untested: NOT_TESTED };
   const file = await savedFile(saved.value.scenario, saved.value.past);
   return proveCauses(file, { vms: [vm], starts: [outage.from] }).then(

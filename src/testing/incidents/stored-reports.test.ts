@@ -3,9 +3,15 @@ import { IDBFactory } from 'fake-indexeddb';
 import { expect, it } from 'vitest';
 import { openLab } from '../../../mocks/testing/api-lab.ts';
 import { startWhatIf } from '../../analysis/what-if/client.ts';
+import { NOT_REPEATED } from '../../analysis/what-if/prove.ts';
 import { fetchHistory } from '../../api/client/history.ts';
+import { isFreeze } from '../../domain/outages/freezes.ts';
 import { LONGEST_PAUSE_MS } from '../../domain/outages/outage-chart.ts';
 import type { ListedOutage } from '../../domain/records/outages.ts';
+import { shownChecksum } from '../../engine/kernel/shown-checksum.ts';
+import { storedForm } from '../../engine/stored/form.ts';
+import { fault, playedTo } from '../../features/report/incident/testing/pages.ts';
+import { savedFile } from '../../replay/files/to-saved-file.ts';
 import { createJournal } from '../../worker/persistence/idb-journal.ts';
 import { restoreDatabase } from '../../worker/testing/stored-database.ts';
 import { readReleased, samplesIn } from '../released.ts';
@@ -22,6 +28,7 @@ const opened = async (file: string) => {
   );
   const { items } = await lab.json<{ items: ListedOutage[] }>('GET /outages?limit=1000');
   return {
+    lab,
     history,
     outages: items.filter(({ planned, ms, to }) => !planned || ms > LONGEST_PAUSE_MS || to === null),
   };
@@ -41,3 +48,30 @@ it.each(samplesIn('world-*'))(
     expect(untested.includes('what was recorded')).toBe(!isFaithful);
   },
 );
+
+it('given a file whose record lacks a freeze that a replay has, then the API tests no other causes', async () => {
+  const actions = [
+    fault(10_000, { kind: 'storagePathLoss', host: 'host:3', path: 'active' }),
+    fault(60_000, { kind: 'nodePowerLoss', host: 'host:2' }),
+  ];
+  const {
+    scenario,
+    engine: { world },
+  } = playedTo('reference', actions, 400_000);
+  const state = structuredClone(storedForm(world));
+  state.outages.past = state.outages.past.filter((outage) => !isFreeze(outage));
+  const past = {
+    version: state.version,
+    build: 'another',
+    exact: true,
+    at: world.now,
+    actions,
+    shown: shownChecksum(world),
+    state,
+  };
+  const lab = await openLab();
+  await lab.json('PUT /datacenter', { body: { scenario: savedFile(scenario, past) } });
+  expect(await lab.json('GET /virtual-machines/vm:4/why')).toMatchObject({
+    untested: expect.stringContaining(NOT_REPEATED),
+  });
+});

@@ -10,6 +10,11 @@ import { API_ROOT, failed, respond, toResponse } from './http/respond.ts';
 
 const METHODS = { GET: http.get, POST: http.post, PUT: http.put, DELETE: http.delete };
 
+/** MSW tries the handlers in turn, and most requests only read. */
+const READS_FIRST = (Object.entries(OPERATIONS) as [OperationName, Operation][]).toSorted(
+  ([, a], [, b]) => Number(b.method === 'GET') - Number(a.method === 'GET'),
+);
+
 /** MSW would ignore a slash at the end of a path, and throws if an address without its query is longer than this. */
 const NEVER_A_PATH = /\/$|^.{8193}/;
 
@@ -30,9 +35,8 @@ export const createHandlers = (environment: ApiEnvironment): HttpHandler[] => {
   const { base } = environment;
   // The name of the app's folder may contain characters that have a meaning in a pattern.
   const root = `${base.origin}${base.pathname.replaceAll(/[:*[\]]/g, '\\$&')}${API_ROOT}`;
-  const operations = (Object.entries(OPERATIONS) as [OperationName, Operation][]).map(
-    ([name, { method, path }]) =>
-      METHODS[method](`${root}${path.replaceAll(/\{(\w+)\}/g, ':$1')}`, respond(name, environment)),
+  const operations = READS_FIRST.map(([name, { method, path }]) =>
+    METHODS[method](`${root}${path.replaceAll(/\{(\w+)\}/g, ':$1')}`, respond(name, environment)),
   );
   return [
     http.all(NEVER_A_PATH, ({ request }) => noOperation(request, base, [])),

@@ -5,10 +5,12 @@ import { SECOND } from '../../src/domain/units.ts';
 import { withServer } from '../chromium.ts';
 import { firstPictureRows } from '../first-picture.ts';
 import { infoRow, type Row } from '../row.ts';
+import { answers, largeAnswers } from './answers.ts';
 import { blocking } from './blocking.ts';
 import { clicks } from './clicks.ts';
 import { inView, mainThreadMs, put, type Measure } from './page.ts';
 import { pictures } from './pictures.ts';
+import { abandoned, unseen } from './unseen.ts';
 import { waits } from './waits.ts';
 
 const IDLE_SECONDS = 15;
@@ -89,7 +91,11 @@ const first: Measure =
 export const PAGE_MEASURES: Record<string, Measure> = {
   first,
   waits,
+  answers,
+  'large-answers': largeAnswers,
   blocking,
+  unseen,
+  abandoned,
   idle,
   resting,
   dashboards,

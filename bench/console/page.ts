@@ -1,7 +1,10 @@
 /** What the measures of the console share. They use only addresses, roles and the API, so that they fit older builds, too. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { Lab } from '../../e2e/console.ts';
 import { withPage, withServer } from '../chromium.ts';
+import { benchFile } from '../datacenter.ts';
 import type { Row } from '../row.ts';
 
 /** A folder with the project, and its build. */
@@ -9,6 +12,13 @@ export type Checkout = { root: string; dist: string };
 
 /** Prepares what a checkout needs, and returns a function that measures once. */
 export type Measure = (checkout: Checkout) => Promise<(browser: Browser) => Promise<Row[]>>;
+
+/** Requests every asset once before `show`, because the server compresses a file on its first request. */
+export const withWarmServer = <T>(dist: string, show: (url: string) => Promise<T>): Promise<T> =>
+  withServer(dist, async (url) => {
+    for (const file of readdirSync(join(dist, 'assets'))) await (await fetch(`${url}assets/${file}`)).blob();
+    return show(url);
+  });
 
 /** Opens a view in a new profile that saves data, so that no parts are loaded in the background. */
 export const inView = <T>(
@@ -52,6 +62,12 @@ export const put = async (page: Page, path: string, body: object): Promise<void>
     },
     [`api/v1/${path}`, JSON.stringify(body)],
   );
+};
+
+export const openLarge = async (page: Page): Promise<void> => {
+  const scenario = benchFile({ hosts: 40, vms: 1_600 });
+  await put(page, 'datacenter', { scenario });
+  await page.getByRole('heading', { level: 1, name: scenario.name }).waitFor();
 };
 
 /** The milliseconds of processor time that the main thread uses meanwhile. Other load hardly changes them. */

@@ -19,15 +19,19 @@ export const useOpening = <Input>(open: OpenOther<Input>, onOpened: () => void) 
   const [problem, setProblem] = useState<string | null>(null);
   const isLost = problem === NOT_SAVED_NOTICE;
   const opening = useReplacement(({ given, keep }: { given: Input; keep: boolean }) => open(given, keep));
+  // The mutation's own flag is set by a timer, which a second click on a busy page can overtake.
+  const [isPending, setPending] = useState(false);
   // `isPending` shows only with the next render, which a double click does not wait for.
   const isOpening = useRef(false);
   const start = async (input: Input) => {
     if (isOpening.current) return;
     isOpening.current = true;
+    setPending(true);
     const opened = await opening.mutateAsync({ given: input, keep: !isLost }).catch(() => null);
     isOpening.current = false;
+    setPending(false);
     if (opened?.ok) onOpened();
     else setProblem(opened?.message ?? NOT_SAVED_NOTICE);
   };
-  return { start, problem, isLost, isPending: opening.isPending, kept: isLost ? undefined : SAVED_NOTICE };
+  return { start, problem, isLost, isPending, kept: isLost ? undefined : SAVED_NOTICE };
 };

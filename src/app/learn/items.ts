@@ -88,6 +88,8 @@ const openerOf = async (
     const { caseToBegin } = await import('./practice-case.ts');
     return (keep) => files.exercises.begin(caseToBegin({ level: 1, number: nextTurn(id) }, null), keep);
   }
+  // The panel loads while the open datacenter is stored. It reports its own failure.
+  (kind === 'lesson' ? import('./lesson.tsx') : import('./drill.tsx')).catch(() => {});
   const next = await (kind === 'lesson' ? lessonNamed(id as LessonId) : drillNamed(id));
   return (keep) => files.exercises.begin(next, keep);
 };

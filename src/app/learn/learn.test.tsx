@@ -107,6 +107,15 @@ it('given the first lesson and story are done, then the next lesson has the only
   await waitFor(() => expect(begin.mock.calls[0][0].id).toBe('what-a-failover-costs'));
 });
 
+it('given a lesson that is starting, when another is clicked, then Learn shows the first, and begins only that', async () => {
+  const begin = show(undefined, () => new Promise(nothing));
+  fireEvent.click(await screen.findByRole('button', { name: 'Start the lesson' }));
+  fireEvent.click(screen.getByRole('button', { name: 'What a failover costs' }));
+  screen.getByText('Opening “What a cluster is”…');
+  expect(screen.getByRole('article').closest('[aria-busy=true]')).not.toBeNull();
+  await waitFor(() => expect(begin.mock.calls.map(([{ id }]) => id)).toEqual(['what-a-cluster-is']));
+});
+
 it('given a lesson that was only watched, then Learn says so, and does not count it', async () => {
   recordLesson('what-a-cluster-is', true);
   show();

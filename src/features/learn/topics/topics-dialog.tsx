@@ -7,6 +7,7 @@ import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/layout/dialog.tsx';
 import { LinkButton } from '../../../ui/controls/link-button.tsx';
 import { MenuButton } from '../../../ui/menus/menu.tsx';
+import { StatusBadge } from '../../../ui/controls/status-badge.tsx';
 import { ToolButton } from '../../../ui/controls/tool-button.tsx';
 import { IncomingCall } from '../on-call/incoming-call.tsx';
 import { NEXT_NIGHT } from '../on-call/next-night.ts';
@@ -149,7 +150,7 @@ export function TopicsDialog(props: TopicsDialogProps) {
   const frame: Frame = (list, page) => (
     <>
       {list}
-      <div className="topics" ref={focusNext}>
+      <div className="topics" aria-busy={isPending} ref={focusNext}>
         <Messages
           problems={[
             asked !== undefined && !chosen ? UNKNOWN : problem,
@@ -176,7 +177,9 @@ export function TopicsDialog(props: TopicsDialogProps) {
     <Dialog title="Learn" open onClose={onClose}>
       <div className="path-head">
         {!isPending && <PathTotal steps={steps} />}
-        <p aria-live="polite">{isPending && `Opening “${chosen?.title}”…`}</p>
+        <p aria-live="polite">
+          {isPending && <StatusBadge status="busy" pill text={`Opening “${chosen?.title}”…`} />}
+        </p>
         {agenda && (
           <ToolButton
             action={{

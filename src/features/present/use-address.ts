@@ -12,6 +12,8 @@ const partsOfAddress = () => {
   return { path: path.startsWith('/') ? path : '/overview', values: new URLSearchParams(search) };
 };
 
+export const storyInAddress = (): string | null => partsOfAddress().values.get('story');
+
 /** Writes the position into the URL, and keeps the route of the view behind the stage. */
 const write = (position: { story: string; beat: string; hour?: string } | null): void => {
   const { path, values } = partsOfAddress();

@@ -8,6 +8,7 @@ import { usePlaybackControl } from '../../api/client/commands.ts';
 import { film } from '../../store/window/film.ts';
 import { currentOutage } from '../../view-models/outages/outage.ts';
 import type { Talk, TalkPosition } from './talk.ts';
+import { storyInAddress } from './use-address.ts';
 import { useStory, type StoryLibrary } from './use-story.ts';
 import { useNotices } from '../../ui/layout/notices.tsx';
 import { useStageFullScreen, useSecondWindow } from './windows.ts';
@@ -92,7 +93,8 @@ export const usePresentation = ({
     setProblem(message);
     setCover('menu');
   };
-  const story = useStory(library, { onLoading: () => setCover(null), onMistake: showProblem });
+  const isAwaited = Boolean(decision) || library.stories.some(({ id }) => id === storyInAddress());
+  const story = useStory(library, { isAwaited, onLoading: () => setCover(null), onMistake: showProblem });
   const { talk } = story;
   const position = useSyncExternalStore(
     talk?.position.subscribe ?? never,

@@ -115,16 +115,18 @@ const prepare = async (
   return { talk, opened, id, money, earlier, whole };
 };
 
-type StoryCallbacks = {
+type StoryOptions = {
+  /** A story is about to be opened, so the stage need not draw the open datacenter first. */
+  isAwaited: boolean;
   onLoading: () => void;
   /** A later beat of the story on the stage has a mistake. The previous story has taken its place again. */
   onMistake: (error: Error) => void;
 };
 
-export const useStory = (library: StoryLibrary, { onLoading, onMistake }: StoryCallbacks) => {
+export const useStory = (library: StoryLibrary, { isAwaited, onLoading, onMistake }: StoryOptions) => {
   const last = useLast();
   const [isShown, setShown] = useState(false);
-  const [isLoading, setLoading] = useState(false);
+  const [isLoading, setLoading] = useState(isAwaited);
   const [progress, setProgress] = useState<StoryProgress | null>(null);
   const wanted = useRef<unknown>(null);
   // Leaving the stage cancels a story of which nothing can be shown yet.

@@ -56,6 +56,8 @@ test('given a failover, when it is followed again by keyboard and continued othe
   await expect(kill).toBeFocused();
   await kill.press('Enter');
   await expect(name).toBeFocused();
+  await expect(page.locator('.ui-dialog', { has: page.locator('.kill-choices') })).toHaveCSS('opacity', '0');
+  await expect(page.locator('.ui-dialog', { has: name })).toHaveCSS('opacity', '1');
   await page.keyboard.type('Two nodes\n');
   await expect(lab.statusBar.getByRole('status').first()).toHaveText(
     'Showing the present of the branch Two nodes',

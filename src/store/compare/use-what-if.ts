@@ -5,7 +5,7 @@ export type StartWhatIf = () => WhatIf;
 
 type State<T> = { progress: number } | { value: T } | { error: Error };
 
-/** Delays the start, so that nothing runs for options that the user skips past with the arrow keys. */
+/** Delays every question but the first, so that nothing runs for options that the user skips past with the arrow keys. */
 const SETTLE_MS = 200;
 
 /** Runs `work` in its own worker, which is stopped when `key` changes or the component unmounts. */
@@ -17,6 +17,8 @@ export const useWhatIf = <T>(
   const [attempt, setAttempt] = useState(0);
   const [known, setKnown] = useState<{ id: string; state: State<T> } | null>(null);
   const id = `${attempt} ${key}`;
+  const [firstId] = useState(id);
+  const settleMs = id === firstId ? 0 : SETTLE_MS;
   const begin = useEffectEvent(work);
   useEffect(() => {
     const whatIf = start();
@@ -27,13 +29,13 @@ export const useWhatIf = <T>(
         (value) => report({ value }),
         (error: Error) => report({ error }),
       );
-    }, SETTLE_MS);
+    }, settleMs);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
       whatIf.close();
       setKnown(null);
     };
-  }, [start, id]);
+  }, [start, id, settleMs]);
   return { ...(known?.id === id ? known.state : { progress: 0 }), retry: () => setAttempt(attempt + 1) };
 };

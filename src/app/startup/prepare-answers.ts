@@ -20,6 +20,13 @@ const rehearseRisks = async (link: Link, store: DatacenterStore): Promise<void> 
     await sharedPool().prepare('risks', 'warmUp', [savedFile(saved.value.scenario, saved.value.past)]);
 };
 
+/** Hosts and Virtual Machines open with a forecast, which takes several times as long when its code first runs. */
+const rehearseForecast = async (link: Link, store: DatacenterStore): Promise<void> => {
+  const { vms } = store.getState().tables;
+  const host = vms.values().next().value?.lastHost;
+  if (host && vms.size <= MAX_REHEARSED_VMS) await link.ask('restartForecast', { host, mayBeRough: true });
+};
+
 /** One worker of the pool loads the engine, and the code of the most common questions. */
 const prepareWorker = async (link: Link, store: DatacenterStore): Promise<void> => {
   const pool = sharedPool();
@@ -35,6 +42,8 @@ export const prepareAnswers = async (link: Link, store: DatacenterStore): Promis
     () => import('../dialogs/search-dialog.tsx'),
     () => import('../../features/faults/fault-dialog.tsx'),
     () => loadView('weak-points'),
+    () => loadView('virtual-machines'),
+    () => rehearseForecast(link, store),
   ];
   const page = async () => {
     for (const step of steps) await idle().then<unknown>(step);

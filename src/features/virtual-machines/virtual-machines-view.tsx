@@ -36,12 +36,11 @@ import { useSelection } from './use-selection.ts';
 import { useVmActions, VmActionsMissing } from './actions/use-vm-actions.ts';
 import { useDowntimeColumn, vmColumns } from './vm-columns.tsx';
 import { useVmFilters } from './vm-filters.ts';
-import type { DetailSlots } from './details/vm-details.tsx';
+import { VmDetails, type DetailSlots } from './details/vm-details.tsx';
+import { VmSummary } from './details/vm-summary.tsx';
 import type { ReplicaTabCallbacks } from './replica/replica-tab.tsx';
 import './virtual-machines.css';
 
-const VmDetails = lazyComponent(async () => (await import('./details/vm-details.tsx')).VmDetails);
-const VmSummary = lazyComponent(async () => (await import('./details/vm-summary.tsx')).VmSummary);
 const VmDialog = lazyComponent(async () => (await import('./actions/vm-dialog.tsx')).VmDialog);
 
 const rowId = (row: VmRow): string => row.id;

@@ -49,5 +49,5 @@ test('given a pool whose script does not arrive, then Risks says so, and answers
   );
   await page.evaluate(() => (document.documentElement.dataset.served = 'true'));
   await page.getByRole('main').getByRole('button', { name: 'Find the weak points' }).click();
-  await expect(page.getByRole('heading', { name: /survives the loss of any one host/ })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^Survives the loss of any one host/ })).toBeVisible();
 });

@@ -1,16 +1,14 @@
 /** A pool whose workers run in this thread. Importing this file provides one with all tasks as the shared pool. */
 import { SUBJECTS } from '../app/workers/subjects.ts';
 import { Pool, type StartWorker } from '../lib/workers/pool.ts';
-import { createService, type Subjects } from '../lib/workers/service.ts';
+import { createService, type Service, type Subjects } from '../lib/workers/service.ts';
 import { provideSharedPool } from '../lib/workers/shared-pool.ts';
 
-/** Lets the event loop turn, as a message to a worker does, also while a test has stopped the timers. */
-const nextTurn = () =>
-  new Promise<void>((resolve) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = () => resolve(port1.close());
-    port2.postMessage(null);
-  });
+/**
+ * Frames refer to live records of an engine, so they are cloned like a worker's messages. Other results may hold a `Blob` of
+ * happy-dom, which cannot be cloned.
+ */
+const WITH_FRAMES = ['whatIf', 'watch'];
 
 export const inThisThread =
   (subjects: Subjects): StartWorker =>
@@ -20,13 +18,26 @@ export const inThisThread =
     const inOrder =
       <Args extends unknown[], Result>(method: (...args: Args) => Promise<Result>) =>
       (...args: Args): Promise<Result> => {
-        const result = queue.then(nextTurn).then(() => method(...args));
+        const result = queue.then(() => method(...args));
         queue = result.catch(() => {});
         return result;
       };
-    const { load, call, next, reset } = service;
+    const call: Service['call'] = async (asked) => {
+      const step = await service.call(asked);
+      return WITH_FRAMES.includes(asked.subject) ? structuredClone(step) : step;
+    };
+    const next: Service['next'] = async (id) => {
+      // Lets the page draw the previous step.
+      await new Promise((resolve) => setTimeout(resolve));
+      return structuredClone(await service.next(id));
+    };
     return {
-      service: { load: inOrder(load), call: inOrder(call), next: inOrder(next), reset: inOrder(reset) },
+      service: {
+        load: inOrder(service.load),
+        call: inOrder(call),
+        next: inOrder(next),
+        reset: inOrder(service.reset),
+      },
       end: () => {},
     };
   };

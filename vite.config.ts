@@ -9,7 +9,7 @@ import { manual } from './scripts/manual/plugin.ts';
 import { oneFile } from './scripts/one-file/plugin.ts';
 import { serviceWorker } from './scripts/service-worker.ts';
 import { still } from './scripts/still/plugin.ts';
-import { workerBuild } from './scripts/worker-build.ts';
+import { sharedEngine } from './scripts/shared-engine.ts';
 
 /**
  * index.html carries the strict policy that the built app lives under. The development server
@@ -35,15 +35,7 @@ export default defineConfig({
     sampleSketches(),
     relaxPolicyInDevelopment(),
     still([firstDatacenter(), sampleSketches()]),
-    workerBuild({
-      shared: 'src/engine',
-      standIns: ['src/scenario/parse.ts', 'src/scenario/forms/form-file.ts', 'src/learn/drill/read.ts'],
-      chunks: {
-        simulation: 'src/worker/simulation.worker.ts',
-        'actions-and-queries': 'src/engine/actions-and-queries.ts',
-      },
-      plugins: [],
-    }),
+    sharedEngine(root),
     serviceWorker(root),
     manual(),
     listFiles(),

@@ -1,7 +1,8 @@
 /** Observes the pool of workers, and loses requests to it. */
 import type { Page } from '@playwright/test';
 
-export const poolWorkers = (page: Page) => page.workers().filter((one) => one.url().includes('pool.worker'));
+export const poolWorkers = (page: Page) =>
+  page.workers().filter((one) => one.url().includes('engine.worker'));
 
 /** Loses the next request for this task, so that it runs until it is canceled. `<html>` then has `data-lost`. */
 export const loseNextTask = (page: Page, task: string) =>

@@ -1,11 +1,11 @@
 /** Builds `src/service-worker` into `api-worker.js`, the address under which browsers have it registered. */
 import { build, type Plugin, type Rolldown } from 'vite';
-import { addLicenses, licensesIn } from './worker-build.ts';
+import { addLicenses } from './licenses.ts';
 
 const FILE = 'api-worker.js';
 
 /** A classic script, because MSW's worker is loaded with `importScripts`. */
-export const buildServiceWorker = async (root: string): Promise<{ code: string; licenses: string }> => {
+export const buildServiceWorker = async (root: string): Promise<Rolldown.OutputChunk> => {
   const built = await build({
     root,
     configFile: false,
@@ -15,12 +15,10 @@ export const buildServiceWorker = async (root: string): Promise<{ code: string; 
     build: {
       write: false,
       target: 'es2022',
-      license: { fileName: 'licenses.md' },
       rolldownOptions: { input: `${root}/src/service-worker/main.ts`, output: { format: 'iife' } },
     },
   });
-  const { output } = built as Rolldown.RolldownOutput;
-  return { code: output[0].code, licenses: String(licensesIn(output)?.source ?? '') };
+  return (built as Rolldown.RolldownOutput).output[0];
 };
 
 export const serviceWorker = (root: string): Plugin => ({
@@ -35,9 +33,9 @@ export const serviceWorker = (root: string): Plugin => ({
   generateBundle: {
     order: 'post',
     async handler(_, bundle) {
-      const { code, licenses } = await buildServiceWorker(root);
+      const { code, moduleIds } = await buildServiceWorker(root);
       this.emitFile({ type: 'asset', fileName: FILE, source: code });
-      addLicenses(bundle, licenses);
+      addLicenses(bundle, moduleIds);
     },
   },
 });

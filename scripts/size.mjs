@@ -50,7 +50,7 @@ const weight = (files) => files.reduce((sum, file) => sum + gzipped(file), 0);
 const kB = (bytes) => `${(bytes / 1000).toFixed(1)} kB`;
 const print = (name, ...cells) => console.log(name.padEnd(52), ...cells.map((cell) => cell.padStart(10)));
 
-const first = closure([...named, chunk('simulation.worker-'), chunk('_virtual_first-datacenter-')]);
+const first = closure([...named, chunk('engine.worker-'), chunk('_virtual_first-datacenter-')]);
 
 print('before the live picture', 'minified', 'gzip');
 for (const file of [join(dist, 'index.html'), ...first.toSorted((a, b) => gzipped(b) - gzipped(a))])

@@ -83,7 +83,7 @@ export const pictures: Measure = async ({ root, dist }) => {
   process.on('exit', () => rmSync(copy, { recursive: true, force: true }));
   cpSync(dist, copy, { recursive: true });
   const assets = join(copy, 'assets');
-  const worker = readdirSync(assets).find((name) => name.startsWith('simulation.worker-'))!;
+  const worker = readdirSync(assets).find((name) => /^(engine|simulation)\.worker-/.test(name))!;
   writeFileSync(join(assets, worker), `(${standIn.toString()})(${FRAME_MS});`);
   writeFileSync(join(assets, 'recording.json'), JSON.stringify(await record(root)));
   return (browser) =>

@@ -144,12 +144,12 @@ test('given each known failure of loading, when the network recovers, then the c
   const isWithheld = (file: string) => isLate(file) || OF_HOSTS.test(file);
 
   await test.step('each file that the console requests to start fails at first', async () => {
-    const OF_THE_START = /^(assets\/(simulation|_virtual_first|start-api|msw)|api-worker|mockService)/;
+    const OF_THE_START = /^(assets\/(engine|simulation|_virtual_first|start-api|msw)|api-worker|mockService)/;
     const attempts = new Map<string, number>();
     network.treat((file) => {
       attempts.set(file, (attempts.get(file) ?? 0) + 1);
       // The worker is started as a shared one first.
-      const failures = file.startsWith('assets/simulation.worker') ? 3 : 1;
+      const failures = file.startsWith('assets/engine.worker') ? 3 : 1;
       return isWithheld(file) || (OF_THE_START.test(file) && attempts.get(file)! <= failures)
         ? 'refused'
         : 'passed';

@@ -148,7 +148,7 @@ test('given a first visit that saves data, then the live picture needs few reque
   const script = files
     .filter((file) => file.endsWith('.js'))
     .reduce((sum, file) => sum + gzipSync(readFileSync(`dist${file}`), { level: 9 }).length, 0);
-  expect(files).toContainEqual(expect.stringContaining('simulation.worker'));
+  expect(files).toContainEqual(expect.stringContaining('engine.worker'));
   expect(files.length, files.join(' ')).toBeLessThanOrEqual(LIMITS.requests);
   expect(script, files.join(' ')).toBeLessThanOrEqual(LIMITS.script);
 });

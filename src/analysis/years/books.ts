@@ -3,44 +3,14 @@ import { costByName, costOf } from '../../domain/money/cost.ts';
 import { lateMsOf, churnCost } from '../../domain/money/customer-churn.ts';
 import { isUnavailable } from '../../domain/services/intervals.ts';
 import { HOUR, type SimMs } from '../../domain/units.ts';
-import { CAUSE_NAMES, type CauseName } from '../../domain/years/forecast.ts';
+import type { CauseName } from '../../domain/years/forecast.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { moneyIn } from '../../engine/business/money/figures.ts';
 import { lossesIn, machineOutages } from '../../engine/business/money/losses.ts';
 import { intervalsIn } from '../../engine/business/services/states.ts';
 import type { DrawnFailure } from './failures.ts';
 import { dataCost, type LostData } from './lost-data.ts';
-
-export type ByCause = Record<CauseName, number>;
-
-export const noneByCause = (): ByCause => Object.fromEntries(CAUSE_NAMES.map((name) => [name, 0])) as ByCause;
-
-export type YearTotals = {
-  /** By name. Services without downtime or cost are left out. */
-  services: Map<string, { downtimeMs: ByCause; cost: number }>;
-  /** Includes costs outside any service: the fixed amounts of virtual machines, `lostData` and `lostCustomers`. */
-  cost: ByCause;
-  lostData: number;
-  lostCustomers: number;
-  failures: ByCause;
-  overlapped: ByCause;
-  /** Summed over all virtual machines. */
-  machineDowntimeMs: number;
-  machineOutages: number;
-  deadlocks: number;
-};
-
-export const emptyYear = (): YearTotals => ({
-  services: new Map(),
-  cost: noneByCause(),
-  lostData: 0,
-  lostCustomers: 0,
-  failures: noneByCause(),
-  overlapped: noneByCause(),
-  machineDowntimeMs: 0,
-  machineOutages: 0,
-  deadlocks: 0,
-});
+import { noneByCause, type YearTotals } from './totals.ts';
 
 /** An outage is attributed to the latest failure that had begun and was not repaired over an hour before. */
 const failureAt = (failures: readonly DrawnFailure[], since: SimMs): DrawnFailure | undefined =>

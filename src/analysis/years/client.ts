@@ -3,7 +3,7 @@ import type { YearsForecast, YearsJob } from '../../domain/years/forecast.ts';
 import type { Watch } from '../../lib/watch.ts';
 import { shareOut, type Piece } from '../../lib/workers/share-out.ts';
 import { sharedPool } from '../../lib/workers/shared-pool.ts';
-import type { YearTotals } from './books.ts';
+import type { YearTotals } from './totals.ts';
 import { Tally } from './tally.ts';
 import type { YearTasks } from './tasks.ts';
 

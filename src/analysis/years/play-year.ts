@@ -14,7 +14,8 @@ import { moneyIn } from '../../engine/business/money/figures.ts';
 import { createPlayer, type Step } from '../../replay/play/player.ts';
 import { Administrator } from './administrator.ts';
 import { availableVmsIn } from './at-rest.ts';
-import { book, bookData, emptyYear, type Booking, type YearTotals } from './books.ts';
+import { book, bookData, type Booking } from './books.ts';
+import { emptyYear, type YearTotals } from './totals.ts';
 import { dataLostBy, sinceBackup } from './lost-data.ts';
 import { failuresOf, type ScheduledFailure, type DrawnFailure, type YearKey } from './failures.ts';
 

@@ -7,7 +7,7 @@ import {
   type Estimate,
   type YearsForecast,
 } from '../../domain/years/forecast.ts';
-import { emptyYear, noneByCause, type ByCause, type YearTotals } from './books.ts';
+import { emptyYear, noneByCause, type ByCause, type YearTotals } from './totals.ts';
 
 /** What all years have in common. */
 export type YearsSetting = Pick<

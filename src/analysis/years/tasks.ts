@@ -10,7 +10,7 @@ import { totalExposure, hourOriginIn, moneyIn } from '../../engine/business/mone
 import { servicesIn } from '../../engine/business/services/defined.ts';
 import { problemsNow } from '../../engine/business/services/states.ts';
 import { atRest, availableVmsIn } from './at-rest.ts';
-import type { YearTotals } from './books.ts';
+import type { YearTotals } from './totals.ts';
 import { playYear } from './play-year.ts';
 import type { YearsSetting } from './tally.ts';
 

@@ -4,7 +4,7 @@ import { Pool, type StartWorker } from '../../lib/workers/pool.ts';
 import { NOT_LOADED, type Service } from '../../lib/workers/service.ts';
 
 const start: StartWorker = (onLost) => {
-  const worker = new Worker(new URL('./pool.worker.ts', import.meta.url), { type: 'module' });
+  const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module', name: 'pool' });
   // The event has a message only if the script was loaded.
   worker.onerror = ({ message }) =>
     onLost(new Error(message ? `The calculation stopped unexpectedly (${message}). Try again.` : NOT_LOADED));

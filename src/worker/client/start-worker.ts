@@ -28,7 +28,7 @@ const noWorker = (events: WorkerEvents): WorkerEnd => {
 
 const startDedicated: StartWorker = (events) => {
   try {
-    const worker = new Worker(new URL('../simulation.worker.ts', import.meta.url), {
+    const worker = new Worker(new URL('../../app/workers/engine.worker.ts', import.meta.url), {
       type: 'module',
       name: workerName(),
     });
@@ -42,7 +42,7 @@ const startDedicated: StartWorker = (events) => {
 const newShared = (): SharedWorker | null => {
   if (typeof SharedWorker === 'undefined') return null;
   try {
-    return new SharedWorker(new URL('../simulation.worker.ts', import.meta.url), {
+    return new SharedWorker(new URL('../../app/workers/engine.worker.ts', import.meta.url), {
       type: 'module',
       name: workerName(),
     });

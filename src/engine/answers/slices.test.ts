@@ -95,7 +95,7 @@ describe('a query in slices', () => {
       expect(disturbed(hashInSlices(engine.world), engine, dice)).toBe(hash);
       const text = JSON.stringify(storedForm(engine.world));
       expect(JSON.parse(disturbed(storedText(engine.world), engine, dice))).toEqual(JSON.parse(text));
-      expect(editListenersOf(engine.world)).toEqual([]);
+      expect(editListenersOf(engine.world).map(({ name }) => name)).not.toContain('copyBeforeEdit');
     },
   );
 

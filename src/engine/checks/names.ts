@@ -7,6 +7,7 @@ import { FAULT_CATALOGUE } from '../../domain/faults.ts';
 import { removedName } from '../../domain/outages/removed.ts';
 import { CORE_GROUP_NAMES, coreGroupOf } from '../../domain/text/free-names.ts';
 import { evictedIn } from './evicted.ts';
+import { readAll } from '../kernel/small-tables.ts';
 import type { World } from '../kernel/world.ts';
 
 /** Returns the entity with this name; undefined if it does not exist yet or was removed. */
@@ -31,8 +32,11 @@ export const named = <
   world: World,
   kind: K,
   name: string,
-): EntityOf<K> | undefined =>
-  (Object.values(world[kind]) as EntityOf<K>[]).find((thing) => thing.name === name);
+): EntityOf<K> | undefined => {
+  const table = world[kind] as Record<string, EntityOf<K>>;
+  const found = readAll(table).find((thing) => thing.name === name);
+  return found && table[found.id];
+};
 
 const fullNameOf = ({ clusters }: World, { name, cluster }: Group): string =>
   CORE_GROUP_NAMES.includes(name) ? coreGroupOf(name, clusters[cluster].name) : name;

@@ -98,16 +98,15 @@ const inPathSwitch = (world: ReadWorld, seen: Set<VmId>): StalledVms[] => {
 export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): StalledVms[] => {
   const groups = new Map<string, StalledVms>();
   const seen = new Set<VmId>();
-  for (const id of luns.filter((one) => isHeld(world.luns[one])))
+  for (const id of luns.filter((one) => isHeld(world.luns[one]))) {
+    const hasOtherPath = canRedirect(world, world.luns[id]);
     for (const vm of world.luns[id].vms.map((one) => world.vms[one])) {
       const until = isServing(vm) && !seen.has(vm.id) ? heldUntil(world, world.luns[id], vm) : null;
       const obstacle = until === null ? null : holdOn(world, world.luns[id], vm.lastHost);
       if (until === null || obstacle === null) continue;
       seen.add(vm.id);
       const mayRedirect =
-        obstacle.kind !== 'lun' &&
-        canRedirect(world, world.luns[id]) &&
-        unsharedNetwork(world, vm.lastHost, id) === null;
+        obstacle.kind !== 'lun' && hasOtherPath && unsharedNetwork(world, vm.lastHost, id) === null;
       const pauses = world.luns[id].kind !== 'plain' && pausesWithoutStorage(world, vm);
       const key = JSON.stringify([obstacle, mayRedirect, pauses]);
       const group = groups.get(key) ?? {
@@ -122,6 +121,7 @@ export const stalledOn = (world: ReadWorld, luns: readonly LunId[]): StalledVms[
       group.until = Math.min(group.until, until);
       if (!group.blocker.hosts.includes(vm.lastHost)) group.blocker.hosts.push(vm.lastHost);
     }
+  }
   return [...groups.values(), ...inTakeover(world, seen), ...inPathSwitch(world, seen)];
 };
 

@@ -1,7 +1,8 @@
 /** A callback that sees a record before a rule changes it. Listeners are kept outside the world, which is plain data. */
 import type { Kind } from '../../domain/records.ts';
 
-export type EditListener = (kind: Kind, entity: { id: string }) => void;
+/** `turn` counts the queue entries and actions. A rule may keep changing the record until its turn is over. */
+export type EditListener = (kind: Kind, entity: { id: string }, turn: number) => void;
 
 const known = new WeakMap<object, EditListener[]>();
 

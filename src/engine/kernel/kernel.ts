@@ -125,6 +125,7 @@ export const createKernel = (
   const subscribersByEvent = new Map(Object.entries(wiring.subscribers));
 
   const listeners = editListenersOf(world);
+  let turn = 0;
   /** Without an ESX host, `emit` can skip looking up each event's machine or host. */
   let hasEsx = readAll(world.hosts).some(({ esx }) => esx);
 
@@ -176,7 +177,7 @@ export const createKernel = (
       const entity = changeSet.table[id];
       // The message is built only on failure, because this is the hottest line of the engine.
       if (entity === undefined) invariant(false, `${kind} has no ${id}`);
-      for (const listener of listeners) listener(kind, entity);
+      for (const listener of listeners) listener(kind, entity, turn);
       noteChanged(changeSet, entity, id);
       return entity;
     },
@@ -198,7 +199,10 @@ export const createKernel = (
       storageEventId = because;
     },
     discard: (id) => {
-      const namesIt = ({ ids, owner }: QueueEntry) => owner?.id === id || Object.values(ids).includes(id);
+      const namesIt = ({ ids, owner }: QueueEntry) => {
+        for (const key in ids) if (ids[key as keyof Ids] === id) return true;
+        return owner?.id === id;
+      };
       if (alone !== null && namesIt(alone)) alone = null;
       for (const queue of [world.queue, present]) dropWhere(queue, namesIt, tieBreaker);
     },
@@ -269,7 +273,7 @@ export const createKernel = (
     const changeSet = changeSetOf(changeSets, owner.kind);
     const entity = changeSet.table[owner.id];
     if (entity === undefined || entity.timer !== seq) return false;
-    for (const listener of listeners) listener(owner.kind, entity);
+    for (const listener of listeners) listener(owner.kind, entity, turn);
     noteChanged(changeSet, entity, owner.id);
     entity.timer = null;
     return true;
@@ -286,6 +290,7 @@ export const createKernel = (
   };
 
   const process = (entry: QueueEntry): void => {
+    turn += 1;
     if (entry.owner === null || claim(entry.owner, entry.seq)) runRule(entry.rule, entry.ids, entry.cause);
   };
 
@@ -331,6 +336,7 @@ export const createKernel = (
   return {
     ctx,
     as: (why, act) => {
+      turn += 1;
       ctx.cause = why;
       try {
         return act(ctx);

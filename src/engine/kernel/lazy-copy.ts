@@ -11,7 +11,7 @@ import type { History } from './history.ts';
 import { listOf } from './list.ts';
 import { tieBreakerIn } from './kernel.ts';
 import { newQueue, push, type Queue } from './queue.ts';
-import { readAll, readEach, readWith } from './small-tables.ts';
+import { readAll, readOne, readWith } from './small-tables.ts';
 import type { QueueEntry, World } from './world.ts';
 
 /** Returns a proxy for a table, which copies each entry when it is first read. */
@@ -53,7 +53,7 @@ const lazyTable = <T>(original: Readonly<Record<string, T>>): Record<string, T> 
     },
   );
   readWith(table, {
-    one: (key) => own.get(key) ?? readEach(original, [key])[0],
+    one: (key) => own.get(key) ?? (deleted.has(key) ? undefined : readOne(original, key)),
     all: () => {
       const all: unknown[] = [];
       for (const entity of readAll(original) as readonly { id: string }[])

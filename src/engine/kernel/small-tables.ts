@@ -28,6 +28,10 @@ export const readWith = (table: object, reader: Reader): void => void readers.se
 export const readAll = <T>(table: Readonly<Record<string, T>>): readonly T[] =>
   (readers.get(table)?.all() as readonly T[] | undefined) ?? allOf(table);
 
+/** Like `readAll`, for one id. */
+export const readOne = <T>(table: Readonly<Record<string, T>>, id: string): T | undefined =>
+  (readers.get(table)?.one(id) as T | undefined) ?? table[id];
+
 /** Like `readAll`, for the given ids. */
 export const readEach = <T>(table: Readonly<Record<string, T>>, ids: readonly string[]): T[] => {
   const reader = readers.get(table);

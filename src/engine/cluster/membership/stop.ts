@@ -5,6 +5,7 @@
 import type { CauseId, ClusterId, ComponentId, NodeId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
+import { readEach } from '../../kernel/small-tables.ts';
 import { timingOf } from '../../kernel/timing.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { releaseLun, unmount } from '../../hardware/lun.ts';
@@ -54,12 +55,12 @@ export const endComponent = (ctx: Ctx, id: ComponentId, cause: CauseId): void =>
 
 /** Cancels the pending resource operations of a node. An ownership change that was already written continues. */
 export const stopWorkOn = (ctx: Ctx, node: NodeId): void => {
-  for (const id of ctx.world.clusters[ctx.world.nodes[node].cluster].groups) {
-    const group = ctx.world.groups[id];
+  const { groups } = ctx.world.clusters[ctx.world.nodes[node].cluster];
+  for (const group of readEach(ctx.world.groups, groups)) {
     if (group.owner !== node) continue;
     for (const resource of group.resources)
       if (isPending(ctx.world.resources[resource].state)) ctx.edit('resources', resource).timer = null;
-    if (group.work.kind !== 'changingOwner') ctx.edit('groups', id).timer = null;
+    if (group.work.kind !== 'changingOwner') ctx.edit('groups', group.id).timer = null;
   }
 };
 

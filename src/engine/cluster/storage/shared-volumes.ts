@@ -14,7 +14,7 @@ import { accessOf, isShared, setAccess } from '../../hardware/shared-volume.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { unsharedNetwork } from './file-sharing.ts';
 import { hasUnmonitored } from '../membership/isolation.ts';
-import { allOf } from '../../kernel/small-tables.ts';
+import { allOf, readEach } from '../../kernel/small-tables.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
 import { diskOf, isActiveNode, isPending } from '../resources/resource.ts';
 import { networkBetween } from '../membership/routes.ts';
@@ -40,7 +40,7 @@ const datastores = (world: ReadWorld): LunId[] =>
   allOf(world.luns).flatMap(({ id, kind }) => (kind === 'vmfs' ? id : []));
 
 const hasOwnMachine = (world: ReadWorld, lun: LunId, host: HostId): boolean =>
-  world.luns[lun].vms.some((vm) => world.vms[vm].group === null && world.vms[vm].lastHost === host);
+  readEach(world.vms, world.luns[lun].vms).some(({ group, lastHost }) => group === null && lastHost === host);
 
 const isOwnedWhere = (world: ReadWorld, id: LunId, isThere: (host: HostId) => boolean): boolean => {
   const disk = world.arrays[world.luns[id].array].site === null ? null : diskOf(world, id);

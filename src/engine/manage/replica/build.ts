@@ -129,7 +129,7 @@ export const addReplicas = (world: World, scenario: Scenario, names: IdsByName):
   let at = Infinity;
   for (const vm of all) {
     const replica = world.vms[vm.id].replica!;
-    replica.log = { ...replica.log, sendsMBs: rates.get(vm.id)! };
+    replica.log = { ...replica.log, sendsMBs: rates.get(vm.id) ?? 0 };
     at = Math.min(at, Object.assign(replica, judged(world, vm)).lookAt ?? Infinity);
   }
   if (at === Infinity) return;

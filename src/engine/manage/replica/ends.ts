@@ -88,6 +88,7 @@ const isPaused = ({ hosts, nodes }: ReadWorld, host: HostId): boolean => {
  */
 export const holderOf = (world: ReadWorld, location: ReplicaLocation): HostId | null => {
   if (location.cluster !== null && world.clusters[location.cluster].component === null) return null;
+  if (!location.machine.luns.every((lun) => isServed(world, world.luns[lun]))) return null;
   const stays = Object.hasOwn(world.hosts, location.host) && canHold(world, location.host, location);
   if (stays && !isPaused(world, location.host)) return location.host;
   const able = hostsAtLocation(world, location).filter((host) => canHold(world, host, location));

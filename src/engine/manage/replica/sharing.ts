@@ -56,6 +56,7 @@ const capacityMBs = (world: ReadWorld, { lastHost, replica }: Replicated): numbe
  * peak.
  */
 const share = (world: ReadWorld, vms: readonly Replicated[], rates: Map<VmId, number>): void => {
+  if (vms.every(({ replica }) => sentDataOf(replica) === 'nothing')) return;
   const capacity = capacityMBs(world, vms[0]);
   const all = vms.map((vm) => {
     const load = replicatedLoadOf(world, vm);
@@ -77,9 +78,10 @@ const share = (world: ReadWorld, vms: readonly Replicated[], rates: Map<VmId, nu
   }
 };
 
-/** Returns the current send rate of each replica, MB/s. */
+/** Returns the current send rate of each replica, MB/s. Replicas on a way where none sends are left out. */
 export const sendRatesOf = (world: ReadWorld, all: readonly Replicated[]): Map<VmId, number> => {
   const rates = new Map<VmId, number>();
+  if (all.every(({ replica }) => sentDataOf(replica) === 'nothing')) return rates;
   const wayOf = ({ lastHost, replica }: Replicated) =>
     replica.former === null && `${world.hosts[lastHost].site} ${world.hosts[replica.host].site}`;
   for (const vms of Map.groupBy(all, wayOf).values()) share(world, vms, rates);

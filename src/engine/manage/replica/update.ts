@@ -13,7 +13,6 @@ import { SECOND, type SimMs } from '../../../domain/units.ts';
 import { vmsOf } from '../../cluster/resources/resource.ts';
 import { recordIn } from '../../hardware/esx-object.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
-import { pending } from '../../kernel/queue.ts';
 import { allWhere } from '../../kernel/small-tables.ts';
 import { triggeringEvent } from '../../kernel/triggering-event.ts';
 import { PRIORITY } from '../../kernel/priority.ts';
@@ -131,7 +130,7 @@ const scheduleUpdate = (ctx: Ctx, at: SimMs): void => {
   const { now, queue } = ctx.world;
   if (
     at === Infinity ||
-    pending(queue).some((due) => due.rule === UPDATE_RULE && due.at > now && due.at <= at)
+    queue.entries.some((due) => due?.rule === UPDATE_RULE && due.at > now && due.at <= at)
   )
     return;
   ctx.after(at - now, UPDATE_RULE, {}, { class: PRIORITY.bookkeeping });
@@ -154,20 +153,23 @@ export const updateReplicas: Rule = (ctx) => {
   };
   pendingUpdates.delete(world);
   const all = replicasIn(world);
-  const some = all.filter((vm) => isAll || vms.has(vm.id) || isDue(world, vm));
+  const some = all.filter((vm) => isAll || isDue(world, vm) || vms.has(vm.id));
   const flows = () => some.map(({ id }) => sentDataOf(replicatedIn(world, id).replica)).join();
   const before = isAll || shares ? null : flows();
   for (const { id } of some) updateReplica(ctx, id);
   if (before === null || before !== flows()) {
     const rates = sendRatesOf(world, all);
-    for (const { id, replica } of all)
-      if (rates.get(id) !== replica.log.sendsMBs) changeLog(ctx, id, { sendsMBs: rates.get(id)! });
+    for (const { id, replica } of all) {
+      const sendsMBs = rates.get(id) ?? 0;
+      if (sendsMBs !== replica.log.sendsMBs) changeLog(ctx, id, { sendsMBs });
+    }
   }
-  for (const vm of all) if (isDue(world, vm)) judge(ctx, vm.id);
-  scheduleUpdate(
-    ctx,
-    all.reduce((soonest, it) => Math.min(soonest, it.replica.lookAt ?? Infinity), Infinity),
-  );
+  let soonest = Infinity;
+  for (const vm of all) {
+    if (isDue(world, vm)) judge(ctx, vm.id);
+    soonest = Math.min(soonest, vm.replica.lookAt ?? Infinity);
+  }
+  scheduleUpdate(ctx, soonest);
 };
 
 /** R-1808: the events after which the logs no longer describe the disks. */

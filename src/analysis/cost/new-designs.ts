@@ -5,6 +5,7 @@ import { basisOf } from '../../domain/money/figures.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { can, type Capability } from '../../domain/versions/versions.ts';
 import type { ImportFindings } from '../../domain/risks/analysis.ts';
+import { buildWorld } from '../../engine/build.ts';
 import { figuresIn, versionIn } from '../../engine/business/money/figures.ts';
 import { named } from '../../engine/checks/names.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -106,8 +107,36 @@ export type RecipeParts = {
   finish?: ((file: Scenario) => void) | undefined;
 };
 
+type Built = { origins: Scenario; world: World } | { reason: string };
+
+/** Worlds take about 3 kB a machine. */
+const MAX_CACHED_MACHINES = 30_000;
+
+/** Reads and builds each file once. Most answers about an import leave the designs of new parts as they are. */
+export class BuildCache {
+  readonly #known = new Map<string, Built>();
+
+  build(file: Scenario): Built {
+    const key = JSON.stringify(file);
+    const known = this.#known.get(key);
+    // A play begins by running its world until it is at rest.
+    if (known && ('reason' in known || known.world.now === 0)) return known;
+    const read = parseScenario(toFile(file));
+    const built = read.ok
+      ? { origins: read.scenario, world: buildWorld(read.scenario, read.scenario.seed) }
+      : { reason: read.problems[0].reason };
+    if (this.#known.size * file.vms.length < MAX_CACHED_MACHINES) this.#known.set(key, built);
+    return built;
+  }
+}
+
 /** Returns a function that builds a recipe, or says why the machines cannot run on it. */
-export const builderFor = (world: World, original: Scenario, imported: ImportFindings | undefined) => {
+export const builderFor = (
+  world: World,
+  original: Scenario,
+  imported: ImportFindings | undefined,
+  cache = new BuildCache(),
+) => {
   const [market, estates] = [marketIn(world), machinesIn(world, imported)];
   const known = new Map<string, SizedHostGroup[][]>();
   const groupsFor = (wanted: SizingRequirements, chosen: ChosenHosts = []): SizedHostGroup[] => {
@@ -119,7 +148,7 @@ export const builderFor = (world: World, original: Scenario, imported: ImportFin
       );
     return known.get(key)!.flatMap((bought, i) => chosen[i] ?? bought);
   };
-  return (recipe: DesignRecipe, parts: RecipeParts = {}): Scenario | { reason: string } => {
+  return (recipe: DesignRecipe, parts: RecipeParts = {}): Built => {
     if (assumes(imported, 'missing-machines'))
       return { reason: 'New hosts cannot be sized, because the files do not list all machines.' };
     const { storage, copy } = recipe;
@@ -142,7 +171,6 @@ export const builderFor = (world: World, original: Scenario, imported: ImportFin
     if (copy === 'replica') addReplicaHosts({ ...draft, switches: 1 }, copies(), addSecondSite(draft));
     if (copy === 'stretched') stretchClusters(draft, groups, addSecondSite(draft));
     parts.finish?.(file);
-    const read = parseScenario(toFile(file));
-    return read.ok ? read.scenario : { reason: read.problems[0].reason };
+    return cache.build(file);
   };
 };

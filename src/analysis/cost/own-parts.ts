@@ -6,7 +6,6 @@ import type { Host } from '../../domain/records/hardware.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { isLocalDisks } from '../../domain/storage/local-disks.ts';
 import type { Bill } from '../../domain/cost/table.ts';
-import { buildWorld } from '../../engine/build.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { rowName, type Baseline } from './baseline.ts';
@@ -273,9 +272,9 @@ export class OwnParts {
     if (this.#built.has(key)) return this.#built.get(key)!;
     const storage = keepsStorage ? storageOf(this.#world, baseline.owned) : undefined;
     const draft = { ...storage?.draftFor(hosts[0]), reserved };
-    const origins = this.#build(recipe, { hosts, copies, draft, finish: storage?.finish });
-    if ('reason' in origins) return null;
-    const world = buildWorld(origins, origins.seed);
+    const made = this.#build(recipe, { hosts, copies, draft, finish: storage?.finish });
+    if ('reason' in made) return null;
+    const { origins, world } = made;
     const reuses = {
       hosts: origins.hosts.flatMap(({ name }) => (taken.some((it) => it.name === name) ? name : [])),
       ...(storage?.reusedIn(origins) ?? { arrays: 0, drives: 0 }),

@@ -21,7 +21,6 @@ import {
   type Regrouping,
 } from '../../domain/cost/table.ts';
 import type { FixCandidate, RisksJob } from '../../domain/risks/analysis.ts';
-import { buildWorld } from '../../engine/build.ts';
 import { versionIn } from '../../engine/business/money/figures.ts';
 import { localDisksIn, openDesign } from '../../engine/business/money/open-design.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -36,7 +35,7 @@ import { type Baseline, baselineOf } from './baseline.ts';
 import { type BuiltDesign, designCandidatesOf, withQuotes } from './candidates.ts';
 import { fixCandidatesFor, withNewReplicaHosts } from './fixes.ts';
 import { demandIn } from './machines.ts';
-import { builderFor, mergingRecipesFor, recipesFor } from './new-designs.ts';
+import { type BuildCache, builderFor, mergingRecipesFor, recipesFor } from './new-designs.ts';
 import { inOneSite } from './one-site.ts';
 import { needsRepair, repaired } from './open.ts';
 import { playing } from './outcomes.ts';
@@ -114,12 +113,15 @@ export class DesignComparison {
   #isComplete = false;
 
   /** Null without virtual machines. */
-  static of(job: RisksJob): DesignComparison | null {
+  static of(job: RisksJob, cache?: BuildCache): DesignComparison | null {
     const opened = openForAnalysis(job.saved);
-    return Object.keys(opened.world.vms).length === 0 ? null : new DesignComparison(opened);
+    return Object.keys(opened.world.vms).length === 0 ? null : new DesignComparison(opened, cache);
   }
 
-  private constructor({ history, world: savedWorld }: ReturnType<typeof openForAnalysis>) {
+  private constructor(
+    { history, world: savedWorld }: ReturnType<typeof openForAnalysis>,
+    cache?: BuildCache,
+  ) {
     const { scenario } = history;
     const isRepaired = needsRepair(savedWorld, scenario);
     const world = repaired(savedWorld, scenario);
@@ -133,14 +135,13 @@ export class DesignComparison {
       isRepaired,
     };
     this.#add('yours', this.#open);
-    this.#build = builderFor(world, scenario, imported);
+    this.#build = builderFor(world, scenario, imported, cache);
     for (const recipe of [...recipesFor(world), ...mergingRecipesFor(world, imported)]) {
-      const origins = this.#build(recipe);
-      if ('reason' in origins) this.#leftOut.add(origins.reason);
+      const built = this.#build(recipe);
+      if ('reason' in built) this.#leftOut.add(built.reason);
       else {
-        const built = buildWorld(origins, origins.seed);
-        const source = { kind: 'new', scenario: withQuotes(origins, built, baseline) } as const;
-        this.#add(recipe.id, { source, world: built, origins });
+        const source = { kind: 'new', scenario: withQuotes(built.origins, built.world, baseline) } as const;
+        this.#add(recipe.id, { source, ...built });
       }
     }
   }

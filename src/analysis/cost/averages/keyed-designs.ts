@@ -167,8 +167,9 @@ export const keyedOtherDesigns = (base: World, { open }: Baseline, measure: Impa
   for (const row of ROWS) {
     const hasStandby = row.key === 'standby' && !recipes.some(({ id }) => id === row.recipe);
     const recipe = recipes.find(({ id }) => id === (hasStandby ? 'host' : row.recipe));
-    const file = recipe && build({ ...recipe, ...(row.nodes && { min: row.nodes, max: row.nodes }) });
-    if (!file || 'reason' in file) continue;
+    const built = recipe && build({ ...recipe, ...(row.nodes && { min: row.nodes, max: row.nodes }) });
+    if (!built || 'reason' in built) continue;
+    const file = built.origins;
     for (const { replica } of file.vms) if (replica) replica.frequencySeconds = frequencyFor(measure.money);
     const world = atRest(createEngine(file));
     const design = openDesign(world);

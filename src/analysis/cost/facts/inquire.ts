@@ -176,7 +176,7 @@ const inquiryIn = async (context: Context): Promise<Inquiry> => {
   const alike = trials.all.filter((it) => orderOf(it.recommended) === orderOf(now.recommended));
   const extremes = [];
   for (const answers of questions.length > 0 ? extremesOf(context, assumed, questions) : [])
-    extremes.push(await trials.with(answers, true));
+    extremes.push(await trials.with(answers, now));
   const { question, condition } = aboutRenewal(now, alike);
   const unasked = open.filter(
     (candidate) => !isMoot(candidate) && !deciding.some((it) => it.fact === candidate),

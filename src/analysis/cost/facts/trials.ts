@@ -4,6 +4,7 @@ import type { FailureOutcome } from '../../../domain/cost/table.ts';
 import type { Answers } from '../../../domain/facts/fact.ts';
 import type { RisksJob } from '../../../domain/risks/analysis.ts';
 import { savedOf } from '../../risks/job.ts';
+import { BuildCache } from '../new-designs.ts';
 import { decide, type FailureRun, outcomeOf } from '../search.ts';
 import { DesignComparison } from '../table.ts';
 import type { AnsweredImport } from './answered.ts';
@@ -18,6 +19,7 @@ export class Trials {
   readonly #onTrial: () => Promise<void>;
   readonly #results = new Map<string, { result: Recommendation | null; hasAllColumns: boolean }>();
   readonly #outcomes = new Map<string, FailureOutcome>();
+  readonly #builds = new BuildCache();
 
   constructor(imported: AnsweredImport, requirements: Requirements, onTrial: () => Promise<void>) {
     [this.#imported, this.#requirements, this.#onTrial] = [imported, requirements, onTrial];
@@ -27,23 +29,29 @@ export class Trials {
     return [...this.#results.values()].flatMap(({ result }) => result ?? []);
   }
 
-  /** Without `hasAllColumns`, only the recommended column is certain. */
-  async of(job: RisksJob, hasAllColumns: boolean): Promise<Recommendation | null> {
-    const comparison = DesignComparison.of(job);
+  /**
+   * Without `hasAllColumns`, only the recommended column is certain. With `beside`, the result is null if it can have no
+   * column of that table: one with a design that stays on VMware has other columns than one without.
+   */
+  async of(job: RisksJob, hasAllColumns: boolean, beside?: Recommendation): Promise<Recommendation | null> {
+    const comparison = DesignComparison.of(job, this.#builds);
+    const stays = comparison?.table.designs.some((it) => it.staysOnVmware);
+    if (stays && beside?.columns.every(({ design }) => !design.staysOnVmware)) return null;
     const play = (all: FailureRun[]) => Promise.resolve(all.map((it) => this.#outcomeOf(it)));
     const result = comparison && (await decide(comparison, this.#requirements, play, hasAllColumns));
     await this.#onTrial();
     return result;
   }
 
-  /** Null if the answers give no datacenter. */
-  async with(answers: Answers, hasAllColumns = false): Promise<Recommendation | null> {
+  /** Null if the answers give no datacenter. `beside`: the table for whose columns the result must be certain. */
+  async with(answers: Answers, beside?: Recommendation): Promise<Recommendation | null> {
+    const hasAllColumns = beside !== undefined;
     const key = JSON.stringify(Object.entries(answers).sort(([a], [b]) => (a < b ? -1 : 1)));
     const known = this.#results.get(key);
     if (known && (known.hasAllColumns || !hasAllColumns)) return known.result;
     const next = this.#imported.with(answers);
     const saved = 'reason' in next ? null : savedOf(next.made.scenario, next.world, next.made.actions);
-    const result = saved && (await this.of({ saved }, hasAllColumns));
+    const result = saved && (await this.of({ saved }, hasAllColumns, beside));
     this.#results.set(key, { result, hasAllColumns });
     return result;
   }

@@ -10,6 +10,8 @@ export type CliEnvironment = {
   write(file: string, text: string): void;
   out(line: string): void;
   err(line: string): void;
+  /** Sets the status that is shown if the command takes long. */
+  progress?(status: string): void;
 };
 
 /** Thrown before a run begins if the input is invalid, with one line for each problem. */

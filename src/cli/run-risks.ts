@@ -14,17 +14,14 @@ import { withThreads } from './threads.ts';
 const CANNOT_TELL = 4;
 const CANCELED = 130;
 
-/** Returns a function that prints progress at each tenth and, as JSON, the newly finished cases in order. */
+/** Returns a function that reports the progress and, as JSON, prints the newly finished cases in order. */
 const createProgressPrinter = ({ format }: RunArguments, environment: CliEnvironment) => {
-  let [printed, tenths] = [0, 0];
+  let printed = 0;
   return (analysis: Analysis, isLast = false) => {
     const { cells } = analysis;
     for (; format === 'ndjson' && printed < cells.length && (isLast || cells[printed]); printed += 1)
       if (cells[printed]) environment.out(caseJson(analysis, printed));
-    const { done, of, text } = analysisProgressOf(analysis);
-    const reached = Math.floor((10 * done) / of);
-    if (reached > tenths && !isLast) environment.err(text);
-    tenths = Math.max(tenths, reached);
+    environment.progress?.(analysisProgressOf(analysis).text);
   };
 };
 
@@ -45,7 +42,12 @@ const find = async (
   withPool: typeof withThreads,
 ) => {
   const workers = workersOf(args);
-  const job = { saved: savedIn(args, environment), singlesOnly: args.singles };
+  // A line of JSON has the machines and times of its case, which only a play gives.
+  const job = {
+    saved: savedIn(args, environment),
+    singlesOnly: args.singles,
+    playsAll: args.format !== 'text',
+  };
   const onProgress = createProgressPrinter(args, environment);
   const analysis = await withPool(workers, (pool) => findRisks(job, { onProgress, signal }, pool));
   if (analysis) {

@@ -70,7 +70,7 @@ const firstMiss = (
   const available = availableIn(testbed.world);
   if ([...counted].some((name) => !available.has(name))) return { goal: goals[0], reasons: [] };
   for (const goal of goals) {
-    const miss = missIn(testbed.play(goal.one), goal, counted);
+    const miss = missIn(testbed.judge(goal.one), goal, counted);
     if (miss) return miss;
   }
   return null;

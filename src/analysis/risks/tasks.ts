@@ -8,15 +8,19 @@ import { surveyOf } from './survey.ts';
 import { worstPartsOf } from './worst-parts.ts';
 
 export const createRiskTasks = () => {
-  let opened: ReturnType<typeof openForCases>;
+  let opened: ReturnType<typeof openForCases> & { playsAll: boolean };
   return {
-    open: ({ saved, singlesOnly = false }: RisksJob) => {
-      opened = openForCases(saved);
+    open: ({ saved, singlesOnly = false, playsAll = false }: RisksJob) => {
+      opened = { ...openForCases(saved), playsAll };
       return surveyOf(opened.testbed, saved.at, singlesOnly);
     },
     answer: (question: RisksQuestion): RisksAnswer => {
-      const [{ testbed, variants }, { place }] = [opened, question];
-      if ('cases' in question) return { place, cells: question.cases.map((one) => testbed.play(one)) };
+      const [{ testbed, variants, playsAll }, { place }] = [opened, question];
+      if ('cases' in question)
+        return {
+          place,
+          cells: question.cases.map((one) => (playsAll ? testbed.play(one) : testbed.judge(one))),
+        };
       return { place, remedy: findRemedy(question.goals, question.reasons, testbed, variants) };
     },
     warmUp,

@@ -2,6 +2,8 @@
 
 import type { GuestClusterId, VmId } from '../../domain/ids.ts';
 import { stopOf } from '../../domain/outages/freezes.ts';
+import type { Cluster } from '../../domain/records/failover-cluster.ts';
+import type { Host } from '../../domain/records/hardware.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { isServing } from '../../domain/machines/vm-status.ts';
 import {
@@ -9,11 +11,13 @@ import {
   staysDown,
   type FailureCase,
   type CaseCell,
+  type CaseStep,
   type ImportFindings,
   type CaseVerdict,
 } from '../../domain/risks/analysis.ts';
 import { caveatsOf } from '../../domain/risks/caveats.ts';
 import { someText } from '../../domain/risks/evidence-text.ts';
+import { named } from '../../engine/checks/names.ts';
 import { engineOn } from '../../engine/wiring/core.ts';
 import { InvariantError } from '../../engine/kernel/invariant.ts';
 import type { RandomSource } from '../../engine/kernel/kernel.ts';
@@ -21,7 +25,9 @@ import { numberOf, type World } from '../../engine/kernel/world.ts';
 import { lazyEngineParts } from '../../engine/wiring/lazy-rules.ts';
 import { wiring } from '../../engine/wiring/wiring.ts';
 import { formatDuration } from '../../lib/format/format.ts';
+import { sumOf } from '../../lib/format/numbers.ts';
 import { affectedClusters } from './affected.ts';
+import { LossBound } from './bound.ts';
 import { Branch, RefusedActionError, type AvailabilityGap } from './branch.ts';
 import { evidenceOfPart, importedIn, faultsNoticedAt, withCauses, type Origins } from './imported.ts';
 import { beginMaintenance } from './maintenance.ts';
@@ -72,6 +78,10 @@ type Options = { chance?: RandomSource | undefined; origins?: Origins; isChanged
 const REDIRECTED =
   'Hyper-V then redirects the I/O of shared volumes through another node. On VMware, the machines lose their disks.';
 
+const MIN_CALCULATED_NODES = 17;
+const CALCULATED =
+  'All virtual machines restart, because the other nodes have enough votes and memory. This is calculated, not played.';
+
 export class Testbed {
   /** The datacenter at the start of every case. */
   readonly world: World;
@@ -81,6 +91,9 @@ export class Testbed {
   readonly #untouched: Branch;
   /** Caches the branch with a node in maintenance. Its cases come one after another, and all begin alike. */
   #maintained: { host: string; branch: Branch; remark: string | null } | null = null;
+  /** The played loss of each host. */
+  readonly #alone: Partial<Record<string, CaseCell>> = {};
+  readonly #bounds: Partial<Record<string, LossBound>> = {};
 
   /** Takes ownership of `world`. */
   constructor(world: World, options: Options = {}) {
@@ -108,8 +121,12 @@ export class Testbed {
    * failover.
    */
   play(one: FailureCase, isForTargets = false): CaseCell {
+    return this.#guarded(() => this.#play(one, isForTargets));
+  }
+
+  #guarded(play: () => CaseCell): CaseCell {
     try {
-      return this.#play(one, isForTargets);
+      return play();
     } catch (error) {
       if (error instanceof RefusedActionError) return notPlayed(this.world.now, error.message);
       if (!(error instanceof InvariantError)) throw error;
@@ -120,15 +137,71 @@ export class Testbed {
     }
   }
 
-  #begin({ kind, hosts: [host] }: FailureCase): { branch: Branch; remark: string | null } {
-    const hitsAll = kind === 'array' || kind === 'site';
-    if (kind !== 'maintenance')
-      return { branch: new Branch(this.world, this.#options.chance, hitsAll), remark: null };
+  /**
+   * Like `play`, but calculates the result where it is certain. `minNodes`: a smaller cluster has few enough pairs to
+   * play them all, which gives each its times.
+   */
+  judge(one: FailureCase, minNodes = MIN_CALCULATED_NODES): CaseCell {
+    if (one.kind === 'host') return (this.#alone[`host ${one.hosts[0]}`] ??= this.play(one));
+    const cluster = !isSingle(one) && named(this.world, 'clusters', one.cluster ?? '');
+    if (!cluster || cluster.nodes.length < minNodes) return this.play(one);
+    return this.#guarded(() => this.#calculate(one, cluster) ?? this.#play(one, false));
+  }
+
+  #calculate(one: FailureCase, cluster: Cluster): CaseCell | null {
+    const alone = ({ name: host }: Host) =>
+      this.judge({
+        ...one,
+        kind: 'host',
+        subject: host,
+        hosts: [host],
+        faults: [{ fault: 'nodePowerLoss', host }],
+      });
+    const bound = (this.#bounds[cluster.id] ??= new LossBound(this.world, cluster, alone));
+    const hosts = one.hosts.map((name) => named(this.world, 'hosts', name)!);
+    if (hosts.every(({ id }) => bound.sample.has(id))) return null;
+    const before = one.kind === 'maintenance' ? this.#inMaintenance(one.hosts[0]) : null;
+    const { world = this.world, orders = [], steps = [] } = before?.branch ?? {};
+    const lost = hosts.slice(before ? 1 : 0);
+    const vms = !before?.remark && bound.restarting(world, lost);
+    if (!vms) return null;
+    const at = world.now;
+    const endsAt = at + sumOf(hosts.map(alone), (it) => it.settledAt - it.failsAt);
+    const machines = vms.map(({ name }) => ({ name, downtimeMs: endsAt - at, isHighlyAvailable: true }));
+    const outcome = { machines, applications: [], reasons: [] };
+    return {
+      ...notPlayed(at, CALCULATED),
+      verdict: 'recovers',
+      isCalculated: true,
+      settledAt: endsAt,
+      endsAt,
+      orders: [...orders, ...one.faults.map((fault) => ({ at, do: 'injectFault' as const, ...fault }))],
+      steps: [
+        ...steps,
+        ...lost.map(({ id }): CaseStep => ({
+          at,
+          name: 'injectFault',
+          args: { fault: { kind: 'nodePowerLoss', host: id } },
+        })),
+      ],
+      caveats: caveatsOf(this.imported?.assumptions ?? [], one, [cluster.name], outcome),
+    };
+  }
+
+  #inMaintenance(host: string): { branch: Branch; remark: string | null } {
     if (this.#maintained?.host !== host) {
       const branch = new Branch(this.world, this.#options.chance);
       this.#maintained = { host, branch, remark: beginMaintenance(branch, host) };
     }
-    return { ...this.#maintained, branch: this.#maintained.branch.fork() };
+    return this.#maintained;
+  }
+
+  #begin({ kind, hosts: [host] }: FailureCase): { branch: Branch; remark: string | null } {
+    const hitsAll = kind === 'array' || kind === 'site';
+    if (kind !== 'maintenance')
+      return { branch: new Branch(this.world, this.#options.chance, hitsAll), remark: null };
+    const { branch, remark } = this.#inMaintenance(host);
+    return { branch: branch.fork(), remark };
   }
 
   #wasAvailable(id: AvailabilityGap['of']): boolean {

@@ -13,7 +13,7 @@ export const worstPartsOf = ({ saved, kind, members }: WorstCaseQuestion): strin
   const survey = surveyOf(testbed, saved.at, kind !== 'pair');
   const { cases } = survey;
   const cells = cases.map((one) =>
-    one.kind === kind && one.hosts.every((host) => members.hosts.has(host)) ? testbed.play(one) : null,
+    one.kind === kind && one.hosts.every((host) => members.hosts.has(host)) ? testbed.judge(one) : null,
   );
   const risks = risksOf([...cases.keys()], cases, cells);
   const analysis = { ...survey, cells, weakPoints: risks, isComplete: false };

@@ -90,6 +90,8 @@ export type ManualFailover = CopyLoss & { machines: number; afterMs: SimMs };
 
 export type CaseCell = {
   verdict: CaseVerdict;
+  /** The verdict is certain without a play. No machines are listed, and `settledAt` and `endsAt` are estimates. */
+  isCalculated?: true;
   /** The timed actions that were played, for a datacenter file and for the API. Times are those of the datacenter. */
   orders: TimedAction[];
   steps: CaseStep[];
@@ -259,8 +261,12 @@ export type Survey = {
 /** `cells` is parallel to `cases`, with null for those that are not played yet. `weakPoints` are the risks. */
 export type Analysis = Survey & { cells: (CaseCell | null)[]; weakPoints: Risk[]; isComplete: boolean };
 
-/** A saved datacenter with its state, as the API returns it. */
-export type RisksJob = { saved: SavedHistory & { state: { version: number } }; singlesOnly?: boolean };
+/** A saved datacenter with its state, as the API returns it. `playsAll`: also the cases whose verdict is certain. */
+export type RisksJob = {
+  saved: SavedHistory & { state: { version: number } };
+  singlesOnly?: boolean;
+  playsAll?: boolean;
+};
 
 /**
  * Runs the analysis, and calls `onProgress` repeatedly with the result so far. An abort through `signal` ends it at once
@@ -281,8 +287,8 @@ export const caseLossOf = ({ machines, applications, failover, frozen = [] }: Ca
 });
 
 /** Whether nothing goes down in a case. Machines may still be frozen for a while. */
-export const stopsNothing = ({ verdict, machines, applications }: CaseCell): boolean =>
-  verdict !== 'unknown' && machines.length + applications.length === 0;
+export const stopsNothing = ({ verdict, isCalculated, machines, applications }: CaseCell): boolean =>
+  verdict !== 'unknown' && !isCalculated && machines.length + applications.length === 0;
 
 /** Returns the played cases that `isWanted` accepts. A case with the verdict `unknown` counts as not played. */
 export const playedOf = ({ cases, cells }: Analysis, isWanted: (one: FailureCase) => boolean) =>

@@ -142,9 +142,12 @@ const ofDouble = (analysis: Analysis, kind: FailureCase['kind'], when: string): 
 
 /** Returns the sentences about the loss of two hosts; empty until one such case has been played. */
 export const doublesText = (analysis: Analysis): string => {
+  const calculated = analysis.cells.filter((cell) => cell?.isCalculated).length;
   const text = sentences(
     ofDouble(analysis, 'pair', 'If two hosts fail at once'),
     ofDouble(analysis, 'maintenance', 'If a host fails during maintenance'),
+    calculated > 0 &&
+      `The result of ${formatCount(calculated)} of these cases is calculated instead of played: the other nodes have enough votes and memory.`,
   );
   return text && analysis.imported ? `As simulated on Hyper-V, with our assumptions. ${text}` : text;
 };

@@ -128,6 +128,7 @@ export const caseCellText = ({
 /** A short form of `caseCellText`, for a matrix: "3 down", "2 min 10 s". */
 export const cellLabel = (cell: CaseCell): string => {
   const loss = caseLossOf(cell);
+  if (cell.isCalculated) return 'Calculated';
   if (cell.verdict === 'recovers') return caseDowntimeText(loss.longestMs);
   return loss.down > 0 ? `${formatCount(loss.down)} down` : VERDICT_LABELS[cell.verdict];
 };
@@ -151,10 +152,11 @@ export const analysisProgressOf = ({
   weakPoints,
 }: Analysis): { done: number; of: number; text: string } => {
   const played = cells.filter((cell) => cell !== null).length;
+  const calculated = cells.filter((cell) => cell?.isCalculated).length;
   const tried = weakPoints.filter(({ remedy }) => remedy !== null).length;
   const text =
     played < cells.length || tried === weakPoints.length
-      ? `${formatCount(played)} of ${formatQuantity(cells.length, 'failure')} played`
+      ? `${formatCount(played - calculated)} of ${formatQuantity(cells.length, 'failure')} played${calculated > 0 ? `, ${formatCount(calculated)} calculated` : ''}`
       : `Changes tested for ${formatCount(tried)} of ${formatQuantity(weakPoints.length, 'weak point')}`;
   return { done: played + tried, of: cells.length + weakPoints.length, text };
 };

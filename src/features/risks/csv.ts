@@ -16,12 +16,12 @@ import { NOT_YET } from './verdict.tsx';
 
 type Row = { place: number; failure: FailureCase; cell: CaseCell | null; remedies: string[]; origin: string };
 
-const ofCell = (title: string, value: (cell: CaseCell) => string | number): GridColumn<Row> => ({
+const ofCell = (title: string, value: (cell: CaseCell) => string | number | null): GridColumn<Row> => ({
   id: title,
   title,
   value: ({ cell }) => cell && value(cell),
   // Numbers have no separators, which a spreadsheet in another locale would misread.
-  text: ({ cell }) => (cell ? String(value(cell)) : ''),
+  text: ({ cell }) => String((cell && value(cell)) ?? ''),
 });
 
 const downedIn = ({ machines, applications }: CaseCell) => [...machines, ...applications];
@@ -31,9 +31,13 @@ const COLUMNS: GridColumn<Row>[] = [
   { id: 'subject', title: 'Loss of', value: ({ failure }) => failure.subject },
   { id: 'cluster', title: 'Cluster', value: ({ failure }) => failure.cluster },
   { id: 'result', title: 'Result', value: ({ cell }) => (cell ? verdictLabel(cell) : NOT_YET) },
-  ofCell('Virtual machines that go down', ({ machines }) => machines.length),
+  ofCell('Virtual machines that go down', ({ isCalculated, machines }) =>
+    isCalculated ? null : machines.length,
+  ),
   ofCell('Virtual machines that stay down', ({ machines }) => machines.filter(staysDown).length),
-  ofCell('Longest outage that ends (s)', (cell) => Math.round(caseLossOf(cell).longestMs / SECOND)),
+  ofCell('Longest outage that ends (s)', (cell) =>
+    cell.isCalculated ? null : Math.round(caseLossOf(cell).longestMs / SECOND),
+  ),
   ofCell('What happens', caseCellText),
   ofCell('What stays down', (cell) =>
     downedIn(cell)

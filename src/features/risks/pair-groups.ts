@@ -46,7 +46,8 @@ export const pairGroupsOf = (
     const [{ place }] = own
       .map((one) => ({ place: one, ...caseLossOf(cells[one]!) }))
       .toSorted((a, b) => b.down - a.down || b.longestMs - a.longestMs);
-    return `Worst case: ${caseTitle(cases[place])} (${cellLabel(cells[place]!)}).`;
+    const lead = own.some((one) => cells[one]!.isCalculated) ? 'Worst played case' : 'Worst case';
+    return `${lead}: ${caseTitle(cases[place])} (${cellLabel(cells[place]!)}).`;
   };
   return ORDER.flatMap((verdict: CaseVerdict | undefined) => {
     const own = places.filter((place) => cells[place]?.verdict === verdict);

@@ -127,6 +127,15 @@ export const tileOf = (
     if (failover)
       return [verdictLabel(cell!), `${minutes} down${failover.workLostMs > 0 ? ', loses work' : ''}`];
     const where = row.platform === 'both' ? ' on Hyper-V' : '';
+    // A calculated case may take longer than those that were played.
+    const { length } = row.places.filter(
+      (it) => analysis.cases[it].kind === kind && analysis.cells[it]?.isCalculated,
+    );
+    if (length > 0)
+      return [
+        VERDICT_LABELS.recovers,
+        `${formatCount(all - length)} played, ${formatCount(length)} calculated`,
+      ];
     return [VERDICT_LABELS.recovers, `within ${caseDowntimeText(longestMs)}${where}`];
   };
   const [figure, note] = words();

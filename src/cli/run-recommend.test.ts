@@ -6,27 +6,32 @@ import { runRecommend } from './run-recommend.ts';
 import { smallCase } from './testing/outside.ts';
 
 const recommend = async (options: string[], more = {}) => {
-  const [out, err]: string[][] = [[], []];
+  const [out, err, statuses]: string[][] = [[], [], []];
   const read = readArguments(['recommend', 'small.json', ...options]);
-  if (!read.ok) return { code: 2, out, err: [read.reason] };
+  if (!read.ok) return { code: 2, out, err: [read.reason], statuses };
   const code = await runRecommend(read.value, {
     read: () => new TextEncoder().encode(JSON.stringify({ ...smallCase(), ...more })),
     write: () => {},
     out: (line) => void out.push(line),
     err: (line) => void err.push(line),
+    progress: (status) => void statuses.push(status),
   });
-  return { code, out, err };
+  return { code, out, err, statuses };
 };
 
 type Line = { name: string; price: number; missed: string[]; recommended: boolean };
 
 describe('the command recommend', () => {
   it('given a preset, then each design is a line, and the cheapest without a miss is recommended', async () => {
-    const { code, out } = await recommend(['--targets', 'standard', '--format', 'ndjson'], {
+    const { code, out, statuses } = await recommend(['--targets', 'standard', '--format', 'ndjson'], {
       targets: PRESETS.basic.targets,
     });
     const lines = out.map((line) => JSON.parse(line) as Line).toSorted((a, b) => a.price - b.price);
     expect(code).toBe(0);
+    expect(statuses.slice(0, 2)).toEqual([
+      'Building designs',
+      expect.stringMatching(/^Comparing designs: \d+ /),
+    ]);
     expect(lines[0]).toMatchObject({ name: 'One host', missed: ['host', 'storage', 'patching'] });
     expect(lines.filter((it) => it.recommended)).toEqual([lines.find((it) => it.missed.length === 0)]);
   });

@@ -8,10 +8,11 @@ import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../d
 import { targetsIn } from '../engine/business/money/targets.ts';
 import { priceRangeText } from '../domain/facts/text.ts';
 import { inquire } from '../analysis/cost/facts/inquire.ts';
-import { decide } from '../analysis/cost/search.ts';
+import { decide, outcomeOf } from '../analysis/cost/search.ts';
 import { playFailuresIn } from '../analysis/cost/client.ts';
 import { DesignComparison } from '../analysis/cost/table.ts';
 import { openForAnalysis } from '../analysis/risks/open.ts';
+import { formatPercent } from '../lib/format/format.ts';
 import type { RunArguments } from './arguments.ts';
 import { BadInput, type CliEnvironment } from './input.ts';
 import { answeredIn } from './recommend-input.ts';
@@ -142,12 +143,21 @@ const decisionFor = async (args: RunArguments, environment: CliEnvironment): Pro
     throw new BadInput(
       `--keep storage needs hardware that is owned, and ${args.file} is priced as new. Add --set alreadyOwned=true.`,
     );
+  environment.progress?.('Building designs');
   const comparison = DesignComparison.of({ saved });
   if (comparison === null) throw new BadInput(`${args.file} has no virtual machines to find a design for.`);
   const now = await withThreads(count, (pool) =>
-    decide(comparison, requirements, count > 1 ? playFailuresIn(pool) : undefined),
+    decide(comparison, requirements, (all) => {
+      environment.progress?.(`Comparing designs: ${comparison.table.played} kinds of failure played`);
+      return count > 1 ? playFailuresIn(pool)(all) : Promise.resolve(all.map(outcomeOf));
+    }),
   );
-  return { ...now, inquiry: (await inquire({ job: { saved }, requirements, origin, now })) ?? undefined };
+  const onTrial = async (share: number) => environment.progress?.(`Trying answers: ${formatPercent(share)}`);
+  await onTrial(0);
+  return {
+    ...now,
+    inquiry: (await inquire({ job: { saved }, requirements, origin, now }, onTrial)) ?? undefined,
+  };
 };
 
 /** Returns the exit code: 1 if no design meets the targets. */

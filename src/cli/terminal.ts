@@ -4,6 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 import { readArguments, USAGE } from './arguments.ts';
 import { NO_ANSWER, type CliEnvironment } from './input.ts';
+import { withProgress, type ReportProgress } from './progress.ts';
 import { importedFiles, runImport, USAGE as IMPORT_USAGE } from './run-import.ts';
 
 const MAX_BYTES = 256 * 1024 * 1024;
@@ -17,11 +18,11 @@ const readPlain = (file: string): Uint8Array => {
 
 const readInput = async () => (process.stdin.isTTY ? null : buffer(process.stdin));
 
-/**
- * Runs a command line and returns its exit code. `program` is what the user typed before the command, for the usage
- * line: the runner is started by `npm run lab` in a checkout and by `failover-lab` where the package is installed.
- */
-export const runInTerminal = async (args: readonly string[], program = 'npm run lab --'): Promise<number> => {
+const runCommand = async (
+  args: readonly string[],
+  program: string,
+  progress: ReportProgress,
+): Promise<number> => {
   const read = readArguments(args);
   const givesVerdict = read.ok && read.value.command === 'weak-points';
   // A program that reads the output, such as `head`, may close the pipe early. A verdict must still be reached.
@@ -33,7 +34,11 @@ export const runInTerminal = async (args: readonly string[], program = 'npm run 
     read: readPlain,
     write: (file, text) => writeFileSync(file, text),
     out: (line) => console.log(line),
-    err: (line) => console.error(line.replace('usage: npm run lab --', `usage: ${program}`)),
+    err: (line) => {
+      progress(null);
+      console.error(line.replace('usage: npm run lab --', `usage: ${program}`));
+    },
+    progress,
   };
   if (args[0] === '--help' || args[0] === '-h') {
     environment.out(USAGE);
@@ -60,3 +65,13 @@ export const runInTerminal = async (args: readonly string[], program = 'npm run 
     : (await import('./run-years.ts')).runYears;
   return run(read.value, environment, canceling.signal);
 };
+
+/**
+ * Runs a command line and returns its exit code. `program` is what the user typed before the command, for the usage
+ * line: the runner is started by `npm run lab` in a checkout and by `failover-lab` where the package is installed.
+ */
+export const runInTerminal = (args: readonly string[], program = 'npm run lab --'): Promise<number> =>
+  // `shell` may wait for its input, and its standard error is that of the script.
+  args[0] === 'shell'
+    ? runCommand(args, program, () => {})
+    : withProgress((progress) => runCommand(args, program, progress));

@@ -5,6 +5,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import type * as Inquiries from '../src/analysis/cost/facts/inquire.ts';
+import type * as Designs from '../src/analysis/cost/table.ts';
+import type * as Exports from '../src/analysis/cost/testing/exports.ts';
+import type * as Jobs from '../src/analysis/risks/job.ts';
+import type * as Inventories from '../src/analysis/risks/testing/inventories.ts';
+import { PRESETS } from '../src/domain/cost/targets.ts';
 import { HOUR, MINUTE, SECOND } from '../src/domain/units.ts';
 import type * as Queries from '../src/engine/answers/queries.ts';
 import type * as Rehearsals from '../src/engine/answers/recovery/rehearsal.ts';
@@ -118,6 +124,28 @@ const plan = async (): Promise<Row[]> => {
   return rows;
 };
 
+/** What Cost calculates in its worker, in code that has not run before. */
+const designs = async (): Promise<Row[]> => {
+  const { savedAtStart } = await moduleAt<typeof Jobs>('src/analysis/risks/job.ts');
+  const { DesignComparison } = await moduleAt<typeof Designs>('src/analysis/cost/table.ts');
+  const { inquire } = await moduleAt<typeof Inquiries>('src/analysis/cost/facts/inquire.ts');
+  const { designOf } = await moduleAt<typeof Inventories>('src/analysis/risks/testing/inventories.ts');
+  const { sheetOf, hostRows, machineRows } = await moduleAt<typeof Exports>(
+    'src/analysis/cost/testing/exports.ts',
+  );
+  const { inventory, scenario } = await designOf([sheetOf(machineRows(40, 4)), sheetOf(hostRows(4))], {});
+  const job = { saved: savedAtStart(scenario) };
+  const pricesMs = msOf(() => DesignComparison.of(job));
+  const before = process.threadCpuUsage();
+  const requirements = { targets: PRESETS.standard.targets, alreadyOwned: true };
+  await inquire({ job, requirements, origin: { inventory, choices: { answers: {}, leftOut: [] } } });
+  const { user, system } = process.threadCpuUsage(before);
+  return [
+    infoRow('first prices of Cost, import of 40 VMs', pricesMs, 'ms', 'once'),
+    infoRow('questions of Cost, import of 40 VMs', (user + system) / 1_000, 'ms', 'once'),
+  ];
+};
+
 const TASKS = {
   'churn-1024': churn(16, 1_024),
   'churn-8000': churn(400, 8_000),
@@ -125,6 +153,7 @@ const TASKS = {
   'years-reference': years('reference'),
   'years-twelve': years('twelve-nodes'),
   cost,
+  designs,
   plan,
 };
 export type EngineTask = keyof typeof TASKS;

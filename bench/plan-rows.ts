@@ -1,4 +1,4 @@
-/** How long a recovery plan takes for 120 virtual machines on 12 nodes, and what the diagnosis costs while all is well. */
+/** The time for a recovery plan of 120 virtual machines, for Cost's prices and questions, and for a healthy diagnosis. */
 import { readFileSync } from 'node:fs';
 import { createDiagnoser } from '../src/engine/answers/diagnosis/diagnose.ts';
 import { createEngine } from '../src/engine/engine.ts';
@@ -27,5 +27,6 @@ const healthyRow = (frames: number): Row => {
 
 export const planRows = async (quick: boolean): Promise<Row[]> => [
   ...ENGINE_MEASURES.plan(),
+  ...(quick ? [] : ENGINE_MEASURES.designs()),
   healthyRow(quick ? 10_000 : 100_000),
 ];

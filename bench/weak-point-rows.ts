@@ -1,4 +1,4 @@
-/** The processor time of `failover-lab weak-points` with two threads, for its whole process. */
+/** The processor time of `failover-lab weak-points` and `recommend`, for the whole process. */
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,23 +23,52 @@ const buildRunner = (folder: string): void => {
   writeFileSync(join(folder, 'start.js'), START);
 };
 
+/** Runs the command line in `folder`, and returns its lines of output and its processor time. */
+const run = async (folder: string, args: string[]) => {
+  const { stdout } = spawn(process.execPath, ['start.js', ...args], {
+    cwd: folder,
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
+  const lines: string[] = [];
+  for await (const line of createInterface(stdout)) lines.push(line);
+  if (lines.length < 2) throw new Error(`${args.join(' ')} did not finish.`);
+  return { lines, seconds: (JSON.parse(lines.at(-1)!) as { seconds: number }).seconds };
+};
+
 const measure = async (folder: string, size: Size, options: string[]) => {
   writeFileSync(join(folder, 'datacenter.json'), JSON.stringify(benchFile(size)));
-  const args = [
-    'start.js',
-    'weak-points',
-    'datacenter.json',
-    '--format',
-    'ndjson',
-    '--workers',
-    '2',
-    ...options,
+  const args = ['weak-points', 'datacenter.json', '--format', 'ndjson', '--workers', '2', ...options];
+  const { lines, seconds } = await run(folder, args);
+  if (!lines.at(-2)!.startsWith('{"kind":"total"')) throw new Error('The analysis did not finish.');
+  return { seconds, cases: lines.filter((line) => line.startsWith('{"kind":"case"')).length };
+};
+
+/** Imports one cluster of machines of three sizes, from a list of machines alone. */
+const importCluster = (folder: string, { hosts, vms }: Size): string => {
+  const rows = Array.from(
+    { length: vms },
+    (_, i) => `app${i},poweredOn,2,${2_048 << (i % 3)},Prod,esx${i % hosts}`,
+  );
+  writeFileSync(join(folder, 'vInfo.csv'), ['VM,Powerstate,CPUs,Memory,Cluster,Host', ...rows].join('\n'));
+  const args = ['start.js', 'import', 'vInfo.csv', '--out', `${vms}.json`];
+  execFileSync(process.execPath, args, { cwd: folder, stdio: 'ignore' });
+  return `${vms}.json`;
+};
+
+const growthRows = async (folder: string): Promise<Row[]> => {
+  const files = [
+    importCluster(folder, { hosts: 10, vms: 160 }),
+    importCluster(folder, { hosts: 40, vms: 1_600 }),
   ];
-  const { stdout } = spawn(process.execPath, args, { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
-  const lines: { kind: string; seconds: number }[] = [];
-  for await (const line of createInterface(stdout)) lines.push(JSON.parse(line) as (typeof lines)[number]);
-  if (!lines.some(({ kind }) => kind === 'total')) throw new Error('The analysis did not finish.');
-  return { seconds: lines.at(-1)!.seconds, cases: lines.filter(({ kind }) => kind === 'case').length };
+  const rows: Row[] = [];
+  for (const [command, ...options] of [['weak-points'], ['recommend', '--targets', 'standard']]) {
+    const secondsFor = async (file: string) =>
+      (await run(folder, [command, file, '--workers', '1', ...options])).seconds;
+    const [small, large] = [await secondsFor(files[0]), await secondsFor(files[1])];
+    const how = `${large.toFixed(1)} s on 40 hosts, ${small.toFixed(1)} s on 10; one worker`;
+    rows.push({ ...infoRow(`${command}, 1,600 VMs relative to 160`, large / small, 'times', how), goal: 6 });
+  }
+  return rows;
 };
 
 const SMALL = { hosts: 16, vms: 256 };
@@ -68,7 +97,7 @@ export const weakPointRows = async (quick: boolean): Promise<Row[]> => {
         goal: must / 2,
       });
     }
-    return rows;
+    return quick ? rows : [...rows, ...(await growthRows(folder))];
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

@@ -116,10 +116,13 @@ const checkCalculated = (file: Scenario): number => {
 
 describe('a calculated loss of two hosts', () => {
   it.each(Array.from({ length: sampleSize(1, 40) }, (_, number) => number))(
-    'given set %i of eight random clusters, when each such case is played, then it has the calculated result',
+    'given set %i of random clusters, when each such case is played, then it has the calculated result',
     (set) => {
-      const counts = Array.from({ length: 8 }, (_, i) => checkCalculated(randomCluster(`bound-${set}-${i}`)));
-      expect(Math.max(...counts)).toBeGreaterThan(0);
+      let calculated = 0;
+      // About every second cluster has no such case, so a set grows until it has judged one.
+      for (let i = 0; i < (calculated > 0 ? 8 : 32); i += 1)
+        calculated += checkCalculated(randomCluster(`bound-${set}-${i}`));
+      expect(calculated).toBeGreaterThan(0);
     },
   );
 

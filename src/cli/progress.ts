@@ -21,7 +21,10 @@ export type ReportProgress = (status: string | null) => void;
 
 /** Runs a command, and gives it a function that sends those messages. */
 export const withProgress = <T>(run: (report: ReportProgress) => Promise<T>): Promise<T> => {
-  // A closed standard error must not end the command.
-  const worker = new Worker(`(${String(watch)})()`, { eval: true }).on('error', () => {});
+  // The thread's streams are not piped, since it writes directly. A closed standard error must not end the command.
+  const worker = new Worker(`(${String(watch)})()`, { eval: true, stdout: true, stderr: true }).on(
+    'error',
+    () => {},
+  );
   return run((status) => worker.postMessage(status)).finally(() => worker.terminate());
 };

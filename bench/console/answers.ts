@@ -5,7 +5,7 @@ import { Lab } from '../../e2e/console.ts';
 import { SECOND } from '../../src/domain/units.ts';
 import { withPage } from '../chromium.ts';
 import { infoRow, type Row } from '../row.ts';
-import { openLarge, put, withWarmServer, type Measure } from './page.ts';
+import { openLarge, put, startRisks, withWarmServer, type Measure } from './page.ts';
 import { goTo, LIMIT_MS, timeUntil, type Sight } from './stopwatch.ts';
 import { PRICES, VERDICT } from './waits.ts';
 
@@ -75,7 +75,11 @@ export const ANSWERS: readonly Answer[] = [
   fromFile('Share'),
   section('Change plan'),
   dialog('Search', ({ page }) => page.keyboard.press('Control+k')),
-  dialog('Break something', (lab) => lab.find('Inject a fault')),
+  {
+    what: 'Break something',
+    sight: complete(`${DIALOG}:has(.break-faults)`),
+    start: (lab) => lab.find('Inject a fault'),
+  },
   dialog('Migrate', click(/^Migrate/), '#/virtual-machines'),
   dialog('Kill', click(/^Kill/), '#/hosts?selected=host:2'),
   {
@@ -95,7 +99,7 @@ export const ANSWERS: readonly Answer[] = [
   { what: 'Present', sight: complete('main[aria-label=Stage]'), start: click(/^Present$/) },
   talk('the talk for a board', 'ten-minutes-for-a-board'),
   talk('the story of a dead node', 'a-dead-node'),
-  { what: 'Risks, verdict', sight: VERDICT, start: ({ page }) => goTo(page, '#/weak-points') },
+  { what: 'Risks, verdict', sight: VERDICT, start: ({ page }) => startRisks(page) },
   { what: 'Cost, first prices', sight: PRICES, start: ({ page }) => goTo(page, '#/cost') },
   {
     what: 'Cost, recommendation',

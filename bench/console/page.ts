@@ -6,6 +6,7 @@ import { Lab } from '../../e2e/console.ts';
 import { withPage, withServer } from '../chromium.ts';
 import { benchFile } from '../datacenter.ts';
 import type { Row } from '../row.ts';
+import { goTo } from './stopwatch.ts';
 
 /** A folder with the project, and its build. */
 export type Checkout = { root: string; dist: string };
@@ -68,6 +69,14 @@ export const openLarge = async (page: Page): Promise<void> => {
   const scenario = benchFile({ hosts: 40, vms: 1_600 });
   await put(page, 'datacenter', { scenario });
   await page.getByRole('heading', { level: 1, name: scenario.name }).waitFor();
+};
+
+/** Opens Risks. For a large datacenter, it starts only at the click of a button. */
+export const startRisks = async (page: Page): Promise<void> => {
+  await goTo(page, '#/weak-points');
+  await page.getByRole('heading', { level: 2, name: 'Risks' }).waitFor({ state: 'attached' });
+  for (const button of await page.getByRole('button', { name: 'Find the weak points' }).all())
+    await button.click();
 };
 
 /** The milliseconds of processor time that the main thread uses meanwhile. Other load hardly changes them. */

@@ -6,7 +6,7 @@ import { SECOND } from '../../src/domain/units.ts';
 import { sum } from '../../src/lib/format/numbers.ts';
 import { withPage, withServer } from '../chromium.ts';
 import { infoRow, type Row } from '../row.ts';
-import { openLarge, put, type Measure } from './page.ts';
+import { openLarge, put, startRisks, type Measure } from './page.ts';
 import { goTo } from './stopwatch.ts';
 
 const SECONDS = 10;
@@ -27,11 +27,11 @@ const rowOf = async (browser: Browser, what: string): Promise<Row> => {
   );
 };
 
-/** Runs in the page. A headless browser has no hidden tabs, so this imitates one: the page is told, and nothing is drawn. */
+/** Runs in the page. A headless browser has no hidden tabs, so this imitates one: the page is told, and its animations stop. */
 const hide = (): void => {
   Object.defineProperties(document, { visibilityState: { value: 'hidden' }, hidden: { value: true } });
   document.dispatchEvent(new Event('visibilitychange'));
-  document.body.style.display = 'none';
+  for (const animation of document.getAnimations()) animation.pause();
 };
 
 const afterStart =
@@ -56,16 +56,18 @@ export const unseen = afterStart(async (page, browser) => {
   const paused = await rowOf(browser, 'the browser with a paused Overview');
   await put(page, 'transport', { kind: 'play' });
   await page.evaluate(hide);
-  await sleep(2 * SECOND);
+  await sleep(SETTLING_MS);
   return [running, paused, await rowOf(browser, 'the browser with a hidden tab')];
 });
 
 export const abandoned = afterStart(async (page, browser) => {
   await openLarge(page);
   await put(page, 'transport', { kind: 'pause' });
-  for (const view of ['weak-points', 'cost', 'overview']) {
+  await startRisks(page);
+  await sleep(2 * SECOND);
+  for (const view of ['cost', 'overview']) {
     await goTo(page, `#/${view}`);
-    await sleep(4 * SECOND);
+    await sleep(2 * SECOND);
   }
   return [await rowOf(browser, 'the browser after leaving Risks and Cost of 1,600 VMs')];
 });

@@ -67,7 +67,7 @@ export const writeNextBuild = (from: string, to: string): string => {
   const names = new Set(readdirSync(assets).filter((name) => /\.(js|css)$/.test(name)));
   const renamed = (name: string) => (names.has(name) ? name.replace(/[\w-]{8}\.\w+$/, 'next-$&') : name);
   for (const file of [join(to, 'index.html'), ...[...names].map((name) => join(assets, name))]) {
-    const text = readFileSync(file, 'utf8').replace(/(?<=\/)[\w.-]+\.(js|css)\b/g, renamed);
+    const text = readFileSync(file, 'utf8').replace(/(?<=[/`])[\w.-]+\.(js|css)\b/g, renamed);
     writeFileSync(file, text.replace(/^(<!doctype html>\s*<html)/, '$1 data-build="next"'));
   }
   for (const name of names) renameSync(join(assets, name), join(assets, renamed(name)));

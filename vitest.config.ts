@@ -7,11 +7,12 @@ import app from './vite.config.ts';
  * runner each use of an import calls a getter, which slows the engine down.
  */
 const LOADED_BY_NODE = [
-  /\/src\/(lib|domain|protocol|engine)\/.*(?<!\.test)\.ts$/,
-  /\/src\/(scenario|api|analysis|learn|replay|import|worker|powershell)\/(?!client\/|(.*\/)?testing\/).*(?<!\.test)\.ts$/,
+  /\/src\/(lib|simulation\/(domain|protocol|engine)|(plan\/[\w-]+|learn)\/model)\/.*(?<!\.test)\.ts$/,
+  /\/src\/(simulation|api|powershell)\/(?!(worker\/)?client\/|views\/|view-script\/|(.*\/)?testing\/).*(?<!\.test)\.ts$/,
+  /\/src\/(plan\/[\w-]+\/(worker|inventory|tables)|present\/story|learn\/(drill|lesson|practice|trainer|worker))\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
   // What the prompt imports of the client. A second copy of `ApiProblem` would fail `instanceof`.
   /\/src\/api\/client\/(problem|fetch-route|job-action)\.ts$/,
-  /\/src\/testing\/(?!scripts\/|sweep\/|screens\/).*(?<!\.test)\.ts$/,
+  /\/src\/(testing|learn\/testing)\/(?!sweep\/|screens\/).*(?<!\.test)\.ts$/,
 ];
 
 const everywhere = {
@@ -34,9 +35,10 @@ const inNode = { ...sharedProcess, setupFiles: ['scripts/unit/each-file.ts'] };
 /** The tests of `npm test`: traces, compatibility, structure, documents, API and rules, without their slowest files. */
 const QUICK = [
   '{scripts,mocks}/**/!(generated-requests|bad-input|contract|functions).test.ts',
-  'src/{lib,domain,protocol,api,worker/client}/**/*.test.ts',
-  'src/testing/scripts/every-sample.test.ts',
-  'src/engine/{,!(answers|testing)/**/}!(replay|witness-ways|replica|ends).test.ts',
+  'src/{lib,api,simulation/{domain,protocol,worker/client},console/api-hooks,plan/*/model,learn/model}/**/*.test.ts',
+  'src/powershell/testing/view-script/every-sample.test.ts',
+  'src/app/workers/start-worker.test.ts',
+  'src/simulation/engine/{,!(answers|testing)/**/}!(replay|witness-ways|replica|ends).test.ts',
 ];
 
 export default defineConfig({
@@ -51,7 +53,7 @@ export default defineConfig({
           ...inNode,
           name: 'node',
           include: ['{src,mocks,scripts,bench}/**/*.test.ts'],
-          exclude: [...QUICK, 'src/ui/**'],
+          exclude: [...QUICK, 'src/console/ui/**'],
         },
       },
       {
@@ -69,9 +71,9 @@ export default defineConfig({
             'scripts/unit/no-devtools.ts',
             'scripts/unit/computed-style.ts',
             'scripts/unit/dom.ts',
-            'src/ui/testing/load-the-rest.ts',
+            'src/console/ui/testing/load-the-rest.ts',
           ],
-          include: ['src/**/*.test.tsx', 'src/ui/**/*.test.ts'],
+          include: ['src/**/*.test.tsx', 'src/console/ui/**/*.test.ts'],
         },
       },
     ],

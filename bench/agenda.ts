@@ -1,5 +1,5 @@
 /** The usual event list: closures in a binary heap, ordered by time and then by when they were put in. */
-import type { SimMs } from '../src/domain/units.ts';
+import type { SimMs } from '../src/simulation/domain/units.ts';
 
 type Entry = { at: SimMs; seq: number; run: () => void };
 

@@ -1,9 +1,9 @@
 /** One measurement in a process of its own: `node --expose-gc child.ts TASK '{"size":…}'` prints its result as JSON. */
 import { serialize } from 'node:v8';
-import { allEntities, reopenEngine, type Engine } from '../src/engine/engine.ts';
-import { storedForm } from '../src/engine/stored/form.ts';
-import type { VmId } from '../src/domain/ids.ts';
-import { SECOND, type SimMs } from '../src/domain/units.ts';
+import { allEntities, reopenEngine, type Engine } from '../src/simulation/engine/engine.ts';
+import { storedForm } from '../src/simulation/engine/stored/form.ts';
+import type { VmId } from '../src/simulation/domain/ids.ts';
+import { SECOND, type SimMs } from '../src/simulation/domain/units.ts';
 import { churnOf } from './churn.ts';
 import type { Size } from './datacenter.ts';
 import { measureMemory } from './heap.ts';

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
-import { SECOND, type SimMs } from '../src/domain/units.ts';
+import { SECOND, type SimMs } from '../src/simulation/domain/units.ts';
 import { withPage, withServer } from './chromium.ts';
 import type { Size } from './datacenter.ts';
 import { CASES, LARGEST, partsOf, sizeText } from './engine-rows.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../src/domain/units.ts';
-import { stateHash } from '../src/engine/kernel/hash.ts';
+import { SECOND } from '../src/simulation/domain/units.ts';
+import { stateHash } from '../src/simulation/engine/kernel/hash.ts';
 import { churnOf, otherNode } from './churn.ts';
 import { benchEngine, playEngine } from './play-engine.ts';
 import { benchYardstick, playYardstick } from './play-yardstick.ts';

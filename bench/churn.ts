@@ -1,6 +1,6 @@
 /** What happens to a datacenter under the churn: a keyed schedule, the same for everyone who plays it. */
-import { HOUR, SECOND, type SimMs } from '../src/domain/units.ts';
-import { keyedRandom } from '../src/engine/kernel/random.ts';
+import { HOUR, SECOND, type SimMs } from '../src/simulation/domain/units.ts';
+import { keyedRandom } from '../src/simulation/engine/kernel/random.ts';
 import type { Size } from './datacenter.ts';
 
 export type Rates = { migrationEvery: SimMs; failureEvery: SimMs; repairAfter: SimMs };

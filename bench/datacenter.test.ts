@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { checkInvariants } from '../src/engine/invariants.ts';
-import { createEngine } from '../src/engine/engine.ts';
+import { checkInvariants } from '../src/simulation/engine/invariants.ts';
+import { createEngine } from '../src/simulation/engine/engine.ts';
 import { sampleSize } from '../src/testing/sample-size.ts';
 import { benchScenario } from './datacenter.ts';
 

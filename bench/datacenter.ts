@@ -1,6 +1,6 @@
 /** Datacenters of any size for the benchmark: clusters of at most sixteen nodes, each with an array of its own. */
-import type { Scenario } from '../src/domain/scenario.ts';
-import { parseScenario } from '../src/scenario/parse.ts';
+import type { Scenario } from '../src/simulation/domain/scenario.ts';
+import { parseScenario } from '../src/simulation/scenario/parse.ts';
 
 export type Size = { hosts: number; vms: number };
 

@@ -1,5 +1,5 @@
 /** The engine and the yardstick under the churn, each round in a fresh process. */
-import { SECOND } from '../src/domain/units.ts';
+import { SECOND } from '../src/simulation/domain/units.ts';
 import type { Timed } from './child.ts';
 import type { Size } from './datacenter.ts';
 import { ENGINE_MEASURES } from './engine-measures.ts';

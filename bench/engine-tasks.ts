@@ -5,19 +5,19 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Inquiries from '../src/analysis/cost/facts/inquire.ts';
-import type * as Designs from '../src/analysis/cost/table.ts';
-import type * as Exports from '../src/analysis/cost/testing/exports.ts';
-import type * as Jobs from '../src/analysis/risks/job.ts';
-import type * as Inventories from '../src/analysis/risks/testing/inventories.ts';
-import { PRESETS } from '../src/domain/cost/targets.ts';
-import { HOUR, MINUTE, SECOND } from '../src/domain/units.ts';
-import type * as Queries from '../src/engine/answers/queries.ts';
-import type * as Rehearsals from '../src/engine/answers/recovery/rehearsal.ts';
-import type * as Engines from '../src/engine/engine.ts';
-import type * as AtRest from '../src/analysis/years/at-rest.ts';
-import type * as Years from '../src/analysis/years/play-year.ts';
-import type * as Parser from '../src/scenario/parse.ts';
+import type * as Inquiries from '../src/plan/facts/worker/inquire.ts';
+import type * as Designs from '../src/plan/cost/worker/table.ts';
+import type * as Exports from '../src/plan/cost/worker/testing/exports.ts';
+import type * as Jobs from '../src/plan/risks/worker/job.ts';
+import type * as Inventories from '../src/plan/risks/worker/testing/inventories.ts';
+import { PRESETS } from '../src/simulation/domain/targets/targets.ts';
+import { HOUR, MINUTE, SECOND } from '../src/simulation/domain/units.ts';
+import type * as Queries from '../src/simulation/engine/answers/queries.ts';
+import type * as Rehearsals from '../src/simulation/engine/answers/recovery/rehearsal.ts';
+import type * as Engines from '../src/simulation/engine/engine.ts';
+import type * as AtRest from '../src/plan/years/worker/at-rest.ts';
+import type * as Years from '../src/plan/years/worker/play-year.ts';
+import type * as Parser from '../src/simulation/scenario/parse.ts';
 import type * as Churn from './play-engine.ts';
 import { median, msOf, infoRow, type Row } from './row.ts';
 
@@ -31,11 +31,14 @@ const moduleAt = <T>(...paths: string[]): Promise<T> => {
 };
 
 const { benchEngine, playEngine } = await moduleAt<typeof Churn>('bench/play-engine.ts');
-const { answer } = await moduleAt<typeof Queries>('src/engine/answers/queries.ts', 'src/engine/queries.ts');
+const { answer } = await moduleAt<typeof Queries>(
+  'src/simulation/engine/answers/queries.ts',
+  'src/engine/answers/queries.ts',
+);
 
 const open = async (name: string) => {
-  const { createEngine } = await moduleAt<typeof Engines>('src/engine/engine.ts');
-  const { parseScenario } = await moduleAt<typeof Parser>('src/scenario/parse.ts');
+  const { createEngine } = await moduleAt<typeof Engines>('src/simulation/engine/engine.ts');
+  const { parseScenario } = await moduleAt<typeof Parser>('src/simulation/scenario/parse.ts');
   const read = parseScenario(
     JSON.parse(readFileSync(resolve(root, `public/datacenters/${name}.json`), 'utf8')),
   );
@@ -60,8 +63,8 @@ const churn = (hosts: number, vms: number) => async (): Promise<Row[]> => {
 const YEARS = 100;
 
 const years = (name: string) => async (): Promise<Row[]> => {
-  const { atRest } = await moduleAt<typeof AtRest>('src/analysis/years/at-rest.ts');
-  const { playYear } = await moduleAt<typeof Years>('src/analysis/years/play-year.ts');
+  const { atRest } = await moduleAt<typeof AtRest>('src/plan/years/worker/at-rest.ts');
+  const { playYear } = await moduleAt<typeof Years>('src/plan/years/worker/play-year.ts');
   const base = atRest(await open(name));
   const count = name === 'reference' ? 10 * YEARS : YEARS;
   let downtimeMs = 0;
@@ -92,8 +95,8 @@ const cost = async (): Promise<Row[]> => {
 
 const plan = async (): Promise<Row[]> => {
   const { Rehearsal } = await moduleAt<typeof Rehearsals>(
+    'src/simulation/engine/answers/recovery/rehearsal.ts',
     'src/engine/answers/recovery/rehearsal.ts',
-    'src/engine/recovery/rehearsal.ts',
   );
   // The plan keeps its plays to itself, so they are noted as they run.
   const plays = new Set<{ work: number }>();
@@ -126,12 +129,12 @@ const plan = async (): Promise<Row[]> => {
 
 /** What Cost calculates in its worker, in code that has not run before. */
 const designs = async (): Promise<Row[]> => {
-  const { savedAtStart } = await moduleAt<typeof Jobs>('src/analysis/risks/job.ts');
-  const { DesignComparison } = await moduleAt<typeof Designs>('src/analysis/cost/table.ts');
-  const { inquire } = await moduleAt<typeof Inquiries>('src/analysis/cost/facts/inquire.ts');
-  const { designOf } = await moduleAt<typeof Inventories>('src/analysis/risks/testing/inventories.ts');
+  const { savedAtStart } = await moduleAt<typeof Jobs>('src/plan/risks/worker/job.ts');
+  const { DesignComparison } = await moduleAt<typeof Designs>('src/plan/cost/worker/table.ts');
+  const { inquire } = await moduleAt<typeof Inquiries>('src/plan/facts/worker/inquire.ts');
+  const { designOf } = await moduleAt<typeof Inventories>('src/plan/risks/worker/testing/inventories.ts');
   const { sheetOf, hostRows, machineRows } = await moduleAt<typeof Exports>(
-    'src/analysis/cost/testing/exports.ts',
+    'src/plan/cost/worker/testing/exports.ts',
   );
   const { inventory, scenario } = await designOf([sheetOf(machineRows(40, 4)), sheetOf(hostRows(4))], {});
   const job = { saved: savedAtStart(scenario) };

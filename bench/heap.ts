@@ -1,6 +1,6 @@
 /** Memory that an engine takes, measured alike in Node and in Chromium. */
-import type { SimMs } from '../src/domain/units.ts';
-import { createEngine, type Engine } from '../src/engine/engine.ts';
+import type { SimMs } from '../src/simulation/domain/units.ts';
+import { createEngine, type Engine } from '../src/simulation/engine/engine.ts';
 import { benchScenario, type Size } from './datacenter.ts';
 import { benchEngine, playEngine } from './play-engine.ts';
 

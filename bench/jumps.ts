@@ -3,12 +3,12 @@
  * with a headless run, and each view with that of a browser that ran straight there: node bench/jumps.ts [FILE]
  */
 import type { Lab, ViewTitle } from '../e2e/console.ts';
-import { MINUTE } from '../src/domain/units.ts';
-import { createEngine } from '../src/engine/engine.ts';
-import { stateHash } from '../src/engine/kernel/hash.ts';
-import { keyedRandom } from '../src/engine/kernel/random.ts';
-import type { Answer } from '../src/protocol/queries.ts';
-import { parseScenario } from '../src/scenario/parse.ts';
+import { MINUTE } from '../src/simulation/domain/units.ts';
+import { createEngine } from '../src/simulation/engine/engine.ts';
+import { stateHash } from '../src/simulation/engine/kernel/hash.ts';
+import { keyedRandom } from '../src/simulation/engine/kernel/random.ts';
+import type { Answer } from '../src/simulation/protocol/queries.ts';
+import { parseScenario } from '../src/simulation/scenario/parse.ts';
 import { withPage } from './chromium.ts';
 import { datacenterFile, labOn, put, timesText, withBuiltApp, type File } from './history.ts';
 

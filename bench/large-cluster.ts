@@ -1,8 +1,8 @@
 /** The largest cluster of Windows Server 2025: 64 nodes and 8,000 virtual machines, opened and losing a node. */
-import { MINUTE } from '../src/domain/units.ts';
-import { isServing } from '../src/domain/machines/vm-status.ts';
-import { createEngine, type Engine } from '../src/engine/engine.ts';
-import { parseScenario } from '../src/scenario/parse.ts';
+import { MINUTE } from '../src/simulation/domain/units.ts';
+import { isServing } from '../src/simulation/domain/machines/vm-status.ts';
+import { createEngine, type Engine } from '../src/simulation/engine/engine.ts';
+import { parseScenario } from '../src/simulation/scenario/parse.ts';
 import { msOf, infoRow, type Row } from './row.ts';
 
 const NODES = 64;

@@ -1,7 +1,7 @@
 /** How long the ratings of 400 hosts, the charts of load and other queries take. */
-import type { VmId } from '../src/domain/ids.ts';
-import { HOUR } from '../src/domain/units.ts';
-import { answer } from '../src/engine/answers/queries.ts';
+import type { VmId } from '../src/simulation/domain/ids.ts';
+import { HOUR } from '../src/simulation/domain/units.ts';
+import { answer } from '../src/simulation/engine/answers/queries.ts';
 import { ENGINE_MEASURES } from './engine-measures.ts';
 import { benchEngine, playEngine } from './play-engine.ts';
 import { queryRows } from './query-rows.ts';

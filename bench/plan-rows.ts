@@ -1,8 +1,8 @@
 /** The time for a recovery plan of 120 virtual machines, for Cost's prices and questions, and for a healthy diagnosis. */
 import { readFileSync } from 'node:fs';
-import { createDiagnoser } from '../src/engine/answers/diagnosis/diagnose.ts';
-import { createEngine } from '../src/engine/engine.ts';
-import { parseScenario } from '../src/scenario/parse.ts';
+import { createDiagnoser } from '../src/simulation/engine/answers/diagnosis/diagnose.ts';
+import { createEngine } from '../src/simulation/engine/engine.ts';
+import { parseScenario } from '../src/simulation/scenario/parse.ts';
 import { ENGINE_MEASURES } from './engine-measures.ts';
 import { msOf, infoRow, type Row } from './row.ts';
 

@@ -1,8 +1,8 @@
 /** Plays the churn to the engine. Runs in Node and in a browser's worker alike. */
-import { takesPower } from '../src/domain/faults/power.ts';
-import type { FaultId, HostId, VmId } from '../src/domain/ids.ts';
-import { SECOND, type SimMs } from '../src/domain/units.ts';
-import { createEngine, type Engine } from '../src/engine/engine.ts';
+import { takesPower } from '../src/simulation/domain/faults/power.ts';
+import type { FaultId, HostId, VmId } from '../src/simulation/domain/ids.ts';
+import { SECOND, type SimMs } from '../src/simulation/domain/units.ts';
+import { createEngine, type Engine } from '../src/simulation/engine/engine.ts';
 import { churnOf, otherNode, type ChurnEvent, type Rates } from './churn.ts';
 import { benchScenario, type Size } from './datacenter.ts';
 import type { Played } from './played.ts';

@@ -1,5 +1,5 @@
 /** Plays the same churn to the yardstick. */
-import type { SimMs } from '../src/domain/units.ts';
+import type { SimMs } from '../src/simulation/domain/units.ts';
 import { churnOf, otherNode, type ChurnEvent, type Rates } from './churn.ts';
 import { benchScenario, type Size } from './datacenter.ts';
 import type { Played } from './played.ts';

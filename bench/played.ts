@@ -1,4 +1,4 @@
-import type { SimMs } from '../src/domain/units.ts';
+import type { SimMs } from '../src/simulation/domain/units.ts';
 import type { Size } from './datacenter.ts';
 
 /** What came of playing the churn for a while. */

@@ -1,13 +1,13 @@
 /** For how long each query holds up the simulation of 8,000 virtual machines: its longest slice, or the copy of its answer. */
 import { serialize } from 'node:v8';
-import { idsIn } from '../src/domain/forecasts/offers.ts';
+import { idsIn } from '../src/simulation/domain/forecasts/offers.ts';
 import type { Sliced } from '../src/lib/slices.ts';
-import { HOUR, MINUTE, SECOND } from '../src/domain/units.ts';
-import { answerInSlices, hashInSlices } from '../src/engine/answers/queries.ts';
-import type { Engine } from '../src/engine/engine.ts';
-import type { World } from '../src/engine/kernel/world.ts';
-import { storedText } from '../src/engine/stored/text.ts';
-import type { QueryArgs, WorldQueryName } from '../src/protocol/queries.ts';
+import { HOUR, MINUTE, SECOND } from '../src/simulation/domain/units.ts';
+import { answerInSlices, hashInSlices } from '../src/simulation/engine/answers/queries.ts';
+import type { Engine } from '../src/simulation/engine/engine.ts';
+import type { World } from '../src/simulation/engine/kernel/world.ts';
+import { storedText } from '../src/simulation/engine/stored/text.ts';
+import type { QueryArgs, WorldQueryName } from '../src/simulation/protocol/queries.ts';
 import { benchEngine, playEngine } from './play-engine.ts';
 import { msOf, infoRow, type Row } from './row.ts';
 

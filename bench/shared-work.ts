@@ -1,5 +1,5 @@
 /** Work of the yardstick that shares capacities: rates are dealt out anew whenever a piece begins or ends. */
-import { maxMinRates } from '../src/engine/kernel/flows.ts';
+import { maxMinRates } from '../src/simulation/engine/kernel/flows.ts';
 import type { Agenda } from './agenda.ts';
 
 export type Piece = {

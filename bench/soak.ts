@@ -3,8 +3,8 @@
  * collection, and what is stored: node bench/soak.ts [MINUTES] [FILE]
  */
 import type { Browser } from '@playwright/test';
-import { DAY, MINUTE } from '../src/domain/units.ts';
-import type { Answer } from '../src/protocol/queries.ts';
+import { DAY, MINUTE } from '../src/simulation/domain/units.ts';
+import type { Answer } from '../src/simulation/protocol/queries.ts';
 import { withPage } from './chromium.ts';
 import { datacenterFile, labOn, put, timesText, withBuiltApp } from './history.ts';
 

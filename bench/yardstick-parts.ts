@@ -1,8 +1,8 @@
 /** Hosts, virtual machines and clusters of the yardstick: mutable objects, as one writes them. */
-import { GUESTS } from '../src/domain/machines/guests.ts';
-import type { Scenario, ScenarioVm } from '../src/domain/scenario.ts';
-import type { SimMs } from '../src/domain/units.ts';
-import { timingOf } from '../src/engine/kernel/timing.ts';
+import { GUESTS } from '../src/simulation/domain/machines/guests.ts';
+import type { Scenario, ScenarioVm } from '../src/simulation/domain/scenario.ts';
+import type { SimMs } from '../src/simulation/domain/units.ts';
+import { timingOf } from '../src/simulation/engine/kernel/timing.ts';
 import type { Agenda } from './agenda.ts';
 import { SharedWork, type Piece } from './shared-work.ts';
 

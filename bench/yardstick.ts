@@ -3,11 +3,11 @@
  * every heartbeat between two nodes and for every sample of utilisation. The same churn takes the same time in it. It
  * knows no causes, jobs, refusals in words, snapshots or restarts, and keeps a plain log: it does less than the engine.
  */
-import { APPS, GUESTS } from '../src/domain/machines/guests.ts';
-import type { Scenario } from '../src/domain/scenario.ts';
-import type { SimMs } from '../src/domain/units.ts';
-import { keyedRandom, ownerJitter, transferJitter } from '../src/engine/kernel/random.ts';
-import { timingOf, type Timing } from '../src/engine/kernel/timing.ts';
+import { APPS, GUESTS } from '../src/simulation/domain/machines/guests.ts';
+import type { Scenario } from '../src/simulation/domain/scenario.ts';
+import type { SimMs } from '../src/simulation/domain/units.ts';
+import { keyedRandom, ownerJitter, transferJitter } from '../src/simulation/engine/kernel/random.ts';
+import { timingOf, type Timing } from '../src/simulation/engine/kernel/timing.ts';
 import { Agenda } from './agenda.ts';
 import { clusterOfHost, type Size } from './datacenter.ts';
 import { Host, newCluster, newVm, type State, type Vm } from './yardstick-parts.ts';

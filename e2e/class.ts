@@ -1,7 +1,7 @@
 /** The files that a class of eight hands in, for screens and pictures. */
-import { newAttempt, type Attempt } from '../src/domain/learn/attempt.ts';
-import type { Drill } from '../src/domain/learn/drill.ts';
-import { SCORING } from '../src/domain/learn/result.ts';
+import { newAttempt, type Attempt } from '../src/simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../src/simulation/domain/exercise/drill.ts';
+import { SCORING } from '../src/learn/model/result.ts';
 import { judge, solutionAttemptOf } from '../src/learn/drill/judge.ts';
 import { bundledDrill } from '../src/learn/drill/testing/drills.ts';
 import { writeHandIn } from '../src/learn/trainer/hand-in.ts';

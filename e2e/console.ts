@@ -1,6 +1,6 @@
 /** The console as a person handles it: everything by role and label. Reading what it shows is here, expecting is not. */
 import type { BrowserContext, Locator, Page } from '@playwright/test';
-import { timeText } from '../src/domain/text/clock-text.ts';
+import { timeText } from '../src/simulation/domain/text/clock-text.ts';
 import { menuOpened } from './keys.ts';
 
 export type ViewTitle =

@@ -1,6 +1,6 @@
 /** The situations in which Hosts, Virtual Machines and Storage are looked at. */
 import { benchFile } from '../bench/datacenter.ts';
-import { MINUTE, SECOND } from '../src/domain/units.ts';
+import { MINUTE, SECOND } from '../src/simulation/domain/units.ts';
 import type { Lab } from './console.ts';
 import { longNames, powerLoss, sample, sixteenHosts, withOrders } from './datacenters.ts';
 

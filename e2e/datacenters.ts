@@ -1,9 +1,9 @@
 /** Datacenter files that strain the layout. */
 import { readFileSync } from 'node:fs';
-import { newDatacenterFileOf } from '../src/domain/new-datacenter/file.ts';
-import { typicalMix } from '../src/domain/new-datacenter/mix.ts';
-import { withAnswer, INITIAL_ANSWERS } from '../src/domain/new-datacenter/sizing.ts';
-import { withChange, FIRST_VALUES, type FormValues } from '../src/domain/new-datacenter/values.ts';
+import { newDatacenterFileOf } from '../src/simulation/domain/new-datacenter/file.ts';
+import { typicalMix } from '../src/simulation/domain/new-datacenter/mix.ts';
+import { withAnswer, INITIAL_ANSWERS } from '../src/simulation/domain/new-datacenter/sizing.ts';
+import { withChange, FIRST_VALUES, type FormValues } from '../src/simulation/domain/new-datacenter/values.ts';
 
 export const sample = (
   name:

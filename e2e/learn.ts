@@ -1,7 +1,7 @@
 /** Learn as a learner handles it. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { ITEMS } from '../src/app/learn/catalog.ts';
-import { TOPICS } from '../src/domain/learn/topics.ts';
+import { ITEMS } from '../src/learn/pages/catalog.ts';
+import { TOPICS } from '../src/learn/model/topics.ts';
 
 export const learnOf = (page: Page): Locator => page.getByRole('dialog', { name: 'Learn' });
 

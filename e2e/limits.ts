@@ -1,8 +1,8 @@
 /** The limits of a simple screen, and the datacenters in which they must hold. */
 import { expect, type Locator } from '@playwright/test';
 import { readdirSync, readFileSync } from 'node:fs';
-import { answer } from '../src/import/inventory/tasks.ts';
-import { SUGGESTED } from '../src/import/inventory/review.ts';
+import { answer } from '../src/plan/import/inventory/tasks.ts';
+import { SUGGESTED } from '../src/plan/import/inventory/review.ts';
 import { layoutFaults } from './layout.ts';
 import { countIn } from './plan.ts';
 

@@ -1,7 +1,7 @@
 /** Opens the one file, or a file that was shared from it, as a double-click does. */
 import type { BrowserContext, Page } from '@playwright/test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { FILE_NAME } from '../src/one-file/format.ts';
+import { FILE_NAME } from '../src/lib/one-file/format.ts';
 import { Lab } from './console.ts';
 
 export const ONE_FILE = fileURLToPath(new URL(`../dist/${FILE_NAME}`, import.meta.url));

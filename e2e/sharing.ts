@@ -4,8 +4,8 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { strFromU8, unzipSync } from 'fflate';
 import { contentOfPage } from '../src/app/sharing/testing/pages.ts';
-import { readBlob } from '../src/replay/files/file-bytes.ts';
-import { readShared } from '../src/replay/files/shared-file.ts';
+import { readBlob } from '../src/simulation/replay/files/file-bytes.ts';
+import { readShared } from '../src/simulation/replay/files/shared-file.ts';
 import type { Lab } from './console.ts';
 import { openFile, type OpenedFile } from './one-file.ts';
 

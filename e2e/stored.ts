@@ -1,6 +1,6 @@
 /** What the browser has stored of the console, read and changed behind its back. */
 import type { Page } from '@playwright/test';
-import { restoreDatabase, type StoredDatabase } from '../src/worker/testing/stored-database.ts';
+import { restoreDatabase, type StoredDatabase } from '../src/simulation/worker/testing/stored-database.ts';
 
 type Key = string | number;
 /** Without `shelf`, the store is one of the open datacenter. */

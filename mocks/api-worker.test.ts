@@ -4,7 +4,9 @@ import { expect, it } from 'vitest';
 import { startServiceWorker } from './testing/fake-service-worker.ts';
 
 it("given the names that the service worker takes from MSW's script, then the installed version defines each, and the decision lists it", () => {
-  const names = readFileSync('src/service-worker/api.ts', 'utf8').match(/(?<=^declare const )(?!self)\w+/gm)!;
+  const names = readFileSync('src/app/service-worker/api.ts', 'utf8').match(
+    /(?<=^declare const )(?!self)\w+/gm,
+  )!;
   const decision = readFileSync('docs/decisions/0003-the-api-answers-in-the-page-when-it-must.md', 'utf8');
   const { typeOf } = startServiceWorker();
   expect(names.filter((name) => typeOf(name) === 'undefined' || !decision.includes(`\`${name}\``))).toEqual(

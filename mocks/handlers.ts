@@ -3,7 +3,7 @@ import { http, type HttpHandler } from 'msw/http';
 import { getResponse } from 'msw/utils/get-response';
 import type { Operation } from '../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../src/api/contract/operations.ts';
-import { shortened, shown } from '../src/domain/text/shown.ts';
+import { shortened, shown } from '../src/simulation/domain/text/shown.ts';
 import { problem } from './http/problem.ts';
 import type { ApiEnvironment } from './http/resolver.ts';
 import { API_ROOT, failed, respond, toResponse } from './http/respond.ts';

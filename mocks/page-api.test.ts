@@ -1,6 +1,6 @@
 /** A service worker that is gone, replaced, silent or never there: the page answers, nothing is done twice or not at all. */
 import { describe, expect, it } from 'vitest';
-import { settled } from '../src/worker/testing/hand-clock.ts';
+import { settled } from '../src/simulation/worker/testing/hand-clock.ts';
 import { createApi } from './page-api.ts';
 import { openLab } from './testing/api-lab.ts';
 import { createBrowser } from './testing/fake-browser.ts';

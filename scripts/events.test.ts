@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { SIM_EVENTS } from '../src/domain/events.ts';
+import { SIM_EVENTS } from '../src/simulation/domain/events.ts';
 import { caseNames } from './golden-cases.ts';
 
 const root = new URL('../', import.meta.url);

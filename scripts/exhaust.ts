@@ -12,7 +12,7 @@ import {
   type Broken,
   type Counts,
   type SmallWorld,
-} from '../src/engine/testing/exhaust.ts';
+} from '../src/simulation/engine/testing/exhaust.ts';
 import { caseOf } from '../src/testing/random-runs/case-file.ts';
 import { shrinkCase } from '../src/testing/random-runs/shrink.ts';
 import { forEachIn } from '../src/lib/workers/share-out.ts';

@@ -4,7 +4,7 @@ import { exitsIn } from './exits.ts';
 
 it('given the sources of the window, then nothing downloads, copies or prints except through the export module', () => {
   const files = globSync(
-    'src/{app,api/client,components,view-models,features,worker/client,store,ui}/**/*.{ts,tsx}',
+    'src/{app,api/client,console,plan,present,learn,powershell/views,powershell/view-script,simulation/worker/client}/**/*.{ts,tsx}',
   )
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => !/\.test\.|\/testing\//.test(file));
@@ -24,5 +24,5 @@ it.each([
   'print();',
   '<a href={text} download />;',
 ])('given a new export with %s, then it is found', (code) => {
-  expect(exitsIn('src/features/new/export.tsx', code)).toHaveLength(1);
+  expect(exitsIn('src/console/features/new/export.tsx', code)).toHaveLength(1);
 });

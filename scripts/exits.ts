@@ -1,8 +1,8 @@
-/** Finds the places where data can leave the page without going through `exportData` in `src/ui/export`. */
+/** Finds the places where data can leave the page without going through `exportData` in `src/console/ui/export`. */
 import { posix } from 'node:path';
 import { parseSync, Visitor } from 'vite';
 
-const EXPORT_FOLDER = 'src/ui/export/';
+const EXPORT_FOLDER = 'src/console/ui/export/';
 
 /** The files that the rest of the app may import. Its other files send without asking. */
 const OFFERED =
@@ -11,15 +11,15 @@ const OFFERED =
 /** Exports that are not made from a datacenter, with what they contain instead. */
 const WITHOUT_DATACENTER: Partial<Record<string, string>> = {
   'src/app/dialogs/one-file-dialog.tsx': 'the app itself',
-  'src/features/assessment/assessment-view.tsx': 'the sample table',
-  'src/features/import/collector.tsx': 'the collector script',
-  'src/features/learn/topics/progress-tools.ts': 'the ids of the items of Learn, and scores',
+  'src/plan/assessment/views/assessment-view.tsx': 'the sample table',
+  'src/plan/import/views/collector.tsx': 'the collector script',
+  'src/learn/views/topics/progress-tools.ts': 'the ids of the items of Learn, and scores',
 };
 
 /** Files that use one of the names below for something else. */
 const HARMLESS: Partial<Record<string, string[]>> = {
-  'src/one-file/loader/scripts.ts': ['createObjectURL'],
-  'src/ui/input/dragging.ts': ['setData'],
+  'src/app/one-file/loader/scripts.ts': ['createObjectURL'],
+  'src/console/ui/input/dragging.ts': ['setData'],
 };
 
 const MEMBERS = /^(clipboard|createObjectURL|download|execCommand|setData|showSaveFilePicker|sendBeacon)$/;

@@ -1,8 +1,8 @@
 /** The answers that the Overview needs for its figures, at the first instant of a datacenter. */
-import type { KnownAnswer } from '../src/api/client/use-current.ts';
-import type { Scenario } from '../src/domain/scenario.ts';
-import { answer } from '../src/engine/answers/queries.ts';
-import { createEngine } from '../src/engine/engine.ts';
+import type { KnownAnswer } from '../src/console/api-hooks/use-current.ts';
+import type { Scenario } from '../src/simulation/domain/scenario.ts';
+import { answer } from '../src/simulation/engine/answers/queries.ts';
+import { createEngine } from '../src/simulation/engine/engine.ts';
 
 export const answersOf = (scenario: Scenario): KnownAnswer[] => {
   const engine = createEngine(scenario);

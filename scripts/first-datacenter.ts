@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
-import { parseScenarioText } from '../src/scenario/parse.ts';
+import { parseScenarioText } from '../src/simulation/scenario/parse.ts';
 import type * as FirstAnswers from './first-answers.ts';
 
 const ANSWERS = new URL('first-answers.ts', import.meta.url);

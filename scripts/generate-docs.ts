@@ -3,7 +3,7 @@
  * stored. That one may change with another version only, or older datacenters would be taken for new ones.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { WORLD_VERSION } from '../src/engine/kernel/world.ts';
+import { WORLD_VERSION } from '../src/simulation/engine/kernel/world.ts';
 import { publishedDocuments } from './docs/documents.ts';
 import { changes, KEPT, keptShape, namesSince, storedShape } from './compatibility/stored-shape.ts';
 
@@ -24,7 +24,7 @@ const written = { version: WORLD_VERSION, names: namesSince(kept.names), shape }
 const changed = changes(kept.shape, shape);
 if (changed.length > 0 && (kept.version === WORLD_VERSION || process.argv.includes('--check'))) {
   console.error(
-    `${changed.join('\n')}\n\nRaise WORLD_VERSION in src/engine/kernel/world.ts, then run npm run docs:generate.`,
+    `${changed.join('\n')}\n\nRaise WORLD_VERSION in src/simulation/engine/kernel/world.ts, then run npm run docs:generate.`,
   );
   process.exitCode = 1;
 } else if (!process.argv.includes('--check')) {

@@ -1,9 +1,9 @@
 /** The cases under `scenarios/`: a folder each, with its datacenter file and the trace that it must print. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Scenario } from '../src/domain/scenario.ts';
-import { runCase } from '../src/replay/conditions/run-case.ts';
-import { parseScenarioText } from '../src/scenario/parse.ts';
+import type { Scenario } from '../src/simulation/domain/scenario.ts';
+import { runCase } from '../src/simulation/replay/conditions/run-case.ts';
+import { parseScenarioText } from '../src/simulation/scenario/parse.ts';
 
 export const CASES = new URL('../scenarios', import.meta.url).pathname;
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Scenario } from '../src/domain/scenario.ts';
-import { stateHash } from '../src/engine/kernel/hash.ts';
-import { replayPlansOf } from '../src/analysis/what-if/history.ts';
-import { Replay } from '../src/analysis/what-if/replay.ts';
-import { finished } from '../src/analysis/what-if/testing/histories.ts';
-import { createLab } from '../src/worker/testing/lab.ts';
+import type { Scenario } from '../src/simulation/domain/scenario.ts';
+import { stateHash } from '../src/simulation/engine/kernel/hash.ts';
+import { replayPlansOf } from '../src/simulation/what-if/history.ts';
+import { Replay } from '../src/simulation/what-if/replay.ts';
+import { finished } from '../src/simulation/what-if/testing/histories.ts';
+import { createLab } from '../src/simulation/worker/testing/lab.ts';
 import type { CaseFile } from '../src/testing/random-runs/case-file.ts';
 import { EXEMPT } from '../src/testing/random-runs/must-reach.ts';
 import { playCase } from '../src/testing/random-runs/play-case.ts';
@@ -45,7 +45,7 @@ describe('the cases under scenarios/', () => {
     const shown = new Set<unknown>([
       ...played.flatMap(({ told }) => told),
       ...played.flatMap(({ scenario }) => scenario.orders.flatMap((order) => Object.values(order))),
-      // `src/engine/manage/machines/checkpoints.test.ts` and `src/engine/manage/pro/pro.test.ts` expect these.
+      // `src/simulation/engine/manage/machines/checkpoints.test.ts` and `src/simulation/engine/manage/pro/pro.test.ts` expect these.
       'checkpointFailed',
       'tipNotImplemented',
       // Only stored histories have it.

@@ -1,249 +1,8 @@
-/**
- * The only table of who may import whom, and a check of the sources against it. It lists what is allowed, so that a
- * folder without a row is refused, too.
- */
+/** Checks the imports of the sources against `layer-table.ts`, and the engine for inexact arithmetic. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { dirname, join, posix, relative, sep } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { parseSync, Visitor } from 'vite';
-
-type Layer = { folders: readonly string[]; packages: readonly string[] };
-
-const components = ['react', 'react-dom', '@base-ui/react', 'recharts'];
-const views = [...components, '@tanstack/react-query', 'zustand', 'zod'];
-
-/** What a folder may import besides itself and `lib`. */
-const layers: Record<string, Layer> = {
-  lib: { folders: [], packages: [] },
-  'lib/workers': { folders: [], packages: [] },
-  'lib/parsing': { folders: ['domain'], packages: ['@exodus/bytes', 'jsonc-parser'] },
-  domain: { folders: [], packages: [] },
-  protocol: { folders: ['domain'], packages: [] },
-  engine: { folders: ['domain', 'protocol'], packages: [] },
-  scenario: { folders: ['lib/parsing', 'domain'], packages: ['zod', 'jsonc-parser'] },
-  'replay/play': { folders: ['engine', 'protocol', 'domain'], packages: [] },
-  'replay/conditions': { folders: ['replay/play', 'engine', 'scenario', 'domain'], packages: [] },
-  'learn/story': {
-    folders: [
-      'lib/workers',
-      'analysis/cost',
-      'analysis/risks',
-      'replay/files',
-      'replay/conditions',
-      'replay/play',
-      'engine',
-      'scenario',
-      'protocol',
-      'domain',
-    ],
-    packages: ['zod'],
-  },
-  'learn/drill': {
-    folders: ['replay/conditions', 'replay/play', 'engine', 'scenario', 'protocol', 'domain'],
-    packages: ['zod'],
-  },
-  'learn/lesson': {
-    folders: [
-      'learn/story',
-      'learn/drill',
-      'replay/conditions',
-      'replay/play',
-      'engine',
-      'scenario',
-      'protocol',
-      'domain',
-    ],
-    packages: [],
-  },
-  'learn/practice': { folders: ['learn/lesson', 'engine', 'scenario', 'domain'], packages: [] },
-  'learn/trainer': {
-    folders: [
-      'lib/workers',
-      'learn/drill',
-      'one-file',
-      'replay/files',
-      'replay/timeline',
-      'replay/conditions',
-      'replay/play',
-      'engine',
-      'scenario',
-      'protocol',
-      'domain',
-    ],
-    packages: ['zod'],
-  },
-  'one-file': { folders: [], packages: [] },
-  'one-file/loader': { folders: ['one-file', 'one-file/scorm', 'manual', 'ui', 'domain'], packages: [] },
-  'one-file/scorm': { folders: ['domain'], packages: ['fflate'] },
-  'import/tables': { folders: ['lib/parsing'], packages: ['papaparse', '@zip.js/zip.js', 'fflate', 'saxen'] },
-  'import/assessment': {
-    folders: ['lib/workers', 'analysis/cost', 'replay/files', 'scenario', 'import/tables', 'domain'],
-    packages: ['idb'],
-  },
-  'import/inventory': {
-    folders: ['lib/workers', 'replay/files', 'scenario', 'import/tables', 'engine', 'protocol', 'domain'],
-    packages: ['zod'],
-  },
-  'analysis/risks': {
-    folders: [
-      'lib/workers',
-      'analysis/what-if',
-      'analysis/years',
-      'replay/play',
-      'scenario',
-      'engine',
-      'protocol',
-      'domain',
-    ],
-    packages: [],
-  },
-  powershell: { folders: ['api/client', 'api', 'domain'], packages: ['chevrotain', 're2js', 'papaparse'] },
-  'analysis/years': { folders: ['lib/workers', 'replay/play', 'engine', 'domain'], packages: [] },
-  'analysis/cost': {
-    folders: [
-      'lib/workers',
-      'analysis/risks',
-      'analysis/what-if',
-      'analysis/years',
-      'import/inventory',
-      'scenario',
-      'engine',
-      'domain',
-    ],
-    packages: [],
-  },
-  'replay/timeline': { folders: ['replay/play', 'engine', 'protocol', 'domain'], packages: [] },
-  'replay/files': {
-    folders: ['lib/workers', 'replay/timeline', 'scenario', 'engine', 'protocol', 'domain'],
-    packages: ['idb'],
-  },
-  'analysis/what-if': {
-    folders: ['lib/workers', 'replay/play', 'scenario', 'engine', 'protocol', 'domain'],
-    packages: [],
-  },
-  cli: {
-    folders: [
-      'lib/parsing',
-      'lib/workers',
-      'learn/story',
-      'learn/drill',
-      'replay/conditions',
-      'analysis/years',
-      'import/inventory',
-      'analysis/risks',
-      'analysis/cost',
-      'analysis/what-if',
-      'powershell',
-      'api/client',
-      'mocks',
-      'worker/client',
-      'replay/play',
-      'replay/files',
-      'replay/timeline',
-      'engine',
-      'scenario',
-      'protocol',
-      'domain',
-    ],
-    packages: ['node:', 'comlink'],
-  },
-  worker: {
-    folders: [
-      'learn/drill',
-      'replay/files',
-      'replay/timeline',
-      'analysis/years',
-      'replay/play',
-      'engine',
-      'protocol',
-      'domain',
-    ],
-    packages: [],
-  },
-  'worker/client': { folders: ['protocol', 'domain'], packages: [] },
-  'service-worker': { folders: ['protocol'], packages: ['workbox-precaching', 'workbox-strategies'] },
-  api: { folders: ['domain'], packages: ['zod'] },
-  mocks: {
-    folders: ['lib/parsing', 'worker/client', 'api', 'protocol', 'domain'],
-    packages: ['msw', 'zod', 'node:'],
-  },
-  'api/client': { folders: ['api', 'store', 'domain'], packages: ['react', '@tanstack/react-query', 'zod'] },
-  store: { folders: ['protocol', 'domain'], packages: ['react', 'zustand'] },
-  ui: { folders: [], packages: [...components, 'papaparse', 'zustand'] },
-  manual: { folders: ['ui'], packages: [] },
-  'view-models': { folders: ['store', 'ui', 'domain'], packages: ['react'] },
-  components: { folders: ['view-models', 'store', 'ui', 'domain'], packages: ['react'] },
-  features: {
-    folders: [
-      'lib/parsing',
-      'components',
-      'view-models',
-      'store',
-      'api/client',
-      'ui',
-      'domain',
-      'import/tables',
-      'import/assessment',
-      'import/inventory',
-      'powershell',
-    ],
-    packages: views,
-  },
-  app: {
-    folders: [
-      'lib/workers',
-      'domain',
-      'protocol',
-      'scenario',
-      'learn/story',
-      'learn/drill',
-      'replay/files',
-      'learn/trainer',
-      'analysis/years',
-      'import/assessment',
-      'import/inventory',
-      'analysis/risks',
-      'analysis/cost',
-      'powershell',
-      'analysis/what-if',
-      'learn/lesson',
-      'learn/practice',
-      'one-file',
-      'one-file/scorm',
-      'worker',
-      'worker/client',
-      'api',
-      'mocks',
-      'api/client',
-      'store',
-      'ui',
-      'features',
-    ],
-    // What the build makes of a file is the app's to load.
-    packages: [...views, 'idb', 'comlink', 'virtual:'],
-  },
-};
-
-/** The levels of the engine, lowest first. Each may import only from those before it. */
-const levels = [
-  'kernel',
-  'records',
-  'hardware',
-  'cluster',
-  'hyperv',
-  'guests',
-  'vmm',
-  'build',
-  'faults',
-  'load',
-  'checks',
-  'manage',
-  'business',
-  'wiring',
-  'answers',
-];
-
-/** These folders share the highest level with the files directly in `src/engine`. */
-const topFolders = ['invariants', 'stored'];
+import { FOLDERS, LAYERS, LEVELS, TOP_FOLDERS } from './layer-table.ts';
 
 /** Functions whose last bit may differ between browsers, and one whose every bit does. */
 const inexact = /^(random|exp|expm1|log|log1p|log2|log10|pow|a?(sin|cos|tan)h?|atan2|hypot|cbrt)$/;
@@ -317,58 +76,68 @@ function readFile(file: string, code: string): Violation[] {
 /** Why a file may not import this, or undefined. */
 function refuse(file: string, wanted: string): string | undefined {
   const from = layerOf(file);
-  const layer = layers[from];
-  if (!layer) return `stands in ${from}/, which has no place in the table`;
-  if (!wanted.startsWith('.')) {
-    const known = layer.packages.some((name) =>
-      name.endsWith(':') ? wanted.startsWith(name) : wanted === name || wanted.startsWith(`${name}/`),
-    );
-    return known ? undefined : `${from} may not import the package ${wanted}`;
-  }
+  if (from === undefined) return `stands in ${posix.dirname(file)}/, which has no place in the table`;
+  if (!wanted.startsWith('.')) return refusePackage(from, wanted);
   if (!/\.(tsx?|mjs|css|json|svg)(\?\w+)?$/.test(wanted)) return `imports ${wanted} without its extension`;
   const target = posix.join(posix.dirname(file), wanted);
   if (isForTests(target)) return `imports ${wanted}, which is for tests`;
-  const to = layerOf(target);
-  if (to === 'lib') return undefined;
-  if (to !== from) return layer.folders.includes(to) ? undefined : `${from} may not import ${to}`;
-  if (from === 'engine') return refuseLevel(file, target);
-  if (from === 'features') return refuseFeature(file, target);
+  return refuseFolder(file, target) ?? refuseLayer(from, target) ?? refuseNeighbor(file, target);
+}
+
+function refusePackage(layer: string, wanted: string): string | undefined {
+  const known = LAYERS[layer].packages?.some((name) =>
+    name.endsWith(':') ? wanted.startsWith(name) : wanted === name || wanted.startsWith(`${name}/`),
+  );
+  return known ? undefined : `${layer} may not import the package ${wanted}`;
+}
+
+function refuseFolder(file: string, target: string): string | undefined {
+  const [from, to] = [folderOf(file), folderOf(target)];
+  return from === to || FOLDERS[from].includes(to) ? undefined : `the folder ${from} may not import ${to}`;
+}
+
+function refuseLayer(from: string, target: string): string | undefined {
+  const to = layerOf(target) ?? posix.dirname(target);
+  return [from, 'lib', ...LAYERS[from].imports].includes(to) ? undefined : `${from} may not import ${to}`;
+}
+
+/** Refuses an import of a higher level of the engine, and of another feature of the console. */
+function refuseNeighbor(file: string, target: string): string | undefined {
+  const areIn = (folder: string) => file.startsWith(folder) && target.startsWith(folder);
+  const [from, to] = [partOf(file), partOf(target)];
+  if (areIn('src/console/features/') && from !== to)
+    return `the feature ${from} may not import the feature ${to}`;
+  if (areIn('src/simulation/engine/') && levelOf(file) !== -1 && levelOf(target) > levelOf(file))
+    return `${from} may not import ${to}, a level above it`;
   return undefined;
 }
 
 /** Returns -1 for a file in a folder that no list names. */
 function levelOf(file: string): number {
   const part = partOf(file);
-  const isOnTop = file === `src/engine/${part}` || topFolders.includes(part);
-  return isOnTop ? levels.length : levels.indexOf(part);
+  const isOnTop = file === `src/simulation/engine/${part}` || TOP_FOLDERS.includes(part);
+  return isOnTop ? LEVELS.length : LEVELS.indexOf(part);
 }
 
-function refuseLevel(file: string, target: string): string | undefined {
-  const own = levelOf(file);
-  return own !== -1 && levelOf(target) > own
-    ? `${partOf(file)} may not import ${partOf(target)}, a level above it`
-    : undefined;
+/** The path of a file as the tables write it. Files directly in `src` belong to `app`. */
+function pathOf(file: string): string {
+  return file.replace(/^src\/(?=[^/]+$)/, 'app/').replace(/^src\//, '');
 }
 
-function refuseFeature(file: string, target: string): string | undefined {
-  if (partOf(file) === partOf(target)) return undefined;
-  return `the feature ${partOf(file)} may not import the feature ${partOf(target)}`;
+function folderOf(file: string): string {
+  return pathOf(file).split('/')[0];
 }
 
-/**
- * Returns the row of the table that a file belongs to: its folder in `src`, or a subfolder that has its own row, such as
- * `learn/story` or `api/client`. Files directly in `src` belong to `app`.
- */
-function layerOf(file: string): string {
-  const [top, folder, ...rest] = file.split('/');
-  if (top === 'mocks') return 'mocks';
-  if (top !== 'src') return dirname(file);
-  if (rest.length === 0) return 'app';
-  const subfolder = `${folder}/${rest[0]}`;
-  const isSubfolderLayer = subfolder in layers || !(folder in layers);
-  return rest.length > 1 && isSubfolderLayer ? subfolder : folder;
+const PATHS = Object.entries(LAYERS)
+  .flatMap(([layer, { paths }]) => paths.map((path) => ({ layer, names: path.split('/') })))
+  .toSorted((a, b) => b.names.length - a.names.length);
+
+function layerOf(file: string): string | undefined {
+  const own = pathOf(file).split('/');
+  return PATHS.find(({ names }) => names.every((name, i) => name === '*' || name === own[i]))?.layer;
 }
 
+/** The level of a file of the engine, or the feature of a file of the console. */
 function partOf(file: string): string {
-  return file.split('/')[2];
+  return file.split('/')[3];
 }

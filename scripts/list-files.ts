@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import type { Plugin } from 'vite';
-import type { FileList } from '../src/protocol/offline-copy.ts';
+import type { FileList } from '../src/simulation/protocol/offline-copy.ts';
 
 const LIST = 'files.json';
 

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
 const collector = pathOf('../public/Get-FailoverLabInventory.ps1');
-const folder = pathOf('../src/import/inventory/forms/testing/recorded');
+const folder = pathOf('../src/plan/import/inventory/forms/testing/recorded');
 
 mkdirSync(folder, { recursive: true });
 const { status, error } = spawnSync(

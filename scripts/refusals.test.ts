@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { REFUSALS } from '../src/domain/refusals.ts';
+import { REFUSALS } from '../src/simulation/domain/refusals.ts';
 
 const root = new URL('..', import.meta.url).pathname;
 

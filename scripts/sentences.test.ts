@@ -4,62 +4,69 @@ import { proseSearchesIn } from './sentences.ts';
 
 /** The searches that remain in each file, and why. Remove an entry with its search. */
 const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
-  'app/datacenters/version-name.ts': ['the name is typed by the user', String.raw`/ on 20\d\d( R2)?$/`],
+  'console/datacenters/version-name.ts': ['the name is typed by the user', String.raw`/ on 20\d\d( R2)?$/`],
   'app/dialogs/help-dialog.tsx': [
     'typography: keys are set apart from the words between them',
     '/(, | … | or the | or )/',
   ],
-  'app/learn/catalog.ts': [
+  'learn/pages/catalog.ts': [
     '`takes` is free text in the formats of drills and stories',
     String.raw`/^(\d+) (minute|second)/`,
   ],
-  'api/client/form-fields.ts': ['the notation of descriptions in the contract', '/^Id of /', "'; null: '"],
-  'api/client/action-forms.ts': ['the notation of summaries in the contract', "': '"],
-  'domain/clusters/resource-names.ts': ['a type of resource', "'Virtual Machine'"],
-  'domain/learn/drill.ts': [
+  'console/api-hooks/form-fields.ts': [
+    'the notation of descriptions in the contract',
+    '/^Id of /',
+    "'; null: '",
+  ],
+  'console/api-hooks/action-forms.ts': ['the notation of summaries in the contract', "': '"],
+  'simulation/domain/clusters/resource-names.ts': ['a type of resource', "'Virtual Machine'"],
+  'simulation/domain/exercise/drill.ts': [
     'saved results have no other mark of a night',
     String.raw`/^On call, night (\d{1,10})$/`,
   ],
-  'domain/import/real-names.ts': [
+  'simulation/domain/import/real-names.ts': [
     'older files have no other mark of an assessment',
     String.raw`/^[\d,]+\sconverted\sservers? on [\d,]+ hosts/`,
   ],
-  'domain/refusals/refusal-info.ts': ['a placeholder of a template', "'is {state}'"],
-  'domain/storage/array-capacity.ts': [
+  'simulation/domain/refusals/refusal-info.ts': ['a placeholder of a template', "'is {state}'"],
+  'simulation/domain/storage/array-capacity.ts': [
     'the model of an array is the only mark of how many work as one',
     String.raw`/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash)/`,
   ],
-  'engine/manage/refusal-clause.ts': ['a template, before it is filled', "'. '"],
-  'engine/manage/validation/draft.ts': ['a capital letter, unless a name comes first', '/^the new cluster/'],
-  'engine/manage/validation/imported.ts': ['a stored mark with its id', '`${mark} ${id}`'],
-  'view-models/picture/moves.ts': ['stored events have the words in their data', '/^ from /'],
-  'components/service-state.tsx': ['a capital letter, unless a name comes first', '/^(the|no) /'],
-  'features/learn/lesson/task.tsx': ['the text is that of a lesson file', "' (Ctrl+K)'"],
-  'features/overview/announced-headline.tsx': [
+  'simulation/engine/manage/refusal-clause.ts': ['a template, before it is filled', "'. '"],
+  'simulation/engine/manage/validation/draft.ts': [
+    'a capital letter, unless a name comes first',
+    '/^the new cluster/',
+  ],
+  'simulation/engine/manage/validation/imported.ts': ['a stored mark with its id', '`${mark} ${id}`'],
+  'console/view-models/picture/moves.ts': ['stored events have the words in their data', '/^ from /'],
+  'console/components/service-state.tsx': ['a capital letter, unless a name comes first', '/^(the|no) /'],
+  'learn/views/lesson/task.tsx': ['the text is that of a lesson file', "' (Ctrl+K)'"],
+  'console/features/overview/announced-headline.tsx': [
     'only decides whether a sentence is spoken again',
     String.raw`/(?:[\d.,]+ (?:ms|s|min|h|d|%)(?![a-z]) ?)+/g`,
   ],
-  'features/overview/samples/next-press.ts': [
+  'console/features/overview/samples/next-press.ts': [
     'a stored datacenter has no other mark of its sample',
     String.raw`/( on 20\d\d( R2)?| \((changed|\d+)\))+$/`,
   ],
-  'features/view-script/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],
-  'domain/text/powershell.ts': [
+  'powershell/view-script/in-cluster.ts': ['the syntax of cmd.exe', "'rem '"],
+  'simulation/domain/text/powershell.ts': [
     'the syntax of PowerShell',
     String.raw`/^\$\w+ = (Read-Host '|Get-Credential$)/`,
   ],
-  'features/view-script/script-text.ts': ['the syntax of PowerShell', "'$VMMServer ='"],
-  'features/present/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
-  'features/present/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],
-  'import/inventory/convert/machines.ts': [
+  'powershell/view-script/script-text.ts': ['the syntax of PowerShell', "'$VMMServer ='"],
+  'present/views/picture/servers.ts': ['cut to one word where room is short', '/(?<!^No) .*/'],
+  'present/views/stage.tsx': ['typography: lines break between sentences', String.raw`/(?<=^[^.]*\.) /`],
+  'plan/import/inventory/convert/machines.ts': [
     'names in an export',
     '/^(Z-VRAH?-|Guest Introspection|Trend Micro Deep Security|NTNX-.*-CVM$|stCtlVM-|OmniStackVC-)/i',
   ],
-  'service-worker/files.ts': ['the page of another program has no other mark', "'Failover Lab'"],
+  'app/service-worker/files.ts': ['the page of another program has no other mark', "'Failover Lab'"],
   'cli/terminal.ts': ['a command line', "'npm run lab --'", "'usage: npm run lab --'"],
-  'one-file/loader/storage.ts': ['a stored key', String.raw`/^(ui\.|failover-lab consent )/`],
-  'protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
-  'replay/files/neutral/names.ts': [
+  'app/one-file/loader/storage.ts': ['a stored key', String.raw`/^(ui\.|failover-lab consent )/`],
+  'simulation/protocol/gesture.ts': ['a stored key', String.raw`/ in (\S+)$/`],
+  'simulation/replay/files/neutral/names.ts': [
     'neutral names',
     '/^(Disk |Volume |Configuration |Name: |LUN[ -]|Replication Broker |Cluster Group of |Available Storage of )(.+)()$/',
     String.raw`/^()(.+)( Witness(?:-\d{1,2})?|_disk_\d+| - Test)$/`,
@@ -69,28 +76,31 @@ const EXCEPTIONS: Record<string, [why: string, ...searches: string[]]> = {
     String.raw`/\{(host|job) of ([^}]+)\}/g`,
     String.raw`/<new \w+>/g`,
   ],
-  'learn/story/figures.ts': ['the figures of a story file', "' of '"],
-  'learn/story/planned-figures.ts': ['the labels of a story file', '/^Cluster /', '/^(One|This) /'],
-  'replay/timeline/shape-check.ts': ['the syntax of a type', '/^readonly /'],
-  'scenario/checks/check-actions.ts': ['names in a file', '/^Configuration /', '/^Disk /'],
-  'scenario/checks/default-luns.ts': [
+  'present/story/figures.ts': ['the figures of a story file', "' of '"],
+  'present/story/planned-figures.ts': ['the labels of a story file', '/^Cluster /', '/^(One|This) /'],
+  'simulation/replay/timeline/shape-check.ts': ['the syntax of a type', '/^readonly /'],
+  'simulation/scenario/checks/check-actions.ts': ['names in a file', '/^Configuration /', '/^Disk /'],
+  'simulation/scenario/checks/default-luns.ts': [
     'names in a file',
     '/^LUN ./',
     '/^LUN ./',
     String.raw`/. Witness(-\d+)?$/`,
   ],
-  'scenario/schema/fields.ts': [
+  'simulation/scenario/schema/fields.ts': [
     'a value in a file',
     '/^(IDE [01]:[01]|SCSI [0-3]:([0-9]|[1-5][0-9]|6[0-3]))$/',
   ],
-  'scenario/file-kind.ts': ['the content of a file', '/^<(!doctype html|html|head|body)/i'],
-  'scenario/move-to-version.ts': ['the problems of a file have no kind', '` runs ${OS_NAMES[os]}`'],
+  'simulation/scenario/file-kind.ts': ['the content of a file', '/^<(!doctype html|html|head|body)/i'],
+  'simulation/scenario/move-to-version.ts': [
+    'the problems of a file have no kind',
+    '` runs ${OS_NAMES[os]}`',
+  ],
   'powershell/programs/event-writers.ts': ['stored events list their members in words', '/, | and /'],
 };
 
 /** These read what users type and what other programs write. */
 const READERS =
-  /^(import\/(tables|inventory\/(forms|convert\/guests))|domain\/(assessment|hosts\/processors)|powershell\/(language|programs\/(diskpart|host-programs)))/;
+  /^(plan\/import\/(tables|inventory\/(forms|convert\/guests))|plan\/assessment\/model|simulation\/domain\/hosts\/processors|powershell\/(language|programs\/(diskpart|host-programs)))/;
 
 it('given the sources, then only the listed places search a text for words', () => {
   const files = globSync('**/*.{ts,tsx}', { cwd: 'src' })

@@ -1,4 +1,4 @@
-/** Builds `src/service-worker` into `api-worker.js`, the address under which browsers have it registered. */
+/** Builds `src/app/service-worker` into `api-worker.js`, the address under which browsers have it registered. */
 import { build, type Plugin, type Rolldown } from 'vite';
 import { addLicenses } from './licenses.ts';
 
@@ -15,7 +15,7 @@ export const buildServiceWorker = async (root: string): Promise<Rolldown.OutputC
     build: {
       write: false,
       target: 'es2022',
-      rolldownOptions: { input: `${root}/src/service-worker/main.ts`, output: { format: 'iife' } },
+      rolldownOptions: { input: `${root}/src/app/service-worker/main.ts`, output: { format: 'iife' } },
     },
   });
   return (built as Rolldown.RolldownOutput).output[0];

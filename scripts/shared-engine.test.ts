@@ -13,14 +13,14 @@ import { build } from 'vite';
 import { expect, it, onTestFinished } from 'vitest';
 import { RUN_IN_THE_PAGE, sharedEngine } from './shared-engine.ts';
 
-const USES_ENGINE = "import { rules } from '../../engine/rules.ts';";
+const USES_ENGINE = "import { rules } from '../../simulation/engine/rules.ts';";
 
 const SOURCES = {
   'index.html': '<script type="module" src="./page.ts"></script>',
   'src/app/workers/engine.worker.ts': "import { serve } from './roles.ts'; serve();",
   'src/app/workers/roles.ts': `${USES_ENGINE} export const serve = () => import('./later.ts').then(() => rules.pop());`,
   'src/app/workers/later.ts': `${USES_ENGINE} import { sign } from 'small'; postMessage([rules, sign]);`,
-  'src/engine/rules.ts': "export const rules = ['text of the engine'];",
+  'src/simulation/engine/rules.ts': "export const rules = ['text of the engine'];",
   'node_modules/small/package.json': '{ "name": "small", "version": "1.2.3", "license": "MIT" }',
   'node_modules/small/index.js': 'export const sign = Date.now();',
   'node_modules/small/LICENSE': 'Terms of small',
@@ -51,7 +51,7 @@ const buildPageWith = async (imported: string): Promise<string> => {
 };
 
 it('given a page that plays stories, then it imports the one engine, no chunk imports the worker, and its licenses are listed', async () => {
-  const dist = await buildPageWith('src/learn/story/seekable-run.ts');
+  const dist = await buildPageWith('src/present/story/seekable-run.ts');
   const files = readdirSync(join(dist, 'assets'));
   const nameOf = (file: string) => file.replace(/-[\w-]{8}\.js$/, '');
   const withText = (text: string) =>
@@ -66,7 +66,7 @@ it('given a page that plays stories, then it imports the one engine, no chunk im
 });
 
 it('given a page that imports the engine in another way, then the build fails', async () => {
-  await expect(buildPageWith('src/engine/rules.ts')).rejects.toThrow(
+  await expect(buildPageWith('src/simulation/engine/rules.ts')).rejects.toThrow(
     'page.ts brings the engine into the page',
   );
 });

@@ -11,7 +11,7 @@ import { addLicenses } from './licenses.ts';
 const WORKER = 'engine.worker.ts';
 
 export const RUN_IN_THE_PAGE = [
-  'src/learn/story/seekable-run.ts',
+  'src/present/story/seekable-run.ts',
   'src/learn/lesson/progress.ts',
   'src/learn/practice/draw-case.ts',
 ];
@@ -73,7 +73,7 @@ export function sharedEngine(root: string): Plugin {
     moduleParsed({ id, importedIds, dynamicallyImportedIds }) {
       if (
         [...importedIds, ...dynamicallyImportedIds].some((imported) =>
-          imported.startsWith(normalizePath(resolve(root, 'src/engine'))),
+          imported.startsWith(normalizePath(resolve(root, 'src/simulation/engine'))),
         )
       )
         this.error(`${id} brings the engine into the page. Ask the pool, or see scripts/shared-engine.ts.`);

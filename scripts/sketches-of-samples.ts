@@ -1,11 +1,11 @@
 /** The sketch of each sample, by its file. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createEngine } from '../src/engine/engine.ts';
-import { sketchOf, type SketchData } from '../src/features/map/sketch-of.ts';
-import { LIVE } from '../src/protocol/frames.ts';
-import { fullContent } from '../src/replay/play/frames.ts';
-import { parseScenarioText } from '../src/scenario/parse.ts';
-import { applyFrame, createDatacenterStore } from '../src/store/datacenter-store.ts';
+import { createEngine } from '../src/simulation/engine/engine.ts';
+import { sketchOf, type SketchData } from '../src/console/features/map/sketch-of.ts';
+import { LIVE } from '../src/simulation/protocol/frames.ts';
+import { fullContent } from '../src/simulation/replay/play/frames.ts';
+import { parseScenarioText } from '../src/simulation/scenario/parse.ts';
+import { applyFrame, createDatacenterStore } from '../src/console/store/datacenter-store.ts';
 
 const FOLDER = new URL('../public/datacenters/', import.meta.url);
 

@@ -6,8 +6,8 @@
  */
 import { parseArgs } from 'node:util';
 import { availableParallelism } from 'node:os';
-import { PHASES } from '../src/engine/testing/phases.ts';
-import { sorted, type Column } from '../src/engine/testing/tally.ts';
+import { PHASES } from '../src/simulation/engine/testing/phases.ts';
+import { sorted, type Column } from '../src/simulation/engine/testing/tally.ts';
 import { notReached } from '../src/testing/random-runs/must-reach.ts';
 import {
   addResult,

@@ -4,7 +4,7 @@ import {
   comparisonExperiment,
   incidentExperiments,
   type Experiment,
-} from '../src/analysis/what-if/testing/experiments.ts';
+} from '../src/simulation/what-if/testing/experiments.ts';
 
 const { values } = parseArgs({
   options: {

@@ -3,14 +3,14 @@
  * thread and with a check of what must always hold at every settled instant.
  */
 import { parseArgs } from 'node:util';
-import { createEngine } from '../src/engine/engine.ts';
-import { checkInvariants } from '../src/engine/invariants.ts';
-import type { World } from '../src/engine/kernel/world.ts';
-import { storedForm } from '../src/engine/stored/form.ts';
+import { createEngine } from '../src/simulation/engine/engine.ts';
+import { checkInvariants } from '../src/simulation/engine/invariants.ts';
+import type { World } from '../src/simulation/engine/kernel/world.ts';
+import { storedForm } from '../src/simulation/engine/stored/form.ts';
 import { forecastLines } from '../src/cli/run-years.ts';
-import { createYearTasks } from '../src/analysis/years/tasks.ts';
+import { createYearTasks } from '../src/plan/years/worker/tasks.ts';
 import { poolInThisThread } from '../src/testing/pool.ts';
-import { playYears } from '../src/analysis/years/client.ts';
+import { playYears } from '../src/plan/years/worker/client.ts';
 import { PRODUCT_DATACENTERS } from '../src/testing/datacenters/product-datacenters.ts';
 
 const { values } = parseArgs({

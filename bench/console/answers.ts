@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { Lab } from '../../e2e/console.ts';
-import { SECOND } from '../../src/domain/units.ts';
+import { SECOND } from '../../src/simulation/domain/units.ts';
 import { withPage } from '../chromium.ts';
 import { infoRow, type Row } from '../row.ts';
 import { openLarge, put, startRisks, withWarmServer, type Measure } from './page.ts';

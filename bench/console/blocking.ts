@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 import { powerLoss, sample, withOrders } from '../../e2e/datacenters.ts';
-import { SECOND } from '../../src/domain/units.ts';
+import { SECOND } from '../../src/simulation/domain/units.ts';
 import { withPage, withServer } from '../chromium.ts';
 import { infoRow, type Row } from '../row.ts';
 import { put, settled, type Measure } from './page.ts';

@@ -1,7 +1,7 @@
 /** What the console costs its main thread, in processor time. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { powerLoss, sample, withOrders } from '../../e2e/datacenters.ts';
-import { SECOND } from '../../src/domain/units.ts';
+import { SECOND } from '../../src/simulation/domain/units.ts';
 import { withServer } from '../chromium.ts';
 import { firstPictureRows } from '../first-picture.ts';
 import { infoRow, type Row } from '../row.ts';

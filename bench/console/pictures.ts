@@ -6,11 +6,11 @@ import { cpSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { VmId } from '../../src/domain/ids.ts';
-import type { Engine } from '../../src/engine/engine.ts';
-import type { FromWorker } from '../../src/protocol/messages.ts';
-import type * as Testing from '../../src/worker/testing/lab.ts';
-import type * as Parts from '../../src/worker/testing/parts.ts';
+import type { VmId } from '../../src/simulation/domain/ids.ts';
+import type { Engine } from '../../src/simulation/engine/engine.ts';
+import type { FromWorker } from '../../src/simulation/protocol/messages.ts';
+import type * as Testing from '../../src/simulation/worker/testing/lab.ts';
+import type * as Parts from '../../src/simulation/worker/testing/parts.ts';
 import { churnOf } from '../churn.ts';
 import type * as Datacenter from '../datacenter.ts';
 import { LARGEST } from '../engine-rows.ts';
@@ -29,8 +29,8 @@ type Recording = { opening: FromWorker[]; tenths: FromWorker[][] };
 /** Plays the churn to the worker of a checkout, because frames are not the same in all versions. */
 const record = async (root: string): Promise<Recording> => {
   const load = <T>(file: string) => import(pathToFileURL(join(root, file)).href) as Promise<T>;
-  const { createLab } = await load<typeof Testing>('src/worker/testing/lab.ts');
-  const { parts } = await load<typeof Parts>('src/worker/testing/parts.ts');
+  const { createLab } = await load<typeof Testing>('src/simulation/worker/testing/lab.ts');
+  const { parts } = await load<typeof Parts>('src/simulation/worker/testing/parts.ts');
   const { benchScenario } = await load<typeof Datacenter>('bench/datacenter.ts');
   let engine!: Engine;
   const { clock, window } = await createLab({

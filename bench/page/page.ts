@@ -1,5 +1,5 @@
 /** Hands one measurement to a worker, or does it here; the benchmark calls it from outside. */
-import type { SimMs } from '../../src/domain/units.ts';
+import type { SimMs } from '../../src/simulation/domain/units.ts';
 import type { Size } from '../datacenter.ts';
 import { measureMemory, type Memory } from '../heap.ts';
 import type { Parts, Played } from '../played.ts';

@@ -1,10 +1,10 @@
 /** Writes the animations of the README. In `docs/failover.gif`, a node of the reference datacenter loses power, its virtual machines fail over, and their users work again. A quick migration follows. */
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import type { SimEventName } from '../../src/domain/events.ts';
-import type { Film } from '../../src/domain/film/film.ts';
-import { legAt, paceOf, type PaceLeg } from '../../src/domain/film/pace.ts';
-import { createSeekableRun } from '../../src/learn/story/seekable-run.ts';
+import type { SimEventName } from '../../src/simulation/domain/events.ts';
+import type { Film } from '../../src/simulation/domain/film/film.ts';
+import { legAt, paceOf, type PaceLeg } from '../../src/simulation/domain/film/pace.ts';
+import { createSeekableRun } from '../../src/present/story/seekable-run.ts';
 import { scenarioIn } from '../../src/testing/random-runs/case-file.ts';
 import { connectInRun, typeOrders } from '../connect.ts';
 import { Lab } from '../console.ts';

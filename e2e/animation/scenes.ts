@@ -1,6 +1,6 @@
 /** The way to each picture of the manual, in the order of its index. Most show the example of their page. */
 import { expect } from '@playwright/test';
-import { HOUR, MINUTE, SECOND } from '../../src/domain/units.ts';
+import { HOUR, MINUTE, SECOND } from '../../src/simulation/domain/units.ts';
 import { classFiles } from '../class.ts';
 import { compareIn } from '../compare.ts';
 import { connectInRun, typeOrders } from '../connect.ts';

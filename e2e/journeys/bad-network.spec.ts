@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test as base, type Page } from '@playwright/test';
-import { keyedRandom } from '../../src/engine/kernel/random.ts';
-import type { FileList } from '../../src/protocol/offline-copy.ts';
+import { keyedRandom } from '../../src/simulation/engine/kernel/random.ts';
+import type { FileList } from '../../src/simulation/protocol/offline-copy.ts';
 import { FAULTS, startProxy, writeNextBuild } from '../bad-network.ts';
 import { Lab, type ViewTitle } from '../console.ts';
 import { exceedQuota } from '../stored.ts';

@@ -1,12 +1,12 @@
 /** The same scenario, seed and orders: the same state in the browser's worker and in Node. */
 import { expect, test } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { createEngine } from '../../src/engine/engine.ts';
-import { stateHash } from '../../src/engine/kernel/hash.ts';
-import type { JournalEntry } from '../../src/protocol/commands.ts';
-import { parseScenarioText } from '../../src/scenario/parse.ts';
-import { randomRun } from '../../src/engine/testing/random-run.ts';
-import { randomScenario } from '../../src/engine/testing/random-scenario.ts';
+import { createEngine } from '../../src/simulation/engine/engine.ts';
+import { stateHash } from '../../src/simulation/engine/kernel/hash.ts';
+import type { JournalEntry } from '../../src/simulation/protocol/commands.ts';
+import { parseScenarioText } from '../../src/simulation/scenario/parse.ts';
+import { randomRun } from '../../src/simulation/engine/testing/random-run.ts';
+import { randomScenario } from '../../src/simulation/engine/testing/random-scenario.ts';
 import { fileOf, named } from '../../src/testing/random-runs/case-file.ts';
 import { sampleSize } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';

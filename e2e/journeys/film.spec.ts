@@ -1,6 +1,6 @@
 /** Who starts a film, what holds it, and what ends it. The clock is paused, so the film waits while the test looks. */
 import { expect, test } from '@playwright/test';
-import type { Film } from '../../src/domain/film/film.ts';
+import type { Film } from '../../src/simulation/domain/film/film.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 

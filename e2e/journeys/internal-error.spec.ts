@@ -4,7 +4,7 @@ import type { Server } from 'node:http';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { serve } from '../../scripts/serve.mjs';
-import { HOUR } from '../../src/domain/units.ts';
+import { HOUR } from '../../src/simulation/domain/units.ts';
 import { Lab } from '../console.ts';
 
 /** Makes the check that time never goes back fail from the first hour on. */

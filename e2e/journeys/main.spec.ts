@@ -1,6 +1,6 @@
 /** The one journey of `npm test`: the built app starts, and its console, API and simulation work together. */
 import { expect, test } from '@playwright/test';
-import { MINUTE } from '../../src/domain/units.ts';
+import { MINUTE } from '../../src/simulation/domain/units.ts';
 import { Lab } from '../console.ts';
 
 test.use({ reducedMotion: 'no-preference' });

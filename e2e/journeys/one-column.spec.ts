@@ -1,6 +1,6 @@
 /** The window below 700 px: on a phone, and at 400 % zoom. */
 import { expect, test, type Locator } from '@playwright/test';
-import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { QUESTIONS } from '../../src/learn/questions/questions.ts';
 import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { layoutFaults } from '../layout.ts';

@@ -1,6 +1,6 @@
 /** From a new datacenter to a paper that a director can sign; and Risks and that paper for each kind of design. */
 import { expect, test, type Page } from '@playwright/test';
-import { PRESETS, type PresetName } from '../../src/domain/cost/targets.ts';
+import { PRESETS, type PresetName } from '../../src/simulation/domain/targets/targets.ts';
 import { axeFindings } from '../axe.ts';
 import { Lab } from '../console.ts';
 import { newDatacenter } from '../new-datacenter.ts';

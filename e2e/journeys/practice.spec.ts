@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { OUTCOMES } from '../../src/domain/learn/practice.ts';
+import { OUTCOMES } from '../../src/learn/model/practice.ts';
 import { drawCase } from '../../src/learn/practice/draw-case.ts';
 import { Lab } from '../console.ts';
 import { beginItem } from '../learn.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { PRESETS } from '../../src/domain/cost/targets.ts';
+import { PRESETS } from '../../src/simulation/domain/targets/targets.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { settled } from '../layout.ts';

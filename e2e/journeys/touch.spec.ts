@@ -1,6 +1,6 @@
 /** A phone and a tablet, with nothing but a finger. */
 import { expect, test } from '@playwright/test';
-import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { QUESTIONS } from '../../src/learn/questions/questions.ts';
 import { eachNth } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { beginItem } from '../learn.ts';

@@ -1,7 +1,7 @@
 /** Two windows do the same on a paused clock, and the browser translates one of them. */
 import { expect, test, type Page } from '@playwright/test';
-import { VIEWS } from '../../src/app/routing/routing.ts';
-import { MINUTE, SECOND } from '../../src/domain/units.ts';
+import { VIEWS } from '../../src/console/routing/routing.ts';
+import { MINUTE, SECOND } from '../../src/simulation/domain/units.ts';
 import { sampleSize } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';

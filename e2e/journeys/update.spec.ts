@@ -1,13 +1,13 @@
 /** After an update the console opens what a released version stored in the browser: nothing of it is lost. */
 import { expect, test } from '@playwright/test';
-import { isProblem, type Diagnosis } from '../../src/domain/diagnosis.ts';
-import { FAULT_CATALOGUE, type Fault } from '../../src/domain/faults.ts';
-import type { Group } from '../../src/domain/records/groups.ts';
-import type { Job } from '../../src/domain/records/management.ts';
-import type { Vm } from '../../src/domain/records/virtual-machines.ts';
-import { vmStatus } from '../../src/domain/machines/vm-status.ts';
+import { isProblem, type Diagnosis } from '../../src/simulation/domain/diagnosis.ts';
+import { FAULT_CATALOGUE, type Fault } from '../../src/simulation/domain/faults.ts';
+import type { Group } from '../../src/simulation/domain/records/groups.ts';
+import type { Job } from '../../src/simulation/domain/records/management.ts';
+import type { Vm } from '../../src/simulation/domain/records/virtual-machines.ts';
+import { vmStatus } from '../../src/simulation/domain/machines/vm-status.ts';
 import { readReleased } from '../../src/testing/released.ts';
-import type { Released } from '../../src/worker/testing/stored-database.ts';
+import type { Released } from '../../src/simulation/worker/testing/stored-database.ts';
 import { Lab } from '../console.ts';
 import { restoreStored } from '../stored.ts';
 import { weeklyCases } from '../weekly.ts';

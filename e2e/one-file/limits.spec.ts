@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { packId, type PackName } from '../../src/one-file/format.ts';
+import { packId, type PackName } from '../../src/lib/one-file/format.ts';
 import { Lab } from '../console.ts';
 import { ONE_FILE, openFile } from '../one-file.ts';
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test';
-import { DRILLS } from '../../src/domain/learn/drills.ts';
-import type { DrillAction, ShownDrill } from '../../src/domain/learn/exercise.ts';
+import { DRILLS } from '../../src/learn/model/drills.ts';
+import type { DrillAction, ShownDrill } from '../../src/simulation/domain/exercise/exercise.ts';
 import { closeDebrief, debriefOf } from '../debrief.ts';
 import { openDrill } from '../drills.ts';
 import { settled } from '../layout.ts';

@@ -5,12 +5,12 @@
  */
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { requestFor } from '../../scripts/compatibility/storing/orders.ts';
-import { actionOf, type ActionName } from '../../src/domain/actions.ts';
-import type { TakenAction } from '../../src/domain/learn/attempt.ts';
-import type { Drill } from '../../src/domain/learn/drill.ts';
-import { DRILLS } from '../../src/domain/learn/drills.ts';
-import { inquiryText } from '../../src/domain/learn/evidence.ts';
-import { openRepairIn, repairIn } from '../../src/domain/learn/repairs.ts';
+import { actionOf, type ActionName } from '../../src/simulation/domain/actions.ts';
+import type { TakenAction } from '../../src/simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../../src/simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../../src/learn/model/drills.ts';
+import { inquiryText } from '../../src/simulation/domain/exercise/evidence.ts';
+import { openRepairIn, repairIn } from '../../src/simulation/domain/exercise/repairs.ts';
 import { solutionAttemptOf } from '../../src/learn/drill/judge.ts';
 import { drillFrom, drillJson } from '../../src/learn/drill/testing/drills.ts';
 import { sampleNightJson, TOURED_NIGHTS } from '../../src/learn/drill/testing/nights.ts';

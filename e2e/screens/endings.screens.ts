@@ -3,7 +3,7 @@
  * ending. The clock is paused and advanced, so a slow computer makes the same strip as a fast one.
  */
 import { expect, test } from '@playwright/test';
-import type { Film } from '../../src/domain/film/film.ts';
+import type { Film } from '../../src/simulation/domain/film/film.ts';
 import { Lab } from '../console.ts';
 import { sample } from '../datacenters.ts';
 import { send, VINFO } from '../inventories.ts';

@@ -3,7 +3,7 @@
  * and speed, so the paused clock is advanced for each one, and a slow computer makes the same film as a fast one.
  */
 import { expect, test } from '@playwright/test';
-import type { SimEvent, SimEventName } from '../../src/domain/events.ts';
+import type { SimEvent, SimEventName } from '../../src/simulation/domain/events.ts';
 import { Lab } from '../console.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { instantsOnMap } from '../map-film.ts';

@@ -1,6 +1,6 @@
 import { test } from '@playwright/test';
-import { ITEMS } from '../../src/app/learn/catalog.ts';
-import { stationsOf } from '../../src/features/learn/topics/path.ts';
+import { ITEMS } from '../../src/learn/pages/catalog.ts';
+import { stationsOf } from '../../src/learn/views/topics/path.ts';
 import { beginItem, chooseTopic, expectLearnFits, learnOf } from '../learn.ts';
 import { tour, type Tour } from './tour.ts';
 import { PHONE, WINDOWS } from './windows.ts';

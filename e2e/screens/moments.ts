@@ -1,7 +1,7 @@
 /** Chooses the instants that a film strip shows. */
-import type { SimEvent, SimEventName } from '../../src/domain/events.ts';
-import type { Scenario } from '../../src/domain/scenario.ts';
-import { createSeekableRun } from '../../src/learn/story/seekable-run.ts';
+import type { SimEvent, SimEventName } from '../../src/simulation/domain/events.ts';
+import type { Scenario } from '../../src/simulation/domain/scenario.ts';
+import { createSeekableRun } from '../../src/present/story/seekable-run.ts';
 
 /** Pictures that are closer in time look the same. */
 const APART_MS = 250;

@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { QUESTIONS } from '../../src/features/questions/questions.ts';
+import { QUESTIONS } from '../../src/learn/questions/questions.ts';
 import { powerLoss, sample, withOrders } from '../datacenters.ts';
 import { chooseInMenu, showView } from '../phone.ts';
 import { analyzed, choosePreset } from '../plan.ts';

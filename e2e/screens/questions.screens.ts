@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { questionFile, FAILURE_QUESTIONS } from '../../src/features/questions/questions.ts';
+import { questionFile, FAILURE_QUESTIONS } from '../../src/learn/questions/questions.ts';
 import { axeFindings } from '../axe.ts';
 import { beginItem } from '../learn.ts';
 import { PICTURES } from './contact-sheet.ts';

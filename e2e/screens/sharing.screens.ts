@@ -1,11 +1,11 @@
 /** Shares every sample, story and drill, and opens each file in an empty profile. */
 import { expect, test } from '@playwright/test';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { DATACENTERS } from '../../src/app/datacenters/datacenters.ts';
+import { DATACENTERS } from '../../src/console/datacenters/datacenters.ts';
 import { sharedDrill } from '../../src/app/sharing/testing/samples.ts';
-import { STORIES } from '../../src/learn/story/catalog.ts';
-import { withContent } from '../../src/one-file/template.ts';
-import { writeShared } from '../../src/replay/files/shared-file.ts';
+import { STORIES } from '../../src/present/story/catalog.ts';
+import { withContent } from '../../src/lib/one-file/template.ts';
+import { writeShared } from '../../src/simulation/replay/files/shared-file.ts';
 import { Lab } from '../console.ts';
 import { ONE_FILE } from '../one-file.ts';
 import { asRecipient, downloaded, shareDatacenter, sharedIn } from '../sharing.ts';

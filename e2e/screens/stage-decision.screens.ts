@@ -1,9 +1,9 @@
 /** The talk about one's own decision, for three sizes of datacenter and for a list without hosts, on the stage and as slides. */
 import { expect, test } from '@playwright/test';
-import { PRESETS } from '../../src/domain/cost/targets.ts';
-import { newDatacenterFileOf } from '../../src/domain/new-datacenter/file.ts';
-import { typicalMix } from '../../src/domain/new-datacenter/mix.ts';
-import { INITIAL_ANSWERS, withAnswer } from '../../src/domain/new-datacenter/sizing.ts';
+import { PRESETS } from '../../src/simulation/domain/targets/targets.ts';
+import { newDatacenterFileOf } from '../../src/simulation/domain/new-datacenter/file.ts';
+import { typicalMix } from '../../src/simulation/domain/new-datacenter/mix.ts';
+import { INITIAL_ANSWERS, withAnswer } from '../../src/simulation/domain/new-datacenter/sizing.ts';
 import { Lab } from '../console.ts';
 import { settled } from '../layout.ts';
 import { Stage } from '../stage.ts';

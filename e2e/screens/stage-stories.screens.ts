@@ -1,6 +1,6 @@
 /** Every story in the built app, with a sheet of its beats and answers, and a talk in real time, with film strips. */
 import { expect, test } from '@playwright/test';
-import { STORIES } from '../../src/learn/story/catalog.ts';
+import { STORIES } from '../../src/present/story/catalog.ts';
 import { Lab } from '../console.ts';
 import { Stage } from '../stage.ts';
 import { contactSheet, type Picture } from './contact-sheet.ts';

@@ -1,6 +1,6 @@
 /** Every story by finger, on a phone and on a tablet. */
 import { expect, test } from '@playwright/test';
-import { STORIES } from '../../src/learn/story/catalog.ts';
+import { STORIES } from '../../src/present/story/catalog.ts';
 import { layoutFaults } from '../layout.ts';
 import { brokenWords } from '../phone.ts';
 import { Stage } from '../stage.ts';

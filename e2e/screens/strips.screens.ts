@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test, type Browser, type Locator } from '@playwright/test';
-import { questionFile, QUESTIONS } from '../../src/features/questions/questions.ts';
-import { STORIES } from '../../src/learn/story/catalog.ts';
-import { openStory } from '../../src/learn/story/open.ts';
+import { questionFile, QUESTIONS } from '../../src/learn/questions/questions.ts';
+import { STORIES } from '../../src/present/story/catalog.ts';
+import { openStory } from '../../src/present/story/open.ts';
 import { scenarioIn } from '../../src/testing/random-runs/case-file.ts';
 import { Lab } from '../console.ts';
 import { settled } from '../layout.ts';

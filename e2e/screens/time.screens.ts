@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { DAY } from '../../src/domain/units.ts';
+import { DAY } from '../../src/simulation/domain/units.ts';
 import { longNames, powerLoss, sample, withOrders } from '../datacenters.ts';
 import { tour } from './tour.ts';
 

@@ -1,4 +1,4 @@
-import { PRESETS } from '../../src/domain/cost/targets.ts';
+import { PRESETS } from '../../src/simulation/domain/targets/targets.ts';
 import { manyMachines, powerLoss, sample, withOrders } from '../datacenters.ts';
 import { analyzed, openFold } from '../plan.ts';
 import { readyReport } from '../report.ts';

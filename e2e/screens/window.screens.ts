@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { expect, test, type Page } from '@playwright/test';
-import { PROTOCOL_VERSION, type FromWorker } from '../../src/protocol/messages.ts';
-import { parseScenarioText } from '../../src/scenario/parse.ts';
+import { PROTOCOL_VERSION, type FromWorker } from '../../src/simulation/protocol/messages.ts';
+import { parseScenarioText } from '../../src/simulation/scenario/parse.ts';
 import { longestNames, powerLoss, sample, withOrders } from '../datacenters.ts';
 import { tour } from './tour.ts';
 

@@ -1,8 +1,8 @@
 /** How resolvers ask the worker. A request that it cannot answer ends the resolver, and the client gets its problem. */
 import type { View } from '../../src/api/contract/query.ts';
-import type { LinkError } from '../../src/protocol/messages.ts';
-import type { Answer, QueryArgs, QueryName } from '../../src/protocol/queries.ts';
-import type { Link } from '../../src/worker/client/link.ts';
+import type { LinkError } from '../../src/simulation/protocol/messages.ts';
+import type { Answer, QueryArgs, QueryName } from '../../src/simulation/protocol/queries.ts';
+import type { Link } from '../../src/simulation/worker/client/link.ts';
 import { linkProblem } from './problem.ts';
 
 export type WorkerAccess = {

@@ -2,7 +2,7 @@
  * Runs each request with an idempotency key only once. A repeated request gets the first response, even if the first is
  * still in progress: the same request can arrive through the service worker and again in the page.
  */
-import type { Link } from '../../src/worker/client/link.ts';
+import type { Link } from '../../src/simulation/worker/client/link.ts';
 import { problem } from './problem.ts';
 
 /** A response that can be sent again. A `Response` would have to be cloned, which is slow in Chromium. */

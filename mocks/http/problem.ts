@@ -1,9 +1,9 @@
 /** Problem documents, with the status of each code. The texts of refusals come from the domain. */
 import type { ProblemCode, ProblemDocument, RequestProblemCode } from '../../src/api/contract/problem.ts';
 import { LIVE_VIEW, type View } from '../../src/api/contract/query.ts';
-import type { Refusal, RefusalCode } from '../../src/domain/refusals.ts';
-import { refusalText } from '../../src/domain/refusals.ts';
-import type { LinkError } from '../../src/protocol/messages.ts';
+import type { Refusal, RefusalCode } from '../../src/simulation/domain/refusals.ts';
+import { refusalText } from '../../src/simulation/domain/refusals.ts';
+import type { LinkError } from '../../src/simulation/protocol/messages.ts';
 
 /** 404 if the object does not exist, 409 if its current state does not allow the request. */
 const statusOf = (code: RefusalCode): 404 | 409 =>

@@ -5,7 +5,7 @@ import { LIVE_VIEW, REPEATABLE, VIEW_PARAMETERS, type View } from '../../src/api
 import { GESTURE } from '../../src/api/contract/timeline-operations.ts';
 import { exceededJsonLimit, MAX_OUTER_FIELDS } from '../../src/lib/parsing/json-limits.ts';
 import { jsonMistake } from '../../src/lib/parsing/json-mistake.ts';
-import { shortened, shown } from '../../src/domain/text/shown.ts';
+import { shortened, shown } from '../../src/simulation/domain/text/shown.ts';
 import { isTagList } from './etag.ts';
 import { problem } from './problem.ts';
 import { fieldErrorOf, invalid, readPart, type FieldError } from './validation.ts';

@@ -7,11 +7,11 @@ import type {
   QueryOf,
 } from '../../src/api/contract/operations.ts';
 import type { View } from '../../src/api/contract/query.ts';
-import type { CostAnswer } from '../../src/domain/money/planning.ts';
-import type { CauseProof, OutageSelection } from '../../src/domain/outages/contributors.ts';
-import type { Scenario } from '../../src/domain/scenario.ts';
-import type { Link } from '../../src/worker/client/link.ts';
-import type { Saved } from '../../src/protocol/saved.ts';
+import type { CostAnswer } from '../../src/simulation/domain/money/planning.ts';
+import type { CauseProof, OutageSelection } from '../../src/simulation/domain/outages/contributors.ts';
+import type { Scenario } from '../../src/simulation/domain/scenario.ts';
+import type { Link } from '../../src/simulation/worker/client/link.ts';
+import type { Saved } from '../../src/simulation/protocol/saved.ts';
 import type { WorkerAccess } from './ask.ts';
 
 /** Reads and checks a datacenter file or a saved datacenter. Returns its content or its problems. */

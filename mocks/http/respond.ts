@@ -5,7 +5,7 @@ import type { Operation } from '../../src/api/contract/operation.ts';
 import { OPERATIONS, type OperationName } from '../../src/api/contract/operations.ts';
 import { PROBLEM_MEDIA_TYPE } from '../../src/api/contract/problem.ts';
 import { LIVE_VIEW, type View } from '../../src/api/contract/query.ts';
-import type { CommandName, Results } from '../../src/protocol/commands.ts';
+import type { CommandName, Results } from '../../src/simulation/protocol/commands.ts';
 import { playbackTag } from '../resolvers/datacenter.ts';
 import { RESOLVERS } from '../resolvers/resolvers.ts';
 import { workerAccess } from './ask.ts';

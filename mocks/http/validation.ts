@@ -1,6 +1,6 @@
 /** Errors in a part of a request: the field, the reason, and what is allowed instead. */
 import type { z } from '../../src/api/contract/schema.ts';
-import { shortened, shown } from '../../src/domain/text/shown.ts';
+import { shortened, shown } from '../../src/simulation/domain/text/shown.ts';
 import { problem, type Problem } from './problem.ts';
 
 export type FieldError = { field: string; reason: string; next: string };

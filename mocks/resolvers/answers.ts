@@ -1,5 +1,5 @@
 /** Turns what the worker answered into the body of a response, or throws its problem. */
-import type { Refusal } from '../../src/domain/refusals.ts';
+import type { Refusal } from '../../src/simulation/domain/refusals.ts';
 import { refused, type Problem } from '../http/problem.ts';
 
 type Kind = 'cluster' | 'group' | 'host' | 'job' | 'lun' | 'network' | 'resource' | 'vm';

@@ -5,8 +5,8 @@ import {
   NOT_TESTED,
   untestedText,
   withContributors,
-} from '../../src/domain/outages/contributors.ts';
-import type { Why } from '../../src/protocol/queries.ts';
+} from '../../src/simulation/domain/outages/contributors.ts';
+import type { Why } from '../../src/simulation/protocol/queries.ts';
 import type { Call } from '../http/resolver.ts';
 
 export const withProvenCauses = async (

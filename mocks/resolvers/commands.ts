@@ -1,9 +1,9 @@
 /** Resolves the operation of each action: sends its command to the simulation, and converts the reply. */
 import { commandOperations } from '../../src/api/contract/command-operations.ts';
 import { newKey } from '../../src/api/new-key.ts';
-import { ACTION_NAMES } from '../../src/domain/actions.ts';
-import type { Args, CommandName } from '../../src/protocol/commands.ts';
-import { keyInGesture } from '../../src/protocol/gesture.ts';
+import { ACTION_NAMES } from '../../src/simulation/domain/actions.ts';
+import type { Args, CommandName } from '../../src/simulation/protocol/commands.ts';
+import { keyInGesture } from '../../src/simulation/protocol/gesture.ts';
 import { entitiesOf, publicFieldsOf } from './entities.ts';
 import { etagOf, matches } from '../http/etag.ts';
 import type { Call } from '../http/resolver.ts';

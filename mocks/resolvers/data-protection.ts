@@ -1,12 +1,12 @@
 /** Resolves the queries about the data of virtual machines: in their guests, replicas and backups. */
 import type { Resolvers } from '../http/resolver.ts';
 import { problem } from '../http/problem.ts';
-import type { VmId } from '../../src/domain/ids.ts';
-import { idsIn } from '../../src/domain/forecasts/offers.ts';
-import { ACTION_NAMES, actionOf } from '../../src/domain/actions.ts';
+import type { VmId } from '../../src/simulation/domain/ids.ts';
+import { idsIn } from '../../src/simulation/domain/forecasts/offers.ts';
+import { ACTION_NAMES, actionOf } from '../../src/simulation/domain/actions.ts';
 import { commandOperations } from '../../src/api/contract/command-operations.ts';
 import type { Operation } from '../../src/api/contract/operation.ts';
-import type { Args, CommandName } from '../../src/protocol/commands.ts';
+import type { Args, CommandName } from '../../src/simulation/protocol/commands.ts';
 import { commandArgs } from './commands.ts';
 import { orRefused } from './answers.ts';
 

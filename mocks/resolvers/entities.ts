@@ -1,8 +1,8 @@
 /** The objects of a collection, as the simulation has them and as the API shows them. */
 import { COLLECTIONS, type CollectionKind } from '../../src/api/contract/collections.ts';
-import type { AnyId } from '../../src/domain/ids.ts';
+import type { AnyId } from '../../src/simulation/domain/ids.ts';
 import { unpacked } from '../../src/lib/packed.ts';
-import type { EntityOf, Kind } from '../../src/domain/records.ts';
+import type { EntityOf, Kind } from '../../src/simulation/domain/records.ts';
 import type { WorkerAccess } from '../http/ask.ts';
 
 /** Fetches all objects of a collection. They are sent packed, because the simulation pauses while its answer is copied. */

@@ -2,8 +2,8 @@
 import { plannedAction } from '../../src/api/contract/action-forecast.ts';
 import { plannedDeployment } from '../../src/api/contract/deployment-forecast.ts';
 import { offerIn, shownVerdict } from '../../src/api/contract/verdicts.ts';
-import { moveOf } from '../../src/domain/forecasts/forecast.ts';
-import type { VmId } from '../../src/domain/ids.ts';
+import { moveOf } from '../../src/simulation/domain/forecasts/forecast.ts';
+import type { VmId } from '../../src/simulation/domain/ids.ts';
 import { refused } from '../http/problem.ts';
 import type { Resolvers } from '../http/resolver.ts';
 import { ofKnown, orRefused, orUnknown, wholeList } from './answers.ts';

@@ -1,7 +1,7 @@
 /** Resolves the queries about what has happened: events, outages and their causes, and load over time. */
 import { OUTAGE_FIELDS } from '../../src/api/contract/answers.ts';
-import type { LoadSubject } from '../../src/domain/load/history.ts';
-import { HOUR } from '../../src/domain/units.ts';
+import type { LoadSubject } from '../../src/simulation/domain/load/history.ts';
+import { HOUR } from '../../src/simulation/domain/units.ts';
 import { pageOf } from '../http/collection.ts';
 import { checkPeriod, problem } from '../http/problem.ts';
 import type { Call, Resolvers } from '../http/resolver.ts';

@@ -1,5 +1,5 @@
 /** Resolves the operations of the diagnosis and the recovery plan. */
-import { withFlagsApart } from '../../src/domain/outages/plan-flags.ts';
+import { withFlagsApart } from '../../src/simulation/domain/outages/plan-flags.ts';
 import type { Resolvers } from '../http/resolver.ts';
 
 export const recovery = {

@@ -1,5 +1,5 @@
 /** Resolves the queries about the present state of virtual machines, hosts and clusters. */
-import type { EntityOf } from '../../src/domain/records.ts';
+import type { EntityOf } from '../../src/simulation/domain/records.ts';
 import { refused } from '../http/problem.ts';
 import type { Resolvers } from '../http/resolver.ts';
 import { orUnknown, unknownObject, wholeList } from './answers.ts';

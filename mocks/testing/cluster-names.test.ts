@@ -1,9 +1,9 @@
 /** A new cluster needs a name that Windows takes. What was stored with another name still plays. */
 import { expect, it } from 'vitest';
 import { productDatacenter } from '../../src/testing/datacenters/product-datacenters.ts';
-import { datacenter } from '../../src/engine/testing/datacenters.ts';
-import { readFile } from '../../src/replay/files/saved-file.ts';
-import { toFile } from '../../src/scenario/to-file.ts';
+import { datacenter } from '../../src/simulation/engine/testing/datacenters.ts';
+import { readFile } from '../../src/simulation/replay/files/saved-file.ts';
+import { toFile } from '../../src/simulation/scenario/to-file.ts';
 import { openLab } from './api-lab.ts';
 
 const REFUSED = ['My cluster', 'ABCDEFGHIJKLMNOP', 'a.b', 'a_b', 'R&D', '2025', 'LAB-'];

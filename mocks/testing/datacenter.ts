@@ -1,5 +1,5 @@
-import { datacenter } from '../../src/engine/testing/datacenters.ts';
-import type { Scenario, ScenarioVm } from '../../src/domain/scenario.ts';
+import { datacenter } from '../../src/simulation/engine/testing/datacenters.ts';
+import type { Scenario, ScenarioVm } from '../../src/simulation/domain/scenario.ts';
 
 const special: Record<number, Partial<ScenarioVm>> = {
   3: { name: 'LEGACY', integrationServices: false },

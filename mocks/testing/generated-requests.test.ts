@@ -1,10 +1,10 @@
 /** Requests that are generated from `openapi.json` get the answers that it describes. `SEED=anything` sends new ones. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { diceOf, type Dice } from '../../src/engine/testing/dice.ts';
-import { readFile } from '../../src/replay/files/saved-file.ts';
+import { diceOf, type Dice } from '../../src/simulation/engine/testing/dice.ts';
+import { readFile } from '../../src/simulation/replay/files/saved-file.ts';
 import { sampleSize } from '../../src/testing/sample-size.ts';
-import { settled } from '../../src/worker/testing/hand-clock.ts';
+import { settled } from '../../src/simulation/worker/testing/hand-clock.ts';
 import { openLab, type ApiLab } from './api-lab.ts';
 import { mismatchOfAnswer, requestFor, ROUTES, type Route } from './generated-requests.ts';
 

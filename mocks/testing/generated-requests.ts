@@ -1,7 +1,7 @@
 /** Makes requests from `openapi.json` alone, as a generated client would, and checks requests and answers against it. */
 import { readFileSync } from 'node:fs';
 import { Ajv2020 } from 'ajv/dist/2020.js';
-import type { Dice } from '../../src/engine/testing/dice.ts';
+import type { Dice } from '../../src/simulation/engine/testing/dice.ts';
 
 type Schema = {
   $ref?: string;

@@ -8,7 +8,7 @@ import { VMWARE_REQUESTS } from './vmware-requests.ts';
 import { PROVISIONING_REQUESTS } from './provisioning-requests.ts';
 import { INFRASTRUCTURE_REQUESTS } from './infrastructure-requests.ts';
 import { FAILED_OVER, SITE_REQUESTS } from './site-requests.ts';
-import { twoNodes } from '../../src/worker/testing/two-nodes.ts';
+import { twoNodes } from '../../src/simulation/worker/testing/two-nodes.ts';
 import { openLab, type ApiLab, type Sent } from './api-lab.ts';
 import { DATA_PROTECTION_REQUESTS } from './data-protection-requests.ts';
 import { PLACEMENT_REQUESTS } from './placement-requests.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { AnswerOf } from '../../src/api/contract/operations.ts';
-import { MINUTE } from '../../src/domain/units.ts';
+import { MINUTE } from '../../src/simulation/domain/units.ts';
 import { openLab } from './api-lab.ts';
 
 it('given jobs of the same instant, then each has its own action, also in a file that is opened again', async () => {

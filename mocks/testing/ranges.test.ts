@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { OPERATIONS } from '../../src/api/contract/operations.ts';
 import { z } from '../../src/api/contract/schema.ts';
-import { GUESTS } from '../../src/domain/machines/guests.ts';
-import { datacenterFile } from '../../src/scenario/schema/file-schema.ts';
+import { GUESTS } from '../../src/simulation/domain/machines/guests.ts';
+import { datacenterFile } from '../../src/simulation/scenario/schema/file-schema.ts';
 import { readPart } from '../http/validation.ts';
 
 type Numbered = readonly [place: string, schema: z.ZodNumber];

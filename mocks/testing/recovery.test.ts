@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { AnswerOf } from '../../src/api/contract/operations.ts';
-import type { RecoveryStep } from '../../src/domain/outages/recovery-plan.ts';
-import { MINUTE } from '../../src/domain/units.ts';
-import { parts } from '../../src/worker/testing/parts.ts';
+import type { RecoveryStep } from '../../src/simulation/domain/outages/recovery-plan.ts';
+import { MINUTE } from '../../src/simulation/domain/units.ts';
+import { parts } from '../../src/simulation/worker/testing/parts.ts';
 import { openLab, type ApiLab } from './api-lab.ts';
-import { withFlagsApart, withFlagsInArgs } from '../../src/domain/outages/plan-flags.ts';
+import { withFlagsApart, withFlagsInArgs } from '../../src/simulation/domain/outages/plan-flags.ts';
 import { recoveryOperations } from '../../src/api/contract/recovery-operations.ts';
 
 type Api = Pick<ApiLab, 'json'>;

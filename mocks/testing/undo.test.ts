@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { AnswerOf } from '../../src/api/contract/operations.ts';
-import { MINUTE } from '../../src/domain/units.ts';
+import { MINUTE } from '../../src/simulation/domain/units.ts';
 import { openLab, type ApiLab } from './api-lab.ts';
 import { fiveHosts } from './datacenter.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AnswerOf } from '../../src/api/contract/operations.ts';
-import { MINUTE } from '../../src/domain/units.ts';
+import { MINUTE } from '../../src/simulation/domain/units.ts';
 import { openLab } from './api-lab.ts';
 
 const opened = async () => {

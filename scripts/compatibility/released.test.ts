@@ -1,13 +1,13 @@
 /** Each of today's formats has a sample, and the samples of datacenter files and stories open. */
 import { expect, it } from 'vitest';
-import { AGENDA_FORMAT } from '../../src/domain/learn/agenda.ts';
-import { DRILL_FORMATS } from '../../src/domain/learn/earlier-formats.ts';
-import { PROGRESS_FORMAT } from '../../src/domain/learn/progress.ts';
-import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../src/domain/learn/result.ts';
-import { WORLD_VERSION } from '../../src/engine/kernel/world.ts';
-import { readStory, withDatacenter } from '../../src/learn/story/read.ts';
-import { STORY_FORMAT } from '../../src/scenario/file-kind.ts';
-import { parseScenarioText } from '../../src/scenario/parse.ts';
+import { AGENDA_FORMAT } from '../../src/learn/model/agenda.ts';
+import { DRILL_FORMATS } from '../../src/learn/model/earlier-formats.ts';
+import { PROGRESS_FORMAT } from '../../src/learn/model/progress.ts';
+import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../src/learn/model/result.ts';
+import { WORLD_VERSION } from '../../src/simulation/engine/kernel/world.ts';
+import { readStory, withDatacenter } from '../../src/present/story/read.ts';
+import { STORY_FORMAT } from '../../src/simulation/scenario/file-kind.ts';
+import { parseScenarioText } from '../../src/simulation/scenario/parse.ts';
 import { folderOfFormat, samplesIn, sampleText } from '../../src/testing/released.ts';
 
 const FORMATS = [

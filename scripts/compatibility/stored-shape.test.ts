@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { WORLD_VERSION } from '../../src/engine/kernel/world.ts';
+import { WORLD_VERSION } from '../../src/simulation/engine/kernel/world.ts';
 import { changes, keptShape, lostNames, shapeOf, storedShape } from './stored-shape.ts';
 
 describe('the shape of what is stored', () => {

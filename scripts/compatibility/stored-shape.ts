@@ -7,16 +7,16 @@ import { readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseSync } from 'vite';
-import { ACTION_NAMES, argumentsOf } from '../../src/domain/actions.ts';
-import type { ActionField, ActionFields } from '../../src/domain/actions/field.ts';
-import { JOB_KINDS } from '../../src/domain/actions/job-labels.ts';
-import { SIM_EVENTS } from '../../src/domain/events.ts';
-import { RENAMED } from '../../src/engine/stored/upgrades.ts';
-import { lazyRules } from '../../src/engine/wiring/lazy-rules.ts';
-import { wiring } from '../../src/engine/wiring/wiring.ts';
+import { ACTION_NAMES, argumentsOf } from '../../src/simulation/domain/actions.ts';
+import type { ActionField, ActionFields } from '../../src/simulation/domain/actions/field.ts';
+import { JOB_KINDS } from '../../src/simulation/domain/actions/job-labels.ts';
+import { SIM_EVENTS } from '../../src/simulation/domain/events.ts';
+import { RENAMED } from '../../src/simulation/engine/stored/upgrades.ts';
+import { lazyRules } from '../../src/simulation/engine/wiring/lazy-rules.ts';
+import { wiring } from '../../src/simulation/engine/wiring/wiring.ts';
 // These two add their rules to the lazy ones.
-import '../../src/engine/pool-rules.ts';
-import '../../src/engine/replica-rules.ts';
+import '../../src/simulation/engine/pool-rules.ts';
+import '../../src/simulation/engine/replica-rules.ts';
 
 /** `Vm.disks` and the like, to a type. */
 export type Shape = Record<string, string>;
@@ -34,13 +34,13 @@ const fromDisk: ReadFile = (path) => readFileSync(join(root, path), 'utf8');
 
 /** Where the types of stored things begin. */
 const ROOTS: readonly (readonly [file: string, type: string])[] = [
-  ['src/engine/stored/form.ts', 'StoredWorld'],
-  ['src/worker/persistence/journal.ts', 'Stored'],
-  ['src/protocol/saved.ts', 'Saved'],
+  ['src/simulation/engine/stored/form.ts', 'StoredWorld'],
+  ['src/simulation/worker/persistence/journal.ts', 'Stored'],
+  ['src/simulation/protocol/saved.ts', 'Saved'],
 ];
 
 /** The types there are calculated, so their text says nothing. */
-const CATALOGUE = 'src/domain/actions';
+const CATALOGUE = 'src/simulation/domain/actions';
 
 const isNode = (value: unknown): value is Node =>
   typeof value === 'object' && value !== null && 'type' in value && typeof value.type === 'string';
@@ -197,7 +197,7 @@ type Names = typeof names;
 
 /** What is kept beside the source, to compare with. */
 export type Kept = { version: number; names: Names; shape: Shape };
-export const KEPT = 'src/engine/stored/shape.json';
+export const KEPT = 'src/simulation/engine/stored/shape.json';
 export const keptShape = (): Kept => JSON.parse(fromDisk(KEPT)) as Kept;
 
 /** Names that some version had stay on the list for good. */

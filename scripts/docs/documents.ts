@@ -1,9 +1,9 @@
 /** What is published from the source, by the path at which it is committed. */
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { datacenterFile } from '../../src/scenario/schema/file-schema.ts';
+import { datacenterFile } from '../../src/simulation/scenario/schema/file-schema.ts';
 import { drillFile } from '../../src/learn/drill/schema.ts';
-import { storyFile } from '../../src/learn/story/schema.ts';
+import { storyFile } from '../../src/present/story/schema.ts';
 import { openApiDocument } from './openapi.ts';
 import { questionsPage } from './questions-page.ts';
 

@@ -5,7 +5,7 @@ import { OPERATIONS } from '../../src/api/contract/operations.ts';
 import { PROBLEM_MEDIA_TYPE, problemSchema } from '../../src/api/contract/problem.ts';
 import { z } from '../../src/api/contract/schema.ts';
 import { GESTURE } from '../../src/api/contract/timeline-operations.ts';
-import { ACTIONS } from '../../src/domain/actions.ts';
+import { ACTIONS } from '../../src/simulation/domain/actions.ts';
 
 const view = {
   branch: z

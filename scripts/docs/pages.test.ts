@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { runCase } from '../../src/replay/conditions/run-case.ts';
-import { parseScenarioText } from '../../src/scenario/parse.ts';
+import { runCase } from '../../src/simulation/replay/conditions/run-case.ts';
+import { parseScenarioText } from '../../src/simulation/scenario/parse.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -18,7 +18,7 @@ const pages = [
   'src/README.md',
   'src/principles.md',
   'src/recipes.md',
-  'src/domain/glossary.md',
+  'src/simulation/domain/glossary.md',
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => join('docs', name)),
@@ -105,7 +105,7 @@ it('given the pages of the manual, then the index of their folder or of the manu
 
 it('given a page with paths that were moved, then those are found, and other code is left alone', () => {
   const text = [
-    '`engine/wiring/core.ts`, `scenario/checks/check-*.ts`, `src/replay/`, `lab/testing/switches/` and `gone.ts`',
+    '`engine/wiring/core.ts`, `scenario/checks/check-*.ts`, `src/simulation/replay/`, `lab/testing/switches/` and `gone.ts`',
     '`GET /branches/{id}`, `failover-lab/1`, `dist/index.html`, `Host.cuts`',
     '```\nnpm run lab -- run scenarios/gone/case.json mine/story.json\n```',
   ].join('\n');

@@ -1,6 +1,6 @@
 /** The questions as a page without scripts, which search engines can read. */
-import { QUESTIONS, type Question } from '../../src/features/questions/questions.ts';
-import { QUESTION_START } from '../../src/replay/files/link-start.ts';
+import { QUESTIONS, type Question } from '../../src/learn/questions/questions.ts';
+import { QUESTION_START } from '../../src/simulation/replay/files/link-start.ts';
 
 const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 

@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { OS_KEYS } from '../../src/domain/versions/cluster-os.ts';
-import { FAULT_CATALOGUE } from '../../src/domain/faults.ts';
+import { OS_KEYS } from '../../src/simulation/domain/versions/cluster-os.ts';
+import { FAULT_CATALOGUE } from '../../src/simulation/domain/faults.ts';
 import { ALL_RULES, ALWAYS, RULES } from '../../src/testing/planted-bugs/documented-rules.ts';
 import { caseNames } from '../golden-cases.ts';
 
@@ -106,7 +106,7 @@ describe('what always holds', () => {
       const engine = files.filter((file) => !/^(src|e2e)\//.test(file));
       const others = files.filter((file) => !engine.includes(file));
       expect(engine).not.toEqual([]);
-      expect(engine.filter((file) => !read(`src/engine/${file}`).includes(number))).toEqual([]);
+      expect(engine.filter((file) => !read(`src/simulation/engine/${file}`).includes(number))).toEqual([]);
       expect(others.filter((file) => !existsSync(join(root, file)))).toEqual([]);
     },
   );

@@ -1,4 +1,4 @@
-/** The document around a page of the manual. `src/manual` has its styles and its script. */
+/** The document around a page of the manual. `src/app/manual` has its styles and its script. */
 import { addressOf, consoleFrom, FOLDER, INDEX, pathFrom } from './addresses.ts';
 import { escaped, type Page } from './page.ts';
 

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { VIEWS } from '../../src/app/routing/routing.ts';
-import { actionForms } from '../../src/api/client/action-forms.ts';
-import { find, queryWordsOf, type Passage } from '../../src/manual/find.ts';
-import { MANUAL_PAGES, manualPageOf } from '../../src/ui/manual-pages.ts';
+import { VIEWS } from '../../src/console/routing/routing.ts';
+import { actionForms } from '../../src/console/api-hooks/action-forms.ts';
+import { find, queryWordsOf, type Passage } from '../../src/app/manual/find.ts';
+import { MANUAL_PAGES, manualPageOf } from '../../src/console/ui/manual-pages.ts';
 import { addressOf } from './addresses.ts';
 import { filesOf, readManual, titlesOf, type Files } from './manual.ts';
 import { readPage } from './page.ts';
@@ -118,7 +118,9 @@ describe('the links of the console', () => {
   const sources = globSync('src/**/*.{ts,tsx}', { cwd: root })
     .filter(
       (path) =>
-        !/\.test\.|manual-pages|^src.(engine|domain|powershell|testing|analysis|learn|replay)/.test(path),
+        !/\.test\.|manual-pages|\b(simulation|testing|model|worker|story)\b|^src.(learn.(drill|lesson|practice|trainer)|powershell.(?!view))/.test(
+          path,
+        ),
     )
     .map((path) => readFileSync(join(root, path), 'utf8'))
     .join('\n');

@@ -1,7 +1,7 @@
 /** The manual as files of the build: the index, and whatever can be reached from it by links. */
 import { readFileSync, statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import type { Passage } from '../../src/manual/find.ts';
+import type { Passage } from '../../src/app/manual/find.ts';
 import { addressOf, FOLDER, INDEX, isPage, isPublic } from './addresses.ts';
 import { chaptersOf, contentsHtml, pagesIn, type Chapter } from './contents.ts';
 import { framed } from './frame.ts';

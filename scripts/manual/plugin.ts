@@ -22,7 +22,7 @@ const scriptAndStyles = async (): Promise<Files> => {
       // Leaves React out, which the console's module for stored settings imports.
       rolldownOptions: { treeshake: { moduleSideEffects: (id) => !id.includes('node_modules') } },
       lib: {
-        entry: join(root, 'src/manual/main.ts'),
+        entry: join(root, 'src/app/manual/main.ts'),
         formats: ['iife'],
         name: 'manual',
         fileName: () => 'manual.js',

@@ -1,8 +1,8 @@
 /** The scripts of the one file: its loader, and the chunks of the finished build as classic scripts. */
 import { basename, join } from 'node:path';
 import { build, type InlineConfig, type Rolldown } from 'vite';
-import type { ChunkIndex } from '../../src/one-file/format.ts';
-import { ORIGIN } from '../../src/one-file/place.ts';
+import type { ChunkIndex } from '../../src/lib/one-file/format.ts';
+import { ORIGIN } from '../../src/lib/one-file/place.ts';
 
 const chunksOf = async (config: InlineConfig, rolldownOptions: Rolldown.RolldownOptions) => {
   const built = await build({
@@ -26,7 +26,7 @@ export const bundleLoader = async (root: string, firstFiles: object): Promise<st
   const [{ code }] = await chunksOf(
     { root, define: { FIRST_FILES: JSON.stringify(firstFiles) } },
     {
-      input: join(root, 'src/one-file/loader/main.ts'),
+      input: join(root, 'src/app/one-file/loader/main.ts'),
       // Leaves React out, which the console's module for stored settings imports.
       treeshake: { moduleSideEffects: (id) => !id.includes('node_modules') },
       output: { format: 'iife', strict: true, minify: true },

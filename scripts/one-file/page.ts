@@ -1,6 +1,6 @@
 /** The page of the one file, up to its loader. */
 import { hash } from 'node:crypto';
-import { LOADER_TAG } from '../../src/one-file/format.ts';
+import { LOADER_TAG } from '../../src/lib/one-file/format.ts';
 
 /** Nothing here allows a request. Only the loader runs, and the scripts that it unpacks. */
 const policyFor = (loader: string): string =>

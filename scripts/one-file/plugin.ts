@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { FILE_NAME, packOf, PACKS, PAGE_PATH, withPacks } from '../../src/one-file/format.ts';
+import { FILE_NAME, packOf, PACKS, PAGE_PATH, withPacks } from '../../src/lib/one-file/format.ts';
 import { filesIn } from '../list-files.ts';
 import { bundleLoader, packCode } from './bundle.ts';
 import { pageWith } from './page.ts';

@@ -4,8 +4,8 @@ import { posix } from 'node:path';
 /** Tests of whole folders, which stand somewhere else. */
 const DISTANT: readonly [changed: RegExp, tests: string][] = [
   [/^(src|mocks)\/.*\.tsx?$/, 'scripts/layers.test.ts'],
-  [/^(src\/(domain|engine|lib|scenario)|scenarios)\//, 'scripts/golden.test.ts'],
-  [/\.md$|^public\/|^src\/(api|scenario)\//, 'scripts/docs/'],
+  [/^(src\/(lib|simulation\/(domain|engine|scenario))|scenarios)\//, 'scripts/golden.test.ts'],
+  [/\.md$|^public\/|^src\/(api|simulation\/scenario)\//, 'scripts/docs/'],
 ];
 
 /**

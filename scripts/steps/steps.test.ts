@@ -6,17 +6,20 @@ import { MORE } from './steps.ts';
 describe('test:quick', () => {
   const LAYERS = 'scripts/layers.test.ts';
   const TESTS = [
-    'src/engine/cluster/quorum.test.ts',
-    'src/ui/a.test.ts',
-    'src/ui/b.test.tsx',
-    'src/ui/c/c.test.ts',
+    'src/simulation/engine/cluster/quorum.test.ts',
+    'src/console/ui/a.test.ts',
+    'src/console/ui/b.test.tsx',
+    'src/console/ui/c/c.test.ts',
   ];
 
   it.each([
-    ['src/ui/a.ts', ['src/ui/a.test.ts', 'src/ui/b.test.tsx', LAYERS]],
-    ['src/ui/without/tests.tsx', ['src/ui/a.test.ts', 'src/ui/b.test.tsx', LAYERS]],
-    ['src/ui/a.test.ts', ['src/ui/a.test.ts', LAYERS]],
-    ['src/engine/cluster/votes.ts', ['src/engine/cluster/quorum.test.ts', LAYERS, 'scripts/golden.test.ts']],
+    ['src/console/ui/a.ts', ['src/console/ui/a.test.ts', 'src/console/ui/b.test.tsx', LAYERS]],
+    ['src/console/ui/without/tests.tsx', ['src/console/ui/a.test.ts', 'src/console/ui/b.test.tsx', LAYERS]],
+    ['src/console/ui/a.test.ts', ['src/console/ui/a.test.ts', LAYERS]],
+    [
+      'src/simulation/engine/cluster/votes.ts',
+      ['src/simulation/engine/cluster/quorum.test.ts', LAYERS, 'scripts/golden.test.ts'],
+    ],
     ['e2e/console.ts', []],
   ])('given a change of %s, then it is linted, and the tests are %j', (file, tested) => {
     expect(choiceFor([file], TESTS)).toEqual({ linted: [file], tested });

@@ -1,6 +1,6 @@
 /** The thread that draws the still: the real console on the real worker's first frame, for several screens. */
 import { withFirstAnswers } from '../../src/app/startup/first-answers.ts';
-import { createQueryClient } from '../../src/api/client/client.tsx';
+import { createQueryClient } from '../../src/console/api-hooks/client.tsx';
 import { asked, setRoom, setScreen, type Screen } from './screen.ts';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,14 +10,14 @@ import { createRoot } from 'react-dom/client';
 import * as first from 'virtual:first-datacenter';
 import { App } from '../../src/app/app.tsx';
 import type { Lab } from '../../src/app/startup/boot.ts';
-import { connectLink } from '../../src/worker/client/link.ts';
-import { createPage } from '../../src/worker/client/testing/fake-page.ts';
-import { applyFrames, applyStatus, createDatacenterStore } from '../../src/store/datacenter-store.ts';
-import { holdParts } from '../../src/ui/loading/lazy.tsx';
-import { createHost } from '../../src/worker/host.ts';
-import { lazyParts } from '../../src/worker/lazy-parts.ts';
-import { createHandClock } from '../../src/worker/testing/hand-clock.ts';
-import { createMemoryDisk } from '../../src/worker/testing/memory-journal.ts';
+import { connectLink } from '../../src/simulation/worker/client/link.ts';
+import { createPage } from '../../src/simulation/worker/client/testing/fake-page.ts';
+import { applyFrames, applyStatus, createDatacenterStore } from '../../src/console/store/datacenter-store.ts';
+import { holdParts } from '../../src/console/ui/loading/lazy.tsx';
+import { createHost } from '../../src/simulation/worker/host.ts';
+import { lazyParts } from '../../src/simulation/worker/lazy-parts.ts';
+import { createHandClock } from '../../src/simulation/worker/testing/hand-clock.ts';
+import { createMemoryDisk } from '../../src/simulation/worker/testing/memory-journal.ts';
 import { fluidPictures, roomsOf } from './fluid.ts';
 import { joinFrames, type Frame } from './frames.ts';
 import { createSheet, stillOf } from './markup.ts';
@@ -72,7 +72,7 @@ async function firstLab(): Promise<Lab> {
 
 /** The sizes of the smallest text, with the media query in which each applies. */
 function textSizes(root: string) {
-  const theme = readFileSync(join(root, 'src/ui/theme.css'), 'utf8');
+  const theme = readFileSync(join(root, 'src/console/ui/theme.css'), 'utf8');
   const [usual, large] = Array.from(theme.matchAll(/--font-size-small: (\d+)px/g), ([, px]) => Number(px));
   const [, query] = /@media (\(.+\)) \{\s*:root \{\s*--font-size-small/.exec(theme)!;
   return [

@@ -3,19 +3,19 @@
  * notices.
  */
 import { QueryClientProvider } from '@tanstack/react-query';
-import { VersionsContext } from '../api/client/versions-context.ts';
-import { ScriptProvider, type ScriptProps } from '../api/client/view-script.tsx';
-import { DatacenterProvider } from '../store/hooks.tsx';
-import { NoticesProvider } from '../ui/layout/notices.tsx';
+import { VersionsContext } from '../console/api-hooks/versions-context.ts';
+import { ScriptProvider, type ScriptProps } from '../console/api-hooks/view-script.tsx';
+import { DatacenterProvider } from '../console/store/hooks.tsx';
+import { NoticesProvider } from '../console/ui/layout/notices.tsx';
 import type { Lab } from './startup/boot.ts';
-import { lazyComponent } from '../ui/loading/lazy.tsx';
-import { Part } from '../ui/loading/part.tsx';
+import { lazyComponent } from '../console/ui/loading/lazy.tsx';
+import { Part } from '../console/ui/loading/part.tsx';
 import { Connected } from './connected.tsx';
 import { ErrorBoundary } from './errors/error-boundary.tsx';
 import { Gate } from './startup/gate.tsx';
 import { Window } from './window/window.tsx';
 
-const Script = lazyComponent(async () => (await import('../features/view-script/script-view.tsx')).Script);
+const Script = lazyComponent(async () => (await import('../powershell/view-script/script-view.tsx')).Script);
 const renderLazyScript = (props: ScriptProps) => (
   <Part name="View Script" look="line" loading={null}>
     <Script {...props} />

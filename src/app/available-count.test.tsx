@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { accepted } from '../engine/testing/run.ts';
-import { openConsole } from '../features/faults/testing/console.tsx';
-import { availableCountIn } from '../store/selectors/vms/never-started.ts';
+import { accepted } from '../simulation/engine/testing/run.ts';
+import { openConsole } from '../console/features/faults/testing/console.tsx';
+import { availableCountIn } from '../console/store/selectors/vms/never-started.ts';
 
 it('given a virtual machine that has been off from the start, then it counts only once it was started', () => {
   const { engine, store, runUntil } = openConsole({

@@ -1,11 +1,11 @@
 /** Entries ask the engine while they are shown. */
 import { cleanup, screen, waitFor, act } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { ClientProvider } from '../api/client/client.tsx';
-import { accepted } from '../engine/testing/run.ts';
-import { openConsole } from '../features/faults/testing/console.tsx';
-import { LIVE } from '../protocol/frames.ts';
-import { ActionList } from '../ui/menus/action-list.tsx';
+import { ClientProvider } from '../console/api-hooks/client.tsx';
+import { accepted } from '../simulation/engine/testing/run.ts';
+import { openConsole } from '../console/features/faults/testing/console.tsx';
+import { LIVE } from '../simulation/protocol/frames.ts';
+import { ActionList } from '../console/ui/menus/action-list.tsx';
 import { Checking } from './checking.tsx';
 
 afterEach(cleanup);

@@ -1,5 +1,5 @@
 /** Collects the action checks that all visible entries need, and distributes the verdicts to them. */
-import type { ActionChecker, ActionVerdicts } from '../ui/menus/checked.ts';
+import type { ActionChecker, ActionVerdicts } from '../console/ui/menus/checked.ts';
 
 type Watcher = { asks: readonly string[]; onChange: () => void };
 

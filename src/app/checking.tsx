@@ -3,14 +3,14 @@
  * request.
  */
 import { useLayoutEffect, useState, useSyncExternalStore, type ReactNode } from 'react';
-import { useClient, type Client } from '../api/client/client.tsx';
-import { useCurrentAnswer } from '../api/client/use-current.ts';
-import { CheckerContext } from '../ui/menus/checked.ts';
+import { useClient, type Client } from '../console/api-hooks/client.tsx';
+import { useCurrentAnswer } from '../console/api-hooks/use-current.ts';
+import { CheckerContext } from '../console/ui/menus/checked.ts';
 import { SharedChecker } from './checker.ts';
 
 /** Imports the code on demand, because the first view has no entry that needs a check. */
 const load = async (client: Client, asks: readonly string[]) => [
-  ...(await (await import('../api/client/verdicts.ts')).fetchVerdicts(client, asks)),
+  ...(await (await import('../console/api-hooks/verdicts.ts')).fetchVerdicts(client, asks)),
 ];
 
 function Asking({ checker, round }: { checker: SharedChecker; round: number }) {

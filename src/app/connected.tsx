@@ -4,18 +4,18 @@
  */
 import { useState, type ReactNode } from 'react';
 import type { Api } from '../../mocks/browser.ts';
-import { ClientProvider, type ActionRequest } from '../api/client/client.tsx';
-import { RunActionProvider } from '../api/client/run-action.tsx';
+import { ClientProvider, type ActionRequest } from '../console/api-hooks/client.tsx';
+import { RunActionProvider } from '../console/api-hooks/run-action.tsx';
 import { ApiProblem } from '../api/client/problem.ts';
-import { useDatacenter, useStore } from '../store/hooks.tsx';
-import { lazyComponent } from '../ui/loading/lazy.tsx';
-import { useNotices } from '../ui/layout/notices.tsx';
-import { DialogPart } from '../ui/loading/part.tsx';
+import { useDatacenter, useStore } from '../console/store/hooks.tsx';
+import { lazyComponent } from '../console/ui/loading/lazy.tsx';
+import { useNotices } from '../console/ui/layout/notices.tsx';
+import { DialogPart } from '../console/ui/loading/part.tsx';
 import { Checking } from './checking.tsx';
-import { needsCleanCopy } from '../store/selectors/vms/clean-copies.ts';
+import { needsCleanCopy } from '../console/store/selectors/vms/clean-copies.ts';
 
 export const ContinueDialog = lazyComponent(
-  async () => (await import('../features/time-strip/continue-dialog.tsx')).ContinueDialog,
+  async () => (await import('../console/features/time-strip/continue-dialog.tsx')).ContinueDialog,
 );
 
 const CopyThreatDialog = lazyComponent(
@@ -39,7 +39,9 @@ const useCopyGuard = (api: Api) => {
   const [questions, setQuestions] = useState<readonly Question[]>([]);
   const guard = async (action: ActionRequest) => {
     if (!needsCleanCopy(store.getState())) return;
-    const texts = await (await import('../api/client/copy-threats.tsx')).unseenThreats(api.fetch, action);
+    const texts = await (
+      await import('../console/api-hooks/copy-threats.tsx')
+    ).unseenThreats(api.fetch, action);
     if (texts.length === 0) return;
     if (!(await new Promise<boolean>((resolve) => setQuestions((others) => [...others, { texts, resolve }]))))
       throw COPY_KEPT;
@@ -82,7 +84,7 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
     if (store.getState().past && !(await askToContinue())) throw DECLINED;
     if (!action) return;
     if (store.getState().isRedacted)
-      await (await import('../features/learn/drill/board/guard.tsx')).guardInDrill(store.getState(), action);
+      await (await import('../learn/views/drill/board/guard.tsx')).guardInDrill(store.getState(), action);
     await copyGuard.guard(action);
   };
   const answer = (hasContinued: boolean) => {

@@ -2,8 +2,8 @@
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import { Profiler } from 'react';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { openConsole } from '../features/faults/testing/console.tsx';
-import { NoticesProvider } from '../ui/layout/notices.tsx';
+import { openConsole } from '../console/features/faults/testing/console.tsx';
+import { NoticesProvider } from '../console/ui/layout/notices.tsx';
 import { Window } from './window/window.tsx';
 
 afterEach(cleanup);

@@ -2,11 +2,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { cleanup } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { openConsole } from '../features/faults/testing/console.tsx';
-import { ViewLayout } from '../ui/layout/view-layout.tsx';
-import type { Action } from '../ui/menus/action.ts';
-import { PaneEntriesContext } from '../ui/layout/column.ts';
-import { tabsOf } from './routing/routing.ts';
+import { openConsole } from '../console/features/faults/testing/console.tsx';
+import { ViewLayout } from '../console/ui/layout/view-layout.tsx';
+import type { Action } from '../console/ui/menus/action.ts';
+import { PaneEntriesContext } from '../console/ui/layout/column.ts';
+import { tabsOf } from '../console/routing/routing.ts';
 import { useMenus } from './window/use-menus.ts';
 
 afterEach(cleanup);
@@ -18,7 +18,7 @@ const read = (...patterns: string[]) =>
 
 const withoutComments = (text: string) => text.replaceAll(/\/\*\*[^]*?\*\/|^\s*\/\/.*|^import [^;]*;/gm, '');
 const SOURCE = read('src/**/*.{ts,tsx}').map(({ file, text }) => ({ file, text: withoutComments(text) }));
-const isLesson = ({ file }: { file: string }) => file.startsWith('src/domain/learn/lessons/');
+const isLesson = ({ file }: { file: string }) => file.startsWith('src/learn/model/lessons/');
 const MANUAL = read('README.md', 'docs/**/*.md');
 const CONTENT = read('public/{drills,stories,datacenters,lessons}/**/*.json');
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { answer } from '../engine/answers/queries.ts';
-import { createEngine } from '../engine/engine.ts';
+import { answer } from '../simulation/engine/answers/queries.ts';
+import { createEngine } from '../simulation/engine/engine.ts';
 import { productDatacenter } from '../testing/datacenters/product-datacenters.ts';
-import { createLab } from '../worker/testing/lab.ts';
-import { openTab } from './datacenters/testing/browser.ts';
+import { createLab } from '../simulation/worker/testing/lab.ts';
+import { openTab } from '../console/datacenters/testing/browser.ts';
 
 it('given a failover at 100x, then each frame has the services and the cost of its own instant', async () => {
   const worker = await createLab();

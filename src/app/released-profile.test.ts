@@ -1,22 +1,22 @@
 /** This version opens all that a released version kept in a browser beside the open datacenter. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openLab } from '../../mocks/testing/api-lab.ts';
-import type { RecordedDraft } from '../domain/learn/draft.ts';
-import { DRILL_FORMAT } from '../domain/learn/drill.ts';
-import { convertedDraft } from '../domain/learn/earlier-formats.ts';
-import { bestScore, readProgress } from '../domain/learn/progress.ts';
-import { requestAssessment } from '../import/assessment/client.ts';
-import { loadQuestion } from '../import/assessment/saved-question.ts';
-import { askFiles } from '../replay/files/client.ts';
-import { savedFile } from '../replay/files/to-saved-file.ts';
+import type { RecordedDraft } from '../learn/model/draft.ts';
+import { DRILL_FORMAT } from '../simulation/domain/exercise/drill.ts';
+import { convertedDraft } from '../learn/model/earlier-formats.ts';
+import { bestScore, readProgress } from '../learn/model/progress.ts';
+import { requestAssessment } from '../plan/assessment/worker/client.ts';
+import { loadQuestion } from '../plan/assessment/worker/saved-question.ts';
+import { askFiles } from '../simulation/replay/files/client.ts';
+import { savedFile } from '../simulation/replay/files/to-saved-file.ts';
 import { drillFrom } from '../learn/drill/testing/drills.ts';
 import { askTrainer } from '../learn/trainer/client.ts';
 import { readProfile, samplesIn } from '../testing/released.ts';
-import { restoreDatabase } from '../worker/testing/stored-database.ts';
-import { createProfile } from './datacenters/testing/browser.ts';
-import { createParkedStore } from './learn/parked-datacenter.ts';
-import { savedDrills } from './learn/trainer/saved-drills.ts';
-import { resultsDesk } from './learn/trainer/results-desk.ts';
+import { restoreDatabase } from '../simulation/worker/testing/stored-database.ts';
+import { createProfile } from '../console/datacenters/testing/browser.ts';
+import { createParkedStore } from '../learn/pages/parked-datacenter.ts';
+import { savedDrills } from '../learn/pages/trainer/saved-drills.ts';
+import { resultsDesk } from '../learn/pages/trainer/results-desk.ts';
 
 const BASE = new URL('http://lab.test/');
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { helpFor } from '../features/commands/search/help.ts';
-import { counterpartsFor } from '../features/glossary/glossary.ts';
-import { ITEMS } from './learn/catalog.ts';
+import { helpFor } from '../console/features/commands/search/help.ts';
+import { counterpartsFor } from '../console/features/glossary/glossary.ts';
+import { ITEMS } from '../learn/pages/catalog.ts';
 
 const nothing = () => {};
 const callbacks = { manualPages: [], items: ITEMS, onWord: nothing, onLearn: nothing, onEvents: nothing };

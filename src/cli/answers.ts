@@ -1,6 +1,6 @@
 /** Reads the options `--answer KEY=VALUE`. */
-import { FACTS } from '../domain/facts/catalog.ts';
-import { type Answer, answerIn, type Answers, type OpenFact } from '../domain/facts/fact.ts';
+import { FACTS } from '../plan/facts/model/catalog.ts';
+import { type Answer, answerIn, type Answers, type OpenFact } from '../plan/facts/model/fact.ts';
 import { BadInput } from './input.ts';
 
 /**

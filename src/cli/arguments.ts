@@ -4,7 +4,7 @@ import {
   RETAINABLE_ASSETS,
   type PresetName,
   type RetainableAsset,
-} from '../domain/cost/targets.ts';
+} from '../simulation/domain/targets/targets.ts';
 import { optionErrorOf, parseOptions, type OptionValues } from './options.ts';
 
 type Format = 'text' | 'ndjson';

@@ -2,27 +2,27 @@
  * `diagnose FILE`: describes the last incident, what is down or at risk at the end of a run and why, and the recovery
  * plan.
  */
-import { proveCauses } from '../analysis/what-if/contributors.ts';
-import type { History } from '../analysis/what-if/history.ts';
+import { proveCauses } from '../simulation/what-if/contributors.ts';
+import type { History } from '../simulation/what-if/history.ts';
 import {
   ALSO_A_CAUSE,
   contributorsIn,
   contributorTexts,
   NOT_TESTED,
   untestedText,
-} from '../domain/outages/contributors.ts';
-import type { ListedIncident } from '../domain/outages/incidents.ts';
-import { traceTime } from '../domain/outages/event-text.ts';
-import type { VmId } from '../domain/ids.ts';
-import { incidentText } from '../domain/outages/incident-text.ts';
+} from '../simulation/domain/outages/contributors.ts';
+import type { ListedIncident } from '../simulation/domain/outages/incidents.ts';
+import { traceTime } from '../simulation/domain/outages/event-text.ts';
+import type { VmId } from '../simulation/domain/ids.ts';
+import { incidentText } from '../simulation/domain/outages/incident-text.ts';
 import { runToCompletion } from '../lib/slices.ts';
-import { currentIncident } from '../engine/answers/incident-list.ts';
-import { nameIn } from '../engine/checks/names.ts';
-import { shownChecksum } from '../engine/kernel/shown-checksum.ts';
-import type { World } from '../engine/kernel/world.ts';
-import { describeDiagnosis } from '../engine/answers/recovery/describe.ts';
-import type { TraceLine } from '../replay/conditions/run-case.ts';
-import { formatFileDuration } from '../scenario/schema/duration.ts';
+import { currentIncident } from '../simulation/engine/answers/incident-list.ts';
+import { nameIn } from '../simulation/engine/checks/names.ts';
+import { shownChecksum } from '../simulation/engine/kernel/shown-checksum.ts';
+import type { World } from '../simulation/engine/kernel/world.ts';
+import { describeDiagnosis } from '../simulation/engine/answers/recovery/describe.ts';
+import type { TraceLine } from '../simulation/replay/conditions/run-case.ts';
+import { formatFileDuration } from '../simulation/scenario/schema/duration.ts';
 
 type Played = Pick<History, 'scenario' | 'actions'>;
 

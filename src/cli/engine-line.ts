@@ -5,16 +5,16 @@
 import { createApiFetch } from '../../mocks/handlers.ts';
 import type { ApiEnvironment } from '../../mocks/http/resolver.ts';
 import { ROUTES } from '../api/client/routes.ts';
-import type { JobId } from '../domain/ids.ts';
-import type { SimMs } from '../domain/units.ts';
-import type { Engine } from '../engine/engine.ts';
-import { answer } from '../engine/answers/queries.ts';
-import type { Link } from '../worker/client/link.ts';
-import type { JournalEntry } from '../protocol/commands.ts';
-import type { Answer, QueryArgs, QueryName, WorldQueryName } from '../protocol/queries.ts';
-import { replayedInfo } from '../replay/play/frames.ts';
-import { endOfWait } from '../replay/play/end-of-wait.ts';
-import { createPlayer, type Step } from '../replay/play/player.ts';
+import type { JobId } from '../simulation/domain/ids.ts';
+import type { SimMs } from '../simulation/domain/units.ts';
+import type { Engine } from '../simulation/engine/engine.ts';
+import { answer } from '../simulation/engine/answers/queries.ts';
+import type { Link } from '../simulation/worker/client/link.ts';
+import type { JournalEntry } from '../simulation/protocol/commands.ts';
+import type { Answer, QueryArgs, QueryName, WorldQueryName } from '../simulation/protocol/queries.ts';
+import { replayedInfo } from '../simulation/replay/play/frames.ts';
+import { endOfWait } from '../simulation/replay/play/end-of-wait.ts';
+import { createPlayer, type Step } from '../simulation/replay/play/player.ts';
 import type { DatacenterLink } from '../powershell/connection/connection.ts';
 import { NotSimulated } from '../powershell/language/errors.ts';
 

@@ -1,15 +1,15 @@
 /** Formats the output of the command `import`. */
-import { valueText } from '../domain/facts/fact.ts';
+import { valueText } from '../plan/facts/model/fact.ts';
 import { formatCount } from '../lib/format/format.ts';
-import { totalsOf, type Inventory, type InventoryTable } from '../import/inventory/inventory.ts';
+import { totalsOf, type Inventory, type InventoryTable } from '../plan/import/inventory/inventory.ts';
 import {
   findingsByKind,
   groupLoadText,
   sizeText,
   tableText,
   totalsText,
-} from '../import/inventory/review-text.ts';
-import type { ReviewFinding, ImportReview } from '../import/inventory/review.ts';
+} from '../plan/import/inventory/review-text.ts';
+import type { ReviewFinding, ImportReview } from '../plan/import/inventory/review.ts';
 
 const MAX_DETAILS = 5;
 

@@ -1,6 +1,6 @@
 /** The files that a command line names, and the error for input that cannot be used. */
-import { readJsonFile } from '../scenario/json-file.ts';
-import type { ScenarioProblem } from '../scenario/problems.ts';
+import { readJsonFile } from '../simulation/scenario/json-file.ts';
+import type { ScenarioProblem } from '../simulation/scenario/problems.ts';
 import { applySetting } from './overrides.ts';
 import type { RunArguments } from './arguments.ts';
 

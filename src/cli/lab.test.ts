@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { restoreEngine, type Engine } from '../engine/engine.ts';
-import { stateHash } from '../engine/kernel/hash.ts';
+import { restoreEngine, type Engine } from '../simulation/engine/engine.ts';
+import { stateHash } from '../simulation/engine/kernel/hash.ts';
 import { runLab, smallCase } from './testing/outside.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));

@@ -3,15 +3,15 @@
  * everything else to standard error. Exit codes: 0, everything was as expected; 1, an expectation was not met or a rule of
  * the simulation was broken; 2, the input was invalid and nothing was run.
  */
-import type { Scenario } from '../domain/scenario.ts';
-import { counted } from '../domain/text/listed.ts';
-import { MINUTE, type SimMs } from '../domain/units.ts';
-import type { RisksJob } from '../domain/risks/analysis.ts';
-import type { Saved } from '../protocol/saved.ts';
-import { runCase } from '../replay/conditions/run-case.ts';
-import { savedAtStart, savedOf } from '../analysis/risks/job.ts';
-import { normalizeDatacenter, parseNewScenario, type ParsedScenario } from '../scenario/parse.ts';
-import { parseDuration } from '../scenario/schema/duration.ts';
+import type { Scenario } from '../simulation/domain/scenario.ts';
+import { counted } from '../simulation/domain/text/listed.ts';
+import { MINUTE, type SimMs } from '../simulation/domain/units.ts';
+import type { RisksJob } from '../plan/risks/model/analysis.ts';
+import type { Saved } from '../simulation/protocol/saved.ts';
+import { runCase } from '../simulation/replay/conditions/run-case.ts';
+import { savedAtStart, savedOf } from '../plan/risks/worker/job.ts';
+import { normalizeDatacenter, parseNewScenario, type ParsedScenario } from '../simulation/scenario/parse.ts';
+import { parseDuration } from '../simulation/scenario/schema/duration.ts';
 import { readArguments, USAGE, type RunArguments } from './arguments.ts';
 import { diagnosisOf } from './diagnose-case.ts';
 import { BadInput, contentOf, prepareState, refusedFile, type CliEnvironment } from './input.ts';

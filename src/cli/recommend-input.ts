@@ -1,13 +1,13 @@
 /** The datacenter of the command `recommend`: from a datacenter file or from inventory files, with the answers. */
-import { AnsweredImport, type ImportOrigin } from '../analysis/cost/facts/answered.ts';
-import { savedAtStart, savedOf } from '../analysis/risks/job.ts';
-import { openForAnalysis } from '../analysis/risks/open.ts';
-import { type Answers, renewalFact } from '../domain/facts/fact.ts';
-import type { RisksJob } from '../domain/risks/analysis.ts';
-import { convert } from '../import/inventory/convert/convert.ts';
-import { NOTHING_TO_IMPORT } from '../import/inventory/review-text.ts';
-import { SUGGESTED } from '../import/inventory/review.ts';
-import { parseNewScenario } from '../scenario/parse.ts';
+import { AnsweredImport, type ImportOrigin } from '../plan/facts/worker/answered.ts';
+import { savedAtStart, savedOf } from '../plan/risks/worker/job.ts';
+import { openForAnalysis } from '../plan/risks/worker/open.ts';
+import { type Answers, renewalFact } from '../plan/facts/model/fact.ts';
+import type { RisksJob } from '../plan/risks/model/analysis.ts';
+import { convert } from '../plan/import/inventory/convert/convert.ts';
+import { NOTHING_TO_IMPORT } from '../plan/import/inventory/review-text.ts';
+import { SUGGESTED } from '../plan/import/inventory/review.ts';
+import { parseNewScenario } from '../simulation/scenario/parse.ts';
 import { typedAnswersIn } from './answers.ts';
 import type { RunArguments } from './arguments.ts';
 import { BadInput, type CliEnvironment, refusedFile } from './input.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { storedForm } from '../engine/stored/form.ts';
-import { savedFile } from '../replay/files/to-saved-file.ts';
-import { parseScenarioText } from '../scenario/parse.ts';
-import type { StoredEntry } from '../replay/timeline/timeline.ts';
-import { save } from '../replay/timeline/saved.ts';
-import { createEngine } from '../engine/engine.ts';
+import { storedForm } from '../simulation/engine/stored/form.ts';
+import { savedFile } from '../simulation/replay/files/to-saved-file.ts';
+import { parseScenarioText } from '../simulation/scenario/parse.ts';
+import type { StoredEntry } from '../simulation/replay/timeline/timeline.ts';
+import { save } from '../simulation/replay/timeline/saved.ts';
+import { createEngine } from '../simulation/engine/engine.ts';
 import { runLab, smallCase } from './testing/outside.ts';
 
 const text = JSON.stringify(smallCase());

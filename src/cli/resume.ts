@@ -1,13 +1,13 @@
 /** Continues a saved datacenter without a browser. */
-import type { Scenario } from '../domain/scenario.ts';
-import { createEngine, reopenEngine } from '../engine/engine.ts';
-import { checkInvariants } from '../engine/invariants.ts';
-import shape from '../engine/stored/shape.json' with { type: 'json' };
-import { isSavedFile, readSavedFile, type ReadFile } from '../replay/files/saved-file.ts';
-import type { Saved } from '../protocol/saved.ts';
-import { createShapeCheck } from '../replay/timeline/shape-check.ts';
-import { openSaved } from '../replay/timeline/open-saved.ts';
-import type { CaseStart } from '../replay/conditions/run-case.ts';
+import type { Scenario } from '../simulation/domain/scenario.ts';
+import { createEngine, reopenEngine } from '../simulation/engine/engine.ts';
+import { checkInvariants } from '../simulation/engine/invariants.ts';
+import shape from '../simulation/engine/stored/shape.json' with { type: 'json' };
+import { isSavedFile, readSavedFile, type ReadFile } from '../simulation/replay/files/saved-file.ts';
+import type { Saved } from '../simulation/protocol/saved.ts';
+import { createShapeCheck } from '../simulation/replay/timeline/shape-check.ts';
+import { openSaved } from '../simulation/replay/timeline/open-saved.ts';
+import type { CaseStart } from '../simulation/replay/conditions/run-case.ts';
 
 const parts = { createEngine, reopenEngine, checkInvariants };
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import type { Analysis, FixCandidate } from '../domain/risks/analysis.ts';
-import { footnotesOf } from '../domain/risks/footnotes.ts';
-import { originText } from '../domain/risks/origins.ts';
-import { questionsOf } from '../domain/facts/in-risks.ts';
-import { clusterSummaries } from '../domain/risks/summary.ts';
-import { fixFor, otherWeaknesses, groupedRisks } from '../domain/risks/risk-text.ts';
-import { savedAtStart } from '../analysis/risks/job.ts';
-import { analyze } from '../analysis/risks/testing/analyze.ts';
-import { designOf, importOf, withApplied } from '../analysis/risks/testing/inventories.ts';
-import { alike, measured, type MeasuredCluster } from '../analysis/risks/testing/measured.ts';
+import type { Analysis, FixCandidate } from '../plan/risks/model/analysis.ts';
+import { footnotesOf } from '../plan/risks/model/footnotes.ts';
+import { originText } from '../plan/risks/model/origins.ts';
+import { questionsOf } from '../plan/facts/model/in-risks.ts';
+import { clusterSummaries } from '../plan/risks/model/summary.ts';
+import { fixFor, otherWeaknesses, groupedRisks } from '../plan/risks/model/risk-text.ts';
+import { savedAtStart } from '../plan/risks/worker/job.ts';
+import { analyze } from '../plan/risks/worker/testing/analyze.ts';
+import { designOf, importOf, withApplied } from '../plan/risks/worker/testing/inventories.ts';
+import { alike, measured, type MeasuredCluster } from '../plan/risks/worker/testing/measured.ts';
 import { summaryJson, riskLines } from './risks-lines.ts';
 
 const sound = (name: string, hosts = 2) => alike({ name, hosts, each: 2, size: 8, cpu: 15, used: 20 });

@@ -1,31 +1,37 @@
 /** Formats a risk analysis as text, and as lines of JSON. */
-import { sentences } from '../domain/diagnosis/wording.ts';
-import { isSingle, stopsNothing, type Analysis, type Risk } from '../domain/risks/analysis.ts';
-import { appliedLists } from '../domain/risks/applied.ts';
-import { caveatsText } from '../domain/risks/caveats.ts';
-import { checksOf } from '../domain/risks/checks.ts';
-import { evidenceText, evidenceFixText } from '../domain/risks/evidence-text.ts';
-import { footnoteOf, footnotesOf } from '../domain/risks/footnotes.ts';
+import { sentences } from '../simulation/domain/diagnosis/wording.ts';
+import { isSingle, stopsNothing, type Analysis, type Risk } from '../plan/risks/model/analysis.ts';
+import { appliedLists } from '../plan/risks/model/applied.ts';
+import { caveatsText } from '../plan/risks/model/caveats.ts';
+import { checksOf } from '../plan/risks/model/checks.ts';
+import { evidenceText, evidenceFixText } from '../plan/risks/model/evidence-text.ts';
+import { footnoteOf, footnotesOf } from '../plan/risks/model/footnotes.ts';
 import {
   doublesText,
   failsWithOneHost,
   headlineCaveats,
   risksHeadlineOf,
   restOfHeadline,
-} from '../domain/risks/headline.ts';
-import { marginsOf } from '../domain/risks/margin.ts';
-import { caseOriginOf, originText } from '../domain/risks/origins.ts';
-import { questionsOf } from '../domain/facts/in-risks.ts';
-import { fixScriptOf } from '../domain/risks/script.ts';
-import { caseTitle, caseCellText, freezeClause, KIND_LABELS, downReasonsText } from '../domain/risks/text.ts';
+} from '../plan/risks/model/headline.ts';
+import { marginsOf } from '../plan/risks/model/margin.ts';
+import { caseOriginOf, originText } from '../plan/risks/model/origins.ts';
+import { questionsOf } from '../plan/facts/model/in-risks.ts';
+import { fixScriptOf } from '../plan/risks/model/script.ts';
+import {
+  caseTitle,
+  caseCellText,
+  freezeClause,
+  KIND_LABELS,
+  downReasonsText,
+} from '../plan/risks/model/text.ts';
 import {
   clusterSummaries,
   supportLines,
   verdictsSummary,
   type ClusterSummary,
-} from '../domain/risks/summary.ts';
-import { supportOf } from '../domain/risks/support.ts';
-import { verdictsOf } from '../domain/risks/verdicts.ts';
+} from '../plan/risks/model/summary.ts';
+import { supportOf } from '../plan/risks/model/support.ts';
+import { verdictsOf } from '../plan/risks/model/verdicts.ts';
 import {
   fixFor,
   otherWeaknesses,
@@ -33,9 +39,9 @@ import {
   groupedRisks,
   riskEffect,
   riskTitle,
-} from '../domain/risks/risk-text.ts';
+} from '../plan/risks/model/risk-text.ts';
 import { formatCount } from '../lib/format/format.ts';
-import { actionIn } from '../scenario/to-file.ts';
+import { actionIn } from '../simulation/scenario/to-file.ts';
 
 const present = (lines: (string | null)[]): string[] => lines.filter((line): line is string => Boolean(line));
 

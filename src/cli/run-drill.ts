@@ -1,7 +1,7 @@
 /** The command `drill`: plays what must pass and what must fail in a drill, and prints the scores. */
-import type { DrillVerdict } from '../domain/learn/attempt.ts';
-import type { Drill } from '../domain/learn/drill.ts';
-import { counted } from '../domain/text/listed.ts';
+import type { DrillVerdict } from '../simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../simulation/domain/exercise/drill.ts';
+import { counted } from '../simulation/domain/text/listed.ts';
 import { formatDuration } from '../lib/format/format.ts';
 import { explainedVerdict } from '../learn/drill/costliest.ts';
 import { proveDrill, type Proof } from '../learn/drill/prove.ts';

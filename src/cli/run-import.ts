@@ -1,14 +1,14 @@
 /** The command `import`: turns inventory files into a datacenter file. Unanswered questions get their suggested answer. */
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import type { Answers } from '../domain/facts/fact.ts';
-import { jsonText } from '../domain/new-datacenter/json-text.ts';
-import { convert } from '../import/inventory/convert/convert.ts';
-import { readInventory } from '../import/inventory/forms/read-inventory.ts';
-import type { Inventory, InventorySource } from '../import/inventory/inventory.ts';
-import { fileProblems, NOTHING_TO_IMPORT } from '../import/inventory/review-text.ts';
-import { SUGGESTED } from '../import/inventory/review.ts';
-import { parseNewScenario } from '../scenario/parse.ts';
+import type { Answers } from '../plan/facts/model/fact.ts';
+import { jsonText } from '../simulation/domain/new-datacenter/json-text.ts';
+import { convert } from '../plan/import/inventory/convert/convert.ts';
+import { readInventory } from '../plan/import/inventory/forms/read-inventory.ts';
+import type { Inventory, InventorySource } from '../plan/import/inventory/inventory.ts';
+import { fileProblems, NOTHING_TO_IMPORT } from '../plan/import/inventory/review-text.ts';
+import { SUGGESTED } from '../plan/import/inventory/review.ts';
+import { parseNewScenario } from '../simulation/scenario/parse.ts';
 import { typedAnswersIn } from './answers.ts';
 import { findingSections, jsonLines, inventoryTableLines, importLines } from './import-lines.ts';
 import { BadInput, readInputBytes, refusedFile, type CliEnvironment } from './input.ts';

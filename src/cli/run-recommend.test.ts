@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { hostRows, machineRows, sheetOf } from '../analysis/cost/testing/exports.ts';
-import { PRESETS } from '../domain/cost/targets.ts';
+import { hostRows, machineRows, sheetOf } from '../plan/cost/worker/testing/exports.ts';
+import { PRESETS } from '../simulation/domain/targets/targets.ts';
 import { readArguments } from './arguments.ts';
 import { runRecommend } from './run-recommend.ts';
 import { smallCase } from './testing/outside.ts';

@@ -1,17 +1,17 @@
 /** The command `recommend`: the table of Cost, and the cheapest design that meets the targets. */
 
-import { amountText } from '../domain/money/amount-text.ts';
-import { outcomeTimeText, noteText, targetText } from '../domain/cost/cell-text.ts';
-import type { DesignColumn, Recommendation } from '../domain/cost/recommend.ts';
-import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../domain/cost/targets.ts';
-import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../domain/cost/text.ts';
-import { targetsIn } from '../engine/business/money/targets.ts';
-import { priceRangeText } from '../domain/facts/text.ts';
-import { inquire } from '../analysis/cost/facts/inquire.ts';
-import { decide, outcomeOf } from '../analysis/cost/search.ts';
-import { playFailuresIn } from '../analysis/cost/client.ts';
-import { DesignComparison } from '../analysis/cost/table.ts';
-import { openForAnalysis } from '../analysis/risks/open.ts';
+import { amountText } from '../simulation/domain/money/amount-text.ts';
+import { outcomeTimeText, noteText, targetText } from '../plan/cost/model/cell-text.ts';
+import type { DesignColumn, Recommendation } from '../plan/cost/model/recommend.ts';
+import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';
+import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/cost/model/text.ts';
+import { targetsIn } from '../simulation/engine/business/money/targets.ts';
+import { priceRangeText } from '../plan/facts/model/text.ts';
+import { inquire } from '../plan/facts/worker/inquire.ts';
+import { decide, outcomeOf } from '../plan/cost/worker/search.ts';
+import { playFailuresIn } from '../plan/cost/worker/client.ts';
+import { DesignComparison } from '../plan/cost/worker/table.ts';
+import { openForAnalysis } from '../plan/risks/worker/open.ts';
 import { formatPercent } from '../lib/format/format.ts';
 import type { RunArguments } from './arguments.ts';
 import { BadInput, type CliEnvironment } from './input.ts';
@@ -20,7 +20,7 @@ import { inquiryLines, questionJson } from './inquiry-lines.ts';
 import { printable } from './run-import.ts';
 import { withThreads } from './threads.ts';
 import { workersOf } from './run-years.ts';
-import { findOutFor } from '../domain/cost/order.ts';
+import { findOutFor } from '../plan/cost/model/order.ts';
 
 const jsonOf = (column: DesignColumn, result: Recommendation): string => {
   const { recommended, closest, inquiry } = result;

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { sharedPool } from '../lib/workers/shared-pool.ts';
-import { rvtools, csv } from '../analysis/risks/testing/inventories.ts';
+import { rvtools, csv } from '../plan/risks/worker/testing/inventories.ts';
 import { readArguments } from './arguments.ts';
 import { runImport } from './run-import.ts';
 import { runRisks } from './run-risks.ts';

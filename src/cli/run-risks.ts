@@ -1,8 +1,8 @@
 /** The command `weak-points`: which failures a datacenter does not survive. */
-import type { Analysis } from '../domain/risks/analysis.ts';
-import { survivesOneHost } from '../domain/risks/survival.ts';
-import { analysisProgressOf } from '../domain/risks/text.ts';
-import { findRisks } from '../analysis/risks/client.ts';
+import type { Analysis } from '../plan/risks/model/analysis.ts';
+import { survivesOneHost } from '../plan/risks/model/survival.ts';
+import { analysisProgressOf } from '../plan/risks/model/text.ts';
+import { findRisks } from '../plan/risks/worker/client.ts';
 import type { RunArguments } from './arguments.ts';
 import { NO_ANSWER, BadInput, type CliEnvironment } from './input.ts';
 import { savedIn } from './lab.ts';

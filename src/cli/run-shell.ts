@@ -1,11 +1,11 @@
 /** `shell FILE`: runs PowerShell commands on a datacenter, and prints only what PowerShell would. */
-import { traceTime } from '../domain/outages/event-text.ts';
-import { DAY } from '../domain/units.ts';
-import { createEngine } from '../engine/engine.ts';
-import { runTimedAction } from '../engine/wiring/by-name.ts';
-import { timedActionsOf } from '../engine/random-faults.ts';
+import { traceTime } from '../simulation/domain/outages/event-text.ts';
+import { DAY } from '../simulation/domain/units.ts';
+import { createEngine } from '../simulation/engine/engine.ts';
+import { runTimedAction } from '../simulation/engine/wiring/by-name.ts';
+import { timedActionsOf } from '../simulation/engine/random-faults.ts';
 import { decodeText } from '../lib/parsing/decode-text.ts';
-import type { Step } from '../replay/play/player.ts';
+import type { Step } from '../simulation/replay/play/player.ts';
 import { NotSimulated, ShellError } from '../powershell/language/errors.ts';
 import { Session } from '../powershell/session.ts';
 import type { RunArguments } from './arguments.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { fileOf } from '../learn/story/testing/files.ts';
+import { fileOf } from '../present/story/testing/files.ts';
 import { runLab } from './testing/outside.ts';
 
 const page = readFileSync(new URL('../../docs/stories.md', import.meta.url), 'utf8');

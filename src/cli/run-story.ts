@@ -1,11 +1,11 @@
 /** The command `story`: plays a story and prints what the audience reads and the presenter says. */
 import { dirname, join } from 'node:path';
-import { traceTime } from '../domain/outages/event-text.ts';
-import { counted } from '../domain/text/listed.ts';
-import { closingAt, type Insurance } from '../domain/replay/insurance.ts';
-import type { Beat, Scene } from '../domain/replay/story.ts';
-import { playStory } from '../learn/story/play.ts';
-import { readStory, withDatacenters } from '../learn/story/read.ts';
+import { traceTime } from '../simulation/domain/outages/event-text.ts';
+import { counted } from '../simulation/domain/text/listed.ts';
+import { closingAt, type Insurance } from '../simulation/domain/replay/insurance.ts';
+import type { Beat, Scene } from '../simulation/domain/replay/story.ts';
+import { playStory } from '../present/story/play.ts';
+import { readStory, withDatacenters } from '../present/story/read.ts';
 import type { RunArguments } from './arguments.ts';
 import { contentOf, refusedFile, type CliEnvironment } from './input.ts';
 

@@ -1,13 +1,18 @@
 /** The command `years`: availability and cost per service over many years of ordinary failures. */
 import { availableParallelism } from 'node:os';
-import { counted } from '../domain/text/listed.ts';
-import { DEFAULT_YEARS, type YearsForecast, type YearsJob } from '../domain/years/forecast.ts';
-import { failuresText, largestCauses, yearsNotesOf, SERVICE_COLUMNS } from '../domain/years/forecast-text.ts';
-import { serviceCells, yearsSummaryText } from '../domain/years/forecast-text.ts';
-import { createEngine } from '../engine/engine.ts';
-import { importedCostsText } from '../domain/import/imported-costs.ts';
-import { storedForm } from '../engine/stored/form.ts';
-import { playYears } from '../analysis/years/client.ts';
+import { counted } from '../simulation/domain/text/listed.ts';
+import { DEFAULT_YEARS, type YearsForecast, type YearsJob } from '../plan/years/model/forecast.ts';
+import {
+  failuresText,
+  largestCauses,
+  yearsNotesOf,
+  SERVICE_COLUMNS,
+} from '../plan/years/model/forecast-text.ts';
+import { serviceCells, yearsSummaryText } from '../plan/years/model/forecast-text.ts';
+import { createEngine } from '../simulation/engine/engine.ts';
+import { importedCostsText } from '../simulation/domain/import/imported-costs.ts';
+import { storedForm } from '../simulation/engine/stored/form.ts';
+import { playYears } from '../plan/years/worker/client.ts';
 import type { RunArguments } from './arguments.ts';
 import { BadInput, type CliEnvironment } from './input.ts';
 import { readRunInput } from './lab.ts';

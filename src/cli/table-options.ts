@@ -1,5 +1,9 @@
 /** The option `--table` of the command `import`, which takes the same corrections as the review page. */
-import { ROW_KINDS, type InventoryTable, type InventoryTableChoices } from '../import/inventory/inventory.ts';
+import {
+  ROW_KINDS,
+  type InventoryTable,
+  type InventoryTableChoices,
+} from '../plan/import/inventory/inventory.ts';
 import { BadInput } from './input.ts';
 
 /** `table` counts the tables of all files from 1, as the command lists them. */

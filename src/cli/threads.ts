@@ -2,7 +2,7 @@
 import { threadsOf } from './thread-pool.ts';
 
 export const withThreads = threadsOf(import.meta.url, {
-  risks: async () => (await import('../analysis/risks/tasks.ts')).createRiskTasks(),
-  cost: async () => (await import('../analysis/cost/tasks.ts')).costTasks,
-  years: async () => (await import('../analysis/years/tasks.ts')).createYearTasks(),
+  risks: async () => (await import('../plan/risks/worker/tasks.ts')).createRiskTasks(),
+  cost: async () => (await import('../plan/cost/worker/tasks.ts')).costTasks,
+  years: async () => (await import('../plan/years/worker/tasks.ts')).createYearTasks(),
 });

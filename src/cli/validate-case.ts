@@ -1,8 +1,8 @@
 /** `validate FILE`: creates the validation report of each cluster at the end of a run. */
-import { validationReportText } from '../domain/validation/report-text.ts';
-import type { World } from '../engine/kernel/world.ts';
-import { validate } from '../engine/manage/validation/report.ts';
-import type { TraceLine } from '../replay/conditions/run-case.ts';
+import { validationReportText } from '../simulation/domain/validation/report-text.ts';
+import type { World } from '../simulation/engine/kernel/world.ts';
+import { validate } from '../simulation/engine/manage/validation/report.ts';
+import type { TraceLine } from '../simulation/replay/conditions/run-case.ts';
 
 /** Returns the reports, and a line for each cluster that failed validation. */
 export const reportsOn = (world: World): { lines: TraceLine[]; wrong: string[] } => {

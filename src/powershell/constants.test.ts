@@ -1,7 +1,7 @@
 /** A property that always has the same value must be true of every datacenter that can be simulated. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { datacenter } from '../engine/testing/datacenters.ts';
+import { datacenter } from '../simulation/engine/testing/datacenters.ts';
 import { poolScenario } from '../testing/datacenters/pool-files.ts';
 import { openShell } from './testing/shell-lab.ts';
 

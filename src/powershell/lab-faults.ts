@@ -11,9 +11,9 @@ import {
   type Fault,
   type FaultKind,
   type TargetKind,
-} from '../domain/faults.ts';
-import type { FaultId } from '../domain/ids.ts';
-import { listed } from '../domain/text/listed.ts';
+} from '../simulation/domain/faults.ts';
+import type { FaultId } from '../simulation/domain/ids.ts';
+import { listed } from '../simulation/domain/text/listed.ts';
 import { nameAtPrompt } from './cluster/names.ts';
 import type { Connection } from './connection/connection.ts';
 import { cmdlet } from './connection/definitions.ts';

@@ -1,7 +1,7 @@
 /**
  * A PowerShell session on a datacenter, used by the drawer, the command line and tests. It is an ordinary client of the
  * API, and needs a `DatacenterLink` and a `Terminal`. In the browser it runs in `powershell/worker`, and
- * `features/powershell` sends its requests as a dialog would. It drops its variables when another datacenter is opened,
+ * `powershell/views` sends its requests as a dialog would. It drops its variables when another datacenter is opened,
  * because ids refer to other objects there.
  *
  * `language` parses an input (`syntax`), refuses what is not supported (`check`), and only then runs it (`run`). Like

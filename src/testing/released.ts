@@ -1,7 +1,7 @@
 /** Reads the samples in `released/`, which every version must open. */
 import { globSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { fromJson, type Profile, type Released } from '../worker/testing/stored-database.ts';
+import { fromJson, type Profile, type Released } from '../simulation/worker/testing/stored-database.ts';
 
 export const RELEASED = new URL('../../released/', import.meta.url);
 

@@ -2,9 +2,9 @@
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { Lab } from '../../../e2e/console.ts';
-import { MINUTE, type SimMs } from '../../../src/domain/units.ts';
+import { MINUTE, type SimMs } from '../../../src/simulation/domain/units.ts';
 import { scenarioIn, type CaseFile } from '../../../src/testing/random-runs/case-file.ts';
-import type { Released, Shown } from '../../../src/worker/testing/stored-database.ts';
+import type { Released, Shown } from '../../../src/simulation/worker/testing/stored-database.ts';
 import { dumpDatabase, readShown } from './dump.ts';
 import { commandsIn, requestFor, type ApiRequest } from './orders.ts';
 

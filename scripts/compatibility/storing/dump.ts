@@ -8,7 +8,7 @@ import {
   toJson,
   type Shown,
   type StoredDatabase,
-} from '../../../src/worker/testing/stored-database.ts';
+} from '../../../src/simulation/worker/testing/stored-database.ts';
 
 /** Reads all object stores, whatever they are: later versions have others. Runs in the page, so it uses no import. */
 const readDatabase = async (name: string): Promise<StoredDatabase> => {

@@ -1,10 +1,10 @@
 /** Turns the timed orders of a datacenter file into requests to the management API, which are what the console sends. */
 import { commandOperations } from '../../../src/api/contract/command-operations.ts';
-import type { Scenario } from '../../../src/domain/scenario.ts';
-import { createEngine } from '../../../src/engine/engine.ts';
-import { runTimedAction } from '../../../src/engine/wiring/by-name.ts';
-import { timedActionsOf } from '../../../src/engine/random-faults.ts';
-import type { JournalEntry } from '../../../src/protocol/commands.ts';
+import type { Scenario } from '../../../src/simulation/domain/scenario.ts';
+import { createEngine } from '../../../src/simulation/engine/engine.ts';
+import { runTimedAction } from '../../../src/simulation/engine/wiring/by-name.ts';
+import { timedActionsOf } from '../../../src/simulation/engine/random-faults.ts';
+import type { JournalEntry } from '../../../src/simulation/protocol/commands.ts';
 
 /**
  * The orders of a file as commands. A file has names and the API ids, and jobs and faults get theirs on the way: so the file

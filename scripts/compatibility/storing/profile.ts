@@ -6,7 +6,7 @@ import { chooseInPanel, finishDrill, takeTicket } from '../../../e2e/drills.ts';
 import { beginItem } from '../../../e2e/learn.ts';
 import { MEASURED, send, VINFO } from '../../../e2e/inventories.ts';
 import { dropFiles, editorOf, forTrainers, healEverything, press, savedBy } from '../../../e2e/trainer.ts';
-import type { Profile } from '../../../src/worker/testing/stored-database.ts';
+import type { Profile } from '../../../src/simulation/worker/testing/stored-database.ts';
 import { dumpLists, readShown } from './dump.ts';
 
 const TITLE = 'The database is down';

@@ -8,10 +8,10 @@ import {
   FAULT_FORECASTS,
   type ActionForecast,
   type PlannedAction,
-} from '../../domain/forecasts/action-forecast.ts';
-import { VOTE_SETTING_KEYS } from '../../domain/clusters/votes.ts';
-import { faultFields } from '../../domain/faults.ts';
-import { ADAPTERS } from '../../domain/hosts/adapters.ts';
+} from '../../simulation/domain/forecasts/action-forecast.ts';
+import { VOTE_SETTING_KEYS } from '../../simulation/domain/clusters/votes.ts';
+import { faultFields } from '../../simulation/domain/faults.ts';
+import { ADAPTERS } from '../../simulation/domain/hosts/adapters.ts';
 import { refusalSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { restartSchema, spanSchema, precision, price, wantsPrice, warnings } from './forecast.ts';

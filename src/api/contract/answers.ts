@@ -2,19 +2,19 @@
  * Schemas of responses that are computed on request: causes, charts, migration targets, validation and the reproduction
  * of a run.
  */
-import type { MemoryState } from '../../domain/machines/dynamic-memory.ts';
-import type { ListedIncident, DescribedIncident } from '../../domain/outages/incidents.ts';
-import type { Downtime } from '../../domain/records/outages.ts';
-import { REFUSALS } from '../../domain/refusals.ts';
-import type { Refusal, RefusalCode } from '../../domain/refusals.ts';
+import type { MemoryState } from '../../simulation/domain/machines/dynamic-memory.ts';
+import type { ListedIncident, DescribedIncident } from '../../simulation/domain/outages/incidents.ts';
+import type { Downtime } from '../../simulation/domain/records/outages.ts';
+import { REFUSALS } from '../../simulation/domain/refusals.ts';
+import type { Refusal, RefusalCode } from '../../simulation/domain/refusals.ts';
 import {
   VALIDATION_CATEGORIES,
   VALIDATION_RESULTS,
   VALIDATION_TEST_NAMES,
   type ValidationReport,
-} from '../../domain/validation.ts';
-import { TEST_ORIGINS } from '../../domain/validation/test-info.ts';
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
+} from '../../simulation/domain/validation.ts';
+import { TEST_ORIGINS } from '../../simulation/domain/validation/test-info.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
 import { journalEntrySchema } from './commands.ts';
 import { PROCESSOR_DOUBT } from './hardware.ts';
 import { anyId, clusterId, groupId, guestClusterId, hostId, simMs, vmId } from './ids.ts';

@@ -1,5 +1,5 @@
 /** The operation that the Create Cluster wizard calls for a preview before it creates anything. */
-import { ACTIONS } from '../../domain/actions.ts';
+import { ACTIONS } from '../../simulation/domain/actions.ts';
 import { validationSchema } from './answers.ts';
 import { quorumModel } from './failover-cluster.ts';
 import { fieldSchemasOf } from './fields.ts';

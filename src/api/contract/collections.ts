@@ -1,5 +1,5 @@
 /** The collections of the API. Paths, parameters, handlers and documentation are generated from this table. */
-import type { EntityOf, Kind } from '../../domain/records.ts';
+import type { EntityOf, Kind } from '../../simulation/domain/records.ts';
 import { clusterSchema, groupSchema, nodeSchema, resourceSchema } from './failover-cluster.ts';
 import {
   arraySchema,

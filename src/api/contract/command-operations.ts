@@ -1,9 +1,15 @@
 /** Generates one API operation for each action of the catalog. */
-import { ACTION_NAMES, ACTIONS, actionOf, type FieldsOf, type ObjectOf } from '../../domain/actions.ts';
-import { RESOURCE_SETTINGS } from '../../domain/actions/clusters.ts';
-import { allOptional, type ObjectKind } from '../../domain/actions/field.ts';
-import { hasJob, type JobKind } from '../../domain/actions/job-labels.ts';
-import type { FieldValues } from '../../domain/actions/values.ts';
+import {
+  ACTION_NAMES,
+  ACTIONS,
+  actionOf,
+  type FieldsOf,
+  type ObjectOf,
+} from '../../simulation/domain/actions.ts';
+import { RESOURCE_SETTINGS } from '../../simulation/domain/actions/clusters.ts';
+import { allOptional, type ObjectKind } from '../../simulation/domain/actions/field.ts';
+import { hasJob, type JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { FieldValues } from '../../simulation/domain/actions/values.ts';
 import {
   acceptedSchema,
   allHealedSchema,

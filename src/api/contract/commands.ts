@@ -1,6 +1,11 @@
 /** Schemas of the commands that clients send to the datacenter, as the journal stores them, and of their responses. */
-import { ACTION_NAMES, argumentsOf, type ActionArgs, type ActionName } from '../../domain/actions.ts';
-import { mapValues } from '../../domain/actions/field.ts';
+import {
+  ACTION_NAMES,
+  argumentsOf,
+  type ActionArgs,
+  type ActionName,
+} from '../../simulation/domain/actions.ts';
+import { mapValues } from '../../simulation/domain/actions/field.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { faultId, jobId, simMs } from './ids.ts';
 import { z } from './schema.ts';

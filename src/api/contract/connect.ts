@@ -1,5 +1,5 @@
 /** The operation that returns what a guest shows in the Connect window. */
-import { GUEST_SCREENS, type GuestReading } from '../../domain/connect/guest.ts';
+import { GUEST_SCREENS, type GuestReading } from '../../simulation/domain/connect/guest.ts';
 import { simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';

@@ -1,6 +1,6 @@
 /** Fields for what a replicated copy lacks apart from the latest writes: disks and network settings. */
 import { z } from './schema.ts';
-import type { PlanAction } from '../../domain/outages/recovery-plan.ts';
+import type { PlanAction } from '../../simulation/domain/outages/recovery-plan.ts';
 
 const names = (description: string) => z.array(z.string()).readonly().optional().meta({ description });
 

@@ -1,5 +1,5 @@
 /** Fields of the work in progress while a virtual machine's files are copied to a host or to the library. */
-import { PATH_CHOICE } from '../../domain/actions/storage.ts';
+import { PATH_CHOICE } from '../../simulation/domain/actions/storage.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { libraryItemId, simMs, vmId } from './ids.ts';
 import { z } from './schema.ts';

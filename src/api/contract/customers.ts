@@ -1,6 +1,10 @@
 /** The operation that returns the number of customers, and which resource reaches its limit first as that number grows. */
-import { MAX_CUSTOMERS } from '../../domain/customers/customers.ts';
-import { RESOURCE_KINDS, type GrowthForecast, type ResourceStrain } from '../../domain/customers/forecast.ts';
+import { MAX_CUSTOMERS } from '../../simulation/domain/customers/customers.ts';
+import {
+  RESOURCE_KINDS,
+  type GrowthForecast,
+  type ResourceStrain,
+} from '../../simulation/domain/customers/forecast.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
 import { entitySchema, z } from './schema.ts';

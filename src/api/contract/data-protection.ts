@@ -1,12 +1,12 @@
 /** Schemas and read operations for array replication, backup and restore. */
-import { REPLICATION_SETTINGS } from '../../domain/actions/storage.ts';
-import { BACKUP_STAGES, DEFAULT_KEPT_BACKUPS } from '../../domain/backup/backup.ts';
-import { COPY_STATES, type ReplicationReport } from '../../domain/replication/replication.ts';
+import { REPLICATION_SETTINGS } from '../../simulation/domain/actions/storage.ts';
+import { BACKUP_STAGES, DEFAULT_KEPT_BACKUPS } from '../../simulation/domain/backup/backup.ts';
+import { COPY_STATES, type ReplicationReport } from '../../simulation/domain/replication/replication.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { arrayId, flowId, hostId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
-import { COPY_ACCESSES, COPY_KINDS, type CopyList } from '../../domain/backup/copies.ts';
+import { COPY_ACCESSES, COPY_KINDS, type CopyList } from '../../simulation/domain/backup/copies.ts';
 import { copyFlaws, copyStep } from './copy-loss.ts';
 
 /** `linkMbits` need not be whole here, because a datacenter file can set a speed such as 1.5 Mbit/s. */

@@ -1,7 +1,7 @@
 /** Query and response schemas for the forecast of an action that creates a virtual machine. */
-import { ACTIONS, argumentsOf } from '../../domain/actions.ts';
-import type { ActionField } from '../../domain/actions/field.ts';
-import type { DeploymentForecast, PlannedDeployment } from '../../domain/machines/deployment.ts';
+import { ACTIONS, argumentsOf } from '../../simulation/domain/actions.ts';
+import type { ActionField } from '../../simulation/domain/actions/field.ts';
+import type { DeploymentForecast, PlannedDeployment } from '../../simulation/domain/machines/deployment.ts';
 import { refusalSchema } from './answers.ts';
 import { fieldSchemasOf, valueSchemaOf } from './fields.ts';
 import { arrayId, hostId, libraryItemId, lunId, vmId } from './ids.ts';

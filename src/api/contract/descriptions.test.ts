@@ -1,6 +1,6 @@
 /** How the contract reads: forms and the API document take their texts from here. */
 import { describe, expect, it } from 'vitest';
-import { UNCLEAR } from '../../domain/testing/unclear.ts';
+import { UNCLEAR } from '../../simulation/domain/testing/unclear.ts';
 import type { Operation } from './operation.ts';
 import { OPERATIONS } from './operations.ts';
 import { z } from './schema.ts';

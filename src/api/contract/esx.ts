@@ -1,5 +1,5 @@
 /** The additional fields of ESX hosts and of their virtual machines. */
-import { ESX_VERSIONS, HA_STEPS } from '../../domain/vmware/esx.ts';
+import { ESX_VERSIONS, HA_STEPS } from '../../simulation/domain/vmware/esx.ts';
 import { simMs } from './ids.ts';
 import { z } from './schema.ts';
 

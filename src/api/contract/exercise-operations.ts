@@ -1,7 +1,7 @@
 /** Operations on the open lesson or drill. They control the lab and are not part of the simulated history. */
-import type { ExerciseAction, PublishedExercise } from '../../domain/learn/exercise.ts';
-import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
-import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
+import type { ExerciseAction, PublishedExercise } from '../../simulation/domain/exercise/exercise.ts';
+import { EVIDENCE_KINDS } from '../../simulation/domain/exercise/evidence.ts';
+import { REPAIR_OBJECTS } from '../../simulation/domain/exercise/repairs.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 

@@ -1,11 +1,11 @@
 /** Response schemas of clusters, nodes, groups and resources. */
-import { MODEL_DESCRIPTION } from '../../domain/actions/clusters.ts';
-import { ROLE_SETTINGS } from '../../domain/actions/roles.ts';
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import type { Cluster, Node, NodePhase } from '../../domain/records/failover-cluster.ts';
-import type { Group, GroupWork, Resource } from '../../domain/records/groups.ts';
-import type { ResourcePolicies } from '../../domain/clusters/policies.ts';
-import { MODEL_NAMES, QUORUM_MODELS } from '../../domain/clusters/quorum.ts';
+import { MODEL_DESCRIPTION } from '../../simulation/domain/actions/clusters.ts';
+import { ROLE_SETTINGS } from '../../simulation/domain/actions/roles.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import type { Cluster, Node, NodePhase } from '../../simulation/domain/records/failover-cluster.ts';
+import type { Group, GroupWork, Resource } from '../../simulation/domain/records/groups.ts';
+import type { ResourcePolicies } from '../../simulation/domain/clusters/policies.ts';
+import { MODEL_NAMES, QUORUM_MODELS } from '../../simulation/domain/clusters/quorum.ts';
 import { fieldSchemasOf } from './fields.ts';
 import {
   clusterId,

@@ -2,9 +2,9 @@
  * Builds Zod schemas from the field definitions of actions. Forms are generated from these schemas and their `x-`
  * keywords.
  */
-import { mapValues, type ActionField, type ActionFields } from '../../domain/actions/field.ts';
-import type { FieldValue } from '../../domain/actions/values.ts';
-import { rangeText } from '../../domain/text/ranges.ts';
+import { mapValues, type ActionField, type ActionFields } from '../../simulation/domain/actions/field.ts';
+import type { FieldValue } from '../../simulation/domain/actions/values.ts';
+import { rangeText } from '../../simulation/domain/text/ranges.ts';
 import { shownForecast } from './forecast.ts';
 import { OBJECT_IDS } from './ids.ts';
 import { faultSchema } from './management.ts';

@@ -1,6 +1,6 @@
 /** The film in the API: what follows from the last action. */
-import { FILM_OUTCOMES, MOVE_WAYS, type Film } from '../../domain/film/film.ts';
-import { PART_KINDS } from '../../domain/services/business-impact.ts';
+import { FILM_OUTCOMES, MOVE_WAYS, type Film } from '../../simulation/domain/film/film.ts';
+import { PART_KINDS } from '../../simulation/domain/services/business-impact.ts';
 import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { RECOVERY_TAG } from './recovery-operations.ts';

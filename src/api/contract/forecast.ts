@@ -7,7 +7,7 @@ import {
   type RestartForecast,
   type DurationEstimate,
   type PredictedWarning,
-} from '../../domain/forecasts/forecast.ts';
+} from '../../simulation/domain/forecasts/forecast.ts';
 import { hostId, vmId } from './ids.ts';
 import { whole, z } from './schema.ts';
 

@@ -5,7 +5,7 @@ import {
   type GuestCluster,
   type GuestDiskProblem,
   type GuestMember,
-} from '../../domain/clusters/guest-clusters.ts';
+} from '../../simulation/domain/clusters/guest-clusters.ts';
 import { eventId, guestClusterId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { entitySchema, z } from './schema.ts';
 import { outageSchema } from './virtual-machine.ts';

@@ -1,10 +1,17 @@
 /** Response schemas of hosts, networks and storage. */
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import { MPIO_POLICIES } from '../../domain/storage/mpio.ts';
-import { POWER_PLANS } from '../../domain/hosts/power.ts';
-import { CONTROLLERS } from '../../domain/storage/controllers.ts';
-import { FABRIC_KEYS } from '../../domain/storage/fabric-names.ts';
-import type { Host, HostGroup, Lun, Network, Server, StorageArray } from '../../domain/records/hardware.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import { MPIO_POLICIES } from '../../simulation/domain/storage/mpio.ts';
+import { POWER_PLANS } from '../../simulation/domain/hosts/power.ts';
+import { CONTROLLERS } from '../../simulation/domain/storage/controllers.ts';
+import { FABRIC_KEYS } from '../../simulation/domain/storage/fabric-names.ts';
+import type {
+  Host,
+  HostGroup,
+  Lun,
+  Network,
+  Server,
+  StorageArray,
+} from '../../simulation/domain/records/hardware.ts';
 import { esxHost } from './esx.ts';
 import {
   arrayId,
@@ -25,7 +32,7 @@ import { entitySchema, z } from './schema.ts';
 import { replicationSchema } from './replication.ts';
 import { poolSchema, poolVolumeSchema } from './pools.ts';
 import { replicaServer } from './replicas.ts';
-import { LIVE_REFUSAL_CAUSES } from '../../domain/hosts/live-refusal.ts';
+import { LIVE_REFUSAL_CAUSES } from '../../simulation/domain/hosts/live-refusal.ts';
 
 const purpose = z.enum(['parent', 'heartbeat', 'storage', 'guest']);
 

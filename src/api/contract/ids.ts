@@ -1,5 +1,5 @@
 /** Ids in paths and bodies: the kind of object, a colon and a number. */
-import type { ObjectKind } from '../../domain/actions/field.ts';
+import type { ObjectKind } from '../../simulation/domain/actions/field.ts';
 import type {
   AnyId,
   ArrayId,
@@ -22,7 +22,7 @@ import type {
   SiteId,
   SiteLinkId,
   VmId,
-} from '../../domain/ids.ts';
+} from '../../simulation/domain/ids.ts';
 import { z } from './schema.ts';
 
 // Returns the schema of one kind of id. It is a regular expression with a cast, because Zod's template literals would

@@ -1,8 +1,8 @@
 /** The response schema of library items. */
-import { labeled } from '../../domain/actions/field.ts';
-import { APP_LABELS, GUEST_LABELS } from '../../domain/actions/provisioning.ts';
-import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
-import type { LibraryItem, LibraryKind } from '../../domain/records/library.ts';
+import { labeled } from '../../simulation/domain/actions/field.ts';
+import { APP_LABELS, GUEST_LABELS } from '../../simulation/domain/actions/provisioning.ts';
+import { LIBRARY_KINDS } from '../../simulation/domain/machines/library.ts';
+import type { LibraryItem, LibraryKind } from '../../simulation/domain/records/library.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { libraryItemId } from './ids.ts';
 import { entitySchema, z } from './schema.ts';

@@ -4,7 +4,7 @@ import {
   MAX_DELETED_VMS,
   type Deletion,
   type VmEditOptions,
-} from '../../domain/machines/vm-settings.ts';
+} from '../../simulation/domain/machines/vm-settings.ts';
 import { lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';

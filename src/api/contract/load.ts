@@ -1,5 +1,5 @@
 /** The load of virtual machines, hosts and LUNs, now and over time. */
-import { PERIOD_NAMES, type LoadHistory } from '../../domain/load/history.ts';
+import { PERIOD_NAMES, type LoadHistory } from '../../simulation/domain/load/history.ts';
 import { hostId, lunId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';

@@ -1,8 +1,8 @@
 /** Response schemas of jobs, faults, events (published as `Fact`) and the datacenter itself. */
-import { JOB_KINDS } from '../../domain/actions/job-labels.ts';
-import type { SimEvent, SimEventName, EventLevel, WindowsEvent } from '../../domain/events.ts';
-import { SIM_EVENTS } from '../../domain/events.ts';
-import type { Fault } from '../../domain/faults.ts';
+import { JOB_KINDS } from '../../simulation/domain/actions/job-labels.ts';
+import type { SimEvent, SimEventName, EventLevel, WindowsEvent } from '../../simulation/domain/events.ts';
+import { SIM_EVENTS } from '../../simulation/domain/events.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
 import {
   FAULT_KINDS,
   faultFields,
@@ -10,9 +10,9 @@ import {
   isChoice,
   isTarget,
   type FaultField,
-} from '../../domain/faults.ts';
-import type { ActiveFault, Job } from '../../domain/records/management.ts';
-import { LARGEST } from '../../domain/versions/versions.ts';
+} from '../../simulation/domain/faults.ts';
+import type { ActiveFault, Job } from '../../simulation/domain/records/management.ts';
+import { LARGEST } from '../../simulation/domain/versions/versions.ts';
 import {
   arrayId,
   clusterId,

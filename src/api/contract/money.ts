@@ -1,17 +1,22 @@
 /** Money in the API: the figures, the cost of outages, and the comparison of designs. */
-import { alreadyOwned, MONEY_FIGURES, TARGETS, keepsPlatform } from '../../domain/actions/business.ts';
-import { DESIGN_KEYS } from '../../domain/money/designs.ts';
-import { HOUR_ORIGINS } from '../../domain/money/money.ts';
-import type { PeriodCost } from '../../domain/money/period-cost.ts';
-import type { BreakEven, DesignCost } from '../../domain/money/plan.ts';
-import { RATE_NAMES } from '../../domain/money/rates.ts';
-import { DAY } from '../../domain/units.ts';
+import {
+  alreadyOwned,
+  MONEY_FIGURES,
+  TARGETS,
+  keepsPlatform,
+} from '../../simulation/domain/actions/business.ts';
+import { DESIGN_KEYS } from '../../simulation/domain/money/designs.ts';
+import { HOUR_ORIGINS } from '../../simulation/domain/money/money.ts';
+import type { PeriodCost } from '../../simulation/domain/money/period-cost.ts';
+import type { BreakEven, DesignCost } from '../../simulation/domain/money/plan.ts';
+import { RATE_NAMES } from '../../simulation/domain/money/rates.ts';
+import { DAY } from '../../simulation/domain/units.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';
 import { entitySchema, z } from './schema.ts';
-import type { PresentTargets } from '../../domain/cost/stored-targets.ts';
+import type { PresentTargets } from '../../simulation/domain/targets/stored-targets.ts';
 
 export const COST_TAG = 'Cost';
 const tag = COST_TAG;

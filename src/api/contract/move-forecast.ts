@@ -1,6 +1,6 @@
 /** The operation that forecasts the move of a virtual machine together with its files. */
-import { TRANSFERS, type MoveForecast } from '../../domain/machines/vm-move.ts';
-import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
+import { TRANSFERS, type MoveForecast } from '../../simulation/domain/machines/vm-move.ts';
+import { LUN_SIZES } from '../../simulation/domain/storage/volume-limits.ts';
 import { refusalSchema } from './answers.ts';
 import { spanSchema, warnings } from './forecast.ts';
 import { hostId, lunId, vmId } from './ids.ts';

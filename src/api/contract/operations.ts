@@ -22,7 +22,7 @@ import {
   whySchema,
 } from './answers.ts';
 import { commandOperations } from './command-operations.ts';
-import { DEPARTURE_CHOICES } from '../../domain/hosts/maintenance.ts';
+import { DEPARTURE_CHOICES } from '../../simulation/domain/hosts/maintenance.ts';
 import type { CollectionKind } from './collections.ts';
 import { COLLECTIONS, pageSchemaOf } from './collections.ts';
 import {

@@ -1,10 +1,10 @@
 /** Placement in the API: ratings of hosts, and the reserves of clusters. */
-import { PLACEMENT_SETTINGS } from '../../domain/actions/placement.ts';
-import { GOALS, ZERO_STAR_KINDS, type Ratings } from '../../domain/load/placement.ts';
-import { OVERCOMMIT_CHECKS } from '../../domain/clusters/overcommit.ts';
-import type { MemoryReserve } from '../../domain/clusters/reserve.ts';
-import type { Slots } from '../../domain/clusters/slots.ts';
-import { LARGEST } from '../../domain/versions/versions.ts';
+import { PLACEMENT_SETTINGS } from '../../simulation/domain/actions/placement.ts';
+import { GOALS, ZERO_STAR_KINDS, type Ratings } from '../../simulation/domain/load/placement.ts';
+import { OVERCOMMIT_CHECKS } from '../../simulation/domain/clusters/overcommit.ts';
+import type { MemoryReserve } from '../../simulation/domain/clusters/reserve.ts';
+import type { Slots } from '../../simulation/domain/clusters/slots.ts';
+import { LARGEST } from '../../simulation/domain/versions/versions.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { PROCESSOR_DOUBT } from './hardware.ts';
 import { clusterId, hostId, vmId } from './ids.ts';

@@ -1,5 +1,5 @@
 /** Schemas for Storage Spaces Direct. A pool is part of its array's record, and a volume is part of its LUN's record. */
-import { RESILIENCIES } from '../../domain/pools/layouts.ts';
+import { RESILIENCIES } from '../../simulation/domain/pools/layouts.ts';
 import { clusterId, eventId, hostId, lunId, simMs } from './ids.ts';
 import { z } from './schema.ts';
 

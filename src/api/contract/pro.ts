@@ -1,5 +1,5 @@
 /** The operation that lists the tips of Performance and Resource Optimization (PRO). */
-import { TIP_KINDS, TIP_STATES, type ProTip } from '../../domain/load/pro.ts';
+import { TIP_KINDS, TIP_STATES, type ProTip } from '../../simulation/domain/load/pro.ts';
 import { arrayId, clusterId, hostId, jobId, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';

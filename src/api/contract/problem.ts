@@ -1,5 +1,5 @@
 /** Errors of the API: problem documents (RFC 9457). */
-import type { RefusalCode } from '../../domain/refusals.ts';
+import type { RefusalCode } from '../../simulation/domain/refusals.ts';
 import { z } from './schema.ts';
 
 export const PROBLEM_MEDIA_TYPE = 'application/problem+json';

@@ -1,4 +1,4 @@
-import { rangeText } from '../../domain/text/ranges.ts';
+import { rangeText } from '../../simulation/domain/text/ranges.ts';
 import { z } from './schema.ts';
 
 /**

@@ -2,8 +2,12 @@
  * Operations that supply the strips and charts of the last hour, and the outage chart (`chronicle`) of the whole
  * history.
  */
-import { BAR_KINDS, LANE_GROUPS, type OutageChartData } from '../../domain/outages/outage-chart.ts';
-import { DOWN_KINDS, type DownSpan, type RecentFailure } from '../../domain/outages/recent.ts';
+import {
+  BAR_KINDS,
+  LANE_GROUPS,
+  type OutageChartData,
+} from '../../simulation/domain/outages/outage-chart.ts';
+import { DOWN_KINDS, type DownSpan, type RecentFailure } from '../../simulation/domain/outages/recent.ts';
 import { hostId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { queryNumber } from './query-number.ts';

@@ -2,9 +2,9 @@
  * Operations for the diagnosis and the recovery plan. Running a plan starts ordinary actions, each at its scheduled
  * time.
  */
-import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../domain/diagnosis.ts';
-import type { RecoveryStep, DescribedPlan } from '../../domain/outages/recovery-plan.ts';
-import type { WaysAhead } from '../../domain/outages/unattended.ts';
+import { ABSENCES, REMEDIES, WITNESS_OBSTACLES } from '../../simulation/domain/diagnosis.ts';
+import type { RecoveryStep, DescribedPlan } from '../../simulation/domain/outages/recovery-plan.ts';
+import type { WaysAhead } from '../../simulation/domain/outages/unattended.ts';
 import { copyStep, missingDisks } from './copy-loss.ts';
 import { clusterId, guestClusterId, hostId, nodeId, siteId, vmId } from './ids.ts';
 import { operation } from './operation.ts';

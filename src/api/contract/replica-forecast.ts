@@ -2,7 +2,11 @@
  * Forecast operations of Hyper-V Replica. They are kept out of `replicas.ts` because the entity schemas import that
  * file.
  */
-import { FAILOVER_KINDS, MAX_FAILOVER_VMS, MAX_RECOVERY_POINTS } from '../../domain/replica/replica.ts';
+import {
+  FAILOVER_KINDS,
+  MAX_FAILOVER_VMS,
+  MAX_RECOVERY_POINTS,
+} from '../../simulation/domain/replica/replica.ts';
 import { refusalSchema } from './answers.ts';
 import { missingDisks } from './copy-loss.ts';
 import { hostId, simMs, vmId } from './ids.ts';

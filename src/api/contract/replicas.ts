@@ -1,6 +1,6 @@
 /** The read operation and the entity fields of Hyper-V Replica. */
-import { REPLICA_SERVER, REPLICA_SETTINGS } from '../../domain/actions/replicas.ts';
-import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
+import { REPLICA_SERVER, REPLICA_SETTINGS } from '../../simulation/domain/actions/replicas.ts';
+import { VM_VERSIONS } from '../../simulation/domain/machines/vm-versions.ts';
 import {
   COPY_STATES,
   REPLICA_ENDS,
@@ -9,7 +9,7 @@ import {
   REPLICA_PROBLEMS,
   LOSS_ACTIONS,
   type ReplicaReport,
-} from '../../domain/replica/replica.ts';
+} from '../../simulation/domain/replica/replica.ts';
 import { copyFlaws, missingDisks } from './copy-loss.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { clusterId, hostId, lunId, simMs, vmId } from './ids.ts';

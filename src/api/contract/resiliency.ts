@@ -1,5 +1,8 @@
 /** The fields of clusters, nodes and groups for isolation, quarantine and lost storage. */
-import { CLUSTER_RESILIENCY_SETTINGS, GROUP_RESILIENCY_SETTINGS } from '../../domain/actions/roles.ts';
+import {
+  CLUSTER_RESILIENCY_SETTINGS,
+  GROUP_RESILIENCY_SETTINGS,
+} from '../../simulation/domain/actions/roles.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { eventId, nodeId, simMs } from './ids.ts';
 import { z } from './schema.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rangeText } from '../../domain/text/ranges.ts';
+import { rangeText } from '../../simulation/domain/text/ranges.ts';
 
 // The app's Content Security Policy forbids evaluating strings as code, so Zod must not generate any. Zod reads this
 // setting when a schema is created, so every contract file imports `z` from here.

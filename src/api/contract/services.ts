@@ -1,9 +1,17 @@
 /** Services in the API: their states and outages. */
-import { service, SERVICE_SETTINGS } from '../../domain/actions/business.ts';
-import { DISRUPTION_KINDS, PART_KINDS, type BusinessImpact } from '../../domain/services/business-impact.ts';
-import { SERVICE_STATES, type MemberId } from '../../domain/services/service.ts';
-import type { ServiceOutage, ServiceStatus, ProblemDescription } from '../../domain/services/status.ts';
-import type { WorkStatus } from '../../domain/services/work.ts';
+import { service, SERVICE_SETTINGS } from '../../simulation/domain/actions/business.ts';
+import {
+  DISRUPTION_KINDS,
+  PART_KINDS,
+  type BusinessImpact,
+} from '../../simulation/domain/services/business-impact.ts';
+import { SERVICE_STATES, type MemberId } from '../../simulation/domain/services/service.ts';
+import type {
+  ServiceOutage,
+  ServiceStatus,
+  ProblemDescription,
+} from '../../simulation/domain/services/status.ts';
+import type { WorkStatus } from '../../simulation/domain/services/work.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { anyId, arrayId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';

@@ -2,14 +2,14 @@
  * Operations that read the current settings, at the same path where an action changes them. A client sends the
  * response's `ETag` back with its change.
  */
-import { ACTIONS, type ActionName } from '../../domain/actions.ts';
-import { MONEY_FIGURES } from '../../domain/actions/business.ts';
-import { GROUP_SETTINGS, RESOURCE_SETTINGS } from '../../domain/actions/clusters.ts';
-import type { ActionFields } from '../../domain/actions/field.ts';
-import { HEARTBEAT } from '../../domain/actions/infrastructure.ts';
-import { MEMORY_SETTINGS, VM_PROPERTIES } from '../../domain/actions/lifecycle.ts';
-import { HOST_RESERVES, PLACEMENT_SETTINGS } from '../../domain/actions/placement.ts';
-import { REPLICA_SETTINGS } from '../../domain/actions/replicas.ts';
+import { ACTIONS, type ActionName } from '../../simulation/domain/actions.ts';
+import { MONEY_FIGURES } from '../../simulation/domain/actions/business.ts';
+import { GROUP_SETTINGS, RESOURCE_SETTINGS } from '../../simulation/domain/actions/clusters.ts';
+import type { ActionFields } from '../../simulation/domain/actions/field.ts';
+import { HEARTBEAT } from '../../simulation/domain/actions/infrastructure.ts';
+import { MEMORY_SETTINGS, VM_PROPERTIES } from '../../simulation/domain/actions/lifecycle.ts';
+import { HOST_RESERVES, PLACEMENT_SETTINGS } from '../../simulation/domain/actions/placement.ts';
+import { REPLICA_SETTINGS } from '../../simulation/domain/actions/replicas.ts';
 import { commandOperations } from './command-operations.ts';
 import { currentReplication } from './data-protection.ts';
 import { fieldSchemasOf } from './fields.ts';

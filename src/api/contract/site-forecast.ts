@@ -1,6 +1,6 @@
 /** The forecasts of a site failover. */
-import { COPY_STEPS, type SiteCopies } from '../../domain/sites/copy-lines.ts';
-import type { FailoverForecast } from '../../domain/sites/failover.ts';
+import { COPY_STEPS, type SiteCopies } from '../../simulation/domain/sites/copy-lines.ts';
+import type { FailoverForecast } from '../../simulation/domain/sites/failover.ts';
 import { refusalSchema } from './answers.ts';
 import { arrayId, simMs, siteId, vmId } from './ids.ts';
 import { operation } from './operation.ts';

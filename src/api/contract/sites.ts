@@ -1,6 +1,6 @@
 /** Sites and their links in the API. */
-import type { Site, SiteLink } from '../../domain/records/sites.ts';
-import type { FailoverOutcome, SiteFailover } from '../../domain/sites/failover.ts';
+import type { Site, SiteLink } from '../../simulation/domain/records/sites.ts';
+import type { FailoverOutcome, SiteFailover } from '../../simulation/domain/sites/failover.ts';
 import { missingDisks } from './copy-loss.ts';
 import { jobId, simMs, siteId, siteLinkId, vmId } from './ids.ts';
 import { entitySchema, z } from './schema.ts';

@@ -1,8 +1,13 @@
 /** Operations that return the status and current load of all virtual machines and all hosts. */
-import { HOST_RESERVES } from '../../domain/actions/placement.ts';
-import type { HostReading, HostStatus, ShownVmStatus, VmReading } from '../../domain/terms/console-status.ts';
-import type { NodeState } from '../../domain/records/failover-cluster.ts';
-import type { VmPhase } from '../../domain/records/virtual-machines.ts';
+import { HOST_RESERVES } from '../../simulation/domain/actions/placement.ts';
+import type {
+  HostReading,
+  HostStatus,
+  ShownVmStatus,
+  VmReading,
+} from '../../simulation/domain/terms/console-status.ts';
+import type { NodeState } from '../../simulation/domain/records/failover-cluster.ts';
+import type { VmPhase } from '../../simulation/domain/records/virtual-machines.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';

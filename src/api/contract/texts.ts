@@ -1,7 +1,7 @@
 /** The kinds of text in request bodies. Names are checked by the same rules as in datacenter files. */
-import type { FieldLimits, TextRule } from '../../domain/actions/field.ts';
-import { cleanMac, MAC_PATTERN, MAC_RULE } from '../../domain/machines/mac-addresses.ts';
-import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../domain/money/figures.ts';
+import type { FieldLimits, TextRule } from '../../simulation/domain/actions/field.ts';
+import { cleanMac, MAC_PATTERN, MAC_RULE } from '../../simulation/domain/machines/mac-addresses.ts';
+import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../simulation/domain/money/figures.ts';
 import {
   cleanLine,
   cleanName,
@@ -16,9 +16,9 @@ import {
   isWhole,
   NAME_PATTERN,
   NAME_RULE,
-} from '../../domain/names.ts';
-import { SHARE_PATTERN, SHARE_RULE } from '../../domain/clusters/witness-share.ts';
-import { ADDRESS_PATTERN } from '../../domain/replica/address.ts';
+} from '../../simulation/domain/names.ts';
+import { SHARE_PATTERN, SHARE_RULE } from '../../simulation/domain/clusters/witness-share.ts';
+import { ADDRESS_PATTERN } from '../../simulation/domain/replica/address.ts';
 import { z } from './schema.ts';
 
 const LONGEST_NAME = 63;

@@ -2,9 +2,9 @@
  * Schemas for playback of the simulation clock (published as `Transport`). Playback belongs to the lab and is not part
  * of the datacenter's history.
  */
-import { MAX_SPEED } from '../../domain/film/pace.ts';
-import { rangeText } from '../../domain/text/ranges.ts';
-import { DAY } from '../../domain/units.ts';
+import { MAX_SPEED } from '../../simulation/domain/film/pace.ts';
+import { rangeText } from '../../simulation/domain/text/ranges.ts';
+import { DAY } from '../../simulation/domain/units.ts';
 import { z } from './schema.ts';
 
 const speed = z

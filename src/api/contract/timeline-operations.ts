@@ -2,9 +2,9 @@
  * Operations for time travel and branches. Like the clock, they belong to the lab and are not part of the simulated
  * history.
  */
-import { MAX_SPEED } from '../../domain/film/pace.ts';
-import { isReadable, READABLE_RULE } from '../../domain/names.ts';
-import { LONGEST_BRANCH_NAME } from '../../domain/replay/timeline.ts';
+import { MAX_SPEED } from '../../simulation/domain/film/pace.ts';
+import { isReadable, READABLE_RULE } from '../../simulation/domain/names.ts';
+import { LONGEST_BRANCH_NAME } from '../../simulation/domain/replay/timeline.ts';
 import { pageSchemaOf } from './collections.ts';
 import { jobId } from './ids.ts';
 import { datacenterSchema } from './management.ts';

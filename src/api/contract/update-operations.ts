@@ -1,17 +1,17 @@
 /** Operations for the updates that WSUS offers a cluster, and for the forecasts of a rolling update and upgrade. */
-import { UPDATE_SETTINGS } from '../../domain/actions/nodes.ts';
-import { JOB_RISKS } from '../../domain/hosts/job-figures.ts';
-import type { ClusterUpdates, UpdateForecast } from '../../domain/hosts/updates.ts';
+import { UPDATE_SETTINGS } from '../../simulation/domain/actions/nodes.ts';
+import { JOB_RISKS } from '../../simulation/domain/hosts/job-figures.ts';
+import type { ClusterUpdates, UpdateForecast } from '../../simulation/domain/hosts/updates.ts';
 import { refusalSchema } from './answers.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { clusterId, hostId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';
 import { z } from './schema.ts';
 import { price, wantsPrice, warnings } from './forecast.ts';
-import type { UpgradeForecast } from '../../domain/hosts/upgrades.ts';
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import { INSTALL_MINUTES } from '../../domain/versions/rolling-upgrade.ts';
-import { PREPARATION_KINDS, type Preparation } from '../../domain/hosts/preparations.ts';
+import type { UpgradeForecast } from '../../simulation/domain/hosts/upgrades.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import { INSTALL_MINUTES } from '../../simulation/domain/versions/rolling-upgrade.ts';
+import { PREPARATION_KINDS, type Preparation } from '../../simulation/domain/hosts/preparations.ts';
 
 const count = (description: string) => z.int().meta({ description });
 

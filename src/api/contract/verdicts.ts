@@ -2,8 +2,8 @@
  * The operation that checks whether actions would be accepted. Each `offer` parameter names an action and its objects,
  * such as `startVm vm:1-5`.
  */
-import { isAction, isDirect, ACTION_NAMES } from '../../domain/actions.ts';
-import { FAULT_KINDS } from '../../domain/faults.ts';
+import { isAction, isDirect, ACTION_NAMES } from '../../simulation/domain/actions.ts';
+import { FAULT_KINDS } from '../../simulation/domain/faults.ts';
 import {
   FORM_ACTIONS,
   idsIn,
@@ -12,7 +12,7 @@ import {
   type Offer,
   type OfferedAction,
   type OfferVerdict,
-} from '../../domain/forecasts/offers.ts';
+} from '../../simulation/domain/forecasts/offers.ts';
 import { refusalSchema } from './answers.ts';
 import { faultSchema } from './management.ts';
 import { operation } from './operation.ts';

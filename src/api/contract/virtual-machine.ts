@@ -1,9 +1,9 @@
 /** Response schemas of virtual machines and migrations. */
-import { OWN_DISK_LABELS } from '../../domain/actions/machines.ts';
-import { DISK_TYPES, OWN_DISK_TYPES, type DiskType } from '../../domain/machines/virtual-disks.ts';
-import type { AppKey, GuestKey } from '../../domain/machines/guests.ts';
-import { APPS, GUESTS } from '../../domain/machines/guests.ts';
-import { CURVE_KEYS } from '../../domain/load/curves.ts';
+import { OWN_DISK_LABELS } from '../../simulation/domain/actions/machines.ts';
+import { DISK_TYPES, OWN_DISK_TYPES, type DiskType } from '../../simulation/domain/machines/virtual-disks.ts';
+import type { AppKey, GuestKey } from '../../simulation/domain/machines/guests.ts';
+import { APPS, GUESTS } from '../../simulation/domain/machines/guests.ts';
+import { CURVE_KEYS } from '../../simulation/domain/load/curves.ts';
 import type {
   FileWork,
   GuestPhase,
@@ -12,7 +12,7 @@ import type {
   Outage,
   Vm,
   VmPhase,
-} from '../../domain/records/virtual-machines.ts';
+} from '../../simulation/domain/records/virtual-machines.ts';
 import { vmMoveSchema } from './vm-move.ts';
 import { deploymentFields, storingFields } from './copy-work.ts';
 import { esxVm } from './esx.ts';
@@ -33,7 +33,7 @@ import {
 } from './ids.ts';
 import { entitySchema, z } from './schema.ts';
 import { backupFields } from './data-protection.ts';
-import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
+import { VM_VERSIONS } from '../../simulation/domain/machines/vm-versions.ts';
 import { replicaFields } from './replicas.ts';
 
 const guest = z.discriminatedUnion('kind', [

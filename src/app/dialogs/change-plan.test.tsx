@@ -1,10 +1,10 @@
 /** The dialog of an upgrade, its change plan and its job have the same choices. */
 import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { HOUR } from '../../domain/units.ts';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import { UpgradeDialog } from '../../features/hosts/actions/upgrade-dialog.tsx';
-import { ChangePlanSection } from '../../features/report/change/section.tsx';
+import { HOUR } from '../../simulation/domain/units.ts';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import { UpgradeDialog } from '../../console/features/hosts/actions/upgrade-dialog.tsx';
+import { ChangePlanSection } from '../../console/features/report/change/section.tsx';
 import { productDatacenter } from '../../testing/datacenters/product-datacenters.ts';
 
 afterEach(cleanup);

@@ -1,17 +1,17 @@
 /** Why? and Compare over the real engine. Without workers, comparisons run in the page. */
 import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { ClientProvider } from '../../api/client/client.tsx';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import { datacenter, type Shape } from '../../engine/testing/datacenters.ts';
-import { CompareDialog } from '../../features/compare/compare-dialog.tsx';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import { WhyPane } from '../../features/why/why-pane.tsx';
-import { LIVE } from '../../protocol/frames.ts';
-import { toFile } from '../../scenario/to-file.ts';
-import { startWhatIf } from '../../analysis/what-if/client.ts';
-import { historyOf } from '../../analysis/what-if/testing/histories.ts';
+import { ClientProvider } from '../../console/api-hooks/client.tsx';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { datacenter, type Shape } from '../../simulation/engine/testing/datacenters.ts';
+import { CompareDialog } from '../../console/features/compare/compare-dialog.tsx';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import { WhyPane } from '../../console/features/why/why-pane.tsx';
+import { LIVE } from '../../simulation/protocol/frames.ts';
+import { toFile } from '../../simulation/scenario/to-file.ts';
+import { startWhatIf } from '../../simulation/what-if/client.ts';
+import { historyOf } from '../../simulation/what-if/testing/histories.ts';
 import { ProvedAdvice } from './compare.tsx';
 
 afterEach(cleanup);

@@ -1,10 +1,10 @@
 /** Connects Compare, the Show me of a best practice, and the proofs of Why? to their worker and the Map. */
-import { CompareDialog, type CompareDialogProps } from '../../features/compare/compare-dialog.tsx';
-import { Proofs, type ProofsProps } from '../../features/compare/proofs.tsx';
-import { ExperimentDialog } from '../../features/compare/experiment-dialog.tsx';
-import { SmallMap } from '../../features/map/small-map.tsx';
-import { Part } from '../../ui/loading/part.tsx';
-import { startWhatIf } from '../../analysis/what-if/client.ts';
+import { CompareDialog, type CompareDialogProps } from '../../console/features/compare/compare-dialog.tsx';
+import { Proofs, type ProofsProps } from '../../console/features/compare/proofs.tsx';
+import { ExperimentDialog } from '../../console/features/compare/experiment-dialog.tsx';
+import { SmallMap } from '../../console/features/map/small-map.tsx';
+import { Part } from '../../console/ui/loading/part.tsx';
+import { startWhatIf } from '../../simulation/what-if/client.ts';
 import { experimentOf } from '../practices/experiments.ts';
 
 const map = (

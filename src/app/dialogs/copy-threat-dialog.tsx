@@ -1,8 +1,8 @@
 /** Asks before an action without a dialog of its own destroys the best clean copy of encrypted data. */
-import { Button } from '../../ui/controls/button.tsx';
-import { ConfirmButton } from '../../ui/controls/confirm-button.tsx';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { useReadOnly } from '../../store/selectors/rows.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { ConfirmButton } from '../../console/ui/controls/confirm-button.tsx';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { useReadOnly } from '../../console/store/selectors/rows.ts';
 
 type Props = { texts: readonly string[]; onClose: (isConfirmed: boolean) => void };
 

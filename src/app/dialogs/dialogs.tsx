@@ -2,61 +2,67 @@
 import { useEffect, useState } from 'react';
 import manualPages from 'virtual:manual-titles';
 import type { CommandName } from '../../api/contract/commands.ts';
-import type { CompareRequest } from '../../domain/replay/comparison.ts';
-import type { PlannedChange } from '../../domain/hosts/upgrades.ts';
-import type { HostId, JobId, VmId } from '../../domain/ids.ts';
-import type { ForecastRequest } from '../../features/commands/steps.ts';
-import type { ReportSection } from '../../features/report/sections.ts';
-import type { ReplicaDialogOf } from '../../features/virtual-machines/replica/entries.ts';
-import type { Action } from '../../ui/menus/action.ts';
-import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
+import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
+import type { PlannedChange } from '../../simulation/domain/hosts/upgrades.ts';
+import type { HostId, JobId, VmId } from '../../simulation/domain/ids.ts';
+import type { ForecastRequest } from '../../console/features/commands/steps.ts';
+import type { ReportSection } from '../../console/features/report/sections.ts';
+import type { ReplicaDialogOf } from '../../console/features/virtual-machines/replica/entries.ts';
+import type { Action } from '../../console/ui/menus/action.ts';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { ContinueDialog } from '../connected.tsx';
-import type { IncomingSource } from '../datacenters/datacenter-files.ts';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import type { IncomingSource } from '../../console/datacenters/datacenter-files.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { CopyDialog, FaultDialog, ForecastDialog, MigrateDialog, ReplicaDialog } from './forecast-dialog.tsx';
-import { useRoute } from '../routing/routing.ts';
+import { useRoute } from '../../console/routing/routing.ts';
 import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { DialogPart } from '../../ui/loading/part.tsx';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { DialogPart } from '../../console/ui/loading/part.tsx';
 
 const FaultsPanel = lazyComponent(
-  async () => (await import('../../features/faults/faults-panel.tsx')).FaultsPanel,
+  async () => (await import('../../console/features/faults/faults-panel.tsx')).FaultsPanel,
 );
 const RestartDialog = lazyComponent(
-  async () => (await import('../../features/commands/restart-dialog.tsx')).RestartDialog,
+  async () => (await import('../../console/features/commands/restart-dialog.tsx')).RestartDialog,
 );
 const BreakDialog = lazyComponent(
-  async () => (await import('../../features/commands/break/break-dialog.tsx')).BreakDialog,
+  async () => (await import('../../console/features/commands/break/break-dialog.tsx')).BreakDialog,
 );
 const SearchDialog = lazyComponent(async () => (await import('./search-dialog.tsx')).SearchDialog);
 const Compare = lazyComponent(async () => (await import('./compare.tsx')).Compare);
 const BranchesDialog = lazyComponent(
-  async () => (await import('../../features/time-strip/branches-dialog.tsx')).BranchesDialog,
+  async () => (await import('../../console/features/time-strip/branches-dialog.tsx')).BranchesDialog,
 );
 const HelpDialog = lazyComponent(async () => (await import('./help-dialog.tsx')).HelpDialog);
 const GlossaryDialog = lazyComponent(
-  async () => (await import('../../features/glossary/glossary-dialog.tsx')).GlossaryDialog,
+  async () => (await import('../../console/features/glossary/glossary-dialog.tsx')).GlossaryDialog,
 );
 const StartAgainDialog = lazyComponent(
   async () => (await import('./start-again-dialog.tsx')).StartAgainDialog,
 );
-const OpenDialog = lazyComponent(async () => (await import('../datacenters/open-dialog.tsx')).OpenDialog);
+const OpenDialog = lazyComponent(
+  async () => (await import('../../console/datacenters/open-dialog.tsx')).OpenDialog,
+);
 
-const NewDialog = lazyComponent(async () => (await import('../datacenters/new-dialog.tsx')).NewDialog);
+const NewDialog = lazyComponent(
+  async () => (await import('../../console/datacenters/new-dialog.tsx')).NewDialog,
+);
 const ChangeDialog = lazyComponent(
-  async () => (await import('../datacenters/change-dialog.tsx')).ChangeDialog,
+  async () => (await import('../../console/datacenters/change-dialog.tsx')).ChangeDialog,
 );
-const Import = lazyComponent(async () => (await import('../datacenters/import.tsx')).Import);
+const Import = lazyComponent(async () => (await import('../../plan/import/import.tsx')).Import);
 const Report = lazyComponent(async () => (await import('./report.tsx')).ConsoleReport);
-const OnCall = lazyComponent(async () => (await import('../learn/on-call.tsx')).OnCall);
-const NewAgenda = lazyComponent(async () => (await import('../learn/agenda/new-agenda.tsx')).NewAgenda);
-const Results = lazyComponent(async () => (await import('../learn/trainer/results.tsx')).Results);
-const Learn = lazyComponent(async () => (await import('../learn/learn.tsx')).Learn);
-const ShareDialog = lazyComponent(async () => (await import('../datacenters/share-dialog.tsx')).ShareDialog);
-const IncomingDialog = lazyComponent(
-  async () => (await import('../datacenters/incoming-dialog.tsx')).IncomingDialog,
+const OnCall = lazyComponent(async () => (await import('../../learn/pages/on-call.tsx')).OnCall);
+const NewAgenda = lazyComponent(
+  async () => (await import('../../learn/pages/agenda/new-agenda.tsx')).NewAgenda,
 );
+const Results = lazyComponent(async () => (await import('../../learn/pages/trainer/results.tsx')).Results);
+const Learn = lazyComponent(async () => (await import('../../learn/pages/learn.tsx')).Learn);
+const ShareDialog = lazyComponent(
+  async () => (await import('../../console/datacenters/share-dialog.tsx')).ShareDialog,
+);
+const IncomingDialog = lazyComponent(async () => (await import('./incoming-dialog.tsx')).IncomingDialog);
 
 export type OpenedDialog =
   /** `host` is the host that loses power; if null, the dialog asks. */

@@ -1,58 +1,64 @@
 /** Opens the dialog with the forecast for an action that was chosen in the search. */
-import type { ClusterId, HostId, SiteId, VmId } from '../../domain/ids.ts';
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
-import type { ForecastRequest } from '../../features/commands/steps.ts';
-import { useHostRows } from '../../store/selectors/rows.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { useRoute } from '../routing/routing.ts';
+import type { ClusterId, HostId, SiteId, VmId } from '../../simulation/domain/ids.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import type { ForecastRequest } from '../../console/features/commands/steps.ts';
+import { useHostRows } from '../../console/store/selectors/rows.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { useRoute } from '../../console/routing/routing.ts';
 
 export const FaultDialog = lazyComponent(
-  async () => (await import('../../features/faults/fault-dialog.tsx')).FaultDialog,
+  async () => (await import('../../console/features/faults/fault-dialog.tsx')).FaultDialog,
 );
 export const MigrateDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/migrate/migrate-dialog.tsx')).MigrateDialog,
+  async () =>
+    (await import('../../console/features/virtual-machines/migrate/migrate-dialog.tsx')).MigrateDialog,
 );
 const DeployDialog = lazyComponent(
-  async () => (await import('../../features/library/deploy-dialog.tsx')).DeployDialog,
+  async () => (await import('../../console/features/library/deploy-dialog.tsx')).DeployDialog,
 );
 const HOST_DIALOGS = {
   evacuateNode: lazyComponent(
-    async () => (await import('../../features/hosts/actions/evacuate-dialog.tsx')).EvacuateDialog,
+    async () => (await import('../../console/features/hosts/actions/evacuate-dialog.tsx')).EvacuateDialog,
   ),
   startMaintenanceMode: lazyComponent(
-    async () => (await import('../../features/hosts/actions/maintenance-dialog.tsx')).MaintenanceDialog,
+    async () =>
+      (await import('../../console/features/hosts/actions/maintenance-dialog.tsx')).MaintenanceDialog,
   ),
   pauseNode: lazyComponent(
-    async () => (await import('../../features/hosts/actions/pause-dialog.tsx')).PauseDialog,
+    async () => (await import('../../console/features/hosts/actions/pause-dialog.tsx')).PauseDialog,
   ),
 };
 const UpdateDialog = lazyComponent(
-  async () => (await import('../../features/hosts/actions/update-dialog.tsx')).UpdateDialog,
+  async () => (await import('../../console/features/hosts/actions/update-dialog.tsx')).UpdateDialog,
 );
 const UpgradeDialog = lazyComponent(
-  async () => (await import('../../features/hosts/actions/upgrade-dialog.tsx')).UpgradeDialog,
+  async () => (await import('../../console/features/hosts/actions/upgrade-dialog.tsx')).UpgradeDialog,
 );
 const DeleteDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/actions/delete-dialog.tsx')).DeleteDialog,
+  async () =>
+    (await import('../../console/features/virtual-machines/actions/delete-dialog.tsx')).DeleteDialog,
 );
 const ConvertDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/actions/convert-dialog.tsx')).ConvertDialog,
+  async () =>
+    (await import('../../console/features/virtual-machines/actions/convert-dialog.tsx')).ConvertDialog,
 );
 const AddHostDialog = lazyComponent(
-  async () => (await import('../../features/hosts/setup/add-host-dialog.tsx')).AddHostDialog,
+  async () => (await import('../../console/features/hosts/setup/add-host-dialog.tsx')).AddHostDialog,
 );
 const CreateClusterDialog = lazyComponent(
-  async () => (await import('../../features/hosts/setup/create-cluster-dialog.tsx')).CreateClusterDialog,
+  async () =>
+    (await import('../../console/features/hosts/setup/create-cluster-dialog.tsx')).CreateClusterDialog,
 );
 const WAYS = { migrate: null, quickMigrate: 'quick', liveMigrate: 'live', vmotion: 'live' } as const;
 const FailoverDialog = lazyComponent(
-  async () => (await import('../../features/sites/failover-dialog.tsx')).FailoverDialog,
+  async () => (await import('../../console/features/sites/failover-dialog.tsx')).FailoverDialog,
 );
 export const CopyDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/copies/copy-dialog.tsx')).CopyDialog,
+  async () => (await import('../../console/features/virtual-machines/copies/copy-dialog.tsx')).CopyDialog,
 );
 export const ReplicaDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/replica/replica-dialog.tsx')).ReplicaDialog,
+  async () =>
+    (await import('../../console/features/virtual-machines/replica/replica-dialog.tsx')).ReplicaDialog,
 );
 
 export function ForecastDialog({

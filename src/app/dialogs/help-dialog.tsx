@@ -1,8 +1,8 @@
-import { useReproduction, useSavedActions } from '../../api/client/one-time-answers.ts';
-import { HIDDEN } from '../../domain/terms/hidden.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { PropertyList } from '../../ui/controls/property-list.tsx';
+import { useReproduction, useSavedActions } from '../../console/api-hooks/one-time-answers.ts';
+import { HIDDEN } from '../../simulation/domain/terms/hidden.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { PropertyList } from '../../console/ui/controls/property-list.tsx';
 import { CopySteps } from '../errors/copy-steps.tsx';
 import { SHORTCUTS } from '../window/shortcut-list.ts';
 import { OneFileDialog } from './one-file-dialog.tsx';

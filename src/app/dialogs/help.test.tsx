@@ -2,15 +2,15 @@
 import { cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { useState } from 'react';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { EVENT_MEANINGS } from '../../domain/outages/event-meanings.ts';
-import { SIM_EVENTS } from '../../domain/events.ts';
-import type { LearnItem } from '../../domain/learn/item.ts';
-import { kill } from '../../engine/testing/run.ts';
-import { helpFor } from '../../features/commands/search/help.ts';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import { NoticesProvider } from '../../ui/layout/notices.tsx';
+import { EVENT_MEANINGS } from '../../simulation/domain/outages/event-meanings.ts';
+import { SIM_EVENTS } from '../../simulation/domain/events.ts';
+import type { LearnItem } from '../../learn/model/item.ts';
+import { kill } from '../../simulation/engine/testing/run.ts';
+import { helpFor } from '../../console/features/commands/search/help.ts';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
 import { Dialogs, type OpenedDialog } from './dialogs.tsx';
-import { ITEMS } from '../learn/catalog.ts';
+import { ITEMS } from '../../learn/pages/catalog.ts';
 
 afterEach(cleanup);
 

@@ -1,7 +1,7 @@
 /** Replaces a dialog that would reveal the faults of an unfinished drill. */
-import { HIDDEN } from '../../domain/terms/hidden.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { Dialog } from '../../ui/layout/dialog.tsx';
+import { HIDDEN } from '../../simulation/domain/terms/hidden.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
 import type { OpenedDialog } from './dialogs.tsx';
 
 const NO_FAULTS = 'During a drill, its faults are hidden, and you cannot add or heal any.';

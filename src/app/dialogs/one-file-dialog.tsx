@@ -1,12 +1,12 @@
 /** Offers the whole app as one file. The served app downloads it only when the button is pressed. */
 import { useMutation } from '@tanstack/react-query';
 import { loadAdvice } from '../../lib/browser/load-advice.ts';
-import { FILE_NAME } from '../../one-file/format.ts';
-import { loadTemplate } from '../../one-file/template.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { download } from '../../ui/export/download.ts';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { FormProblem } from '../../ui/controls/form-row.tsx';
+import { FILE_NAME } from '../../lib/one-file/format.ts';
+import { loadTemplate } from '../../lib/one-file/template.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { download } from '../../console/ui/export/download.ts';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { FormProblem } from '../../console/ui/controls/form-row.tsx';
 
 const save = async (): Promise<void> =>
   download('failover-lab', new Blob([await loadTemplate()], { type: 'text/html' }), 'html');

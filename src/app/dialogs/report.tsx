@@ -1,23 +1,23 @@
 /** Connects the Report to its worker, its links, and the lazily loaded sections of other features. */
 import { use } from 'react';
-import type { PlannedChange } from '../../domain/hosts/upgrades.ts';
-import type { CompareRequest } from '../../domain/replay/comparison.ts';
-import { readPresentStatus } from '../../features/overview/present.ts';
-import { ReportDialog, type DrawSection } from '../../features/report/report-dialog.tsx';
-import type { ReportSection } from '../../features/report/sections.ts';
-import { startWhatIf } from '../../analysis/what-if/client.ts';
-import { requestForm } from '../../store/window/requested-form.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import type { PlannedChange } from '../../simulation/domain/hosts/upgrades.ts';
+import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
+import { readPresentStatus } from '../../console/features/overview/present.ts';
+import { ReportDialog, type DrawSection } from '../../console/features/report/report-dialog.tsx';
+import type { ReportSection } from '../../console/features/report/sections.ts';
+import { startWhatIf } from '../../simulation/what-if/client.ts';
+import { requestForm } from '../../console/store/window/requested-form.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 
-const Risks = lazyComponent(async () => (await import('../views/risks.tsx')).RisksInReport);
+const Risks = lazyComponent(async () => (await import('../../plan/risks/risks.tsx')).RisksInReport);
 const Validation = lazyComponent(
-  async () => (await import('../../features/validation/validation.tsx')).ValidationSection,
+  async () => (await import('../../console/features/validation/validation.tsx')).ValidationSection,
 );
-const Decision = lazyComponent(async () => (await import('../views/decision.tsx')).DecisionView);
+const Decision = lazyComponent(async () => (await import('../../plan/cost/decision.tsx')).DecisionView);
 const ChangePlan = lazyComponent(
-  async () => (await import('../../features/report/change/section.tsx')).ChangePlanSection,
+  async () => (await import('../../console/features/report/change/section.tsx')).ChangePlanSection,
 );
 
 type ReportProps = Pick<ViewProps, 'goTo'> & {

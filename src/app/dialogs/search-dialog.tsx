@@ -1,8 +1,8 @@
 /** The search, with the items of Learn and the actions outside the menus. They are added here, so that no other dialog loads them. */
 import type { ComponentProps } from 'react';
-import { ActionsDialog as Search } from '../../features/commands/actions-dialog.tsx';
-import type { HelpCallbacks } from '../../features/commands/search/help.ts';
-import { ITEMS } from '../learn/catalog.ts';
+import { ActionsDialog as Search } from '../../console/features/commands/actions-dialog.tsx';
+import type { HelpCallbacks } from '../../console/features/commands/search/help.ts';
+import { ITEMS } from '../../learn/pages/catalog.ts';
 import { useOtherActions, type OtherTargets } from '../window/use-other-actions.ts';
 
 type SearchDialogProps = Omit<ComponentProps<typeof Search>, 'help'> &

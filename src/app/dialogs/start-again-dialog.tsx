@@ -1,8 +1,8 @@
-import { useStartAgain } from '../../api/client/commands.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { Button } from '../../ui/controls/button.tsx';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { useNotify } from '../../ui/layout/notices.tsx';
+import { useStartAgain } from '../../console/api-hooks/commands.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
 
 const DELETED = 'All changes, all branches and the entire history will be permanently deleted.';
 const SAVED_NOTICE = 'The history up to the internal error is kept in My datacenters, with all branches.';

@@ -1,11 +1,11 @@
 /** Error pages that replace the whole window when the console has crashed, or when there is no datacenter to show. */
 import { useState } from 'react';
-import type { Crash } from '../../protocol/messages.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { CopyReport } from '../../ui/loading/copy-report.tsx';
-import { ReloadButton } from '../../ui/loading/reload-button.tsx';
-import { errorText } from '../../ui/loading/report.ts';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import type { Crash } from '../../simulation/protocol/messages.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { CopyReport } from '../../console/ui/loading/copy-report.tsx';
+import { ReloadButton } from '../../console/ui/loading/reload-button.tsx';
+import { errorText } from '../../console/ui/loading/report.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { StepsToReproduce } from './steps-to-reproduce.tsx';
 
 export function BrokenConsole({ error }: { error: unknown }) {

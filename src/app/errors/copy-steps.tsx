@@ -1,7 +1,7 @@
-import { CopyExportButton } from '../../ui/export/copy-export-button.tsx';
+import { CopyExportButton } from '../../console/ui/export/copy-export-button.tsx';
 
 export const requestNeutralSteps = async (text: string) =>
-  (await import('../../replay/files/client.ts')).askNeutralNames('neutralSteps', [text]);
+  (await import('../../simulation/replay/files/client.ts')).askNeutralNames('neutralSteps', [text]);
 
 /** `text` is a saved datacenter without its state, or null while that is being written. */
 export function CopySteps({ text, isReal }: { text: string | null; isReal?: boolean }) {

@@ -1,6 +1,6 @@
 import { cleanup, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { createDatacenterStore } from '../../store/datacenter-store.ts';
+import { createDatacenterStore } from '../../console/store/datacenter-store.ts';
 import { ErrorBoundary } from './error-boundary.tsx';
 
 afterEach(() => {

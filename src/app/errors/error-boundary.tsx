@@ -3,11 +3,11 @@
  * in its worker.
  */
 import type { ReactNode } from 'react';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { Boundary } from '../../ui/loading/boundary.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { WithPlain } from '../../ui/loading/part.tsx';
-import { CircumstancesProvider } from '../../ui/loading/report.ts';
+import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
+import { Boundary } from '../../console/ui/loading/boundary.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { WithPlain } from '../../console/ui/loading/part.tsx';
+import { CircumstancesProvider } from '../../console/ui/loading/report.ts';
 import './broken.css';
 
 const BrokenConsole = lazyComponent(async () => (await import('./broken-pages.tsx')).BrokenConsole);

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
-import { isPrivate } from '../../domain/import/real-names.ts';
-import type { Crash } from '../../protocol/messages.ts';
-import { reproductionOf } from '../../protocol/saved.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { useExportData } from '../../ui/export/use-export-data.ts';
+import { isPrivate } from '../../simulation/domain/import/real-names.ts';
+import type { Crash } from '../../simulation/protocol/messages.ts';
+import { reproductionOf } from '../../simulation/protocol/saved.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { useExportData } from '../../console/ui/export/use-export-data.ts';
 import { CopySteps, requestNeutralSteps } from './copy-steps.tsx';
 
 const asFile = (text: string) => ({ title: 'Steps to reproduce', file: new Blob([text]) });
@@ -14,7 +14,7 @@ export function StepsToReproduce({ crash: { reproduction, at } }: { crash: Crash
   const runExport = useExportData();
   useEffect(() => {
     if (!reproduction) return;
-    void import('../../replay/files/to-saved-file.ts').then(
+    void import('../../simulation/replay/files/to-saved-file.ts').then(
       ({ savedFile }) =>
         setText(JSON.stringify(savedFile(reproduction.scenario, reproductionOf(reproduction, at)))),
       // If the file writer fails to load, the raw data is better than nothing.

@@ -1,9 +1,9 @@
 /** The banner after an internal error. The console behind it shows the datacenter just before the error, read-only. */
-import { counted } from '../../domain/text/listed.ts';
-import type { BeforeError, Crash } from '../../protocol/messages.ts';
-import { useClockText } from '../../store/clock.ts';
-import { Button } from '../../ui/controls/button.tsx';
-import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { counted } from '../../simulation/domain/text/listed.ts';
+import type { BeforeError, Crash } from '../../simulation/protocol/messages.ts';
+import { useClockText } from '../../console/store/clock.ts';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { StatusBadge } from '../../console/ui/controls/status-badge.tsx';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import { StepsToReproduce } from './steps-to-reproduce.tsx';
 import { useHistoryActions } from '../window/use-history-actions.ts';

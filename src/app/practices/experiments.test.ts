@@ -1,12 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { Comparison } from '../../domain/replay/comparison.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { BEST_PRACTICES, showingOf, type ShownPractice } from '../../domain/validation/best-practices.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import { resultSentence } from '../../features/compare/result-text.ts';
-import { compareRuns, type ComparedRuns } from '../../analysis/what-if/compare.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import type { Comparison } from '../../simulation/domain/replay/comparison.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import {
+  BEST_PRACTICES,
+  showingOf,
+  type ShownPractice,
+} from '../../simulation/domain/validation/best-practices.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { resultSentence } from '../../console/features/compare/result-text.ts';
+import { compareRuns, type ComparedRuns } from '../../simulation/what-if/compare.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { reportOf, testIn } from '../../testing/datacenters/validated.ts';
 import { experimentOf } from './experiments.ts';
 

@@ -1,8 +1,8 @@
 /** The failure that each best practice guards against. A test proves that breaking the practice makes each one worse. */
-import type { Experiment } from '../../domain/replay/comparison.ts';
-import { MINUTE } from '../../domain/units.ts';
-import type { ShownPractice } from '../../domain/validation/best-practices.ts';
-import { newestVersionOf } from '../../domain/versions/versions.ts';
+import type { Experiment } from '../../simulation/domain/replay/comparison.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import type { ShownPractice } from '../../simulation/domain/validation/best-practices.ts';
+import { newestVersionOf } from '../../simulation/domain/versions/versions.ts';
 import { HOST_EXPERIMENTS } from './host-experiments.ts';
 import { MACHINE_EXPERIMENTS } from './machine-experiments.ts';
 import type { ExperimentPlan } from './setups.ts';

@@ -1,6 +1,6 @@
 /** Building blocks for the datacenters of the experiments. Each starts from the small cluster that the questions use. */
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
-import { smallCluster, type SmallClusterDesign } from '../../features/questions/small-cluster.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import { smallCluster, type SmallClusterDesign } from '../../console/datacenters/small-cluster.ts';
 
 type Named = { name: string } & Record<string, unknown>;
 

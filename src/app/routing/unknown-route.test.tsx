@@ -2,14 +2,14 @@
 import { cleanup, screen } from '@testing-library/react';
 import type { ReactNode } from 'react';
 import { afterEach, expect, it } from 'vitest';
-import { EventsView } from '../../features/events/events-view.tsx';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import { JobsView } from '../../features/jobs/jobs-view.tsx';
-import { OutagesView } from '../../features/outages/outages-view.tsx';
-import { StorageView } from '../../features/storage/storage-view.tsx';
-import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
-import { NoticesProvider } from '../../ui/layout/notices.tsx';
-import { useRoute } from './routing.ts';
+import { EventsView } from '../../console/features/events/events-view.tsx';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import { JobsView } from '../../console/features/jobs/jobs-view.tsx';
+import { OutagesView } from '../../console/features/outages/outages-view.tsx';
+import { StorageView } from '../../console/features/storage/storage-view.tsx';
+import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
+import { useRoute } from '../../console/routing/routing.ts';
 import { useUnknownRoute } from './use-unknown-route.ts';
 
 afterEach(cleanup);

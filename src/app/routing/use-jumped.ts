@@ -1,7 +1,7 @@
 /** Adjusts the selection and the focus when the window jumps in time. */
 import { useEffect, useEffectEvent } from 'react';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import type { Route } from './routing.ts';
+import { useDatacenter, useStore } from '../../console/store/hooks.tsx';
+import type { Route } from '../../console/routing/routing.ts';
 
 export const useJumped = ({ view }: Route, go: (next: Partial<Route>) => void): void => {
   const store = useStore();

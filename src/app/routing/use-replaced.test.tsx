@@ -1,11 +1,11 @@
 import { act, cleanup, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { useReplacement } from '../../api/client/commands.ts';
-import { allEntities } from '../../engine/engine.ts';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
-import { NoticesProvider } from '../../ui/layout/notices.tsx';
-import type { Route } from './routing.ts';
+import { useReplacement } from '../../console/api-hooks/commands.ts';
+import { allEntities } from '../../simulation/engine/engine.ts';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
+import type { Route } from '../../console/routing/routing.ts';
 import { useReplaced } from './use-replaced.ts';
 
 afterEach(cleanup);

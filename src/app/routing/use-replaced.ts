@@ -1,13 +1,13 @@
 /** Reacts when another datacenter replaces the one that this window shows. */
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
-import { isOwnRun } from '../../api/client/commands.ts';
-import type { NameOf } from '../../domain/outages/event-text.ts';
-import type { AnyId } from '../../domain/ids.ts';
-import { nameLookupOf, useNameOf, useStore } from '../../store/hooks.tsx';
-import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
-import type { Route } from './routing.ts';
+import { isOwnRun } from '../../console/api-hooks/commands.ts';
+import type { NameOf } from '../../simulation/domain/outages/event-text.ts';
+import type { AnyId } from '../../simulation/domain/ids.ts';
+import { nameLookupOf, useNameOf, useStore } from '../../console/store/hooks.tsx';
+import { isDialogOpen } from '../../console/ui/layout/is-dialog-open.ts';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
+import type { Route } from '../../console/routing/routing.ts';
 
 const NOTICE = {
   kind: 'info',

@@ -1,6 +1,6 @@
 import { act, renderHook } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { useRoute } from './routing.ts';
+import { useRoute } from '../../console/routing/routing.ts';
 
 it('given a function for going to a place, when the address changes, then it stays the same and starts from the new address', () => {
   history.replaceState(null, '', '#/hosts');

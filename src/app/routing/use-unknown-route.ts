@@ -1,10 +1,10 @@
 /** Shows a notice when the URL names a view or an object that does not exist. Views with a details pane report it there. */
 import { useEffect, useEffectEvent } from 'react';
-import type { Tables } from '../../store/datacenter-store.ts';
-import { useStore } from '../../store/hooks.tsx';
-import { kindOfId, wasRemoved } from '../../store/name-of.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
-import { isUnknownView, useRoute, type Route } from './routing.ts';
+import type { Tables } from '../../console/store/datacenter-store.ts';
+import { useStore } from '../../console/store/hooks.tsx';
+import { kindOfId, wasRemoved } from '../../console/store/name-of.ts';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
+import { isUnknownView, useRoute, type Route } from '../../console/routing/routing.ts';
 
 /**
  * Whether an id names no record. A part of the Overview's picture, such as a cable, has the id of its record and a

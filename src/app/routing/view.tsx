@@ -1,61 +1,69 @@
 /** Renders the current view. Each view but the Overview is a separate chunk. */
 import type { CommandName } from '../../api/contract/commands.ts';
-import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
-import type { LoadSubject } from '../../domain/load/history.ts';
-import type { CompareRequest } from '../../domain/replay/comparison.ts';
-import type { ArrayId, ClusterId, HostId, VmId } from '../../domain/ids.ts';
-import type { ReportSection } from '../../features/report/sections.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import type { ViewName, ViewProps } from '../../ui/layout/view-props.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { DialogPart, Part } from '../../ui/loading/part.tsx';
-import { ViewTabsContext, type ViewTab } from '../../ui/layout/view-tabs.tsx';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
+import type { LoadSubject } from '../../simulation/domain/load/history.ts';
+import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
+import type { ArrayId, ClusterId, HostId, VmId } from '../../simulation/domain/ids.ts';
+import type { ReportSection } from '../../console/features/report/sections.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import type { ViewName, ViewProps } from '../../console/ui/layout/view-props.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { DialogPart, Part } from '../../console/ui/loading/part.tsx';
+import { ViewTabsContext, type ViewTab } from '../../console/ui/layout/view-tabs.tsx';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { Overview } from '../views/overview.tsx';
-import { tabsOf, VIEWS } from './routing.ts';
+import { tabsOf, VIEWS } from '../../console/routing/routing.ts';
 
 const HostsView = lazyComponent(async () => (await import('../views/hosts.tsx')).Hosts);
 const VirtualMachinesView = lazyComponent(
-  async () => (await import('../../features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
+  async () =>
+    (await import('../../console/features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
 );
 const MigrateDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/migrate/migrate-dialog.tsx')).MigrateDialog,
+  async () =>
+    (await import('../../console/features/virtual-machines/migrate/migrate-dialog.tsx')).MigrateDialog,
 );
 const SitesView = lazyComponent(async () => (await import('../views/sites.tsx')).Sites);
 const StorageView = lazyComponent(
-  async () => (await import('../../features/storage/storage-view.tsx')).StorageView,
+  async () => (await import('../../console/features/storage/storage-view.tsx')).StorageView,
 );
 const LibraryView = lazyComponent(
-  async () => (await import('../../features/library/library-view.tsx')).LibraryView,
+  async () => (await import('../../console/features/library/library-view.tsx')).LibraryView,
 );
-const JobsView = lazyComponent(async () => (await import('../../features/jobs/jobs-view.tsx')).JobsView);
+const JobsView = lazyComponent(
+  async () => (await import('../../console/features/jobs/jobs-view.tsx')).JobsView,
+);
 const ValidationTab = lazyComponent(
-  async () => (await import('../../features/validation/validation.tsx')).ValidationTab,
+  async () => (await import('../../console/features/validation/validation.tsx')).ValidationTab,
 );
-const Risks = lazyComponent(async () => (await import('../views/risks.tsx')).Risks);
-const CostView = lazyComponent(async () => (await import('../views/cost.tsx')).Cost);
-const AssessmentView = lazyComponent(async () => (await import('../views/assessment.tsx')).Assessment);
+const Risks = lazyComponent(async () => (await import('../../plan/risks/risks.tsx')).Risks);
+const CostView = lazyComponent(async () => (await import('../../plan/cost/cost.tsx')).Cost);
+const AssessmentView = lazyComponent(
+  async () => (await import('../../plan/assessment/assessment.tsx')).Assessment,
+);
 const ServicesView = lazyComponent(
-  async () => (await import('../../features/services/services-view.tsx')).ServicesView,
+  async () => (await import('../../console/features/services/services-view.tsx')).ServicesView,
 );
 const EventsView = lazyComponent(
-  async () => (await import('../../features/events/events-view.tsx')).EventsView,
+  async () => (await import('../../console/features/events/events-view.tsx')).EventsView,
 );
 const OutagesView = lazyComponent(
-  async () => (await import('../../features/outages/outages-view.tsx')).OutagesView,
+  async () => (await import('../../console/features/outages/outages-view.tsx')).OutagesView,
 );
-const EventsOf = lazyComponent(async () => (await import('../../features/events/events-of.tsx')).EventsOf);
+const EventsOf = lazyComponent(
+  async () => (await import('../../console/features/events/events-of.tsx')).EventsOf,
+);
 const WhyPane = lazyComponent(async () => (await import('../views/why.tsx')).Why);
 const ProvedAdvice = lazyComponent(async () => (await import('../dialogs/compare.tsx')).ProvedAdvice);
 const EntityCharts = lazyComponent(
-  async () => (await import('../../features/performance/entity-charts.tsx')).EntityCharts,
+  async () => (await import('../../console/features/performance/entity-charts.tsx')).EntityCharts,
 );
 const SummaryCharts = lazyComponent(
-  async () => (await import('../../features/performance/summary-charts.tsx')).SummaryCharts,
+  async () => (await import('../../console/features/performance/summary-charts.tsx')).SummaryCharts,
 );
 const HistoryCount = lazyComponent(async () => (await import('../views/history-count.tsx')).HistoryCount);
 const ReplicationPart = lazyComponent(
-  async () => (await import('../../features/performance/replication-part.tsx')).ReplicationPart,
+  async () => (await import('../../console/features/performance/replication-part.tsx')).ReplicationPart,
 );
 
 const VIEW_PARTS = {

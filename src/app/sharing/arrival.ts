@@ -1,11 +1,11 @@
 /** Opens a shared HTML file at its content. The file has its own storage, so a stored datacenter is the recipient's progress. */
 import { create } from 'zustand';
-import type { Link } from '../../worker/client/link.ts';
-import { offerAgenda } from '../learn/agenda/agenda-store.ts';
-import { SHARED_STORY } from '../learn/story-address.ts';
-import { readCarried } from './carried.ts';
+import type { Link } from '../../simulation/worker/client/link.ts';
+import { offerAgenda } from '../../learn/pages/agenda/agenda-store.ts';
+import { SHARED_STORY } from '../../present/story-address.ts';
+import { readCarried } from '../../console/sharing/carried.ts';
 import { receiveShared } from './receive.ts';
-import { startReporting } from './reporting.ts';
+import { startReporting } from '../../learn/scorm/reporting.ts';
 import './arrival.css';
 
 /** `isFirstVisit`: no datacenter was stored. `failure` is the reason why the shared one did not open. */

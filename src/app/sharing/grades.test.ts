@@ -1,9 +1,9 @@
 /** Plays sessions against scorm-again, and compares the platform's grades with a model that knows only what learners did. */
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Mark } from '../../domain/learn/agenda.ts';
+import type { Mark } from '../../learn/model/agenda.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
-import type { OpenItem } from '../learn/agenda/agenda-store.ts';
+import type { OpenItem } from '../../learn/pages/agenda/agenda-store.ts';
 import { finished, newBrowser, newTracks, openPage, platformFor, type Fate } from './testing/platform.ts';
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));

@@ -1,6 +1,6 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { scormPackage } from '../../one-file/scorm/package.ts';
+import { scormPackage } from '../../learn/scorm/package.ts';
 
 it('given a title with markup, then the package has what SCORM 1.2 requires, and the title is text', async () => {
   const title = '</title><b>&amp; "Monday"';

@@ -1,13 +1,13 @@
 /** Checks shared content with the reader of its kind, and adds its drills to Learn. */
-import { newDrillSession } from '../../domain/learn/drill-session.ts';
+import { newDrillSession } from '../../learn/model/drill-session.ts';
 import { askTrainer } from '../../learn/trainer/client.ts';
-import { askFiles } from '../../replay/files/client.ts';
-import type { ReadShared, SharedContent } from '../../replay/files/shared-file.ts';
-import type { OpenResult } from '../../protocol/messages.ts';
-import type { ScenarioProblem } from '../../scenario/problems.ts';
-import type { Link } from '../../worker/client/link.ts';
-import { nextTurn } from '../learn/items.ts';
-import { saveDrill } from '../learn/trainer/saved-drills.ts';
+import { askFiles } from '../../simulation/replay/files/client.ts';
+import type { ReadShared, SharedContent } from '../../simulation/replay/files/shared-file.ts';
+import type { OpenResult } from '../../simulation/protocol/messages.ts';
+import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
+import type { Link } from '../../simulation/worker/client/link.ts';
+import { nextTurn } from '../../learn/pages/items.ts';
+import { saveDrill } from '../../learn/pages/trainer/saved-drills.ts';
 
 type Parts = {
   /** Opens the datacenter of the content. A story and an agenda have none for the console. */

@@ -1,16 +1,16 @@
 /** Leads the recipient of a shared HTML file to its content, or says why that cannot be opened. */
 import { use, useEffect, useEffectEvent, useState } from 'react';
-import type { ShownExercise } from '../../domain/learn/exercise.ts';
-import { useStore } from '../../store/hooks.tsx';
-import { Button } from '../../ui/controls/button.tsx';
-import { FormProblem } from '../../ui/controls/form-row.tsx';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { useNotify } from '../../ui/layout/notices.tsx';
+import type { ShownExercise } from '../../simulation/domain/exercise/exercise.ts';
+import { useStore } from '../../console/store/hooks.tsx';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { FormProblem } from '../../console/ui/controls/form-row.tsx';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import { chosenAgenda, isBegunHere, useAgendas } from '../learn/agenda/agenda-store.ts';
-import { openItemOf } from '../learn/agenda/open-item.ts';
+import { chosenAgenda, isBegunHere, useAgendas } from '../../learn/pages/agenda/agenda-store.ts';
+import { openItemOf } from '../../learn/pages/agenda/open-item.ts';
 import { receiveOnce, useArrival } from './arrival.ts';
-import { TROUBLES, useReporting } from './reporting.ts';
+import { TROUBLES, useReporting } from '../../learn/scorm/reporting.ts';
 
 /** Whether the open lesson or drill is left over from another attempt of the learning platform, or from a review. */
 const isLeftOver = (exercise: ShownExercise): boolean => {

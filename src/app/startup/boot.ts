@@ -2,19 +2,19 @@
 import type { QueryClient } from '@tanstack/react-query';
 import type { Api, StartedApi } from '../../../mocks/browser.ts';
 import type { ApiFetch } from '../../api/client/call.ts';
-import { createQueryClient } from '../../api/client/client.tsx';
+import { createQueryClient } from '../../console/api-hooks/client.tsx';
 import { provideSharedPool } from '../../lib/workers/shared-pool.ts';
-import { connectLink } from '../../worker/client/link.ts';
+import { connectLink } from '../../simulation/worker/client/link.ts';
 import {
   applyFrames,
   applyStatus,
   createDatacenterStore,
   type DatacenterStore,
-} from '../../store/datacenter-store.ts';
-import type { Frame } from '../../protocol/frames.ts';
-import { throttleFrames } from '../../store/frame-throttle.ts';
-import { lazyFiles, type LazyFiles } from '../datacenters/lazy-files.ts';
-import { hasCarried } from '../sharing/carried.ts';
+} from '../../console/store/datacenter-store.ts';
+import type { Frame } from '../../simulation/protocol/frames.ts';
+import { throttleFrames } from '../../console/store/frame-throttle.ts';
+import { lazyFiles, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { hasCarried } from '../../console/sharing/carried.ts';
 import { createWindowPool } from '../workers/window-pool.ts';
 import { withFirstAnswers } from './first-answers.ts';
 

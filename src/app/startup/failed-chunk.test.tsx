@@ -1,6 +1,6 @@
 import { MutationObserver, QueryClient } from '@tanstack/react-query';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { createDatacenterStore, type DatacenterState } from '../../store/datacenter-store.ts';
+import { createDatacenterStore, type DatacenterState } from '../../console/store/datacenter-store.ts';
 import { reloadAfterFailedChunk } from './failed-chunk.ts';
 
 const reload = vi.fn<() => void>();

@@ -2,7 +2,7 @@
  * Reloads the page after a chunk has failed to load, as Vite recommends: an update may have replaced the chunk, and some
  * browsers never request a failed module again. Without the reload, the part that is missing says so.
  */
-import { serverResponds } from '../../ui/loading/server.ts';
+import { serverResponds } from '../../console/ui/loading/server.ts';
 import type { Lab } from './boot.ts';
 
 /** The address of this script identifies the build, so each tab reloads at most once for each build. */

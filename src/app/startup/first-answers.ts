@@ -3,10 +3,10 @@
  * engine.
  */
 import type { QueryClient } from '@tanstack/react-query';
-import { queryScopeOf } from '../../api/client/client.tsx';
-import { provideAnswers, type KnownAnswer } from '../../api/client/use-current.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
+import { queryScopeOf } from '../../console/api-hooks/client.tsx';
+import { provideAnswers, type KnownAnswer } from '../../console/api-hooks/use-current.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
 
 type First = { default: Scenario; answers: readonly KnownAnswer[] };
 

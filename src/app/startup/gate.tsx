@@ -1,9 +1,9 @@
 /** Shows a message instead of the console while the datacenter starts, and after an error that leaves no state to show. */
 import { useDeferredValue, type ReactNode } from 'react';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { Part } from '../../ui/loading/part.tsx';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { Part } from '../../console/ui/loading/part.tsx';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { Starting } from './starting.tsx';
 import '../errors/broken.css';
 

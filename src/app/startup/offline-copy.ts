@@ -3,8 +3,8 @@
  * fetched here is run: the page imports a chunk only when it is about to be shown.
  */
 import { pause } from '../../lib/browser/retries.ts';
-import type { CopyRequest } from '../../protocol/offline-copy.ts';
-import { savesData } from '../../worker/client/saves-data.ts';
+import type { CopyRequest } from '../../simulation/protocol/offline-copy.ts';
+import { savesData } from '../../simulation/worker/client/saves-data.ts';
 
 /** Leaves the network and the processor to the start of the console and to the first click. */
 const START_AFTER_MS = 8_000;

@@ -1,5 +1,5 @@
-import type { Link } from '../../worker/client/link.ts';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import type { Link } from '../../simulation/worker/client/link.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 
 const NOT_REPLACED_ERROR = {
   ok: false,

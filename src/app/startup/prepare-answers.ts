@@ -3,10 +3,10 @@
  * calculating them for a small datacenter. The simulation's worker already has the code of the forecasts.
  */
 import { sharedPool } from '../../lib/workers/shared-pool.ts';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { idle } from '../../ui/loading/idle.ts';
-import type { Link } from '../../worker/client/link.ts';
-import { savesData } from '../../worker/client/saves-data.ts';
+import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
+import { idle } from '../../console/ui/loading/idle.ts';
+import type { Link } from '../../simulation/worker/client/link.ts';
+import { savesData } from '../../simulation/worker/client/saves-data.ts';
 import { loadView } from '../routing/view.tsx';
 
 /** A larger datacenter would keep the worker busy for longer than the rehearsal saves. */
@@ -14,7 +14,7 @@ const MAX_REHEARSED_VMS = 50;
 
 const rehearseRisks = async (link: Link, store: DatacenterStore): Promise<void> => {
   if (store.getState().tables.vms.size > MAX_REHEARSED_VMS) return;
-  const { savedFile } = await import('../../replay/files/to-saved-file.ts');
+  const { savedFile } = await import('../../simulation/replay/files/to-saved-file.ts');
   const saved = await link.ask('saved', { withState: true });
   if (saved.ok)
     await sharedPool().prepare('risks', 'warmUp', [savedFile(saved.value.scenario, saved.value.past)]);
@@ -40,7 +40,7 @@ export const prepareAnswers = async (link: Link, store: DatacenterStore): Promis
   const steps = [
     () => import('../dialogs/dialogs.tsx'),
     () => import('../dialogs/search-dialog.tsx'),
-    () => import('../../features/faults/fault-dialog.tsx'),
+    () => import('../../console/features/faults/fault-dialog.tsx'),
     () => loadView('weak-points'),
     () => loadView('virtual-machines'),
     () => rehearseForecast(link, store),

@@ -1,9 +1,9 @@
 /** Starts the management API with the console's own handling of files and stored datacenters. */
 import { startApi as startHandlers, type StartedApi } from '../../../mocks/browser.ts';
 import type { HeldWrites } from '../../lib/browser/held-writes.ts';
-import type { Link } from '../../worker/client/link.ts';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
+import type { Link } from '../../simulation/worker/client/link.ts';
+import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { makeOfflineCopy } from './offline-copy.ts';
 import { openOtherWith } from './open-other.ts';
 import { prepareAnswers } from './prepare-answers.ts';
@@ -35,11 +35,14 @@ export const startApi = async (link: Link, { base, files, store }: ApiContext): 
   const api = await startHandlers({
     link: { ...link, startAgain },
     base,
-    readScenario: async (file) => (await import('../../replay/files/client.ts')).askFiles('check', [file]),
+    readScenario: async (file) =>
+      (await import('../../simulation/replay/files/client.ts')).askFiles('check', [file]),
     openOther: openOtherWith(files),
-    savedFile: async (...saved) => (await import('../../replay/files/to-saved-file.ts')).savedFile(...saved),
-    planCost: async (state) => (await import('../../analysis/cost/client.ts')).planCost(state),
-    proveCauses: async (...args) => (await import('../../analysis/what-if/client.ts')).causesOfSaved(...args),
+    savedFile: async (...saved) =>
+      (await import('../../simulation/replay/files/to-saved-file.ts')).savedFile(...saved),
+    planCost: async (state) => (await import('../../plan/cost/worker/client.ts')).planCost(state),
+    proveCauses: async (...args) =>
+      (await import('../../simulation/what-if/client.ts')).causesOfSaved(...args),
     openApi: async () =>
       (await fetch(new URL('openapi.json', base))).json() as Promise<Record<string, unknown>>,
   });

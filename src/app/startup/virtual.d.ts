@@ -1,6 +1,6 @@
 declare module 'virtual:first-datacenter' {
-  import type { KnownAnswer } from '../../api/client/use-current.ts';
-  import type { Scenario } from '../../domain/scenario.ts';
+  import type { KnownAnswer } from '../../console/api-hooks/use-current.ts';
+  import type { Scenario } from '../../simulation/domain/scenario.ts';
   const scenario: Scenario;
   export default scenario;
   /** The figures of the first datacenter's Overview at the start. */
@@ -13,7 +13,7 @@ declare module 'virtual:manual-titles' {
 }
 
 declare module 'virtual:sample-sketches' {
-  import type { SketchData } from '../../features/map/sketch-of.ts';
+  import type { SketchData } from '../../console/features/map/sketch-of.ts';
   /** By the file name of the sample. */
   const sketches: Record<string, SketchData>;
   export default sketches;

@@ -1,13 +1,13 @@
 /** The Connect pane, with the first problem from the Overview. */
 import { useEffect, useRef } from 'react';
-import type { HostId } from '../../domain/ids.ts';
-import { ConnectPane, type ConnectPaneProps } from '../../features/connect/connect-pane.tsx';
-import { ProblemList } from '../../features/overview/problem-list.tsx';
-import { useProblems } from '../../features/overview/problems.ts';
-import { disconnect } from '../../store/window/connection.ts';
-import { useIsColumn } from '../../ui/layout/column.ts';
-import type { ViewName, ViewProps } from '../../ui/layout/view-props.ts';
-import '../../features/overview/overview.css';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { ConnectPane, type ConnectPaneProps } from '../../console/features/connect/connect-pane.tsx';
+import { ProblemList } from '../../console/features/overview/problem-list.tsx';
+import { useProblems } from '../../console/features/overview/problems.ts';
+import { disconnect } from '../../console/store/window/connection.ts';
+import { useIsColumn } from '../../console/ui/layout/column.ts';
+import type { ViewName, ViewProps } from '../../console/ui/layout/view-props.ts';
+import '../../console/features/overview/overview.css';
 
 type ConnectProps = Omit<ConnectPaneProps, 'problem'> &
   Pick<ViewProps, 'goTo'> & { view: ViewName; onResume: (host: HostId) => void };

@@ -1,8 +1,8 @@
 /** The count in a tab of Jobs and Events. */
-import { useAnswer } from '../../api/client/use-current.ts';
+import { useAnswer } from '../../console/api-hooks/use-current.ts';
 import { formatCount } from '../../lib/format/format.ts';
-import { MAX_MIRRORED_EVENTS } from '../../protocol/frames.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
+import { MAX_MIRRORED_EVENTS } from '../../simulation/protocol/frames.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
 
 const FAR_FUTURE_MS = 1e14;
 

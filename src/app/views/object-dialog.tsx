@@ -1,14 +1,14 @@
 /** The dialogs of other views that the menus of the Overview open. */
-import type { LunDialogOf } from '../../features/storage/lun-actions.ts';
-import type { VmDialogOf } from '../../features/virtual-machines/actions/selection-actions.ts';
-import type { PropertiesCallbacks } from '../../features/virtual-machines/properties/properties-dialog.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
+import type { LunDialogOf } from '../../console/features/storage/lun-actions.ts';
+import type { VmDialogOf } from '../../console/features/virtual-machines/actions/selection-actions.ts';
+import type { PropertiesCallbacks } from '../../console/features/virtual-machines/properties/properties-dialog.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 
 const VmDialog = lazyComponent(
-  async () => (await import('../../features/virtual-machines/actions/vm-dialog.tsx')).VmDialog,
+  async () => (await import('../../console/features/virtual-machines/actions/vm-dialog.tsx')).VmDialog,
 );
 const LunDialog = lazyComponent(
-  async () => (await import('../../features/storage/lun-dialog.tsx')).LunDialog,
+  async () => (await import('../../console/features/storage/lun-dialog.tsx')).LunDialog,
 );
 
 export type ObjectDialogOf = { vm: VmDialogOf } | { lun: LunDialogOf };

@@ -4,18 +4,21 @@
  */
 import type { ComponentType, ReactNode } from 'react';
 import type { CommandName } from '../../api/contract/commands.ts';
-import type { HostId } from '../../domain/ids.ts';
-import { useClusterSection } from '../../features/hosts/actions/use-cluster-section.ts';
-import { HostActionsMissing, useHostActions } from '../../features/hosts/actions/use-host-actions.ts';
-import { siteRowsIn } from '../../features/sites/site-rows.ts';
-import { useSiteSections } from '../../features/sites/use-site-sections.ts';
-import { useStorageActions } from '../../features/storage/use-storage-actions.ts';
-import { useVmActions, VmActionsMissing } from '../../features/virtual-machines/actions/use-vm-actions.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { routeOf } from '../../ui/layout/route-of.ts';
-import type { ViewProps } from '../../ui/layout/view-props.ts';
-import type { Action } from '../../ui/menus/action.ts';
-import { VIEWS } from '../routing/routing.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { useClusterSection } from '../../console/features/hosts/actions/use-cluster-section.ts';
+import { HostActionsMissing, useHostActions } from '../../console/features/hosts/actions/use-host-actions.ts';
+import { siteRowsIn } from '../../console/features/sites/site-rows.ts';
+import { useSiteSections } from '../../console/features/sites/use-site-sections.ts';
+import { useStorageActions } from '../../console/features/storage/use-storage-actions.ts';
+import {
+  useVmActions,
+  VmActionsMissing,
+} from '../../console/features/virtual-machines/actions/use-vm-actions.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { routeOf } from '../../console/ui/layout/route-of.ts';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import type { Action } from '../../console/ui/menus/action.ts';
+import { VIEWS } from '../../console/routing/routing.ts';
 import type { ObjectDialogOf } from './object-dialog.tsx';
 
 export type ObjectMenuCallbacks = Pick<ViewProps, 'goTo'> & {

@@ -1,14 +1,14 @@
 /** The Overview, with the picture of the datacenter and its charts. */
-import { DetailsLine } from '../../features/map/lazy-parts.tsx';
-import { OverviewView, type OverviewCallbacks } from '../../features/overview/overview-view.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { Part } from '../../ui/loading/part.tsx';
-import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { DetailsLine } from '../../console/features/map/lazy-parts.tsx';
+import { OverviewView, type OverviewCallbacks } from '../../console/features/overview/overview-view.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { Part } from '../../console/ui/loading/part.tsx';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import type { ObjectMenuCallbacks } from './object-menu.tsx';
 import { usePicture } from './use-picture.tsx';
 
 const OverviewCharts = lazyComponent(
-  async () => (await import('../../features/performance/overview-charts.tsx')).OverviewCharts,
+  async () => (await import('../../console/features/performance/overview-charts.tsx')).OverviewCharts,
 );
 
 export function Overview(props: ViewProps & OverviewCallbacks & ObjectMenuCallbacks) {

@@ -1,9 +1,9 @@
 /** Sites, with the picture of the Overview and the dialogs that it opens. */
 import { useState, type ReactNode } from 'react';
-import type { ArrayId } from '../../domain/ids.ts';
-import { hasSiteDetails, SiteDetails } from '../../features/sites/site-details.tsx';
-import { SitesView } from '../../features/sites/sites-view.tsx';
-import { useStore } from '../../store/hooks.tsx';
+import type { ArrayId } from '../../simulation/domain/ids.ts';
+import { hasSiteDetails, SiteDetails } from '../../console/features/sites/site-details.tsx';
+import { SitesView } from '../../console/features/sites/sites-view.tsx';
+import { useStore } from '../../console/store/hooks.tsx';
 import { usePicture, type PictureProps } from './use-picture.tsx';
 
 export function Sites(props: PictureProps & { replication: (array: ArrayId) => ReactNode }) {

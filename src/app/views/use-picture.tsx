@@ -1,8 +1,8 @@
 /** The picture of the open datacenter, with the menus and dialogs of its objects. The Overview and Sites show it. */
 import { useState } from 'react';
-import { useLiveMap, type LiveMapProps } from '../../features/map/use-live-map.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { DialogPart } from '../../ui/loading/part.tsx';
+import { useLiveMap, type LiveMapProps } from '../../console/features/map/use-live-map.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { DialogPart } from '../../console/ui/loading/part.tsx';
 import type { ObjectDialogOf } from './object-dialog.tsx';
 import type { ObjectMenuCallbacks } from './object-menu.tsx';
 

@@ -1,9 +1,9 @@
 /** The live region for screen readers. It is mounted from the start, or they would miss its first text. */
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { WithPlain } from '../../ui/loading/part.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { WithPlain } from '../../console/ui/loading/part.tsx';
 
 const AnnouncedHeadline = lazyComponent(
-  async () => (await import('../../features/overview/announced-headline.tsx')).AnnouncedHeadline,
+  async () => (await import('../../console/features/overview/announced-headline.tsx')).AnnouncedHeadline,
 );
 
 export function Announcer() {

@@ -1,16 +1,16 @@
 /** The window's background hooks and secondary parts. Startup does not wait for them. */
-import { useLostReview } from '../../features/import/lost-review.ts';
-import { useRequestedForm, type RequestedForm } from '../../store/window/requested-form.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { useCutInput } from '../../ui/input/cut-input.ts';
-import { useCutText } from '../../ui/text/cut-text.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { Part } from '../../ui/loading/part.tsx';
+import { useLostReview } from '../../plan/import/views/lost-review.ts';
+import { useRequestedForm, type RequestedForm } from '../../console/store/window/requested-form.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { useCutInput } from '../../console/ui/input/cut-input.ts';
+import { useCutText } from '../../console/ui/text/cut-text.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { Part } from '../../console/ui/loading/part.tsx';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
-import type { Route } from '../routing/routing.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import type { Route } from '../../console/routing/routing.ts';
 import { useViewFocus } from '../routing/use-view-focus.ts';
-import { hasCarried } from '../sharing/carried.ts';
+import { hasCarried } from '../../console/sharing/carried.ts';
 import { useTimeAway } from './time-away.ts';
 import { useTrueNotices } from './true-notices.ts';
 import { useJumped } from '../routing/use-jumped.ts';
@@ -18,14 +18,14 @@ import { usePasted } from './use-pasted.ts';
 import { useReplaced } from '../routing/use-replaced.ts';
 import { useUnknownRoute } from '../routing/use-unknown-route.ts';
 
-const Answer = lazyComponent(async () => (await import('./answer.tsx')).Answer);
+const Answer = lazyComponent(async () => (await import('../../learn/questions/answer.tsx')).Answer);
 const ConsoleFilm = lazyComponent(
-  async () => (await import('../../features/time-strip/console-film.tsx')).ConsoleFilm,
+  async () => (await import('../../console/features/time-strip/console-film.tsx')).ConsoleFilm,
 );
 const Explanations = lazyComponent(async () => (await import('./explanations.tsx')).GlossaryExplanations);
 const Stopped = lazyComponent(async () => (await import('../errors/stopped.tsx')).Stopped);
 const Welcome = lazyComponent(async () => (await import('../sharing/welcome.tsx')).Welcome);
-const FocusTip = lazyComponent(async () => (await import('../../ui/text/focus-tip.tsx')).FocusTip);
+const FocusTip = lazyComponent(async () => (await import('../../console/ui/text/focus-tip.tsx')).FocusTip);
 
 const dialogOf = (form: RequestedForm): OpenedDialog => {
   if ('on' in form) return { kind: 'orders', ...form };

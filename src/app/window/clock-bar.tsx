@@ -1,9 +1,9 @@
 /** The simulated clock with its playback controls. */
-import { timeText } from '../../domain/text/clock-text.ts';
-import { dateText } from '../../store/clock.ts';
-import { useDatacenter, useNow } from '../../store/hooks.tsx';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
+import { dateText } from '../../console/store/clock.ts';
+import { useDatacenter, useNow } from '../../console/store/hooks.tsx';
 import { formatDuration } from '../../lib/format/format.ts';
-import { ToolButton } from '../../ui/controls/tool-button.tsx';
+import { ToolButton } from '../../console/ui/controls/tool-button.tsx';
 import { useClockActions } from './use-clock-actions.ts';
 import './clock-bar.css';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterHealth } from '../../store/selectors/clusters/cluster-health.ts';
-import { healthOf } from '../../store/testing/health.ts';
+import type { ClusterHealth } from '../../console/store/selectors/clusters/cluster-health.ts';
+import { healthOf } from '../../console/store/testing/health.ts';
 import { clusterNotes } from './cluster-notes.ts';
 
 const clusters = (count: number, wrong: Record<number, Partial<ClusterHealth>> = {}) =>

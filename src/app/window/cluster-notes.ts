@@ -1,7 +1,7 @@
 /** Texts about clusters for the status bar: one sentence for each of up to three clusters, a summary for more. */
-import type { ClusterHealth } from '../../store/selectors/clusters/cluster-health.ts';
+import type { ClusterHealth } from '../../console/store/selectors/clusters/cluster-health.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
-import type { Status } from '../../ui/controls/status-badge.tsx';
+import type { Status } from '../../console/ui/controls/status-badge.tsx';
 
 export const clusterStatus = ({ up, survives, deciding }: ClusterHealth): Status => {
   if (!up) return 'error';

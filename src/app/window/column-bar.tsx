@@ -3,17 +3,17 @@
  * sheets.
  */
 import { use, useRef, useState } from 'react';
-import { Button } from '../../ui/controls/button.tsx';
-import { ActionsSheetContext, useIsColumn } from '../../ui/layout/column.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { MenuButton } from '../../ui/menus/menu.tsx';
-import { DialogPart } from '../../ui/loading/part.tsx';
-import { routeOf } from '../../ui/layout/route-of.ts';
-import { Tree } from '../../ui/controls/tree.tsx';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { ActionsSheetContext, useIsColumn } from '../../console/ui/layout/column.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { MenuButton } from '../../console/ui/menus/menu.tsx';
+import { DialogPart } from '../../console/ui/loading/part.tsx';
+import { routeOf } from '../../console/ui/layout/route-of.ts';
+import { Tree } from '../../console/ui/controls/tree.tsx';
 import { EVERYTHING, useTree } from './navigation.tsx';
-import { VIEWS, type Route } from '../routing/routing.ts';
+import { VIEWS, type Route } from '../../console/routing/routing.ts';
 
-const Sheet = lazyComponent(async () => (await import('../../ui/layout/sheet.tsx')).Sheet);
+const Sheet = lazyComponent(async () => (await import('../../console/ui/layout/sheet.tsx')).Sheet);
 
 type ColumnBarProps = { route: Route; go: (next: Partial<Route>) => void };
 

@@ -2,10 +2,10 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { globSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { GLOSSARY, type GlossaryTerm } from '../../domain/terms/glossary.ts';
-import { clusterWord } from '../../store/selectors/clusters/cluster-word.ts';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { Explained } from '../../ui/text/explained.tsx';
+import { GLOSSARY, type GlossaryTerm } from '../../simulation/domain/terms/glossary.ts';
+import { clusterWord } from '../../console/store/selectors/clusters/cluster-word.ts';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { Explained } from '../../console/ui/text/explained.tsx';
 import { GlossaryExplanations } from './explanations.tsx';
 
 afterEach(cleanup);
@@ -14,7 +14,9 @@ const words = Object.keys(GLOSSARY) as GlossaryTerm[];
 const countOf = (text: string): number => text.split(/\s+/).filter(Boolean).length;
 
 /** Where words are placed: beside `word` in the parts of the console, and in the tables that choose one. */
-const places = globSync('src/{app,features,store}/**/*.{ts,tsx}')
+const places = globSync(
+  'src/{app,console/features,console/store,plan/*/views,present/views,learn/views}/**/*.{ts,tsx}',
+)
   .filter((file) => !file.includes('.test.'))
   .flatMap((file) => {
     const lines = readFileSync(file, 'utf8').split('\n');

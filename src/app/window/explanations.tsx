@@ -1,8 +1,8 @@
 /** Passes the domain's glossary to the component that explains terms. */
-import { GLOSSARY, type GlossaryTerm } from '../../domain/terms/glossary.ts';
-import { Explanations as AnyExplanations } from '../../ui/text/explanations.tsx';
+import { GLOSSARY, type GlossaryTerm } from '../../simulation/domain/terms/glossary.ts';
+import { Explanations as AnyExplanations } from '../../console/ui/text/explanations.tsx';
 
-declare module '../../ui/text/explained.tsx' {
+declare module '../../console/ui/text/explained.tsx' {
   interface ExplainedWords extends Record<GlossaryTerm, true> {}
 }
 

@@ -1,23 +1,23 @@
 /** The navigation pane: the tree of hosts and storage, and the bar of views below it. */
 import { useMemo } from 'react';
-import { useRunAction } from '../../api/client/run-action.tsx';
-import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
-import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
-import { alertIfWorse, useAlerts, type Alerts } from '../../store/selectors/alerts.ts';
-import { arrayHealth } from '../../store/selectors/storage/array-health.ts';
-import { useAll, useDatacenter, useStableValue, useStore } from '../../store/hooks.tsx';
-import { hostRowsIn, type HostRow } from '../../store/selectors/hosts/host-rows.ts';
-import { useClusterHealth, useDerived } from '../../store/selectors/rows.ts';
-import { stableRows } from '../../store/memo/stable-rows.ts';
-import { Icon } from '../../ui/controls/icons.tsx';
-import { useNotify } from '../../ui/layout/notices.tsx';
-import { routeOf } from '../../ui/layout/route-of.ts';
-import type { Status } from '../../ui/controls/status-badge.tsx';
-import { ToolButton } from '../../ui/controls/tool-button.tsx';
-import { Tree, type TreeItem } from '../../ui/controls/tree.tsx';
-import type { ViewName } from '../../ui/layout/view-props.ts';
+import { useRunAction } from '../../console/api-hooks/run-action.tsx';
+import { ROOT_GROUP } from '../../simulation/domain/hosts/host-groups.ts';
+import type { HostGroupId, HostId, VmId } from '../../simulation/domain/ids.ts';
+import { alertIfWorse, useAlerts, type Alerts } from '../../console/store/selectors/alerts.ts';
+import { arrayHealth } from '../../console/store/selectors/storage/array-health.ts';
+import { useAll, useDatacenter, useStableValue, useStore } from '../../console/store/hooks.tsx';
+import { hostRowsIn, type HostRow } from '../../console/store/selectors/hosts/host-rows.ts';
+import { useClusterHealth, useDerived } from '../../console/store/selectors/rows.ts';
+import { stableRows } from '../../console/store/memo/stable-rows.ts';
+import { Icon } from '../../console/ui/controls/icons.tsx';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
+import { routeOf } from '../../console/ui/layout/route-of.ts';
+import type { Status } from '../../console/ui/controls/status-badge.tsx';
+import { ToolButton } from '../../console/ui/controls/tool-button.tsx';
+import { Tree, type TreeItem } from '../../console/ui/controls/tree.tsx';
+import type { ViewName } from '../../console/ui/layout/view-props.ts';
 import { clusterStatus } from './cluster-notes.ts';
-import { VIEW_BAR, type Route } from '../routing/routing.ts';
+import { VIEW_BAR, type Route } from '../../console/routing/routing.ts';
 
 export const EVERYTHING = 'all';
 const SHAPES: Record<HostRow['status'], Status> = {

@@ -1,11 +1,11 @@
 /** Global keyboard shortcuts. */
 import { useEffect, useEffectEvent } from 'react';
-import { usePlaybackControl } from '../../api/client/commands.ts';
-import { toggleDrawer } from '../../store/window/drawer.ts';
-import { useStore } from '../../store/hooks.tsx';
-import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
-import type { ViewName } from '../../ui/layout/view-props.ts';
-import { VIEWS } from '../routing/routing.ts';
+import { usePlaybackControl } from '../../console/api-hooks/commands.ts';
+import { toggleDrawer } from '../../console/store/window/drawer.ts';
+import { useStore } from '../../console/store/hooks.tsx';
+import { isDialogOpen } from '../../console/ui/layout/is-dialog-open.ts';
+import type { ViewName } from '../../console/ui/layout/view-props.ts';
+import { VIEWS } from '../../console/routing/routing.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 import { useStep } from './use-step.ts';
 

@@ -1,28 +1,28 @@
 import { use, useEffect, useState } from 'react';
-import { isProblem } from '../../domain/diagnosis.ts';
-import { toggleDrawer, useDrawer } from '../../store/window/drawer.ts';
-import { useAll, useDatacenter } from '../../store/hooks.tsx';
-import { useClusterHealth, useDerived } from '../../store/selectors/rows.ts';
-import { stableValue } from '../../store/memo/stable-rows.ts';
-import { availableCountIn } from '../../store/selectors/vms/never-started.ts';
-import { availableText } from '../../store/selectors/vms/vm-rows.ts';
+import { isProblem } from '../../simulation/domain/diagnosis.ts';
+import { toggleDrawer, useDrawer } from '../../console/store/window/drawer.ts';
+import { useAll, useDatacenter } from '../../console/store/hooks.tsx';
+import { useClusterHealth, useDerived } from '../../console/store/selectors/rows.ts';
+import { stableValue } from '../../console/store/memo/stable-rows.ts';
+import { availableCountIn } from '../../console/store/selectors/vms/never-started.ts';
+import { availableText } from '../../console/store/selectors/vms/vm-rows.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
-import { ActionsSheetContext, useIsColumn } from '../../ui/layout/column.ts';
-import { Icon } from '../../ui/controls/icons.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { LinkButton } from '../../ui/controls/link-button.tsx';
-import { Part } from '../../ui/loading/part.tsx';
-import { StatusBadge, type Status } from '../../ui/controls/status-badge.tsx';
+import { ActionsSheetContext, useIsColumn } from '../../console/ui/layout/column.ts';
+import { Icon } from '../../console/ui/controls/icons.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { LinkButton } from '../../console/ui/controls/link-button.tsx';
+import { Part } from '../../console/ui/loading/part.tsx';
+import { StatusBadge, type Status } from '../../console/ui/controls/status-badge.tsx';
 import { ClockBar } from './clock-bar.tsx';
 import { clusterNotes } from './cluster-notes.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import { useHistoryActions } from './use-history-actions.ts';
-import '../../ui/text/explained.css';
+import '../../console/ui/text/explained.css';
 import './status-bar.css';
 
 const StatusLines = lazyComponent(async () => (await import('./status-lines.tsx')).StatusLines);
 const TimeStrip = lazyComponent(
-  async () => (await import('../../features/time-strip/time-strip.tsx')).TimeStrip,
+  async () => (await import('../../console/features/time-strip/time-strip.tsx')).TimeStrip,
 );
 
 const machinesNote = stableValue((state): { status: Status; text: string } => {

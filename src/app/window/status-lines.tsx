@@ -1,9 +1,9 @@
 /** The lines above the status bar: the connection, the past, and notices. */
 import { useState } from 'react';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { LinkButton } from '../../ui/controls/link-button.tsx';
-import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
-import { StatusBadge } from '../../ui/controls/status-badge.tsx';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { LinkButton } from '../../console/ui/controls/link-button.tsx';
+import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
+import { StatusBadge } from '../../console/ui/controls/status-badge.tsx';
 import { StorageNotices } from './storage-notices.tsx';
 
 export function StatusLines() {

@@ -1,9 +1,9 @@
 /** Says beforehand which work a local file will not keep. A page from a server shows neither line. */
 import { useState, useSyncExternalStore } from 'react';
 import type { HeldWrites } from '../../lib/browser/held-writes.ts';
-import { LinkButton } from '../../ui/controls/link-button.tsx';
-import { StatusBadge } from '../../ui/controls/status-badge.tsx';
-import { useStored } from '../../ui/stored.ts';
+import { LinkButton } from '../../console/ui/controls/link-button.tsx';
+import { StatusBadge } from '../../console/ui/controls/status-badge.tsx';
+import { useStored } from '../../console/ui/stored.ts';
 
 export function StorageNotices() {
   const writes = globalThis.heldWrites;

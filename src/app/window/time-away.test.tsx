@@ -1,11 +1,15 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Frame } from '../../protocol/frames.ts';
-import { LIVE } from '../../protocol/frames.ts';
-import { applyFrame, createDatacenterStore, type DatacenterStore } from '../../store/datacenter-store.ts';
-import { DatacenterProvider } from '../../store/hooks.tsx';
-import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
-import { NoticesProvider } from '../../ui/layout/notices.tsx';
+import type { Frame } from '../../simulation/protocol/frames.ts';
+import { LIVE } from '../../simulation/protocol/frames.ts';
+import {
+  applyFrame,
+  createDatacenterStore,
+  type DatacenterStore,
+} from '../../console/store/datacenter-store.ts';
+import { DatacenterProvider } from '../../console/store/hooks.tsx';
+import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
+import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
 import { useTimeAway } from './time-away.ts';
 
 const MINUTE = 60_000;

@@ -1,9 +1,9 @@
 /** Tells a returning user that simulated time stopped while no window was visible. Otherwise, the clock would look wrong. */
 import { useEffect } from 'react';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useStore } from '../../store/hooks.tsx';
+import type { DatacenterState } from '../../console/store/datacenter-store.ts';
+import { useStore } from '../../console/store/hooks.tsx';
 import { formatDuration } from '../../lib/format/format.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
 
 /** Shorter interruptions are not reported. */
 const MIN_REPORTED_MS = 10_000;

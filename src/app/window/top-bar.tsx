@@ -1,14 +1,16 @@
-import { useDatacenter } from '../../store/hooks.tsx';
-import { Button } from '../../ui/controls/button.tsx';
-import { useIsColumn } from '../../ui/layout/column.ts';
-import { Icon } from '../../ui/controls/icons.tsx';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { MenuBar, MenuButton, type BarMenu } from '../../ui/menus/menu.tsx';
-import { Part } from '../../ui/loading/part.tsx';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { Button } from '../../console/ui/controls/button.tsx';
+import { useIsColumn } from '../../console/ui/layout/column.ts';
+import { Icon } from '../../console/ui/controls/icons.tsx';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { MenuBar, MenuButton, type BarMenu } from '../../console/ui/menus/menu.tsx';
+import { Part } from '../../console/ui/loading/part.tsx';
 import { VersionSwitch } from './version-switch.tsx';
 import './top-bar.css';
 
-const ProButton = lazyComponent(async () => (await import('../../features/pro/pro-button.tsx')).ProButton);
+const ProButton = lazyComponent(
+  async () => (await import('../../console/features/pro/pro-button.tsx')).ProButton,
+);
 
 type TopBarProps = {
   menus: readonly BarMenu[];

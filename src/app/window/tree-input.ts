@@ -1,13 +1,13 @@
 /** Handles right-clicks and drops in the tree. It loads on demand, because the first render does not need it. */
-import type { RunAction } from '../../api/client/run-action.tsx';
-import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
-import type { DatacenterStore } from '../../store/datacenter-store.ts';
-import { menuPointOf } from '../../ui/menus/menu.tsx';
-import type { useNotify } from '../../ui/layout/notices.tsx';
-import { routeOf } from '../../ui/layout/route-of.ts';
-import { requestTreeMenu } from '../../ui/menus/tree-menu.tsx';
-import type { TreeItem } from '../../ui/controls/tree.tsx';
-import type { Route } from '../routing/routing.ts';
+import type { RunAction } from '../../console/api-hooks/run-action.tsx';
+import type { HostGroupId, HostId, VmId } from '../../simulation/domain/ids.ts';
+import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
+import { menuPointOf } from '../../console/ui/menus/menu.tsx';
+import type { useNotify } from '../../console/ui/layout/notices.tsx';
+import { routeOf } from '../../console/ui/layout/route-of.ts';
+import { requestTreeMenu } from '../../console/ui/menus/tree-menu.tsx';
+import type { TreeItem } from '../../console/ui/controls/tree.tsx';
+import type { Route } from '../../console/routing/routing.ts';
 
 type Tools = {
   notify: ReturnType<typeof useNotify>;

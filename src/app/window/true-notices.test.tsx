@@ -1,14 +1,14 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { allEntities } from '../../engine/engine.ts';
-import { accepted, inject } from '../../engine/testing/run.ts';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import type { Frame } from '../../protocol/frames.ts';
-import { Dialog } from '../../ui/layout/dialog.tsx';
-import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
-import { NoticesProvider, useNotify, type Notice } from '../../ui/layout/notices.tsx';
-import type { Route } from '../routing/routing.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { allEntities } from '../../simulation/engine/engine.ts';
+import { accepted, inject } from '../../simulation/engine/testing/run.ts';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import type { Frame } from '../../simulation/protocol/frames.ts';
+import { Dialog } from '../../console/ui/layout/dialog.tsx';
+import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
+import { NoticesProvider, useNotify, type Notice } from '../../console/ui/layout/notices.tsx';
+import type { Route } from '../../console/routing/routing.ts';
 import { useTrueNotices } from './true-notices.ts';
 
 afterEach(() => {

@@ -4,14 +4,14 @@
  * drill hides can leak.
  */
 import { useEffect, useEffectEvent } from 'react';
-import type { FaultId, JobId } from '../../domain/ids.ts';
-import { useErrorText } from '../../features/jobs/error-text.ts';
+import type { FaultId, JobId } from '../../simulation/domain/ids.ts';
+import { useErrorText } from '../../console/features/jobs/error-text.ts';
 import { formatDuration } from '../../lib/format/format.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useStore } from '../../store/hooks.tsx';
-import { jobRows } from '../../store/selectors/job-rows.ts';
-import { useNotices, type Notice, type ShownNotice } from '../../ui/layout/notices.tsx';
-import type { Route } from '../routing/routing.ts';
+import type { DatacenterState } from '../../console/store/datacenter-store.ts';
+import { useStore } from '../../console/store/hooks.tsx';
+import { jobRows } from '../../console/store/selectors/job-rows.ts';
+import { useNotices, type Notice, type ShownNotice } from '../../console/ui/layout/notices.tsx';
+import type { Route } from '../../console/routing/routing.ts';
 
 const scopeOf = ({ datacenter, epoch, isRedacted, exercise }: DatacenterState): string =>
   [datacenter?.run, epoch, isRedacted, exercise?.kind === 'drill' && exercise.phase].join();

@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
-import { usePlaybackControl } from '../../api/client/commands.ts';
-import { SPEEDS, type Speed } from '../../protocol/frames.ts';
-import { film } from '../../store/window/film.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { useReadOnly } from '../../store/selectors/rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
+import { usePlaybackControl } from '../../console/api-hooks/commands.ts';
+import { SPEEDS, type Speed } from '../../simulation/protocol/frames.ts';
+import { film } from '../../console/store/window/film.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { useReadOnly } from '../../console/store/selectors/rows.ts';
+import type { Action } from '../../console/ui/menus/action.ts';
 import { useStep } from './use-step.ts';
 
 const speedText = (speed: Speed): string => (speed === 'max' ? 'Maximum' : `${speed}×`);

@@ -1,11 +1,11 @@
-import { useClient } from '../../api/client/client.tsx';
-import { useReplacement } from '../../api/client/commands.ts';
-import { useBranchMutation, useGoToTime, useSwitchBranch } from '../../api/client/timeline.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import { useNotOwner } from '../../store/selectors/rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
-import { lastChange } from '../datacenters/lazy-files.ts';
+import { useClient } from '../../console/api-hooks/client.tsx';
+import { useReplacement } from '../../console/api-hooks/commands.ts';
+import { useBranchMutation, useGoToTime, useSwitchBranch } from '../../console/api-hooks/timeline.ts';
+import { useDatacenter, useStore } from '../../console/store/hooks.tsx';
+import { useNotOwner } from '../../console/store/selectors/rows.ts';
+import type { Action } from '../../console/ui/menus/action.ts';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
+import { lastChange } from '../../console/datacenters/lazy-files.ts';
 
 /** The actions for time travel and Undo, for the bottom bar, the search and the keyboard. */
 export const useHistoryActions = () => {

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { mapViewActions } from '../../features/map/view-actions.ts';
-import { toggleDrawer } from '../../store/window/drawer.ts';
-import { useNotOwner } from '../../store/selectors/rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
-import type { BarMenu } from '../../ui/menus/menu.tsx';
-import { getTheme, setTheme, themes, themeTitles } from '../../ui/theme.ts';
+import { mapViewActions } from '../../console/features/map/view-actions.ts';
+import { toggleDrawer } from '../../console/store/window/drawer.ts';
+import { useNotOwner } from '../../console/store/selectors/rows.ts';
+import type { Action } from '../../console/ui/menus/action.ts';
+import type { BarMenu } from '../../console/ui/menus/menu.tsx';
+import { getTheme, setTheme, themes, themeTitles } from '../../console/ui/theme.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 
 type MenuTargets = {

@@ -1,8 +1,8 @@
-import { useNotOwner } from '../../store/selectors/rows.ts';
-import type { Action } from '../../ui/menus/action.ts';
-import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { useNotOwner } from '../../console/store/selectors/rows.ts';
+import type { Action } from '../../console/ui/menus/action.ts';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import { VIEWS } from '../routing/routing.ts';
+import { VIEWS } from '../../console/routing/routing.ts';
 import { useClockActions } from './use-clock-actions.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 

@@ -1,9 +1,9 @@
 /** Opens pasted content like a file that is dropped onto the window. */
 import { useEffect, useEffectEvent } from 'react';
-import { isDialogOpen } from '../../ui/layout/is-dialog-open.ts';
-import { pastedIn } from '../../ui/input/pasted.ts';
+import { isDialogOpen } from '../../console/ui/layout/is-dialog-open.ts';
+import { pastedIn } from '../../console/ui/input/pasted.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import type { Route } from '../routing/routing.ts';
+import type { Route } from '../../console/routing/routing.ts';
 
 export const usePasted = ({ view }: Route, onOpen: (dialog: OpenedDialog) => void): void => {
   const onPaste = useEffectEvent((event: ClipboardEvent) => {

@@ -1,6 +1,6 @@
 /** "Step to the next event", for the button and its shortcut. */
-import { usePlaybackControl } from '../../api/client/commands.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
+import { usePlaybackControl } from '../../console/api-hooks/commands.ts';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
 
 /** Shows a notice if no event is due, because the unchanged clock would look like a broken button. */
 export const useStep = (): (() => void) => {

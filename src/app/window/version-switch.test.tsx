@@ -1,9 +1,9 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { VersionsContext } from '../../api/client/versions-context.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { NoticeBar } from '../../ui/layout/notice-lines.tsx';
-import { openMarkedConsole } from '../datacenters/testing/marked-console.tsx';
+import { VersionsContext } from '../../console/api-hooks/versions-context.ts';
+import type { DatacenterState } from '../../console/store/datacenter-store.ts';
+import { NoticeBar } from '../../console/ui/layout/notice-lines.tsx';
+import { openMarkedConsole } from '../../console/datacenters/testing/marked-console.tsx';
 import { VersionSwitch } from './version-switch.tsx';
 
 afterEach(() => vi.unstubAllGlobals());

@@ -1,6 +1,6 @@
 /** The version of the open datacenter, with the same datacenter on other versions one click away. */
 import { useEffect, useRef, useState } from 'react';
-import { useOpenOnVersion, useVersionOffers } from '../../api/client/other-versions.ts';
+import { useOpenOnVersion, useVersionOffers } from '../../console/api-hooks/other-versions.ts';
 import {
   fullName,
   OFFERED,
@@ -9,12 +9,12 @@ import {
   VERSION_ORDER,
   type VersionOffer,
   type DatacenterVersion,
-} from '../../domain/versions/other-versions.ts';
-import { savesData } from '../../worker/client/saves-data.ts';
-import type { DatacenterState } from '../../store/datacenter-store.ts';
-import { useDatacenter } from '../../store/hooks.tsx';
-import { useNotOwner } from '../../store/selectors/rows.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
+} from '../../simulation/domain/versions/other-versions.ts';
+import { savesData } from '../../simulation/worker/client/saves-data.ts';
+import type { DatacenterState } from '../../console/store/datacenter-store.ts';
+import { useDatacenter } from '../../console/store/hooks.tsx';
+import { useNotOwner } from '../../console/store/selectors/rows.ts';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
 import './version-switch.css';
 
 /** Checking the other versions loads the engine once more, so without a pointer on them it waits until the first failover is over. */

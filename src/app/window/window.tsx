@@ -1,16 +1,16 @@
 /** The console's window: title bar, views, navigation, status bar. */
 import { useMemo, useState, type FocusEvent } from 'react';
-import { takesPower } from '../../domain/faults/power.ts';
-import type { DecisionToPresent } from '../../domain/cost/to-present.ts';
+import { takesPower } from '../../simulation/domain/faults/power.ts';
+import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
 import type { CommandName } from '../../api/contract/commands.ts';
-import type { CompareRequest } from '../../domain/replay/comparison.ts';
-import type { HostId } from '../../domain/ids.ts';
-import { useRunAction } from '../../api/client/run-action.tsx';
-import type { ReportSection } from '../../features/report/sections.ts';
-import { useConnection } from '../../store/window/connection.ts';
-import { useDrawer } from '../../store/window/drawer.ts';
-import { useDatacenter, useStore } from '../../store/hooks.tsx';
-import type { Action } from '../../ui/menus/action.ts';
+import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { useRunAction } from '../../console/api-hooks/run-action.tsx';
+import type { ReportSection } from '../../console/features/report/sections.ts';
+import { useConnection } from '../../console/store/window/connection.ts';
+import { useDrawer } from '../../console/store/window/drawer.ts';
+import { useDatacenter, useStore } from '../../console/store/hooks.tsx';
+import type { Action } from '../../console/ui/menus/action.ts';
 import {
   ActionsDockContext,
   ActionsSheetContext,
@@ -18,19 +18,19 @@ import {
   FiltersDockContext,
   PaneEntriesContext,
   useHasSheets,
-} from '../../ui/layout/column.ts';
-import { useNotify } from '../../ui/layout/notices.tsx';
-import { Panes } from '../../ui/layout/panes.tsx';
-import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { useFolded } from '../../ui/layout/use-media.ts';
-import { lazyComponent } from '../../ui/loading/lazy.tsx';
-import { AboutProvider, DialogPart, Part } from '../../ui/loading/part.tsx';
+} from '../../console/ui/layout/column.ts';
+import { useNotify } from '../../console/ui/layout/notices.tsx';
+import { Panes } from '../../console/ui/layout/panes.tsx';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import { useFolded } from '../../console/ui/layout/use-media.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { AboutProvider, DialogPart, Part } from '../../console/ui/loading/part.tsx';
 import { ColumnBar } from './column-bar.tsx';
-import type { LazyFiles } from '../datacenters/lazy-files.ts';
-import { useDroppedFile, useOpenedLink } from '../datacenters/incoming.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { useDroppedFile, useOpenedLink } from '../../console/datacenters/incoming.ts';
 import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import { Navigation } from './navigation.tsx';
-import { VALIDATION, useRoute, formatRoute } from '../routing/routing.ts';
+import { VALIDATION, useRoute, formatRoute } from '../../console/routing/routing.ts';
 import { StatusBar } from './status-bar.tsx';
 import { useShortcuts } from './shortcuts.ts';
 import { TopBar } from './top-bar.tsx';
@@ -40,9 +40,9 @@ import './window.css';
 
 const Dialogs = lazyComponent(async () => (await import('../dialogs/dialogs.tsx')).Dialogs);
 const Background = lazyComponent(async () => (await import('./background.tsx')).Background);
-const Present = lazyComponent(async () => (await import('../dialogs/present.tsx')).Present);
-const Side = lazyComponent(async () => (await import('../learn/side.tsx')).LearnSide);
-const Drawer = lazyComponent(async () => (await import('../../features/powershell/drawer.tsx')).Drawer);
+const Present = lazyComponent(async () => (await import('../../present/present.tsx')).Present);
+const Side = lazyComponent(async () => (await import('../../learn/pages/side.tsx')).LearnSide);
+const Drawer = lazyComponent(async () => (await import('../../powershell/views/drawer.tsx')).Drawer);
 const Connect = lazyComponent(async () => (await import('../views/connect.tsx')).Connect);
 const Announcer = lazyComponent(async () => (await import('./announcer.tsx')).Announcer);
 
@@ -105,7 +105,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
   const resume = async (host: HostId) => {
     if (!(await runAction('resumeNode', { host }))) return;
     // If the chunk fails to load, the node is still resumed, but without the offer to migrate.
-    const away = await import('../../domain/machines/moved-away.ts').catch(() => null);
+    const away = await import('../../simulation/domain/machines/moved-away.ts').catch(() => null);
     const vms = away?.movedAway(host, store.getState()) ?? [];
     if (vms.length > 0) open({ kind: 'migrate', vms, to: host });
   };

@@ -1,7 +1,7 @@
 /** The simulation and the pool are two roles of one worker script, so that the build has only one copy of the engine. */
 import { expose } from 'comlink';
 import { createService } from '../../lib/workers/service.ts';
-import { serveSimulation } from '../../worker/serve.ts';
+import { serveSimulation } from '../../simulation/worker/serve.ts';
 import { SUBJECTS } from './subjects.ts';
 
 export const serveAs = (name: string): void =>

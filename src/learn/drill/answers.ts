@@ -1,6 +1,6 @@
 /** Scores a learner's answers, and finds the dangerous ones. */
-import type { Attempt, DrillVerdict } from '../../domain/learn/attempt.ts';
-import type { DrillAnswer, Drill, DrillQuestion } from '../../domain/learn/drill.ts';
+import type { Attempt, DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import type { DrillAnswer, Drill, DrillQuestion } from '../../simulation/domain/exercise/drill.ts';
 import type { ScorePart } from './score.ts';
 
 const chosenIn = ({ questions }: Drill, { answers }: Attempt, question: number): DrillAnswer | undefined =>

@@ -1,8 +1,8 @@
 /** Where the task is to find a cause, requesting repairs without looking must fail, even with the right answers. */
 import { describe, expect, it } from 'vitest';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
-import { repairObjectsIn, repairIn, requestFor } from '../../domain/learn/repairs.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../model/drills.ts';
+import { repairObjectsIn, repairIn, requestFor } from '../../simulation/domain/exercise/repairs.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';

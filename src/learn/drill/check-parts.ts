@@ -1,15 +1,15 @@
 /** Checks the parts that a drill file has in several places: criteria, moves, answers and claims. */
-import { ACTION_NAMES } from '../../domain/actions.ts';
-import { forbiddenBy, type LockedArea, type DrillRepair } from '../../domain/learn/drill.ts';
-import { openRepairIn } from '../../domain/learn/repairs.ts';
-import type { Inquiry } from '../../domain/learn/evidence.ts';
-import { checkCondition } from '../../scenario/checks/check-conditions.ts';
-import { checkKnown } from '../../scenario/checks/check-names.ts';
-import { checkAction, checkInTime } from '../../scenario/checks/check-actions.ts';
-import type { ReportProblem } from '../../scenario/checks/check.ts';
-import type { KnownNames } from '../../scenario/checks/created-names.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import type { FieldPath } from '../../scenario/problems.ts';
+import { ACTION_NAMES } from '../../simulation/domain/actions.ts';
+import { forbiddenBy, type LockedArea, type DrillRepair } from '../../simulation/domain/exercise/drill.ts';
+import { openRepairIn } from '../../simulation/domain/exercise/repairs.ts';
+import type { Inquiry } from '../../simulation/domain/exercise/evidence.ts';
+import { checkCondition } from '../../simulation/scenario/checks/check-conditions.ts';
+import { checkKnown } from '../../simulation/scenario/checks/check-names.ts';
+import { checkAction, checkInTime } from '../../simulation/scenario/checks/check-actions.ts';
+import type { ReportProblem } from '../../simulation/scenario/checks/check.ts';
+import type { KnownNames } from '../../simulation/scenario/checks/created-names.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import type { FieldPath } from '../../simulation/scenario/problems.ts';
 import type { ParsedDrillFile } from './schema.ts';
 
 export type DrillCheckContext = { file: ParsedDrillFile; names: KnownNames; report: ReportProblem };

@@ -1,14 +1,14 @@
 /** Finds the errors in a drill file that can be detected without playing it. */
-import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import { FULL_SCORE } from '../../domain/learn/drill.ts';
-import { shown } from '../../domain/text/shown.ts';
-import { DAY } from '../../domain/units.ts';
-import { checkKnown, checkUnique } from '../../scenario/checks/check-names.ts';
-import { checkAction, checkInTime } from '../../scenario/checks/check-actions.ts';
-import { indexOf, type ReportProblem } from '../../scenario/checks/check.ts';
-import { knownNamesIn } from '../../scenario/checks/created-names.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import { fieldOf, type FieldPath, type ScenarioProblem } from '../../scenario/problems.ts';
+import { FAULT_CATALOGUE } from '../../simulation/domain/faults.ts';
+import { FULL_SCORE } from '../../simulation/domain/exercise/drill.ts';
+import { shown } from '../../simulation/domain/text/shown.ts';
+import { DAY } from '../../simulation/domain/units.ts';
+import { checkKnown, checkUnique } from '../../simulation/scenario/checks/check-names.ts';
+import { checkAction, checkInTime } from '../../simulation/scenario/checks/check-actions.ts';
+import { indexOf, type ReportProblem } from '../../simulation/scenario/checks/check.ts';
+import { knownNamesIn } from '../../simulation/scenario/checks/created-names.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import { fieldOf, type FieldPath, type ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import {
   checkAnswers,
   checkClaims,
@@ -20,7 +20,7 @@ import {
 } from './check-parts.ts';
 import { DOWNTIME_OF, FIGURES, IN_BRACES, MACHINES_ON } from './figure-names.ts';
 import type { ParsedDrillFile } from './schema.ts';
-import { withPoolsAsArrays } from '../../scenario/pools.ts';
+import { withPoolsAsArrays } from '../../simulation/scenario/pools.ts';
 
 const MAX_DAYS = 7;
 

@@ -1,8 +1,8 @@
 /** The one moment that a verdict names: the one that failed the drill, or else the first that cost points. */
-import type { CostliestMoment, DrillVerdict } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { chainOf } from '../../engine/kernel/history.ts';
-import { sumsOf, type Service } from '../../replay/conditions/tally.ts';
+import type { CostliestMoment, DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { chainOf } from '../../simulation/engine/kernel/history.ts';
+import { sumsOf, type Service } from '../../simulation/replay/conditions/tally.ts';
 import { downAtEndIn, downtimeBesides } from './figures.ts';
 import { momentsOf, type Moment, type Moments } from './moments.ts';
 import { playSolution, type PlayedAttempt } from './play.ts';

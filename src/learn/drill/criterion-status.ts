@@ -1,11 +1,11 @@
 /** Tracks how far criteria are met during a run. */
-import type { Condition } from '../../domain/replay/condition.ts';
-import type { Criterion } from '../../domain/learn/drill.ts';
-import type { SimMs } from '../../domain/units.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { shareBelow, upperLimitOf } from '../../scenario/schema/comparison.ts';
-import type { Tally } from '../../replay/conditions/tally.ts';
-import { findingsOf, shareOf, type Finding } from '../../replay/conditions/unmet.ts';
+import type { Condition } from '../../simulation/domain/replay/condition.ts';
+import type { Criterion } from '../../simulation/domain/exercise/drill.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { shareBelow, upperLimitOf } from '../../simulation/scenario/schema/comparison.ts';
+import type { Tally } from '../../simulation/replay/conditions/tally.ts';
+import { findingsOf, shareOf, type Finding } from '../../simulation/replay/conditions/unmet.ts';
 
 /**
  * The values (`findings`) of a criterion's conditions at one instant. `share` says how far the worst of them is met,

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { DRILLS } from '../../domain/learn/drills.ts';
+import { DRILLS } from '../model/drills.ts';
 import { explainedVerdict } from './costliest.ts';
 import { judge, solutionAttemptOf } from './judge.ts';
 import { proveDrill } from './prove.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { DrillMove } from '../../domain/learn/drill.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
+import type { DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
 import { explainedVerdict } from './costliest.ts';
 import { attemptOf, judge } from './judge.ts';
 import { bundledDrill } from './testing/drills.ts';

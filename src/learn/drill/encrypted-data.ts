@@ -1,10 +1,10 @@
 /** Tells a learner which data is still encrypted at the end of a drill, and what became of its clean copies. */
-import { copyName } from '../../domain/backup/copy-text.ts';
-import { sentences } from '../../domain/diagnosis/wording.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { copyLossText } from '../../domain/replication/loss.ts';
-import { encryptedIn } from '../../engine/answers/diagnosis/copy-threat.ts';
-import { copiesToKeep, datedClockIn } from '../../engine/manage/copies.ts';
+import { copyName } from '../../simulation/domain/backup/copy-text.ts';
+import { sentences } from '../../simulation/domain/diagnosis/wording.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { copyLossText } from '../../simulation/domain/replication/loss.ts';
+import { encryptedIn } from '../../simulation/engine/answers/diagnosis/copy-threat.ts';
+import { copiesToKeep, datedClockIn } from '../../simulation/engine/manage/copies.ts';
 import { drillRunOf, type PlayedAttempt } from './play.ts';
 
 export const encryptedDataIn = (drill: Drill, { attempt, run: { world } }: PlayedAttempt): string[] => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { MINUTE } from '../../domain/units.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';

@@ -2,14 +2,14 @@
  * Finds the essential conditions that an attempt missed. Points measure how well the task was done, while these
  * conditions decide whether it was done at all.
  */
-import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import type { MissedCondition } from '../../domain/learn/attempt.ts';
-import { ESSENTIALS, type Drill } from '../../domain/learn/drill.ts';
-import { causeOf } from '../../domain/outages/causes.ts';
-import { faultSubject } from '../../domain/outages/event-text.ts';
-import type { ActiveFault } from '../../domain/records/management.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { eventOf } from '../../engine/kernel/history.ts';
+import { FAULT_CATALOGUE } from '../../simulation/domain/faults.ts';
+import type { MissedCondition } from '../../simulation/domain/exercise/attempt.ts';
+import { ESSENTIALS, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import { causeOf } from '../../simulation/domain/outages/causes.ts';
+import { faultSubject } from '../../simulation/domain/outages/event-text.ts';
+import type { ActiveFault } from '../../simulation/domain/records/management.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { eventOf } from '../../simulation/engine/kernel/history.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 import { questionParts } from './answers.ts';

@@ -2,16 +2,16 @@
  * Answers a learner's request for evidence (a ping, a query of a management controller, or a phone call) from the
  * datacenter's real state.
  */
-import { takesPower } from '../../domain/faults/power.ts';
-import { guestAnswers, hostAnswers, isLineCut, type PingOrigin } from '../../domain/hosts/ping.ts';
-import type { Inquiry, ShownEvidence } from '../../domain/learn/evidence.ts';
-import type { Seat } from '../../domain/learn/seat.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { Host } from '../../domain/records/hardware.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { listed } from '../../domain/text/listed.ts';
-import { named } from '../../engine/checks/names.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import { takesPower } from '../../simulation/domain/faults/power.ts';
+import { guestAnswers, hostAnswers, isLineCut, type PingOrigin } from '../../simulation/domain/hosts/ping.ts';
+import type { Inquiry, ShownEvidence } from '../../simulation/domain/exercise/evidence.ts';
+import type { Seat } from '../../simulation/domain/exercise/seat.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import type { Host } from '../../simulation/domain/records/hardware.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 
 export type EvidenceAnswer = NonNullable<ShownEvidence['answer']>;

@@ -1,10 +1,10 @@
 /** Scores follow understanding, and feedback is true. `drills.test.ts` has the careless learners and the alternatives. */
 import { describe, expect, it } from 'vitest';
-import type { Drill, Mistake } from '../../domain/learn/drill.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import { changed } from '../../scenario/testing/small-file.ts';
+import type { Drill, Mistake } from '../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../model/drills.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import { changed } from '../../simulation/scenario/testing/small-file.ts';
 import { eachNth, sampleSize } from '../../testing/sample-size.ts';
 import { playMoves, playSolution } from './play.ts';
 import { claimsIn, claimsOf, falseFeedback, unclaimed, unusedClaims, type Claim } from './testing/claims.ts';

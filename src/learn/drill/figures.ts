@@ -1,12 +1,12 @@
 /** Computes the figures of a run that fill the placeholders in feedback, such as `{longest}` or `{downtime of SQL01}`. */
-import { attemptDowntimeText } from '../../domain/learn/attempt.ts';
-import { isActive, isServing, vmHost } from '../../domain/machines/vm-status.ts';
-import { listed } from '../../domain/text/listed.ts';
-import { unavailableSince } from '../../domain/outages/freezes.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { named } from '../../engine/checks/names.ts';
-import { ofAll } from '../../replay/conditions/readings.ts';
-import { sumsOf } from '../../replay/conditions/tally.ts';
+import { attemptDowntimeText } from '../../simulation/domain/exercise/attempt.ts';
+import { isActive, isServing, vmHost } from '../../simulation/domain/machines/vm-status.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
+import { unavailableSince } from '../../simulation/domain/outages/freezes.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import { ofAll } from '../../simulation/replay/conditions/readings.ts';
+import { sumsOf } from '../../simulation/replay/conditions/tally.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON, type Figure } from './figure-names.ts';
 import type { DrillRun } from './run.ts';
 

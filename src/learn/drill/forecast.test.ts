@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { DrillMove } from '../../domain/learn/drill.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
-import { exceededBy } from '../../domain/learn/drill-forecast.ts';
-import { repairObjectsIn, requestFor } from '../../domain/learn/repairs.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import type { DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../model/drills.ts';
+import { exceededBy } from '../../simulation/domain/exercise/drill-forecast.ts';
+import { repairObjectsIn, requestFor } from '../../simulation/domain/exercise/repairs.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
 import { eachNth } from '../../testing/sample-size.ts';
 import { attemptOf, createJudge, solutionAttemptOf } from './judge.ts';
 import { bundledDrill } from './testing/drills.ts';

@@ -2,12 +2,12 @@
  * Works out the outlook of a running attempt. It states only what holds whichever variant is being played, so that it
  * reveals no cause.
  */
-import type { LiveScore } from '../../domain/learn/attempt.ts';
-import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
-import type { LimitBar, DrillForecast, SpentCount } from '../../domain/learn/drill-forecast.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { findingsOf } from '../../replay/conditions/unmet.ts';
-import { upperLimitOf } from '../../scenario/schema/comparison.ts';
+import type { LiveScore } from '../../simulation/domain/exercise/attempt.ts';
+import { PASSING_SCORE, type Check, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import type { LimitBar, DrillForecast, SpentCount } from '../../simulation/domain/exercise/drill-forecast.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { findingsOf } from '../../simulation/replay/conditions/unmet.ts';
+import { upperLimitOf } from '../../simulation/scenario/schema/comparison.ts';
 import { isMetForGood } from './criterion-status.ts';
 import { certainLapsesIn } from './essentials.ts';
 import { missedText } from './losses.ts';

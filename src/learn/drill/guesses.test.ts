@@ -1,8 +1,8 @@
 /** A drastic action needs evidence, and every debrief names the step that failed the drill. */
 import { describe, expect, it } from 'vitest';
-import { ESSENTIALS, type Drill, type DrillMove } from '../../domain/learn/drill.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { changed } from '../../scenario/testing/small-file.ts';
+import { ESSENTIALS, type Drill, type DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { changed } from '../../simulation/scenario/testing/small-file.ts';
 import { explainedVerdict } from './costliest.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill, drillFrom, drillJson } from './testing/drills.ts';

@@ -2,12 +2,12 @@
  * Detects guesses: drastic actions that the learner takes without first obtaining evidence. An action that happens to
  * be right is still a guess.
  */
-import type { JobKind } from '../../domain/actions/job-labels.ts';
-import type { Inquiry } from '../../domain/learn/evidence.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { named } from '../../engine/checks/names.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import type { JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { Inquiry } from '../../simulation/domain/exercise/evidence.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import type { Handover, Harm } from './harm/handover.ts';
 
 /** `obtained` has the requests for evidence whose answers have arrived. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { newAttempt, type Attempt } from '../../domain/learn/attempt.ts';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { changed } from '../../scenario/testing/small-file.ts';
+import { newAttempt, type Attempt } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { changed } from '../../simulation/scenario/testing/small-file.ts';
 import { explainedVerdict } from './costliest.ts';
 import { attemptOf, createJudge, judge, solutionAttemptOf } from './judge.ts';
 import { bundledDrill, fixedDrill, drillFrom, drillJson, fixedDrillJson } from './testing/drills.ts';

@@ -1,9 +1,14 @@
 /** Scores an attempt by replaying it: in full for the verdict, and incrementally while the drill runs. */
-import type { Attempt, LiveCheck, LiveScore, DrillVerdict } from '../../domain/learn/attempt.ts';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import type { DrillForecast } from '../../domain/learn/drill-forecast.ts';
-import { seenScenario } from '../../domain/learn/seat.ts';
-import type { SimMs } from '../../domain/units.ts';
+import type {
+  Attempt,
+  LiveCheck,
+  LiveScore,
+  DrillVerdict,
+} from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import type { DrillForecast } from '../../simulation/domain/exercise/drill-forecast.ts';
+import { seenScenario } from '../../simulation/domain/exercise/seat.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import { drillForecastOf } from './forecast.ts';
 import { learnerInputOf, playMoves, playSolution, drillRunOf, type PlayedAttempt } from './play.ts';
 import { criterionProgressOf } from './progress.ts';

@@ -1,11 +1,11 @@
 /** Replays an attempt to record what was down when, and when that first exceeded a limit. */
-import type { Attempt } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import type { LanePart, LaneStep } from '../../domain/learn/review.ts';
-import type { Vm } from '../../domain/records/virtual-machines.ts';
-import { SECOND } from '../../domain/units.ts';
+import type { Attempt } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import type { LanePart, LaneStep } from '../../simulation/domain/exercise/review.ts';
+import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
 import { formatCount, formatDuration } from '../../lib/format/format.ts';
-import { ofNamedService } from '../../replay/conditions/service-readings.ts';
+import { ofNamedService } from '../../simulation/replay/conditions/service-readings.ts';
 import { limitBarOf } from './forecast.ts';
 import { learnerInputOf, runSetupOf } from './play.ts';
 import { openRun, type DrillRun } from './run.ts';

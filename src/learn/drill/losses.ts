@@ -1,5 +1,5 @@
 /** What the steps of an attempt lose: the pass, or points. Its answers count as right. */
-import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
+import { PASSING_SCORE, type Check, type Drill } from '../../simulation/domain/exercise/drill.ts';
 import { guessesIn, lapsesIn } from './essentials.ts';
 import type { Harm } from './harm/handover.ts';
 import type { PlayedAttempt } from './play.ts';

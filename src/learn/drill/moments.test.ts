@@ -1,9 +1,9 @@
 /** What a debrief says about the moments of an attempt follows from playing it again. */
 import { describe, expect, it } from 'vitest';
-import { attemptDowntimeText, type Attempt } from '../../domain/learn/attempt.ts';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { repairObjectsIn, requestFor } from '../../domain/learn/repairs.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
+import { attemptDowntimeText, type Attempt } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { repairObjectsIn, requestFor } from '../../simulation/domain/exercise/repairs.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
 import { checkedCounter } from '../../testing/checked-cases.ts';
 import { eachNth, sampleSize } from '../../testing/sample-size.ts';
 import { createJudge } from './judge.ts';

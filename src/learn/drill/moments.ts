@@ -2,8 +2,8 @@
  * Finds the moments of an attempt that cost points, by replaying. For each loss, it goes back to the last point from
  * which a replay avoids that loss. What follows that point is to blame: a step, a wait, or finishing.
  */
-import type { Drill } from '../../domain/learn/drill.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { SECOND, type SimMs } from '../../simulation/domain/units.ts';
 import { attemptLossesIn, type Loss } from './losses.ts';
 import type { PlayedAttempt } from './play.ts';
 import { does, rescuerOf, type Cut, type Rescue, type Rescuer } from './rescues.ts';

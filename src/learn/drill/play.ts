@@ -1,11 +1,16 @@
 /** Plays a drill, with a learner's attempt or with moves that an author wrote. */
-import { ACTION_NAMES } from '../../domain/actions.ts';
-import { newAttempt, type Attempt } from '../../domain/learn/attempt.ts';
-import { isForbidden, attemptScenarioOf, type Drill, type DrillMove } from '../../domain/learn/drill.ts';
-import type { Inquiry } from '../../domain/learn/evidence.ts';
-import { repairIn } from '../../domain/learn/repairs.ts';
-import { seenScenario } from '../../domain/learn/seat.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { ACTION_NAMES } from '../../simulation/domain/actions.ts';
+import { newAttempt, type Attempt } from '../../simulation/domain/exercise/attempt.ts';
+import {
+  isForbidden,
+  attemptScenarioOf,
+  type Drill,
+  type DrillMove,
+} from '../../simulation/domain/exercise/drill.ts';
+import type { Inquiry } from '../../simulation/domain/exercise/evidence.ts';
+import { repairIn } from '../../simulation/domain/exercise/repairs.ts';
+import { seenScenario } from '../../simulation/domain/exercise/seat.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import { seatSidesOf } from './evidence.ts';
 import { restartRuleOf } from './restarts.ts';
 import { openRun, type LearnerInput, type DrillRun, type DrillRunSetup } from './run.ts';

@@ -1,15 +1,15 @@
 /** The state of a check in words: during a drill, and as the reason for its points. */
-import { timeText } from '../../domain/text/clock-text.ts';
-import { attemptDowntimeText } from '../../domain/learn/attempt.ts';
-import type { Criterion } from '../../domain/learn/drill.ts';
-import { isActive } from '../../domain/machines/vm-status.ts';
-import { named } from '../../engine/checks/names.ts';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
+import { attemptDowntimeText } from '../../simulation/domain/exercise/attempt.ts';
+import type { Criterion } from '../../simulation/domain/exercise/drill.ts';
+import { isActive } from '../../simulation/domain/machines/vm-status.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
 import { formatCount, formatMB, formatQuantity } from '../../lib/format/format.ts';
-import { shareOf, type Finding } from '../../replay/conditions/unmet.ts';
+import { shareOf, type Finding } from '../../simulation/replay/conditions/unmet.ts';
 import { machineWith } from './figures.ts';
 import type { DrillRun } from './run.ts';
 import { MONOTONIC_FIELDS, type CriterionStatus } from './criterion-status.ts';
-import { OS_NAMES, type ClusterOs } from '../../domain/versions/cluster-os.ts';
+import { OS_NAMES, type ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
 
 type DescribeFinding = (finding: Finding, run: DrillRun, soFar: string) => string;
 

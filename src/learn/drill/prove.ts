@@ -2,7 +2,7 @@
  * Verifies what a drill claims about itself by playing its solutions and example mistakes, and reports the false
  * claims.
  */
-import type { DrillVerdict } from '../../domain/learn/attempt.ts';
+import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
 import {
   FULL_SCORE,
   PASSING_SCORE,
@@ -10,10 +10,10 @@ import {
   attemptScenarioOf,
   type Drill,
   type MistakeExample,
-} from '../../domain/learn/drill.ts';
-import { repairIn } from '../../domain/learn/repairs.ts';
-import type { ScenarioProblem } from '../../scenario/problems.ts';
-import { runCase } from '../../replay/conditions/run-case.ts';
+} from '../../simulation/domain/exercise/drill.ts';
+import { repairIn } from '../../simulation/domain/exercise/repairs.ts';
+import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
+import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { playMoves } from './play.ts';
 import { tryOut, type TryOutResult } from './try-out.ts';
 import { drillVerdictOf } from './verdict.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../scenario/parse.ts';
-import { changed, type Change } from '../../scenario/testing/small-file.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { changed, type Change } from '../../simulation/scenario/testing/small-file.ts';
 import { readDrill } from './read.ts';
 import { drillFrom, fixedDrillJson } from './testing/drills.ts';
 

@@ -7,14 +7,14 @@ import {
   type Drill,
   type DrillMove,
   type DrillQuestion,
-} from '../../domain/learn/drill.ts';
-import { convertedDrill, releasedIdentity, type DrillFormat } from '../../domain/learn/earlier-formats.ts';
-import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
-import { normalizeValues } from '../../scenario/schema/normalize-values.ts';
-import { kindProblem } from '../../scenario/file-kind.ts';
-import { MAX_PROBLEMS } from '../../scenario/limits.ts';
-import { parseNewScenario, toCondition, toTimedAction } from '../../scenario/parse.ts';
-import { needed, schemaProblemsOf, type ScenarioProblem } from '../../scenario/problems.ts';
+} from '../../simulation/domain/exercise/drill.ts';
+import { convertedDrill, releasedIdentity, type DrillFormat } from '../model/earlier-formats.ts';
+import { FNV_START, fold, mix } from '../../simulation/domain/text/text-hash.ts';
+import { normalizeValues } from '../../simulation/scenario/schema/normalize-values.ts';
+import { kindProblem } from '../../simulation/scenario/file-kind.ts';
+import { MAX_PROBLEMS } from '../../simulation/scenario/limits.ts';
+import { parseNewScenario, toCondition, toTimedAction } from '../../simulation/scenario/parse.ts';
+import { needed, schemaProblemsOf, type ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { checkDrill } from './check.ts';
 import { drillFile, type ParsedDrillFile } from './schema.ts';
 

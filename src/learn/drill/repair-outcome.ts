@@ -1,6 +1,6 @@
 /** Determines the outcome of a learner's repair request. */
-import type { RepairOutcome } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
+import type { RepairOutcome } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
 import type { DrillRun } from './run.ts';
 
 /**

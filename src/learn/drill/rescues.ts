@@ -1,6 +1,6 @@
 /** Replays the beginning of an attempt, and continues it in other ways: with no step at all, or with a solution. */
-import type { Drill } from '../../domain/learn/drill.ts';
-import type { SimMs } from '../../domain/units.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import { attemptLossesIn, type Loss } from './losses.ts';
 import { playSolution, drillRunOf, type PlayedAttempt } from './play.ts';
 import type { DrillRun } from './run.ts';

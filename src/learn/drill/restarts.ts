@@ -2,13 +2,13 @@
  * Detects needless restarts, which a learner tries in the hope that they help. Each costs
  * as much as a useless repair.
  */
-import { hitHosts } from '../../domain/terms/console-status.ts';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { named } from '../../engine/checks/names.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import type { Tally } from '../../replay/conditions/tally.ts';
+import { hitHosts } from '../../simulation/domain/terms/console-status.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import type { Tally } from '../../simulation/replay/conditions/tally.ts';
 import { evaluateConditions } from './criterion-status.ts';
 
 /** Whether taking a healthy object down counts as needless. */

@@ -1,5 +1,9 @@
 /** Puts an attempt's moments, lanes and lost points into the words of the debrief. */
-import { attemptDowntimeText, type DrillVerdict, type VerdictRow } from '../../domain/learn/attempt.ts';
+import {
+  attemptDowntimeText,
+  type DrillVerdict,
+  type VerdictRow,
+} from '../../simulation/domain/exercise/attempt.ts';
 import {
   DANGEROUS_SCORE,
   FULL_SCORE,
@@ -7,9 +11,9 @@ import {
   PASSING_SCORE,
   UNFINISHED_SCORE,
   type Drill,
-} from '../../domain/learn/drill.ts';
-import type { Flag, LanePart, LaneStep, Review } from '../../domain/learn/review.ts';
-import { SECOND } from '../../domain/units.ts';
+} from '../../simulation/domain/exercise/drill.ts';
+import type { Flag, LanePart, LaneStep, Review } from '../../simulation/domain/exercise/review.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 import { inputText, explainedVerdict } from './costliest.ts';

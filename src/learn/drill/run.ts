@@ -2,18 +2,23 @@
  * Replays a learner's input on a separate engine, and evaluates criteria along the way. A condition can ask whether an
  * action was refused.
  */
-import type { JobKind } from '../../domain/actions/job-labels.ts';
-import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
-import type { JobId } from '../../domain/ids.ts';
-import { repairAction, type Criterion, type HealAction, type DrillRepair } from '../../domain/learn/drill.ts';
-import { EVIDENCE_DURATIONS, type Inquiry } from '../../domain/learn/evidence.ts';
-import type { Scenario, TimedAction } from '../../domain/scenario.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { activeFaultOf, runTimedAction } from '../../engine/wiring/by-name.ts';
-import { timedActionsOf } from '../../engine/random-faults.ts';
-import type { Args, CommandName } from '../../protocol/commands.ts';
+import type { JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { Attempt, TakenAction } from '../../simulation/domain/exercise/attempt.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
+import {
+  repairAction,
+  type Criterion,
+  type HealAction,
+  type DrillRepair,
+} from '../../simulation/domain/exercise/drill.ts';
+import { EVIDENCE_DURATIONS, type Inquiry } from '../../simulation/domain/exercise/evidence.ts';
+import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { activeFaultOf, runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { timedActionsOf } from '../../simulation/engine/random-faults.ts';
+import type { Args, CommandName } from '../../simulation/protocol/commands.ts';
 import {
   countUp,
   newTally,
@@ -21,14 +26,14 @@ import {
   updateTally,
   tallyFromNow,
   type Tally,
-} from '../../replay/conditions/tally.ts';
-import { createPlayer, type Step } from '../../replay/play/player.ts';
+} from '../../simulation/replay/conditions/tally.ts';
+import { createPlayer, type Step } from '../../simulation/replay/play/player.ts';
 import { answerTo, type EvidenceAnswer, type Sides } from './evidence.ts';
 import { guessIn } from './guesses.ts';
 import { handoverOf, type Handover, type Harm } from './harm/handover.ts';
 import { watchLeftovers } from './harm/leftovers.ts';
 import { watchSettings } from './harm/settings.ts';
-import { namedAction } from '../../replay/play/named-action.ts';
+import { namedAction } from '../../simulation/replay/play/named-action.ts';
 import { watchRestarts, type RestartRule } from './restarts.ts';
 import { silenceBeside } from './silence.ts';
 import {

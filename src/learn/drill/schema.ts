@@ -1,14 +1,20 @@
 /** Schema of a drill file. Its datacenter, actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DRILL_FORMAT, FULL_SCORE } from '../../domain/learn/drill.ts';
-import { DRILL_FORMATS } from '../../domain/learn/earlier-formats.ts';
-import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
-import { REPAIR_OBJECTS } from '../../domain/learn/repairs.ts';
-import { slidingAmount, slidingTime } from '../../scenario/schema/comparison.ts';
-import { condition, expectation } from '../../scenario/schema/condition-schema.ts';
-import { duration, listSchema, oneOf, textSchema, wholeSchema } from '../../scenario/schema/fields.ts';
-import { datacenterFile } from '../../scenario/schema/file-schema.ts';
-import { timedAction, randomFault } from '../../scenario/schema/action-schema.ts';
+import { DRILL_FORMAT, FULL_SCORE } from '../../simulation/domain/exercise/drill.ts';
+import { DRILL_FORMATS } from '../model/earlier-formats.ts';
+import { EVIDENCE_KINDS } from '../../simulation/domain/exercise/evidence.ts';
+import { REPAIR_OBJECTS } from '../../simulation/domain/exercise/repairs.ts';
+import { slidingAmount, slidingTime } from '../../simulation/scenario/schema/comparison.ts';
+import { condition, expectation } from '../../simulation/scenario/schema/condition-schema.ts';
+import {
+  duration,
+  listSchema,
+  oneOf,
+  textSchema,
+  wholeSchema,
+} from '../../simulation/scenario/schema/fields.ts';
+import { datacenterFile } from '../../simulation/scenario/schema/file-schema.ts';
+import { timedAction, randomFault } from '../../simulation/scenario/schema/action-schema.ts';
 
 const MAX_ANSWERS = 12;
 const MAX_VARIANTS = 12;

@@ -1,8 +1,8 @@
 /** Guessing costs points: useless repairs, needless restarts, and answers that contradict each other. */
 import { describe, expect, it } from 'vitest';
-import { DRILL_FORMAT, type Drill, type DrillMove } from '../../domain/learn/drill.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { DRILL_FORMAT, type Drill, type DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../model/drills.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill, drillJson } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';

@@ -1,6 +1,11 @@
 /** The points of a drill. */
-import type { VerdictRow } from '../../domain/learn/attempt.ts';
-import { DANGEROUS_SCORE, GUESS_PRICE, HINT_PRICE, UNFINISHED_SCORE } from '../../domain/learn/drill.ts';
+import type { VerdictRow } from '../../simulation/domain/exercise/attempt.ts';
+import {
+  DANGEROUS_SCORE,
+  GUESS_PRICE,
+  HINT_PRICE,
+  UNFINISHED_SCORE,
+} from '../../simulation/domain/exercise/drill.ts';
 import { formatPercent, formatQuantity } from '../../lib/format/format.ts';
 import { sum } from '../../lib/format/numbers.ts';
 

@@ -1,15 +1,15 @@
 /**
  * Simulates what the console shows to a learner who is cut off from the other hosts, on a second engine beside the real
- * one. See `domain/learn/seat.ts`.
+ * one. See `simulation/domain/exercise/seat.ts`.
  */
 import { same } from '../../lib/same.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { named } from '../../engine/checks/names.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { timedActionsOf } from '../../engine/random-faults.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import { createPlayer } from '../../replay/play/player.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { timedActionsOf } from '../../simulation/engine/random-faults.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { createPlayer } from '../../simulation/replay/play/player.ts';
 import { hasContact, type Sides } from './evidence.ts';
 
 export type Silence = {

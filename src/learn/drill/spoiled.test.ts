@@ -1,9 +1,9 @@
 /** No spoiled solution passes. The tables are read from the words of the tasks, not from their checks. */
 import { expect, it } from 'vitest';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../model/drills.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';

@@ -1,19 +1,19 @@
 /** Describes a learner's steps, in time order. */
-import { actionOf } from '../../domain/actions.ts';
-import { hasJob, jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
-import { MODEL_NAMES } from '../../domain/clusters/quorum.ts';
-import { drainLabel } from '../../domain/hosts/drain-label.ts';
-import type { TakenStep, DrillVerdict } from '../../domain/learn/attempt.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { inquiryText, type Inquiry } from '../../domain/learn/evidence.ts';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { NO_CHANGE_REFUSALS } from '../../domain/refusals/no-change.ts';
-import { named } from '../../engine/checks/names.ts';
-import { versionOn } from '../../engine/hardware/version.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import { actionOf } from '../../simulation/domain/actions.ts';
+import { hasJob, jobLabel, type JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import { MODEL_NAMES } from '../../simulation/domain/clusters/quorum.ts';
+import { drainLabel } from '../../simulation/domain/hosts/drain-label.ts';
+import type { TakenStep, DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { inquiryText, type Inquiry } from '../../simulation/domain/exercise/evidence.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { NO_CHANGE_REFUSALS } from '../../simulation/domain/refusals/no-change.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import { versionOn } from '../../simulation/engine/hardware/version.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import { formatDuration, formatMB, formatPercent } from '../../lib/format/format.ts';
-import { actionIn } from '../../scenario/to-file.ts';
+import { actionIn } from '../../simulation/scenario/to-file.ts';
 import { learnerInputOf, type PlayedAttempt } from './play.ts';
 import type { LearnerInputItem } from './run.ts';
 

@@ -2,11 +2,11 @@
  * Tests a drill as its author should. In each variant, it plays the solutions, which must pass, and idle or careless
  * attempts, which must fail.
  */
-import { faultFields, isTarget } from '../../domain/faults.ts';
-import { answersInOrder } from '../../domain/learn/answer-order.ts';
-import type { DrillVerdict } from '../../domain/learn/attempt.ts';
-import type { Drill, DrillMove, DrillRepair } from '../../domain/learn/drill.ts';
-import { repairObjectsIn, requestFor } from '../../domain/learn/repairs.ts';
+import { faultFields, isTarget } from '../../simulation/domain/faults.ts';
+import { answersInOrder } from '../model/answer-order.ts';
+import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import type { Drill, DrillMove, DrillRepair } from '../../simulation/domain/exercise/drill.ts';
+import { repairObjectsIn, requestFor } from '../../simulation/domain/exercise/repairs.ts';
 import { playMoves, playSolution } from './play.ts';
 import { drillVerdictOf } from './verdict.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Drill, DrillMove } from '../../domain/learn/drill.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { changed, type Change } from '../../scenario/testing/small-file.ts';
+import type { Drill, DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { changed, type Change } from '../../simulation/scenario/testing/small-file.ts';
 import { attemptOf, createJudge, judge } from './judge.ts';
 import { proveDrill } from './prove.ts';
 import { readDrill } from './read.ts';

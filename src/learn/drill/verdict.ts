@@ -1,10 +1,10 @@
 /** Scores a finished attempt, and gives the reasons. */
-import type { DrillVerdict } from '../../domain/learn/attempt.ts';
-import { PASSING_SCORE, type Check, type Drill } from '../../domain/learn/drill.ts';
-import { repairIn } from '../../domain/learn/repairs.ts';
-import type { ActiveFault } from '../../domain/records/management.ts';
-import { timeText } from '../../domain/text/clock-text.ts';
-import { DAY, type SimMs } from '../../domain/units.ts';
+import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import { PASSING_SCORE, type Check, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import { repairIn } from '../../simulation/domain/exercise/repairs.ts';
+import type { ActiveFault } from '../../simulation/domain/records/management.ts';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
+import { DAY, type SimMs } from '../../simulation/domain/units.ts';
 import { dangerousAnswers, questionParts } from './answers.ts';
 import { faultText, missedEssentialsIn } from './essentials.ts';
 import { applicationsDownIn, downtimeBesides, withDrillFigures, downAtEndIn } from './figures.ts';

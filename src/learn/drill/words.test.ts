@@ -1,10 +1,10 @@
 /** The words of a verdict say what happened. */
 import { describe, expect, it } from 'vitest';
-import type { DrillMove } from '../../domain/learn/drill.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
-import { MINUTE } from '../../domain/units.ts';
+import type { DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../model/drills.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { questionParts, dangerousAnswers } from './answers.ts';
-import { newAttempt } from '../../domain/learn/attempt.ts';
+import { newAttempt } from '../../simulation/domain/exercise/attempt.ts';
 import { playMoves } from './play.ts';
 import { bundledDrill } from './testing/drills.ts';
 import { drillVerdictOf } from './verdict.ts';

@@ -1,11 +1,11 @@
 /** Describes what a learner did instead of a step's task, and its effect on the virtual machines. */
-import { isNoteAction } from '../../domain/actions/notes.ts';
-import { listed } from '../../domain/text/listed.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import { isNoteAction } from '../../simulation/domain/actions/notes.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import { formatDuration } from '../../lib/format/format.ts';
-import { journalEntryText } from '../../replay/play/action-text.ts';
+import { journalEntryText } from '../../simulation/replay/play/action-text.ts';
 import { lessonRunOf, type LessonHistory } from './run.ts';
 
 const effectText = ({ vms }: World, since: SimMs): string => {

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { LessonAction } from '../../domain/learn/lesson.ts';
+import type { LessonAction } from '../model/lesson.ts';
 import { checkClaims, here, shown, stated } from './testing/claims.ts';
 import type { Learner } from './testing/learner.ts';
 import { fault, LATER } from './testing/moves.ts';

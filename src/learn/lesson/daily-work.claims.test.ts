@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import type { Ratings } from '../../domain/load/placement.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import type { Ratings } from '../../simulation/domain/load/placement.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
 import { always, checkClaims, here, on, shown, stated } from './testing/claims.ts';
 import type { Learner } from './testing/learner.ts';
 import { ALL_AVAILABLE, DOWN, fault, LATER, NOBODY_NOTICED, UP, withoutWitness } from './testing/moves.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { windowsEventsOf } from '../../domain/events.ts';
-import type { LessonAction } from '../../domain/learn/lesson.ts';
-import { LESSONS } from '../../domain/learn/lessons/all.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { played } from '../story/testing/files.ts';
+import { windowsEventsOf } from '../../simulation/domain/events.ts';
+import type { LessonAction } from '../model/lesson.ts';
+import { LESSONS } from '../model/lessons/all.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { played } from '../../present/story/testing/files.ts';
 import { lessonRunOf } from './run.ts';
 import { always, checkClaims, here, shown, stated } from './testing/claims.ts';
 import type { Change } from './testing/datacenters.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { LessonAction } from '../../domain/learn/lesson.ts';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
+import type { LessonAction } from '../model/lesson.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
 import { always, checkClaims, here, on, shown, stated } from './testing/claims.ts';
 import { Learner } from './testing/learner.ts';
 import { ALL_AVAILABLE, fault, LATER, withVm } from './testing/moves.ts';

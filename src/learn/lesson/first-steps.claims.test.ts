@@ -1,4 +1,4 @@
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { always, checkClaims, here, on, shown, stated } from './testing/claims.ts';
 import type { Learner } from './testing/learner.ts';
 

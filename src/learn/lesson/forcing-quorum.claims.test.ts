@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import type { LessonAction } from '../../domain/learn/lesson.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
+import type { LessonAction } from '../model/lesson.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
 import { always, checkClaims, on, shown, stated } from './testing/claims.ts';
 import type { Change, LessonFile } from './testing/datacenters.ts';
 import { timesOf } from './testing/logs.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
 import { always, checkClaims, here, on, stated } from './testing/claims.ts';
 import type { Change } from './testing/datacenters.ts';
 import { ALL_AVAILABLE, DOWN, fault, LATER, NOBODY_NOTICED, UP, withNode } from './testing/moves.ts';

@@ -1,10 +1,10 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { COURSE } from '../../domain/learn/course.ts';
-import { LESSONS } from '../../domain/learn/lessons/all.ts';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { BEST_PRACTICES } from '../../domain/validation/best-practices.ts';
+import { COURSE } from '../model/course.ts';
+import { LESSONS } from '../model/lessons/all.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { BEST_PRACTICES } from '../../simulation/domain/validation/best-practices.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { afterSteps, playOn2008, stateOf } from './progress.ts';
 import { datacenterOf, Learner } from './testing/learner.ts';

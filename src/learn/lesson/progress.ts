@@ -2,9 +2,9 @@
  * Tracks a learner's progress through a lesson. Everything is derived from the datacenter's history, so any way to the
  * result counts, and Undo, branches and reloads need no special handling.
  */
-import { isNoteAction } from '../../domain/actions/notes.ts';
-import { EVIDENCE_DURATIONS, type Inquiry } from '../../domain/learn/evidence.ts';
-import type { Seat } from '../../domain/learn/seat.ts';
+import { isNoteAction } from '../../simulation/domain/actions/notes.ts';
+import { EVIDENCE_DURATIONS, type Inquiry } from '../../simulation/domain/exercise/evidence.ts';
+import type { Seat } from '../../simulation/domain/exercise/seat.ts';
 import type {
   ComparisonHalf,
   Lesson,
@@ -13,13 +13,13 @@ import type {
   PlayedHalf,
   StepResult,
   StepState,
-} from '../../domain/learn/lesson.ts';
-import type { Scenario, TimedAction } from '../../domain/scenario.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { named } from '../../engine/checks/names.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
+} from '../model/lesson.ts';
+import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
 import { answerTo, seatSidesOf } from '../drill/evidence.ts';
 import { astrayText } from './astray.ts';
 import { isReached, stepResultOf } from './result.ts';

@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
-import { windowsEventsOf } from '../../domain/events.ts';
-import { LESSONS } from '../../domain/learn/lessons/all.ts';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
+import { windowsEventsOf } from '../../simulation/domain/events.ts';
+import { LESSONS } from '../model/lessons/all.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
 import { playHalf } from './progress.ts';
 import { always, checkClaims, here, on, shown, stated } from './testing/claims.ts';
 import type { Learner } from './testing/learner.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import { DAY, HOUR, MINUTE } from '../../domain/units.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import { DAY, HOUR, MINUTE } from '../../simulation/domain/units.ts';
 import { checkClaims, here, stated } from './testing/claims.ts';
 import { fault, LATER } from './testing/moves.ts';
 

@@ -1,14 +1,14 @@
 /** Checks whether a step's result is reached, and fills its text with the run's figures. */
-import type { Condition } from '../../domain/replay/condition.ts';
-import { NEW_CLUSTER, NEW_VM, type StepOutcome, type StepResult } from '../../domain/learn/lesson.ts';
-import { outagePhasesOf, outageStepsOf } from '../../domain/outages/outage-steps.ts';
-import { vmHost } from '../../domain/machines/vm-status.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { named, nameIn } from '../../engine/checks/names.ts';
+import type { Condition } from '../../simulation/domain/replay/condition.ts';
+import { NEW_CLUSTER, NEW_VM, type StepOutcome, type StepResult } from '../model/lesson.ts';
+import { outagePhasesOf, outageStepsOf } from '../../simulation/domain/outages/outage-steps.ts';
+import { vmHost } from '../../simulation/domain/machines/vm-status.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { named, nameIn } from '../../simulation/engine/checks/names.ts';
 import { formatDuration } from '../../lib/format/format.ts';
-import { unmet } from '../../replay/conditions/unmet.ts';
-import { spokenTime } from '../story/figures.ts';
-import { withStoryFigures } from '../story/planned-figures.ts';
+import { unmet } from '../../simulation/replay/conditions/unmet.ts';
+import { spokenTime } from '../../present/story/figures.ts';
+import { withStoryFigures } from '../../present/story/planned-figures.ts';
 import type { LessonRun } from './run.ts';
 
 type Named = { name: string };

@@ -1,12 +1,12 @@
 /** Plays the datacenter of a lesson on its own engine: what the learner has done, and what will follow from it. */
-import type { SimEvent } from '../../domain/events.ts';
-import type { Scenario, TimedAction } from '../../domain/scenario.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { updateTally } from '../../replay/conditions/tally.ts';
-import { createPlayer, type Player, type Step } from '../../replay/play/player.ts';
-import { newTake, type Take } from '../story/take.ts';
+import type { SimEvent } from '../../simulation/domain/events.ts';
+import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import { updateTally } from '../../simulation/replay/conditions/tally.ts';
+import { createPlayer, type Player, type Step } from '../../simulation/replay/play/player.ts';
+import { newTake, type Take } from '../../present/story/take.ts';
 
 /** `actions` are those of the learner. The timed actions of the datacenter are in `scenario`. */
 export type LessonHistory = { scenario: Scenario; actions: readonly JournalEntry[]; now: SimMs };

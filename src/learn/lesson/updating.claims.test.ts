@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
 import { always, checkClaims, here, on, shown, stated } from './testing/claims.ts';
 import type { Change } from './testing/datacenters.ts';
 import type { Learner } from './testing/learner.ts';

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { DAY, MINUTE } from '../../domain/units.ts';
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
+import { DAY, MINUTE } from '../../simulation/domain/units.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
 import { checkClaims, here, on } from './testing/claims.ts';
 import type { Change } from './testing/datacenters.ts';
 import type { Learner } from './testing/learner.ts';

@@ -2,8 +2,8 @@
  * Adapts a lesson's datacenter to another version. Unlike the version in the top bar, which never changes a design,
  * this builds what an administrator of that time would have built.
  */
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
-import { can, VERSIONS } from '../../domain/versions/versions.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import { can, VERSIONS } from '../../simulation/domain/versions/versions.ts';
 
 type Entry = { name: string; [field: string]: unknown };
 

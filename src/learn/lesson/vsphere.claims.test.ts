@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { kill } from '../../domain/learn/lessons/how-to.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
+import { kill } from '../model/lessons/how-to.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
 import { always, checkClaims, here, on, shown, stated } from './testing/claims.ts';
 import type { Change } from './testing/datacenters.ts';
 import {

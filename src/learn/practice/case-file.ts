@@ -1,9 +1,9 @@
 /** The datacenter of a case, with its steps as timed actions. */
-import type { PracticeCase, PracticeStep, PracticeWitness } from '../../domain/learn/practice.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { can } from '../../domain/versions/versions.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import type { PracticeCase, PracticeStep, PracticeWitness } from '../model/practice.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 
 /** Whether the steps hit the lowest- or the highest-numbered running nodes. */
 export type NodeEnd = 'first' | 'last';

@@ -1,10 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  HIGHEST_LEVEL,
-  OUTCOMES,
-  type PracticeCase,
-  type PracticeOutcome,
-} from '../../domain/learn/practice.ts';
+import { HIGHEST_LEVEL, OUTCOMES, type PracticeCase, type PracticeOutcome } from '../model/practice.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { affectedHostsOf } from './case-file.ts';
 import { drawCase } from './draw-case.ts';

@@ -1,5 +1,5 @@
 /** Draws the case of a level and a number, and finds its answer by playing it. */
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
 import type {
   PracticeCase,
   CaseKey,
@@ -7,9 +7,9 @@ import type {
   GeneratedCase,
   PracticeOutcome,
   PracticeWitness,
-} from '../../domain/learn/practice.ts';
-import { can } from '../../domain/versions/versions.ts';
-import { keyedRandom } from '../../engine/kernel/random.ts';
+} from '../model/practice.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
+import { keyedRandom } from '../../simulation/engine/kernel/random.ts';
 import { affectedHostsOf } from './case-file.ts';
 import { playCase } from './play-case.ts';
 

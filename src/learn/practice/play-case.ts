@@ -1,10 +1,10 @@
 /** Plays a case. Every answer and every figure of the practice comes from here. */
-import type { SimEventName } from '../../domain/events.ts';
-import type { PracticeCase, PlayedCase } from '../../domain/learn/practice.ts';
-import { eventText } from '../../domain/outages/event-text.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { votesOf } from '../../engine/cluster/quorum/quorum.ts';
-import { witnessHolder } from '../../engine/cluster/quorum/witness.ts';
+import type { SimEventName } from '../../simulation/domain/events.ts';
+import type { PracticeCase, PlayedCase } from '../model/practice.ts';
+import { eventText } from '../../simulation/domain/outages/event-text.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { votesOf } from '../../simulation/engine/cluster/quorum/quorum.ts';
+import { witnessHolder } from '../../simulation/engine/cluster/quorum/witness.ts';
 import { lessonRunOf } from '../lesson/run.ts';
 import { scenarioOfCase, timeOfStep } from './case-file.ts';
 

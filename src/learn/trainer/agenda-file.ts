@@ -1,13 +1,13 @@
 /** Reads the agenda that a trainer sends, and gives its drills neutral names. */
 import { z } from 'zod';
-import { AGENDA_FORMAT, LONGEST_TITLE, type AgendaFile } from '../../domain/learn/agenda.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { ITEM_ID } from '../../domain/learn/progress.ts';
-import { MAX_ITEMS } from '../../domain/learn/result.ts';
-import { cleanLine } from '../../domain/names.ts';
-import { isPrivateDrill } from '../../domain/import/real-names.ts';
+import { AGENDA_FORMAT, LONGEST_TITLE, type AgendaFile } from '../model/agenda.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { ITEM_ID } from '../model/progress.ts';
+import { MAX_ITEMS } from '../model/result.ts';
+import { cleanLine } from '../../simulation/domain/names.ts';
+import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
-import { fieldOf, type ScenarioProblem } from '../../scenario/problems.ts';
+import { fieldOf, type ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { readDrill } from '../drill/read.ts';
 import { neutralDrill } from './neutral-drill.ts';
 

@@ -1,13 +1,13 @@
 /** Checks results by playing their attempts again. */
-import type { DrillVerdict } from '../../domain/learn/attempt.ts';
-import { nightNumber, type Drill } from '../../domain/learn/drill.ts';
-import { isOldResult, isScoredByEarlierFormat, RECORDED } from '../../domain/learn/earlier-formats.ts';
-import { SCORING, type DrillResult, type ResultCheck } from '../../domain/learn/result.ts';
-import { isPrivateDrill } from '../../domain/import/real-names.ts';
-import { FNV_START, fold } from '../../domain/text/text-hash.ts';
-import { WORLD_VERSION } from '../../engine/kernel/world.ts';
+import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import { nightNumber, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import { isOldResult, isScoredByEarlierFormat, RECORDED } from '../model/earlier-formats.ts';
+import { SCORING, type DrillResult, type ResultCheck } from '../model/result.ts';
+import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
+import { FNV_START, fold } from '../../simulation/domain/text/text-hash.ts';
+import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { judge } from '../drill/judge.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill, type ReadDrill } from '../drill/read.ts';

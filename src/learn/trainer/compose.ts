@@ -1,13 +1,13 @@
 /** Writes a draft as a drill file. */
-import { timeText } from '../../domain/text/clock-text.ts';
-import { checkText } from '../../domain/learn/draft.ts';
-import type { LimitFigure, ProposedCheck, RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
-import { drillLengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
-import { pointsOf } from '../../domain/learn/draft-points.ts';
-import { DRILL_FORMAT } from '../../domain/learn/drill.ts';
-import { cleanLine } from '../../domain/names.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import { actionIn, toFile } from '../../scenario/to-file.ts';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
+import { checkText } from '../model/draft.ts';
+import type { LimitFigure, ProposedCheck, RecordedDraft, RecordedMove } from '../model/draft.ts';
+import { drillLengthOf, timedMoves } from '../model/draft-moves.ts';
+import { pointsOf } from '../model/draft-points.ts';
+import { DRILL_FORMAT } from '../../simulation/domain/exercise/drill.ts';
+import { cleanLine } from '../../simulation/domain/names.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import { actionIn, toFile } from '../../simulation/scenario/to-file.ts';
 
 /** Beyond its figure, a limit on downtime or steps loses its points gradually, and all of them at twice the figure. */
 const limitOf = ({ field, value }: LimitFigure): string => {

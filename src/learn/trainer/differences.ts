@@ -1,12 +1,12 @@
 /** Says in words and as conditions how one run ends differently from another. */
-import { actionOf } from '../../domain/actions.ts';
-import { hasJob, jobLabel } from '../../domain/actions/job-labels.ts';
-import type { Condition } from '../../domain/replay/condition.ts';
-import type { MistakeSign } from '../../domain/learn/draft.ts';
-import { counted, listed } from '../../domain/text/listed.ts';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { isServing, statusOfVm, vmHost } from '../../domain/machines/vm-status.ts';
-import { clusterReadings, ofHost } from '../../replay/conditions/readings.ts';
+import { actionOf } from '../../simulation/domain/actions.ts';
+import { hasJob, jobLabel } from '../../simulation/domain/actions/job-labels.ts';
+import type { Condition } from '../../simulation/domain/replay/condition.ts';
+import type { MistakeSign } from '../model/draft.ts';
+import { counted, listed } from '../../simulation/domain/text/listed.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { isServing, statusOfVm, vmHost } from '../../simulation/domain/machines/vm-status.ts';
+import { clusterReadings, ofHost } from '../../simulation/replay/conditions/readings.ts';
 import type { DrillRun } from '../drill/run.ts';
 import { evaluateConditions } from '../drill/criterion-status.ts';
 

@@ -1,8 +1,13 @@
 /** Describes what a learner did, for a trainer. */
-import { STEP_OUTCOMES, takenStepText, type Attempt, type DrillVerdict } from '../../domain/learn/attempt.ts';
-import { ESSENTIALS, type Drill } from '../../domain/learn/drill.ts';
-import type { LearnerActivity } from '../../domain/learn/result.ts';
-import { timeText } from '../../domain/text/clock-text.ts';
+import {
+  STEP_OUTCOMES,
+  takenStepText,
+  type Attempt,
+  type DrillVerdict,
+} from '../../simulation/domain/exercise/attempt.ts';
+import { ESSENTIALS, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import type { LearnerActivity } from '../model/result.ts';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
 
 type Answered = { how: 'Right' | 'Wrong' | 'Dangerous' | 'No'; text: string };
 

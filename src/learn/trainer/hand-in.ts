@@ -1,9 +1,9 @@
 /** Writes the one file that a learner hands in for a whole agenda. */
-import type { SavedAttempt } from '../../domain/learn/agenda.ts';
-import { HAND_IN_FORMAT, resultsIn, type HandedItem, type HandIn } from '../../domain/learn/result.ts';
-import { cleanLine } from '../../domain/names.ts';
-import { isPrivateDrill } from '../../domain/import/real-names.ts';
-import { WORLD_VERSION } from '../../engine/kernel/world.ts';
+import type { SavedAttempt } from '../model/agenda.ts';
+import { HAND_IN_FORMAT, resultsIn, type HandedItem, type HandIn } from '../model/result.ts';
+import { cleanLine } from '../../simulation/domain/names.ts';
+import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
+import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
 import { neutralDrill, neutralResult } from './neutral-drill.ts';
 

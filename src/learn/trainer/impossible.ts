@@ -1,11 +1,11 @@
 /** Finds what the console would not have allowed in an attempt, which shows that its file was edited. */
-import { mismatchInAction } from '../../domain/actions/shape-check.ts';
-import { timeText } from '../../domain/text/clock-text.ts';
-import type { Attempt, TakenAction } from '../../domain/learn/attempt.ts';
-import { forbiddenBy, type Drill, type LockedArea } from '../../domain/learn/drill.ts';
-import { repairIn } from '../../domain/learn/repairs.ts';
-import { shown } from '../../domain/text/shown.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { mismatchInAction } from '../../simulation/domain/actions/shape-check.ts';
+import { timeText } from '../../simulation/domain/text/clock-text.ts';
+import type { Attempt, TakenAction } from '../../simulation/domain/exercise/attempt.ts';
+import { forbiddenBy, type Drill, type LockedArea } from '../../simulation/domain/exercise/drill.ts';
+import { repairIn } from '../../simulation/domain/exercise/repairs.ts';
+import { shown } from '../../simulation/domain/text/shown.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import { isOffered } from '../drill/play.ts';
 
 const ofChoices = (

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { newAttempt } from '../../domain/learn/attempt.ts';
-import { DRILLS } from '../../domain/learn/drills.ts';
+import { newAttempt } from '../../simulation/domain/exercise/attempt.ts';
+import { DRILLS } from '../model/drills.ts';
 import { IS_THOROUGH } from '../../testing/sample-size.ts';
 import { attemptOf, judge } from '../drill/judge.ts';
 import { proveDrill } from '../drill/prove.ts';

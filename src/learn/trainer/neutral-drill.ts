@@ -5,20 +5,20 @@ import {
   type Criterion,
   type Drill,
   type DrillMove,
-} from '../../domain/learn/drill.ts';
-import { inOriginalFormat } from '../../domain/learn/earlier-formats.ts';
-import { openRepairIn, requestFor } from '../../domain/learn/repairs.ts';
-import type { DrillResult } from '../../domain/learn/result.ts';
-import { withoutEnteredMoney } from '../../domain/money/entered-money.ts';
-import type { Scenario } from '../../domain/scenario.ts';
+} from '../../simulation/domain/exercise/drill.ts';
+import { inOriginalFormat } from '../model/earlier-formats.ts';
+import { openRepairIn, requestFor } from '../../simulation/domain/exercise/repairs.ts';
+import type { DrillResult } from '../model/result.ts';
+import { withoutEnteredMoney } from '../../simulation/domain/money/entered-money.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { renamer, type Rename, type Replacement } from '../../lib/format/renamer.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { expectationIn, actionIn, toFile, withTimes } from '../../scenario/to-file.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { expectationIn, actionIn, toFile, withTimes } from '../../simulation/scenario/to-file.ts';
 import { DOWNTIME_OF, IN_BRACES, MACHINES_ON } from '../drill/figure-names.ts';
 import { nightFile } from '../drill/on-call/night.ts';
 import { readDrill } from '../drill/read.ts';
-import { renamedDesign } from '../../replay/files/neutral/renamed-design.ts';
+import { renamedDesign } from '../../simulation/replay/files/neutral/renamed-design.ts';
 
 type Design = ReturnType<typeof renamedDesign>;
 

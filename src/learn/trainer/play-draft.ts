@@ -1,6 +1,6 @@
 /** Plays recorded moves to the end of a draft, as a learner would make them. */
-import type { RecordedDraft, RecordedMove } from '../../domain/learn/draft.ts';
-import { drillLengthOf, timedMoves } from '../../domain/learn/draft-moves.ts';
+import type { RecordedDraft, RecordedMove } from '../model/draft.ts';
+import { drillLengthOf, timedMoves } from '../model/draft-moves.ts';
 import { openRun, type DrillRun } from '../drill/run.ts';
 
 export const playDraft = (draft: RecordedDraft, recorded: readonly RecordedMove[]): DrillRun => {

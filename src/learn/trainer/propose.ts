@@ -1,17 +1,17 @@
 /** Proposes a drill's checks from what its solution changes, and the signs that distinguish a mistake from the solution. */
-import type { Condition } from '../../domain/replay/condition.ts';
+import type { Condition } from '../../simulation/domain/replay/condition.ts';
 import {
   type LimitFigure,
   type ProposedCheck,
   type RecordedDraft,
   type RecordedMove,
   type MistakeSign,
-} from '../../domain/learn/draft.ts';
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+} from '../model/draft.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 import { formatDuration } from '../../lib/format/format.ts';
-import { formatFileDuration as written } from '../../scenario/schema/duration.ts';
-import { sumsOf } from '../../replay/conditions/tally.ts';
+import { formatFileDuration as written } from '../../simulation/scenario/schema/duration.ts';
+import { sumsOf } from '../../simulation/replay/conditions/tally.ts';
 import { runTotalOf } from '../drill/figures.ts';
 import type { DrillRun } from '../drill/run.ts';
 import {

@@ -1,13 +1,13 @@
 /** Reads what trainers and learners send each other: drills as files or links, agendas and results. */
-import { AGENDA_FORMAT } from '../../domain/learn/agenda.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { HAND_IN_FORMAT, resultsIn, type HandIn, type DrillResult } from '../../domain/learn/result.ts';
-import { CONTENT_ID, dataIn } from '../../one-file/format.ts';
-import type { JsonFile } from '../../scenario/json-file.ts';
-import type { ScenarioProblem } from '../../scenario/problems.ts';
+import { AGENDA_FORMAT } from '../model/agenda.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { HAND_IN_FORMAT, resultsIn, type HandIn, type DrillResult } from '../model/result.ts';
+import { CONTENT_ID, dataIn } from '../../lib/one-file/format.ts';
+import type { JsonFile } from '../../simulation/scenario/json-file.ts';
+import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { isDrill, readDrill } from '../drill/read.ts';
-import { readBytes } from '../../replay/files/file-bytes.ts';
-import { readShared } from '../../replay/files/shared-file.ts';
+import { readBytes } from '../../simulation/replay/files/file-bytes.ts';
+import { readShared } from '../../simulation/replay/files/shared-file.ts';
 import { readAgenda } from './agenda-file.ts';
 import { readResult } from './result-file.ts';
 

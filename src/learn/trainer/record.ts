@@ -1,18 +1,18 @@
 /** Derives a drill's hidden actions and its solution from the history of a datacenter. */
-import { eventSentence } from '../../domain/outages/event-text.ts';
-import type { Fault } from '../../domain/faults.ts';
-import type { Recording, Takeover } from '../../domain/learn/draft.ts';
-import { isForbidden } from '../../domain/learn/drill.ts';
-import type { Scenario, TimedAction } from '../../domain/scenario.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { eventOf } from '../../engine/kernel/history.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import { timedActionsOf } from '../../engine/random-faults.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { namedAction } from '../../replay/play/named-action.ts';
-import { createPlayer, type Step } from '../../replay/play/player.ts';
+import { eventSentence } from '../../simulation/domain/outages/event-text.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import type { Recording, Takeover } from '../model/draft.ts';
+import { isForbidden } from '../../simulation/domain/exercise/drill.ts';
+import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { eventOf } from '../../simulation/engine/kernel/history.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { timedActionsOf } from '../../simulation/engine/random-faults.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import { namedAction } from '../../simulation/replay/play/named-action.ts';
+import { createPlayer, type Step } from '../../simulation/replay/play/player.ts';
 import { repairOf, repairsFor } from './repairs.ts';
 
 /** `actions` are those of the user. */

@@ -1,14 +1,20 @@
 /** The repairs that a drill can offer. Useless ones are mixed in, because a single repair would reveal the cause. */
-import { stagesOf } from '../../domain/diagnosis/plan-text.ts';
-import { FAULT_CATALOGUE, faultFields, isTarget, type Fault, type FaultKind } from '../../domain/faults.ts';
-import type { TargetKind } from '../../domain/faults.ts';
-import type { OfferedRepair } from '../../domain/learn/draft.ts';
-import type { HealAction, DrillRepair } from '../../domain/learn/drill.ts';
-import { FNV_START, fold } from '../../domain/text/text-hash.ts';
-import { MINUTE } from '../../domain/units.ts';
-import type { World } from '../../engine/kernel/world.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { namedAction } from '../../replay/play/named-action.ts';
+import { stagesOf } from '../../simulation/domain/diagnosis/plan-text.ts';
+import {
+  FAULT_CATALOGUE,
+  faultFields,
+  isTarget,
+  type Fault,
+  type FaultKind,
+} from '../../simulation/domain/faults.ts';
+import type { TargetKind } from '../../simulation/domain/faults.ts';
+import type { OfferedRepair } from '../model/draft.ts';
+import type { HealAction, DrillRepair } from '../../simulation/domain/exercise/drill.ts';
+import { FNV_START, fold } from '../../simulation/domain/text/text-hash.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { namedAction } from '../../simulation/replay/play/named-action.ts';
 
 /** All repairs get the same default duration, so that it reveals nothing. */
 const DEFAULT_REPAIR_MS = MINUTE;

@@ -1,7 +1,7 @@
 /** Writes the file of one result, and reads both that and the hand-in file of a whole agenda. */
 import { z } from 'zod';
-import { nightNumber, FULL_SCORE } from '../../domain/learn/drill.ts';
-import { EVIDENCE_KINDS } from '../../domain/learn/evidence.ts';
+import { nightNumber, FULL_SCORE } from '../../simulation/domain/exercise/drill.ts';
+import { EVIDENCE_KINDS } from '../../simulation/domain/exercise/evidence.ts';
 import {
   HAND_IN_FORMAT,
   LONGEST_NAME,
@@ -10,12 +10,12 @@ import {
   SCORING,
   type HandIn,
   type DrillResult,
-} from '../../domain/learn/result.ts';
-import { cleanLine, isReadable } from '../../domain/names.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { WORLD_VERSION } from '../../engine/kernel/world.ts';
-import { fieldOf } from '../../scenario/problems.ts';
-import { toFile } from '../../scenario/to-file.ts';
+} from '../model/result.ts';
+import { cleanLine, isReadable } from '../../simulation/domain/names.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
+import { fieldOf } from '../../simulation/scenario/problems.ts';
+import { toFile } from '../../simulation/scenario/to-file.ts';
 
 const MAX_ACTIONS = 5_000;
 

@@ -1,7 +1,7 @@
 /** The slow parts of making drills and checking results, for a worker. */
 import { nightFile } from '../drill/on-call/night.ts';
-import { readBlob } from '../../replay/files/file-bytes.ts';
-import { contentOfLink } from '../../replay/files/link-text.ts';
+import { readBlob } from '../../simulation/replay/files/file-bytes.ts';
+import { contentOfLink } from '../../simulation/replay/files/link-text.ts';
 import { neutralAgenda, readAgenda } from './agenda-file.ts';
 import { checkResults, drillOfResult } from './check-results.ts';
 import { writeHandIn } from './hand-in.ts';

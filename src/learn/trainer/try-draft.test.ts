@@ -1,10 +1,10 @@
 /** What a trainer records becomes a valid drill, without changing anything that the editor proposes. */
 import { describe, expect, it } from 'vitest';
-import { NEW_DRAFT, type RecordedDraft } from '../../domain/learn/draft.ts';
-import type { DrillMove } from '../../domain/learn/drill.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { randomHistory } from '../../engine/testing/random-history.ts';
+import { NEW_DRAFT, type RecordedDraft } from '../model/draft.ts';
+import type { DrillMove } from '../../simulation/domain/exercise/drill.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { randomHistory } from '../../simulation/engine/testing/random-history.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { attemptOf, judge } from '../drill/judge.ts';
 import { drillFrom, fixedDrill } from '../drill/testing/drills.ts';

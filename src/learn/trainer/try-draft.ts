@@ -1,8 +1,8 @@
 /** Plays a draft, and reports what its trainer must change, in the editor's terms. */
-import type { DrillVerdict } from '../../domain/learn/attempt.ts';
-import type { Draft, DraftProblem, DraftStep, RecordedDraft, TriedDraft } from '../../domain/learn/draft.ts';
-import { FULL_SCORE, PASSING_SCORE, type Drill } from '../../domain/learn/drill.ts';
-import type { ScenarioProblem } from '../../scenario/problems.ts';
+import type { DrillVerdict } from '../../simulation/domain/exercise/attempt.ts';
+import type { Draft, DraftProblem, DraftStep, RecordedDraft, TriedDraft } from '../model/draft.ts';
+import { FULL_SCORE, PASSING_SCORE, type Drill } from '../../simulation/domain/exercise/drill.ts';
+import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { playSolution } from '../drill/play.ts';
 import { proveDrill } from '../drill/prove.ts';
 import { readDrill } from '../drill/read.ts';

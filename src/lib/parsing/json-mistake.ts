@@ -3,7 +3,7 @@
  * are written for programmers, and do not always include the position.
  */
 import { printParseErrorCode, visit } from 'jsonc-parser';
-import { textPositionIn } from '../../domain/text/text-position.ts';
+import { textPositionIn } from './text-position.ts';
 import { withoutLongGaps } from './long-gaps.ts';
 
 type Words = readonly [why: string, next: string];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { clusterShell, shellOn, smallCluster } from './testing/cluster-shell.ts';
 
 const OWNERS = '(Get-ClusterGroup VM* | % { "$($_.OwnerNode) $($_.State)" }) -join ", "';

@@ -1,8 +1,8 @@
 /** Starts actions and waits for them as the cmdlets of FailoverClusters do. */
-import type { JobKind } from '../../domain/actions/job-labels.ts';
-import type { JobId } from '../../domain/ids.ts';
-import { NO_CHANGE_REFUSALS } from '../../domain/refusals/no-change.ts';
-import { SECOND } from '../../domain/units.ts';
+import type { JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
+import { NO_CHANGE_REFUSALS } from '../../simulation/domain/refusals/no-change.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
 import type { Connection, ActionFields } from '../connection/connection.ts';
 import { ShellError } from '../language/errors.ts';
 import type { ClusterCall } from './items.ts';

@@ -1,5 +1,5 @@
 /** The cmdlets for rules that keep groups together or apart. */
-import type { AffinityRule } from '../../domain/roles/settings.ts';
+import type { AffinityRule } from '../../simulation/domain/roles/settings.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { MODULE } from './items.ts';
 import { CHANGES, changing, CimSession, ON_LIST, RoleLists, type RoleList } from './role-lists.ts';

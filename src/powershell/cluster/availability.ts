@@ -1,5 +1,5 @@
 /** The cmdlets that add and remove the high availability of a virtual machine. */
-import { guidOf } from '../../domain/text/guid.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { clusteredEarly } from '../connection/drafts.ts';

@@ -3,7 +3,7 @@
  * no other role of this kind, so the role is a draft until it gets that resource. Its network name and IP address are
  * not simulated resources, and stay drafts.
  */
-import { nameKey } from '../../domain/names.ts';
+import { nameKey } from '../../simulation/domain/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';

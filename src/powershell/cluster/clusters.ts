@@ -1,6 +1,6 @@
 /** The cmdlets for a cluster as a whole. */
-import type { HostId, JobId } from '../../domain/ids.ts';
-import { MINUTE } from '../../domain/units.ts';
+import type { HostId, JobId } from '../../simulation/domain/ids.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';
@@ -27,7 +27,7 @@ import { selectItems } from './select.ts';
 import { GROUPS, NODES } from './sources.ts';
 import { CLUSTER } from './types/cluster.ts';
 import { stateOfGroup } from './types/group.ts';
-import { can } from '../../domain/versions/versions.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
 import { ignored } from '../language/unlike-windows.ts';
 
 const clustersLike = async (call: ClusterCall, pattern: string | undefined): Promise<ClusterItem[]> => {

@@ -1,6 +1,6 @@
 /** The cmdlets that add disks to a cluster and remove them. Each change presents the LUN again. */
-import type { LunId } from '../../domain/ids.ts';
-import { isApart } from '../../domain/sites/reach.ts';
+import type { LunId } from '../../simulation/domain/ids.ts';
+import { isApart } from '../../simulation/domain/sites/reach.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';
@@ -24,7 +24,7 @@ import { targets } from './select.ts';
 import { RESOURCES, VOLUMES } from './sources.ts';
 import { RESOURCE } from './types/resource.ts';
 import { AVAILABLE_DISK, VOLUME } from './types/volume.ts';
-import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
+import { clusterDiskName } from '../../simulation/domain/clusters/resource-names.ts';
 
 /** Presents a LUN to the cluster, and returns the disk's new resource. */
 const present = async (c: Connection, of: ClusterItem, lun: LunId, kind: 'plain' | 'csv') => {

@@ -1,12 +1,12 @@
 /** Implements Suspend-ClusterNode -Drain. */
-import type { GroupId, HostId, JobId } from '../../domain/ids.ts';
+import type { GroupId, HostId, JobId } from '../../simulation/domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import { drainsToTarget } from '../connection/drafts.ts';
 import { ShellError } from '../language/errors.ts';
 import { runClusterAction, finish, forEach, start } from './acting.ts';
 import { invalidClusterArgument, type ClusterCall, type ClusterObject } from './items.ts';
 import { hostOfNodeName } from './select.ts';
-import { hasQuickMoveType } from '../../domain/roles/settings.ts';
+import { hasQuickMoveType } from '../../simulation/domain/roles/settings.ts';
 
 type Drain = { TargetNode?: string | undefined; ForceDrain: boolean; Wait: boolean };
 

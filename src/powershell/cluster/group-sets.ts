@@ -1,5 +1,5 @@
 /** The cmdlets for group sets, which control the order in which groups start. */
-import { roleOf, type Role } from '../../domain/roles/settings.ts';
+import { roleOf, type Role } from '../../simulation/domain/roles/settings.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { MODULE } from './items.ts';
 import { CHANGES, changing, CimSession, ON_LIST, RoleLists, type RoleList } from './role-lists.ts';

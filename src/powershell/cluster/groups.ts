@@ -1,5 +1,5 @@
 /** The cmdlets for groups. */
-import type { HostId } from '../../domain/ids.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { changeEach, finish, start } from './acting.ts';
 import { currentGroup, MODULE, NO_STORAGE, type ClusterCall, type ClusterObject } from './items.ts';

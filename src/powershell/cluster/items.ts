@@ -2,10 +2,10 @@
  * The data behind the objects of FailoverClusters. They reread their records on each access, as the real objects query
  * the cluster each time.
  */
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
-import { windowsName } from '../../domain/clusters/resource-names.ts';
-import type { GroupId, LunId, NodeId } from '../../domain/ids.ts';
-import type { ResourceType } from '../../domain/records/groups.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import { windowsName } from '../../simulation/domain/clusters/resource-names.ts';
+import type { GroupId, LunId, NodeId } from '../../simulation/domain/ids.ts';
+import type { ResourceType } from '../../simulation/domain/records/groups.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { RecordRef, ApiRecord } from '../connection/records.ts';
 import type { CommandInvocation } from '../language/cmdlet.ts';

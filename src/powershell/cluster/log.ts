@@ -1,9 +1,9 @@
 /** Get-ClusterLog. Windows writes a file for each node; this prompt writes the lines themselves. */
-import { eventText } from '../../domain/outages/event-text.ts';
-import { windowsEventIdsText, SIM_EVENTS, type SimEvent } from '../../domain/events.ts';
-import type { AnyId } from '../../domain/ids.ts';
-import { removedName } from '../../domain/outages/removed.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { eventText } from '../../simulation/domain/outages/event-text.ts';
+import { windowsEventIdsText, SIM_EVENTS, type SimEvent } from '../../simulation/domain/events.ts';
+import type { AnyId } from '../../simulation/domain/ids.ts';
+import { removedName } from '../../simulation/domain/outages/removed.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { MODULE } from './items.ts';

@@ -1,7 +1,7 @@
 /** Move-ClusterVirtualMachineRole. */
-import type { HostId } from '../../domain/ids.ts';
-import { refusalText } from '../../domain/refusals.ts';
-import { isActive } from '../../domain/machines/vm-status.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { refusalText } from '../../simulation/domain/refusals.ts';
+import { isActive } from '../../simulation/domain/machines/vm-status.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

@@ -2,9 +2,9 @@
  * The names that a session gives to disks and networks, for which the datacenter has no action. A new name replaces the
  * old one in the whole prompt, and no two resources of a cluster share one, even if the console adds a disk.
  */
-import { clusterDiskName, windowsName } from '../../domain/clusters/resource-names.ts';
-import type { ClusterId, LunId } from '../../domain/ids.ts';
-import { nameKey } from '../../domain/names.ts';
+import { clusterDiskName, windowsName } from '../../simulation/domain/clusters/resource-names.ts';
+import type { ClusterId, LunId } from '../../simulation/domain/ids.ts';
+import { nameKey } from '../../simulation/domain/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { drafts } from '../connection/drafts.ts';
 import { nameOf, type Identified } from '../connection/records.ts';

@@ -1,6 +1,6 @@
 /** The cmdlets for nodes. */
-import type { JobId } from '../../domain/ids.ts';
-import { SECOND } from '../../domain/units.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
@@ -20,7 +20,7 @@ import { clusterIn, hostNamed } from './scope.ts';
 import { selectItems, targets } from './select.ts';
 import { NODES } from './sources.ts';
 import { NODE, stateOfNode } from './types/node.ts';
-import { NETWORK_FAULTS } from '../../domain/faults/network-faults.ts';
+import { NETWORK_FAULTS } from '../../simulation/domain/faults/network-faults.ts';
 
 type NodeItem = ClusterObject<'nodes'>;
 

@@ -1,5 +1,5 @@
 /** The preferred owners of groups, and the possible owners of resources. */
-import type { HostId, NodeId } from '../../domain/ids.ts';
+import type { HostId, NodeId } from '../../simulation/domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { toText } from '../language/convert.ts';

@@ -1,7 +1,7 @@
 /** The private properties of resources, which depend on their type. */
-import { guidOf } from '../../domain/text/guid.ts';
-import type { ResourceType } from '../../domain/records/groups.ts';
-import { sharePath } from '../../domain/clusters/witness-share.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import type { ResourceType } from '../../simulation/domain/records/groups.ts';
+import { sharePath } from '../../simulation/domain/clusters/witness-share.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { toText } from '../language/convert.ts';
@@ -25,8 +25,8 @@ import { Cluster } from './parameters.ts';
 import { applyGroupChanges } from './types/group.ts';
 import { toChoice, type ClusterProperty } from './types/properties.ts';
 import { RESOURCE } from './types/resource.ts';
-import { roleOf, type Role } from '../../domain/roles/settings.ts';
-import { can, type Capability } from '../../domain/versions/versions.ts';
+import { roleOf, type Role } from '../../simulation/domain/roles/settings.ts';
+import { can, type Capability } from '../../simulation/domain/versions/versions.ts';
 
 type ResourceItem = ClusterObject<'resources'>;
 type Private = ClusterProperty<ResourceItem> & { name: string; needs?: Capability };

@@ -1,8 +1,8 @@
 /** The cmdlets for the quorum configuration. */
-import { witnessKind } from '../../domain/clusters/quorum.ts';
-import type { QuorumModel } from '../../domain/records/failover-cluster.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { can } from '../../domain/versions/versions.ts';
+import { witnessKind } from '../../simulation/domain/clusters/quorum.ts';
+import type { QuorumModel } from '../../simulation/domain/records/failover-cluster.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';
@@ -23,7 +23,7 @@ import { clusterIn, namedItems } from './scope.ts';
 import { awaitCoreGroups, CLUSTER } from './types/cluster.ts';
 import { EARLY_QUORUM_TYPE, QUORUM_TYPE } from './types/enums.ts';
 import { RESOURCE } from './types/resource.ts';
-import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
+import { clusterDiskName } from '../../simulation/domain/clusters/resource-names.ts';
 import { refusedInWindows } from '../language/unlike-windows.ts';
 
 const EARLY_TYPES = {

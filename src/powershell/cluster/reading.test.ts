@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { guidOf } from '../../domain/text/guid.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { openShell } from '../testing/shell-lab.ts';
 import { clusterShell, twoClusters } from './testing/cluster-shell.ts';
 

@@ -1,5 +1,5 @@
 /** The cmdlets that list resources, and bring them Online or take them Offline. */
-import type { JobId, ResourceId } from '../../domain/ids.ts';
+import type { JobId, ResourceId } from '../../simulation/domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

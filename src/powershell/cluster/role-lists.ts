@@ -2,9 +2,9 @@
  * The logic shared by group sets and affinity rules. Windows stores each as an object with its groups; the simulation
  * stores the settings on each group. A set or rule without groups therefore exists only in the session.
  */
-import { nameKey } from '../../domain/names.ts';
-import { roleOf, type ReadRole } from '../../domain/roles/settings.ts';
-import type { Capability } from '../../domain/versions/versions.ts';
+import { nameKey } from '../../simulation/domain/names.ts';
+import { roleOf, type ReadRole } from '../../simulation/domain/roles/settings.ts';
+import type { Capability } from '../../simulation/domain/versions/versions.ts';
 import type { Connection, ActionFields } from '../connection/connection.ts';
 import { drafts } from '../connection/drafts.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';

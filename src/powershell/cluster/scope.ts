@@ -3,8 +3,8 @@
  * clusters, the command must identify one: by -Cluster, a piped object, Invoke-Command, or a name that only one cluster
  * has.
  */
-import { listed } from '../../domain/text/listed.ts';
-import { nameKey } from '../../domain/names.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
+import { nameKey } from '../../simulation/domain/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { RecordKind, RecordRef, ApiRecord } from '../connection/records.ts';
 import { toText } from '../language/convert.ts';

@@ -1,7 +1,7 @@
 /** Finds the nodes, groups, resources or networks that a command names or gets from the pipeline. */
-import { guidOf } from '../../domain/text/guid.ts';
-import type { HostId } from '../../domain/ids.ts';
-import { nameKey } from '../../domain/names.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { nameKey } from '../../simulation/domain/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { toText } from '../language/convert.ts';

@@ -1,5 +1,5 @@
 /** Lists the objects of each kind in a cluster, and those that belong to a piped object. */
-import type { NodeId } from '../../domain/ids.ts';
+import type { NodeId } from '../../simulation/domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import type { PsObject } from '../language/object-type.ts';

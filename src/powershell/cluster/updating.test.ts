@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_UPDATE } from '../../domain/hosts/updates.ts';
+import { DEFAULT_UPDATE } from '../../simulation/domain/hosts/updates.ts';
 import { clusterShell } from './testing/cluster-shell.ts';
 
 it('given an updating run, then Get-CauRun shows it from its start to its end', async () => {

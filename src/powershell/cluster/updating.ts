@@ -1,5 +1,5 @@
 /** Cluster-Aware Updating. */
-import { guidOf } from '../../domain/text/guid.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
 import { toText } from '../language/convert.ts';

@@ -1,8 +1,8 @@
 /** The cmdlets of a rolling upgrade. */
-import { offerText } from '../../domain/forecasts/offers.ts';
-import { refusalText } from '../../domain/refusals.ts';
-import { reasonAndNext } from '../../domain/refusals/refusal-info.ts';
-import { INSTALL_MINUTES } from '../../domain/versions/rolling-upgrade.ts';
+import { offerText } from '../../simulation/domain/forecasts/offers.ts';
+import { refusalText } from '../../simulation/domain/refusals.ts';
+import { reasonAndNext } from '../../simulation/domain/refusals/refusal-info.ts';
+import { INSTALL_MINUTES } from '../../simulation/domain/versions/rolling-upgrade.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { needsAnywhere } from '../connection/versions.ts';
@@ -10,7 +10,7 @@ import { clusterItem, invalidClusterArgument, MODULE, type ClusterCall, type Clu
 import { Cluster, Force, piped } from './parameters.ts';
 import { clusterIn, hostNamed } from './scope.ts';
 import { CLUSTER } from './types/cluster.ts';
-import type { UpgradeSubject } from '../../domain/hosts/preparations.ts';
+import type { UpgradeSubject } from '../../simulation/domain/hosts/preparations.ts';
 import { runningDrill } from '../programs/ping.ts';
 
 /** Throws the refusal that the update of the level would get, so that -WhatIf tells whether the cluster is ready. */

@@ -1,8 +1,8 @@
 /** Test-Cluster. Windows writes its report to a file; this prompt has none, so it writes an object for each test. */
 import type { AnswerOf } from '../../api/contract/operations.ts';
-import { nameKey } from '../../domain/names.ts';
-import { VALIDATION_CATEGORIES, VALIDATION_TESTS } from '../../domain/validation.ts';
-import { versionsOf, versionsText, type TestInfo } from '../../domain/validation/test-info.ts';
+import { nameKey } from '../../simulation/domain/names.ts';
+import { VALIDATION_CATEGORIES, VALIDATION_TESTS } from '../../simulation/domain/validation.ts';
+import { versionsOf, versionsText, type TestInfo } from '../../simulation/domain/validation/test-info.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { MODULE, NAMESPACE, type ClusterCall } from './items.ts';

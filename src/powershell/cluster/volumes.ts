@@ -1,6 +1,6 @@
 /** The cmdlets for Cluster Shared Volumes. */
-import { OS_NAMES } from '../../domain/versions/cluster-os.ts';
-import { can, versionWith } from '../../domain/versions/versions.ts';
+import { OS_NAMES } from '../../simulation/domain/versions/cluster-os.ts';
+import { can, versionWith } from '../../simulation/domain/versions/versions.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { changeEach } from './acting.ts';

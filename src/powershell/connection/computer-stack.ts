@@ -3,7 +3,7 @@
  * pops it. A real session ends when its computer goes down. This one moves to another node, so that a script can
  * restart every node.
  */
-import { can } from '../../domain/versions/versions.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
 import { Interrupted } from '../language/errors.ts';
 import type { Connection } from './connection.ts';
 import type { ApiRecord } from './records.ts';

@@ -1,5 +1,5 @@
 /** The computers that Invoke-Command and Enter-PSSession reach. */
-import { hostAnswers } from '../../domain/hosts/ping.ts';
+import { hostAnswers } from '../../simulation/domain/hosts/ping.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';
 import { isLocalComputer } from '../language/host.ts';
 import type { Connection } from './connection.ts';

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { openLab } from '../../../mocks/testing/api-lab.ts';
 import { ofR2 } from '../../../mocks/testing/files.ts';
 import { COLLECTIONS } from '../../api/contract/collections.ts';
-import { randomHistory } from '../../engine/testing/random-history.ts';
+import { randomHistory } from '../../simulation/engine/testing/random-history.ts';
 import { engineLine } from '../../cli/engine-line.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { createWorkerLink } from '../testing/worker-link.ts';

@@ -10,12 +10,12 @@ import type { Routes } from '../../api/client/routes.ts';
 import type { CallOptions, ApiFetch } from '../../api/client/call.ts';
 import { fetchRoute } from '../../api/client/fetch-route.ts';
 import { ApiProblem, noAnswer } from '../../api/client/problem.ts';
-import type { JobKind } from '../../domain/actions/job-labels.ts';
-import type { JobId } from '../../domain/ids.ts';
+import type { JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
 import { unpacked, type PackedItem } from '../../lib/packed.ts';
-import type { IdOf } from '../../domain/records.ts';
-import type { ScriptWait } from '../../domain/replay/script-wait.ts';
-import type { SimMs } from '../../domain/units.ts';
+import type { IdOf } from '../../simulation/domain/records.ts';
+import type { ScriptWait } from '../../simulation/domain/replay/script-wait.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import { gone, notForOtherCopy, replaced, rethrow } from './errors.ts';
 import { waitForJob } from './jobs.ts';
 import {

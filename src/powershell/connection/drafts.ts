@@ -3,8 +3,8 @@
  * incomplete state, such as half a failback window or a set without groups, as a draft until the next step completes
  * it.
  */
-import type { JobId } from '../../domain/ids.ts';
-import type { SimMs } from '../../domain/units.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import type { Connection } from './connection.ts';
 
 /** Returns a function that gives the drafts of one kind in a session. */

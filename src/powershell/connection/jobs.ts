@@ -1,8 +1,8 @@
 /** Waits for a job to end, and explains its failure. */
-import { jobLabel } from '../../domain/actions/job-labels.ts';
-import { eventText } from '../../domain/outages/event-text.ts';
-import type { AnyId, JobId } from '../../domain/ids.ts';
-import { removedName } from '../../domain/outages/removed.ts';
+import { jobLabel } from '../../simulation/domain/actions/job-labels.ts';
+import { eventText } from '../../simulation/domain/outages/event-text.ts';
+import type { AnyId, JobId } from '../../simulation/domain/ids.ts';
+import { removedName } from '../../simulation/domain/outages/removed.ts';
 import { Interrupted, ShellError } from '../language/errors.ts';
 import type { Connection } from './connection.ts';
 import { ID_PREFIXES, identityMarkOf, nameOf, type RecordKind, type ApiRecord } from './records.ts';

@@ -20,7 +20,7 @@ import type { activeFaultSchema, jobSchema } from '../../api/contract/management
 import type { z } from '../../api/contract/schema.ts';
 import type { SITE_COLLECTIONS } from '../../api/contract/sites.ts';
 import type { migrationSchema, vmSchema } from '../../api/contract/virtual-machine.ts';
-import type { IdOf } from '../../domain/records.ts';
+import type { IdOf } from '../../simulation/domain/records.ts';
 
 type Schemas = {
   clusters: typeof clusterSchema;

@@ -1,6 +1,11 @@
 /** Checks and messages for the capabilities that a version of Windows Server lacks. */
-import { DEFAULT_OS, hostOs, OS_NAMES, type ClusterOs } from '../../domain/versions/cluster-os.ts';
-import { can, newestVersionOf, versionWith, type Capability } from '../../domain/versions/versions.ts';
+import { DEFAULT_OS, hostOs, OS_NAMES, type ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import {
+  can,
+  newestVersionOf,
+  versionWith,
+  type Capability,
+} from '../../simulation/domain/versions/versions.ts';
 import { NotSimulated } from '../language/errors.ts';
 import type { Connection } from './connection.ts';
 

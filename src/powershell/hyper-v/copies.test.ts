@@ -1,7 +1,7 @@
 /** What the prompt shows of a virtual machine's copies: the files of checkpoints, and a warning before one is destroyed. */
 import { expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { accepted, vmNamed } from '../../engine/testing/run.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { accepted, vmNamed } from '../../simulation/engine/testing/run.ts';
 import { openShell } from '../testing/shell-lab.ts';
 
 const withCheckpoints = (...names: string[]) => {

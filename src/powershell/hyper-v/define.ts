@@ -1,5 +1,5 @@
 /** Helpers that the Hyper-V cmdlets share. These cmdlets query hosts, so a host that is down does not respond. */
-import type { VmReading } from '../../domain/terms/console-status.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet } from '../connection/definitions.ts';
 import { notForOtherCopy } from '../connection/errors.ts';

@@ -1,7 +1,7 @@
 /** The disks, network adapters and integration services of a virtual machine. */
-import type { VmReading } from '../../domain/terms/console-status.ts';
-import type { IntegrationService } from '../../domain/machines/integration.ts';
-import type { AdapterSettings } from '../../domain/machines/vm-devices.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
+import type { IntegrationService } from '../../simulation/domain/machines/integration.ts';
+import type { AdapterSettings } from '../../simulation/domain/machines/vm-devices.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

@@ -1,8 +1,8 @@
 /** The files of virtual machines: Get-VHD, Resize-VHD, and the paths that Test-Path finds. */
-import { diskSlotOf } from '../../domain/machines/disk-slots.ts';
-import { isActive } from '../../domain/machines/vm-status.ts';
-import { folderOfVolume } from '../../domain/storage/volume-paths.ts';
-import { guidOf } from '../../domain/text/guid.ts';
+import { diskSlotOf } from '../../simulation/domain/machines/disk-slots.ts';
+import { isActive } from '../../simulation/domain/machines/vm-status.ts';
+import { folderOfVolume } from '../../simulation/domain/storage/volume-paths.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import { NotSimulated, ShellError } from '../language/errors.ts';

@@ -1,6 +1,6 @@
 /** Hosts, and their settings for migrations. */
 import { same } from '../../lib/same.ts';
-import { can } from '../../domain/versions/versions.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';
 import type { Arguments } from '../language/cmdlet.ts';
@@ -13,7 +13,11 @@ import { HyperV } from '../vmm/objects/types.ts';
 import { definedFields, isEmpty, settingFor, allowedValuesOf } from '../vmm/values.ts';
 import { answering, runActions, COMPUTERS, computersOf, hyperVCmdlet, PASSTHRU } from './define.ts';
 import { defaultFolders, onlyForNodes, TRANSPORTS } from './objects/host.ts';
-import { defaultVmVersion, vmVersionsOn, type VmVersion } from '../../domain/machines/vm-versions.ts';
+import {
+  defaultVmVersion,
+  vmVersionsOn,
+  type VmVersion,
+} from '../../simulation/domain/machines/vm-versions.ts';
 import { objectType } from '../connection/definitions.ts';
 import { HYPER_V } from './objects/machine.ts';
 

@@ -1,7 +1,7 @@
 /** The cmdlets of the Hyper-V module, through the real API, and which module gets a name that both have. */
 import { describe, expect, it } from 'vitest';
-import { groupResiliency } from '../../domain/clusters/resiliency.ts';
-import { inject, kill } from '../../engine/testing/run.ts';
+import { groupResiliency } from '../../simulation/domain/clusters/resiliency.ts';
+import { inject, kill } from '../../simulation/engine/testing/run.ts';
 import { openShell } from '../testing/shell-lab.ts';
 import { smallLab } from '../vmm/testing/small-lab.ts';
 

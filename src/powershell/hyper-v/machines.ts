@@ -1,7 +1,7 @@
 /** The cmdlets that find, start, stop and remove virtual machines. */
-import type { VmReading } from '../../domain/terms/console-status.ts';
-import { guidOf } from '../../domain/text/guid.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
 import { currentGroup, type ClusterObject } from '../cluster/items.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';

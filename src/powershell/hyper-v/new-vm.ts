@@ -1,11 +1,11 @@
 /** New-VM. A virtual machine keeps all of its files on one LUN here, so the cmdlet warns wherever Windows would place them otherwise. */
-import { lacks } from '../../domain/hosts/bare.ts';
-import type { HostId } from '../../domain/ids.ts';
-import { defaultGuest, GUESTS } from '../../domain/machines/guests.ts';
-import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
+import { lacks } from '../../simulation/domain/hosts/bare.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { defaultGuest, GUESTS } from '../../simulation/domain/machines/guests.ts';
+import { VM_VERSIONS } from '../../simulation/domain/machines/vm-versions.ts';
 import { formatMB } from '../../lib/format/format.ts';
-import { folderOfVolume } from '../../domain/storage/volume-paths.ts';
-import { can } from '../../domain/versions/versions.ts';
+import { folderOfVolume } from '../../simulation/domain/storage/volume-paths.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../connection/connection.ts';
 import { clusteredEarly } from '../connection/drafts.ts';
 import type { ApiRecord } from '../connection/records.ts';

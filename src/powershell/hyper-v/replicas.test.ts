@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { named } from '../../engine/checks/names.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
 import { openShell } from '../testing/shell-lab.ts';
 
 /** The prompt is on A1, which runs SQL01. `$b` is the host of its replica. */

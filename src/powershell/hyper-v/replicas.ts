@@ -2,8 +2,8 @@
  * The cmdlets of Hyper-V Replica. As in Hyper-V, each acts on the copy on the queried host, and most require either the
  * primary or the replica.
  */
-import { failoverJob } from '../../domain/replica/actions.ts';
-import { ownEnd } from '../../domain/replica/replica.ts';
+import { failoverJob } from '../../simulation/domain/replica/actions.ts';
+import { ownEnd } from '../../simulation/domain/replica/replica.ts';
 import { cmdletAction, type CmdletAction } from '../vmm/change.ts';
 import { FIRST } from '../vmm/define.ts';
 import { AS_JOB, hyperVCmdlet, reachableCopy } from './define.ts';

@@ -1,8 +1,8 @@
 /** The cmdlets for the general, processor and memory settings of a virtual machine. */
-import type { VmReading } from '../../domain/terms/console-status.ts';
-import type { GroupSettings } from '../../domain/clusters/group-settings.ts';
-import { DEFAULT_MEMORY } from '../../domain/machines/memory-settings.ts';
-import type { Capability } from '../../domain/versions/versions.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
+import type { GroupSettings } from '../../simulation/domain/clusters/group-settings.ts';
+import { DEFAULT_MEMORY } from '../../simulation/domain/machines/memory-settings.ts';
+import type { Capability } from '../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import { needs, needsAnywhere } from '../connection/versions.ts';

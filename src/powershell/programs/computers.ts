@@ -1,5 +1,5 @@
 /** Restarts and shuts down hosts. */
-import { SECOND } from '../../domain/units.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
 import { forEach } from '../cluster/acting.ts';
 import { cmdlet, program } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

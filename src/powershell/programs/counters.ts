@@ -1,7 +1,7 @@
 /** Get-Counter, with the performance counters that show a slow host or slow storage. */
-import { FULL_SPEED } from '../../domain/load/speed.ts';
-import { listed } from '../../domain/text/listed.ts';
-import { SECOND } from '../../domain/units.ts';
+import { FULL_SPEED } from '../../simulation/domain/load/speed.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
 import { forEach } from '../cluster/acting.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';

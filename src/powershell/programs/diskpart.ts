@@ -2,7 +2,7 @@
  * diskpart, for drive letters only. The actions that present and extend a LUN already include its other work on the
  * disk.
  */
-import { LETTERS } from '../../domain/storage/drive-letters.ts';
+import { LETTERS } from '../../simulation/domain/storage/drive-letters.ts';
 import { invalidClusterArgument, clusterObjectNotFound } from '../cluster/items.ts';
 import type { Connection } from '../connection/connection.ts';
 import { program } from '../connection/definitions.ts';

@@ -1,7 +1,7 @@
 /** Get-WinEvent. It lists the simulation's events that have a Windows event ID, with the simulation's own messages. */
-import { SIM_EVENTS, type SimEvent, type WindowsEvent, loggedBy } from '../../domain/events.ts';
-import type { NodeId } from '../../domain/ids.ts';
-import { eventSentence } from '../../domain/outages/event-text.ts';
+import { SIM_EVENTS, type SimEvent, type WindowsEvent, loggedBy } from '../../simulation/domain/events.ts';
+import type { NodeId } from '../../simulation/domain/ids.ts';
+import { eventSentence } from '../../simulation/domain/outages/event-text.ts';
 import { eventsAbout, namer } from '../cluster/log.ts';
 import { reachComputer } from '../connection/computers.ts';
 import type { Connection } from '../connection/connection.ts';

@@ -8,8 +8,8 @@ import {
   type SimEvent,
   type WindowsEvent,
   loggedBy,
-} from '../../domain/events.ts';
-import type { VmId } from '../../domain/ids.ts';
+} from '../../simulation/domain/events.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
 import type { ApiRecord } from '../connection/records.ts';
 
 type Host = Pick<ApiRecord<'hosts'>, 'id' | 'name' | 'node'>;

@@ -2,10 +2,10 @@
  * The WMI classes that describe a host. The simulation knows only its logical processors and its memory, so it has one
  * processor with a core for each, and one memory module.
  */
-import { editionIn } from '../../domain/versions/limits.ts';
-import { OS_NAMES, type ClusterOs } from '../../domain/versions/cluster-os.ts';
-import type { HostReading } from '../../domain/terms/console-status.ts';
-import { BUILDS } from '../../domain/versions/builds.ts';
+import { editionIn } from '../../simulation/domain/versions/limits.ts';
+import { OS_NAMES, type ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import type { HostReading } from '../../simulation/domain/terms/console-status.ts';
+import { BUILDS } from '../../simulation/domain/versions/builds.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

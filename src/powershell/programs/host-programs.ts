@@ -1,5 +1,5 @@
 /** The small programs of Windows that View Script shows. */
-import type { PowerPlan } from '../../domain/hosts/power.ts';
+import type { PowerPlan } from '../../simulation/domain/hosts/power.ts';
 import { hostNamed } from '../cluster/scope.ts';
 import { program } from '../connection/definitions.ts';
 import { checkWith, localHost, onlyAs } from './arguments.ts';

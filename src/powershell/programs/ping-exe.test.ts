@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { guestIn } from '../../engine/manage/machines/connect.ts';
+import { guestIn } from '../../simulation/engine/manage/machines/connect.ts';
 import { openShell } from '../testing/shell-lab.ts';
 
 test('given a quick migration, when ping runs through it, then it loses the pings that Connect counts', async () => {

@@ -1,6 +1,6 @@
 /** ping.exe. It sends at each whole simulated second, so that it loses the same pings as the Connect window. */
-import { lastPingAt, nextPingAt, PING_WINDOW_MS } from '../../domain/connect/pings.ts';
-import { SECOND, type SimMs } from '../../domain/units.ts';
+import { lastPingAt, nextPingAt, PING_WINDOW_MS } from '../../simulation/domain/connect/pings.ts';
+import { SECOND, type SimMs } from '../../simulation/domain/units.ts';
 import { program } from '../connection/definitions.ts';
 import { checkWith, onlyAs, type ProgramCall } from './arguments.ts';
 import { answersPing, runningDrill } from './ping.ts';

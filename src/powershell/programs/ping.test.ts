@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { attemptScenarioOf } from '../../domain/learn/drill.ts';
-import { SECOND } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
+import { attemptScenarioOf } from '../../simulation/domain/exercise/drill.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
 import { bundledDrill } from '../../learn/drill/testing/drills.ts';
 import { openDrillShell, openShell } from '../testing/shell-lab.ts';
 

@@ -2,10 +2,10 @@
  * Test-Connection and Test-NetConnection. A drill hides the state on which a ping depends, so there a ping is a request
  * for evidence, which takes simulated time.
  */
-import { isLostAt } from '../../domain/connect/pings.ts';
-import { guestAnswers, hostAnswers, isCut } from '../../domain/hosts/ping.ts';
-import type { HostId } from '../../domain/ids.ts';
-import type { SimMs } from '../../domain/units.ts';
+import { isLostAt } from '../../simulation/domain/connect/pings.ts';
+import { guestAnswers, hostAnswers, isCut } from '../../simulation/domain/hosts/ping.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
 import { forEach } from '../cluster/acting.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';

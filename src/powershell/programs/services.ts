@@ -1,5 +1,5 @@
 /** Shows, starts and stops the services of a host. */
-import { lacks } from '../../domain/hosts/bare.ts';
+import { lacks } from '../../simulation/domain/hosts/bare.ts';
 import { forEach } from '../cluster/acting.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';

@@ -2,8 +2,8 @@
  * Checks the IP addresses that cmdlets take. Hosts and clusters have no simulated addresses, so only their subnets can
  * be checked.
  */
-import { ADDRESS_PATTERN, isInSubnet } from '../../domain/replica/address.ts';
-import { listed } from '../../domain/text/listed.ts';
+import { ADDRESS_PATTERN, isInSubnet } from '../../simulation/domain/replica/address.ts';
+import { listed } from '../../simulation/domain/text/listed.ts';
 import type { Connection } from '../connection/connection.ts';
 import { refusedInWindows } from '../language/unlike-windows.ts';
 import type { ProgramCall } from '../programs/arguments.ts';

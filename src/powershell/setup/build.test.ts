@@ -1,10 +1,10 @@
 /** The script of the manual builds a cluster, and each of its steps is left out in turn. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { openShell } from '../testing/shell-lab.ts';
 import { scenarioIn } from '../../testing/random-runs/case-file.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 
 const [, SCRIPT] = /```powershell\n([^`]+)```/.exec(readFileSync('docs/building.md', 'utf8'))!;
 

@@ -1,6 +1,6 @@
 /** The cmdlets that list and prepare the LUNs of a bare array. */
-import { hasReached, type DiskStep } from '../../domain/hosts/bare.ts';
-import { LETTERS } from '../../domain/storage/drive-letters.ts';
+import { hasReached, type DiskStep } from '../../simulation/domain/hosts/bare.ts';
+import { LETTERS } from '../../simulation/domain/storage/drive-letters.ts';
 import { forEach } from '../cluster/acting.ts';
 import { namedItems } from '../cluster/scope.ts';
 import type { Connection } from '../connection/connection.ts';

@@ -1,5 +1,5 @@
 /** The cmdlets for roles and features of Windows Server. */
-import { lacks } from '../../domain/hosts/bare.ts';
+import { lacks } from '../../simulation/domain/hosts/bare.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { hasWildcard, wildcard } from '../language/wildcard.ts';

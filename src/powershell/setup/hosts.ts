@@ -1,5 +1,5 @@
 /** Helpers that the host setup cmdlets share. */
-import { hostOs } from '../../domain/versions/cluster-os.ts';
+import { hostOs } from '../../simulation/domain/versions/cluster-os.ts';
 import { forEach } from '../cluster/acting.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { needs } from '../connection/versions.ts';

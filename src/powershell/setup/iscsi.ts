@@ -1,8 +1,8 @@
 /** The cmdlets of the iSCSI initiator and of Multipath I/O. A host logs on to all arrays of its site at once, so they are one target. */
-import { lacks } from '../../domain/hosts/bare.ts';
-import type { NetworkId } from '../../domain/ids.ts';
-import { isApart } from '../../domain/sites/reach.ts';
-import { portalAddress, targetAddress } from '../../domain/storage/iscsi.ts';
+import { lacks } from '../../simulation/domain/hosts/bare.ts';
+import type { NetworkId } from '../../simulation/domain/ids.ts';
+import { isApart } from '../../simulation/domain/sites/reach.ts';
+import { portalAddress, targetAddress } from '../../simulation/domain/storage/iscsi.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import { drafts } from '../connection/drafts.ts';

@@ -1,7 +1,7 @@
 /** The disks that a host sees on a bare array, and their objects. A disk has one partition of its whole size, and one state on all hosts. */
-import { hasReached, lacks } from '../../domain/hosts/bare.ts';
-import { isApart } from '../../domain/sites/reach.ts';
-import { pathsOf, sessionPorts } from '../../domain/storage/fabrics.ts';
+import { hasReached, lacks } from '../../simulation/domain/hosts/bare.ts';
+import { isApart } from '../../simulation/domain/sites/reach.ts';
+import { pathsOf, sessionPorts } from '../../simulation/domain/storage/fabrics.ts';
 import { usedBytes } from '../cluster/types/volume.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';

@@ -1,5 +1,5 @@
 /** The cmdlets for Storage Spaces Direct. The local disks of a host are not simulated, so they all need a pool. */
-import { jobsOf } from '../../domain/pools/states.ts';
+import { jobsOf } from '../../simulation/domain/pools/states.ts';
 import { clusterObjectNotFound, runningCluster, type ClusterCall } from '../cluster/items.ts';
 import { Cluster as CimSession } from '../cluster/parameters.ts';
 import { clusterIn } from '../cluster/scope.ts';

@@ -2,9 +2,9 @@
  * The faults that the Health Service reports about a pool. The fault types are those of Windows, but the texts are our
  * own.
  */
-import { isLastCopy } from '../../domain/pools/copies.ts';
-import { freeMB, reserveMB } from '../../domain/pools/layouts.ts';
-import type { PoolServer } from '../../domain/pools/pool.ts';
+import { isLastCopy } from '../../simulation/domain/pools/copies.ts';
+import { freeMB, reserveMB } from '../../simulation/domain/pools/layouts.ts';
+import type { PoolServer } from '../../simulation/domain/pools/pool.ts';
 import { objectType } from '../connection/definitions.ts';
 import { MODULE, type PoolItem, type Volume } from './objects.ts';
 

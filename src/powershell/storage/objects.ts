@@ -1,8 +1,14 @@
 /** The objects of the Storage module. Like CIM instances in Windows, each holds the state from when it was read. */
-import type { HostId } from '../../domain/ids.ts';
-import { poolAllocatedMB, driveMB, footprintMB, LAYOUTS, poolMB } from '../../domain/pools/layouts.ts';
-import type { DriveOut, Pool, PoolServer, PoolVolume } from '../../domain/pools/pool.ts';
-import { volumeStatuses, type JobRow } from '../../domain/pools/states.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import {
+  poolAllocatedMB,
+  driveMB,
+  footprintMB,
+  LAYOUTS,
+  poolMB,
+} from '../../simulation/domain/pools/layouts.ts';
+import type { DriveOut, Pool, PoolServer, PoolVolume } from '../../simulation/domain/pools/pool.ts';
+import { volumeStatuses, type JobRow } from '../../simulation/domain/pools/states.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { TimeSpan, type Value } from '../language/values.ts';

@@ -1,13 +1,13 @@
 /** A session over the real API and engine. Simulated time passes only while a command waits. */
 import { readFileSync } from 'node:fs';
 import { openLab } from '../../../mocks/testing/api-lab.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { newDrillSession } from '../../domain/learn/drill-session.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { DAY } from '../../domain/units.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { newDrillSession } from '../../learn/model/drill-session.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { DAY } from '../../simulation/domain/units.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
 import { engineLine } from '../../cli/engine-line.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { Connection, type DatacenterLink } from '../connection/connection.ts';
 import type { InterpreterResult } from '../language/interpreter.ts';
 import { Session, type StartComputer } from '../session.ts';

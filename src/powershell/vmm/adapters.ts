@@ -1,5 +1,5 @@
 /** The network adapters and the DVD drive of a virtual machine. */
-import type { AdapterSettings } from '../../domain/machines/vm-devices.ts';
+import type { AdapterSettings } from '../../simulation/domain/machines/vm-devices.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

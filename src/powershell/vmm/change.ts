@@ -1,12 +1,12 @@
 /** Starts the actions of cmdlets, honoring -WhatIf, and waits for their jobs. */
-import { jobLabel, type JobKind } from '../../domain/actions/job-labels.ts';
-import type { JobId } from '../../domain/ids.ts';
+import { jobLabel, type JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
 import type { ActionFields } from '../connection/connection.ts';
 import { ShellError } from '../language/errors.ts';
 import type { Value } from '../language/values.ts';
 import type { CmdletCall } from './define.ts';
 import { taskOf } from './objects/job.ts';
-import type { ActionName } from '../../domain/actions.ts';
+import type { ActionName } from '../../simulation/domain/actions.ts';
 
 /** `target` names the affected object for -WhatIf and -Confirm. `job` is the job kind, if it differs from the action. */
 export type CmdletAction<N extends JobKind = JobKind> = {

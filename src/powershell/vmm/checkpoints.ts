@@ -1,5 +1,5 @@
 /** The checkpoints of virtual machines. */
-import type { VmReading } from '../../domain/terms/console-status.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
 import type { Connection } from '../connection/connection.ts';
 import { dotNetDateText } from '../language/values/time-text.ts';
 import { runVmmActions, cmdletAction, type CmdletAction } from './change.ts';

@@ -1,5 +1,10 @@
 /** Helpers that the VMM cmdlets share: the aliases from later VMM versions, and common parameters. */
-import { GOAL_VALUES, labCmdlet, laterCmdlet, WITH_LAB_NAME } from '../../domain/terms/vmm-names.ts';
+import {
+  GOAL_VALUES,
+  labCmdlet,
+  laterCmdlet,
+  WITH_LAB_NAME,
+} from '../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { cmdlet, objectType } from '../connection/definitions.ts';
 import type { CommandInvocation, Cmdlet, CmdletDefinition, Parameters } from '../language/cmdlet.ts';

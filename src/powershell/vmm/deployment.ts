@@ -1,9 +1,9 @@
 /** Creates virtual machines on hosts. */
-import type { Destination } from '../../domain/actions/provisioning.ts';
-import { APPS, GUESTS, type AppKey, type GuestKey } from '../../domain/machines/guests.ts';
-import type { LibraryKind } from '../../domain/records/library.ts';
-import { LIBRARY_KINDS } from '../../domain/machines/library.ts';
-import { VOLUME_KINDS } from '../../domain/storage/volume-limits.ts';
+import type { Destination } from '../../simulation/domain/actions/provisioning.ts';
+import { APPS, GUESTS, type AppKey, type GuestKey } from '../../simulation/domain/machines/guests.ts';
+import type { LibraryKind } from '../../simulation/domain/records/library.ts';
+import { LIBRARY_KINDS } from '../../simulation/domain/machines/library.ts';
+import { VOLUME_KINDS } from '../../simulation/domain/storage/volume-limits.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Arguments } from '../language/cmdlet.ts';
 import { toText } from '../language/convert.ts';

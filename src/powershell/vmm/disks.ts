@@ -1,7 +1,7 @@
 /** The disks of virtual machines, and the disks and volumes of hosts. */
-import { diskSlotOf } from '../../domain/machines/disk-slots.ts';
-import type { OwnDiskType } from '../../domain/machines/virtual-disks.ts';
-import { folderOfVolume } from '../../domain/storage/volume-paths.ts';
+import { diskSlotOf } from '../../simulation/domain/machines/disk-slots.ts';
+import type { OwnDiskType } from '../../simulation/domain/machines/virtual-disks.ts';
+import { folderOfVolume } from '../../simulation/domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { RecordRef } from '../connection/records.ts';

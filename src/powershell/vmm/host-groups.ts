@@ -1,7 +1,7 @@
 /** Host groups, and clusters as VMM sees them. */
-import { ROOT_GROUP } from '../../domain/hosts/host-groups.ts';
-import type { HostGroupId } from '../../domain/ids.ts';
-import { PRO_LEVELS } from '../../domain/terms/vmm-names.ts';
+import { ROOT_GROUP } from '../../simulation/domain/hosts/host-groups.ts';
+import type { HostGroupId } from '../../simulation/domain/ids.ts';
+import { PRO_LEVELS } from '../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import type { Value } from '../language/values.ts';

@@ -1,7 +1,7 @@
 /** The cmdlets of VMM for hosts, placement, jobs, PRO and VMware, through the real API. */
 import { describe, expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { inject, kill } from '../../engine/testing/run.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { inject, kill } from '../../simulation/engine/testing/run.ts';
 import { smallLab } from './testing/small-lab.ts';
 
 describe('hosts', () => {

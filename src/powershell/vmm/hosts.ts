@@ -1,7 +1,7 @@
 /** The cmdlets that find, add, change and remove hosts. */
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import { FABRIC_KEYS } from '../../domain/storage/fabric-names.ts';
-import { guidOf } from '../../domain/text/guid.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import { FABRIC_KEYS } from '../../simulation/domain/storage/fabric-names.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';

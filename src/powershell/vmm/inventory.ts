@@ -2,10 +2,10 @@
  * Finds the objects that VMM and Hyper-V cmdlets name. An object in the shell holds only a reference, and its
  * properties are read on demand, because the real objects of both modules stay up to date with their servers.
  */
-import { hostOs, type ClusterOs } from '../../domain/versions/cluster-os.ts';
-import type { HostReading, VmReading } from '../../domain/terms/console-status.ts';
-import { ROOT_GROUP, hostGroupPath } from '../../domain/hosts/host-groups.ts';
-import type { HostGroupId, HostId, VmId } from '../../domain/ids.ts';
+import { hostOs, type ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import type { HostReading, VmReading } from '../../simulation/domain/terms/console-status.ts';
+import { ROOT_GROUP, hostGroupPath } from '../../simulation/domain/hosts/host-groups.ts';
+import type { HostGroupId, HostId, VmId } from '../../simulation/domain/ids.ts';
 import { nameAtPrompt } from '../cluster/names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { gone, notForOtherCopy } from '../connection/errors.ts';

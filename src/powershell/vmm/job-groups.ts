@@ -1,6 +1,6 @@
 /** Job groups: device changes that wait for the cmdlet that creates or changes their virtual machine, and share its job. */
-import type { CreateVm } from '../../domain/machines/deployment.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { CreateVm } from '../../simulation/domain/machines/deployment.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import { NotSimulated } from '../language/errors.ts';
 import type { SettingsEdit } from './settings.ts';

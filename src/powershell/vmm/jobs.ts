@@ -1,9 +1,9 @@
 /** The cmdlets that list, cancel and restart jobs. */
 import { actionOfJob } from '../../api/client/job-action.ts';
-import type { ScriptAction } from '../../api/client/view-script.tsx';
-import { hasJob, jobLabel } from '../../domain/actions/job-labels.ts';
-import { guidOf } from '../../domain/text/guid.ts';
-import { HOUR } from '../../domain/units.ts';
+import type { ScriptAction } from '../../console/api-hooks/view-script.tsx';
+import { hasJob, jobLabel } from '../../simulation/domain/actions/job-labels.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import { HOUR } from '../../simulation/domain/units.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { ShellError } from '../language/errors.ts';
 import { runVmmActions, jobObject, cmdletAction } from './change.ts';

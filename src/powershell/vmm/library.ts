@@ -1,7 +1,7 @@
 /** The library: templates, profiles, disks, ISO images and stored virtual machines. */
-import { GUESTS, type GuestKey } from '../../domain/machines/guests.ts';
-import type { LibraryKind } from '../../domain/records/library.ts';
-import { LATER_PARAMETERS, LIBRARY, LIBRARY_NOUNS } from '../../domain/terms/vmm-names.ts';
+import { GUESTS, type GuestKey } from '../../simulation/domain/machines/guests.ts';
+import type { LibraryKind } from '../../simulation/domain/records/library.ts';
+import { LATER_PARAMETERS, LIBRARY, LIBRARY_NOUNS } from '../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { Value } from '../language/values.ts';
 import { runVmmActions, cmdletAction, type ChangeOutcome } from './change.ts';

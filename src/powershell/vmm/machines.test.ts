@@ -1,7 +1,7 @@
 /** The cmdlets of VMM for virtual machines, through the real API. */
 import { describe, expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { kill } from '../../engine/testing/run.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { kill } from '../../simulation/engine/testing/run.ts';
 import { smallLab } from './testing/small-lab.ts';
 
 describe('Get-VM', () => {

@@ -1,9 +1,9 @@
 /** The cmdlets that find, start, stop and remove virtual machines. */
-import type { PlainAction } from '../../domain/actions.ts';
-import type { JobKind } from '../../domain/actions/job-labels.ts';
-import type { VmReading } from '../../domain/terms/console-status.ts';
-import { guidOf } from '../../domain/text/guid.ts';
-import type { VmId } from '../../domain/ids.ts';
+import type { PlainAction } from '../../simulation/domain/actions.ts';
+import type { JobKind } from '../../simulation/domain/actions/job-labels.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';

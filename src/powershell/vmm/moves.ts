@@ -1,6 +1,6 @@
 /** Move-VM of VMM, which covers every kind of migration and the deployment of a stored virtual machine. */
-import type { VmReading } from '../../domain/terms/console-status.ts';
-import { can } from '../../domain/versions/versions.ts';
+import type { VmReading } from '../../simulation/domain/terms/console-status.ts';
+import { can } from '../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import type { Arguments } from '../language/cmdlet.ts';

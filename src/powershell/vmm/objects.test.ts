@@ -1,7 +1,7 @@
 /** Every property of every object can be read in any state of a datacenter, and during a drill. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { randomHistory } from '../../engine/testing/random-history.ts';
+import { randomHistory } from '../../simulation/engine/testing/random-history.ts';
 import { readDrill } from '../../learn/drill/read.ts';
 import { sampleSize } from '../../testing/sample-size.ts';
 import { openDrillShell, openShell } from '../testing/shell-lab.ts';

@@ -1,6 +1,6 @@
 /** The VMM server, its placement settings, and the ratings of hosts. */
-import type { PlacementGoal, HostRating, Ratings } from '../../domain/load/placement.ts';
-import { GOAL_VALUES } from '../../domain/terms/vmm-names.ts';
+import type { PlacementGoal, HostRating, Ratings } from '../../simulation/domain/load/placement.ts';
+import { GOAL_VALUES } from '../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import type { ApiRecord } from '../connection/records.ts';

@@ -1,6 +1,6 @@
 /** PRO tips. */
-import { guidOf } from '../../domain/text/guid.ts';
-import { TIP_NAMES, type ProTip } from '../../domain/load/pro.ts';
+import { guidOf } from '../../simulation/domain/text/guid.ts';
+import { TIP_NAMES, type ProTip } from '../../simulation/domain/load/pro.ts';
 import type { Connection } from '../connection/connection.ts';
 import { objectType } from '../connection/definitions.ts';
 import { runVmmActions, cmdletAction } from './change.ts';

@@ -1,6 +1,6 @@
 /** Set-VM of VMM. */
-import type { IntegrationService } from '../../domain/machines/integration.ts';
-import { SERVICE_PARAMETERS, START_VALUES, STOP_VALUES } from '../../domain/terms/vmm-names.ts';
+import type { IntegrationService } from '../../simulation/domain/machines/integration.ts';
+import { SERVICE_PARAMETERS, START_VALUES, STOP_VALUES } from '../../simulation/domain/terms/vmm-names.ts';
 import type { Arguments } from '../language/cmdlet.ts';
 import { runVmmActions, cmdletAction } from './change.ts';
 import { JOB, JOB_GROUP, vmmCmdlet } from './define.ts';

@@ -1,13 +1,13 @@
 /** Collects changes to the settings of a virtual machine into one action, for the cmdlets of VMM and of Hyper-V. */
-import type { VmId } from '../../domain/ids.ts';
-import { adaptersOf } from '../../domain/machines/mac-addresses.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
+import { adaptersOf } from '../../simulation/domain/machines/mac-addresses.ts';
 import {
   memorySettingsOf,
   DEFAULT_MEMORY,
   type MemorySettings,
-} from '../../domain/machines/memory-settings.ts';
-import type { AdapterSettings } from '../../domain/machines/vm-devices.ts';
-import type { VmProperties } from '../../domain/machines/vm-settings.ts';
+} from '../../simulation/domain/machines/memory-settings.ts';
+import type { AdapterSettings } from '../../simulation/domain/machines/vm-devices.ts';
+import type { VmProperties } from '../../simulation/domain/machines/vm-settings.ts';
 import type { Connection } from '../connection/connection.ts';
 import type { ApiRecord } from '../connection/records.ts';
 import { cmdletAction, type CmdletAction } from './change.ts';

@@ -1,6 +1,6 @@
 /** Converts parameter values to those of the API. */
-import type { HostId, LunId } from '../../domain/ids.ts';
-import { volumeAt } from '../../domain/storage/volume-paths.ts';
+import type { HostId, LunId } from '../../simulation/domain/ids.ts';
+import { volumeAt } from '../../simulation/domain/storage/volume-paths.ts';
 import type { Connection } from '../connection/connection.ts';
 import { ShellError } from '../language/errors.ts';
 

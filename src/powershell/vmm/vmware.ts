@@ -1,5 +1,5 @@
 /** VirtualCenter servers, ESX hosts and the conversion of their virtual machines. */
-import { ESX_VERSIONS } from '../../domain/vmware/esx.ts';
+import { ESX_VERSIONS } from '../../simulation/domain/vmware/esx.ts';
 import { NotSimulated } from '../language/errors.ts';
 import { runVmmActions, cmdletAction } from './change.ts';
 import { A_HOST, A_VM, CREDENTIAL, JOB, NAME, SERVER, vmmCmdlet } from './define.ts';

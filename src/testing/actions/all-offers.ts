@@ -1,6 +1,6 @@
 /** The query of `GET /verdicts` that asks about every action that can be offered, for the first 20 objects of its kind. */
-import { actionOf, directActions } from '../../domain/actions.ts';
-import { FORM_ACTIONS } from '../../domain/forecasts/offers.ts';
+import { actionOf, directActions } from '../../simulation/domain/actions.ts';
+import { FORM_ACTIONS } from '../../simulation/domain/forecasts/offers.ts';
 
 const KINDS = ['vm', 'host', 'group', 'cluster', 'lun', 'array', 'site', 'job'] as const;
 

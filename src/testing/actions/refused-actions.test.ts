@@ -1,13 +1,13 @@
 /** Orders of a datacenter file that the datacenter says no to: with the field, the reason and the next step, and for nothing. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ACTION_NAMES } from '../../domain/actions.ts';
-import { REFUSALS } from '../../domain/refusals.ts';
-import type { Scenario, TimedAction } from '../../domain/scenario.ts';
-import { parseDuration } from '../../scenario/schema/duration.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { changed } from '../../scenario/testing/small-file.ts';
-import { runCase } from '../../replay/conditions/run-case.ts';
+import { ACTION_NAMES } from '../../simulation/domain/actions.ts';
+import { REFUSALS } from '../../simulation/domain/refusals.ts';
+import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
+import { parseDuration } from '../../simulation/scenario/schema/duration.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { changed } from '../../simulation/scenario/testing/small-file.ts';
+import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { REFUSED_OF_CLUSTERS } from './refused/clusters.ts';
 import { REFUSED_OF_DATA_PROTECTION } from './refused/data-protection.ts';
 import { REFUSED_FAULTS } from './refused/faults.ts';

@@ -1,6 +1,6 @@
 /** Undo on random histories of gestures. */
 import { expect, it } from 'vitest';
-import { diceOf } from '../../engine/testing/dice.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import { datacenterOf, DATACENTERS, MOVES, Play } from './gestures.ts';
 import { sampleSize } from '../sample-size.ts';
 

@@ -1,15 +1,15 @@
 /** With several problems at once, the band and *What to do* are about the one that people wait for. */
 import { describe, expect, it } from 'vitest';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { isListed } from '../../features/overview/problems.ts';
-import { withTolerance } from '../../view-models/headline/tolerated.ts';
-import { nameOfIn } from '../../store/name-of.ts';
-import { toDoOf } from '../../view-models/problems/to-do.ts';
-import { waysOutOf } from '../../view-models/problems/ways.ts';
-import { consoleOf, type Opened } from '../../view-models/testing/datacenter.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { isListed } from '../../console/features/overview/problems.ts';
+import { withTolerance } from '../../console/view-models/headline/tolerated.ts';
+import { nameOfIn } from '../../console/store/name-of.ts';
+import { toDoOf } from '../../console/view-models/problems/to-do.ts';
+import { waysOutOf } from '../../console/view-models/problems/ways.ts';
+import { consoleOf, type Opened } from '../../console/view-models/testing/datacenter.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 const open = (sample: string): Opened => consoleOf(createEngine(productDatacenter(sample)));

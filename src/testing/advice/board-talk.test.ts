@@ -1,16 +1,16 @@
 /** The talk for a board beside Plan: it proposes what Plan recommends, at the same price. */
 import { expect, it } from 'vitest';
-import { basisOf, FIGURE_NAMES, FIGURES } from '../../domain/money/figures.ts';
-import { rivalsIn } from '../../domain/money/plan-text.ts';
-import { averageAt, closingAt } from '../../domain/replay/insurance.ts';
-import { PRESETS } from '../../domain/cost/targets.ts';
-import { buildWorld } from '../../engine/build.ts';
-import { planIn } from '../../analysis/cost/averages/plan.ts';
-import { decide } from '../../analysis/cost/search.ts';
-import { DesignComparison } from '../../analysis/cost/table.ts';
-import { openStory } from '../../learn/story/open.ts';
-import { datacentersOf, fileOf, played } from '../../learn/story/testing/files.ts';
-import { savedAtStart } from '../../analysis/risks/job.ts';
+import { basisOf, FIGURE_NAMES, FIGURES } from '../../simulation/domain/money/figures.ts';
+import { rivalsIn } from '../../simulation/domain/money/plan-text.ts';
+import { averageAt, closingAt } from '../../simulation/domain/replay/insurance.ts';
+import { PRESETS } from '../../simulation/domain/targets/targets.ts';
+import { buildWorld } from '../../simulation/engine/build.ts';
+import { planIn } from '../../plan/cost/worker/averages/plan.ts';
+import { decide } from '../../plan/cost/worker/search.ts';
+import { DesignComparison } from '../../plan/cost/worker/table.ts';
+import { openStory } from '../../present/story/open.ts';
+import { datacentersOf, fileOf, played } from '../../present/story/testing/files.ts';
+import { savedAtStart } from '../../plan/risks/worker/job.ts';
 
 const ID = 'ten-minutes-for-a-board';
 const { beats } = played(ID);

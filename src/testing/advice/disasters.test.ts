@@ -1,23 +1,23 @@
 /** Disasters with a second site, met as the Overview advises. */
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import type { ArrayId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { allEvents } from '../../engine/kernel/history.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { accepted, eventsOf } from '../../engine/testing/run.ts';
-import { failoverArgs, replicaFailoverActions } from '../../domain/outages/failover-actions.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import type { ArrayId } from '../../simulation/domain/ids.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { allEvents } from '../../simulation/engine/kernel/history.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { accepted, eventsOf } from '../../simulation/engine/testing/run.ts';
+import { failoverArgs, replicaFailoverActions } from '../../simulation/domain/outages/failover-actions.ts';
 import {
   fileOf,
   openDatacenter,
   type DatacenterName,
   type Opened,
-} from '../../view-models/testing/datacenter.ts';
+} from '../../console/view-models/testing/datacenter.ts';
 import { sampleSize } from '../sample-size.ts';
-import { copyLossText } from '../../domain/replication/loss.ts';
+import { copyLossText } from '../../simulation/domain/replication/loss.ts';
 
 const CUT: Fault = { kind: 'siteLinkLoss', siteLink: 'siteLink:1' };
 const WITNESS_IN_A = { sites: [{ name: 'Site A', fileServers: ['FS1'] }, { name: 'Site B' }] };

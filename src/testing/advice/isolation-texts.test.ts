@@ -1,17 +1,17 @@
 /** What the console says of the wait for an isolated node or for storage: forecast, outage bar, and advice. */
 import { expect, it } from 'vitest';
-import { outageStepsOf } from '../../domain/outages/outage-steps.ts';
+import { outageStepsOf } from '../../simulation/domain/outages/outage-steps.ts';
 import { runToCompletion } from '../../lib/slices.ts';
-import { forecastAction } from '../../engine/answers/forecast/actions.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { allEvents } from '../../engine/kernel/history.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import { outages, why } from '../../engine/answers/outage-list.ts';
-import { adviceFor } from '../../view-models/advice/advice.ts';
-import { powerLossText } from '../../view-models/forecasts/forecast-text.ts';
-import { questionFile, QUESTIONS } from '../../features/questions/questions.ts';
-import { tablesOf } from '../../features/view-script/testing/tables-of.ts';
+import { forecastAction } from '../../simulation/engine/answers/forecast/actions.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { allEvents } from '../../simulation/engine/kernel/history.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { outages, why } from '../../simulation/engine/answers/outage-list.ts';
+import { adviceFor } from '../../console/view-models/advice/advice.ts';
+import { powerLossText } from '../../console/view-models/forecasts/forecast-text.ts';
+import { questionFile, QUESTIONS } from '../../learn/questions/questions.ts';
+import { tablesOf } from '../../powershell/view-script/testing/tables-of.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 const scenarioOf = (id: string) => scenarioIn(questionFile(QUESTIONS.find((one) => one.id === id)!));

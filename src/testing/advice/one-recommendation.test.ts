@@ -1,23 +1,23 @@
 /** Risks and the paper tell the recommendation of Cost, whatever the targets. */
 import { expect, it } from 'vitest';
-import { amountText } from '../../domain/money/amount-text.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { recommend } from '../../domain/cost/recommend.ts';
-import { acceptedRisks, alsoTestedLines, untargetedRisks } from '../../domain/cost/remaining.ts';
-import { paybackMonths, setbacksOf } from '../../domain/cost/replacing.ts';
-import { targetRowOf, staffTimeIn } from '../../domain/cost/table.ts';
-import { PRESET_NAMES, PRESETS, type Targets } from '../../domain/cost/targets.ts';
-import { decisionOf, easingText, costVerdictOf } from '../../domain/cost/text.ts';
-import { HOUR } from '../../domain/units.ts';
-import { targetPageOf } from '../../domain/risks/page/target-page.ts';
-import { designLayoutOf } from '../../features/report/decision/layout.ts';
-import { designTableIn } from '../../analysis/cost/table.ts';
-import { savedAtStart } from '../../analysis/risks/job.ts';
-import { pricesOf } from '../../analysis/cost/fix-prices/answer.ts';
-import { onVersion } from '../../scenario/move-to-version.ts';
+import { amountText } from '../../simulation/domain/money/amount-text.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { recommend } from '../../plan/cost/model/recommend.ts';
+import { acceptedRisks, alsoTestedLines, untargetedRisks } from '../../plan/cost/model/remaining.ts';
+import { paybackMonths, setbacksOf } from '../../plan/cost/model/replacing.ts';
+import { targetRowOf, staffTimeIn } from '../../plan/cost/model/table.ts';
+import { PRESET_NAMES, PRESETS, type Targets } from '../../simulation/domain/targets/targets.ts';
+import { decisionOf, easingText, costVerdictOf } from '../../plan/cost/model/text.ts';
+import { HOUR } from '../../simulation/domain/units.ts';
+import { targetPageOf } from '../../plan/risks/model/page/target-page.ts';
+import { designLayoutOf } from '../../plan/cost/views/paper/layout.ts';
+import { designTableIn } from '../../plan/cost/worker/table.ts';
+import { savedAtStart } from '../../plan/risks/worker/job.ts';
+import { pricesOf } from '../../plan/cost/worker/fix-prices/answer.ts';
+import { onVersion } from '../../simulation/scenario/move-to-version.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
-import { ourName } from '../../domain/cost/alternatives.ts';
-import { orderIn, proposalFor } from '../../analysis/cost/testing/exports.ts';
+import { ourName } from '../../plan/cost/model/alternatives.ts';
+import { orderIn, proposalFor } from '../../plan/cost/worker/testing/exports.ts';
 
 /** Two nodes in one site, with one array and one switch for each network. */
 const TWO = onVersion(productDatacenter('two-node'), '2025') as Scenario;

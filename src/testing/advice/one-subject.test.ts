@@ -1,20 +1,20 @@
 /** What *What to do* says will happen if nobody acts comes true, for every sample, fault and move, and pairs of them. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { isWaiting } from '../../domain/services/business-impact.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { named } from '../../engine/checks/names.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { isListed } from '../../features/overview/problems.ts';
-import { nameOfIn } from '../../store/name-of.ts';
-import { NO_ACTION, toDoOf } from '../../view-models/problems/to-do.ts';
-import { waysOutOf } from '../../view-models/problems/ways.ts';
-import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
-import { FAULT_KINDS, faultIn } from '../../view-models/testing/faults.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { isWaiting } from '../../simulation/domain/services/business-impact.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { isListed } from '../../console/features/overview/problems.ts';
+import { nameOfIn } from '../../console/store/name-of.ts';
+import { NO_ACTION, toDoOf } from '../../console/view-models/problems/to-do.ts';
+import { waysOutOf } from '../../console/view-models/problems/ways.ts';
+import { consoleOf, openDatacenter, type Opened } from '../../console/view-models/testing/datacenter.ts';
+import { FAULT_KINDS, faultIn } from '../../console/view-models/testing/faults.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 

@@ -1,10 +1,10 @@
 /** The headline, *What is wrong* and *What to do*, in histories in which they once missed the worst fact or a step. */
 import { expect, it } from 'vitest';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
-import { headlineOf } from '../../view-models/headline/headline.ts';
-import { openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { accepted, hostNamed, vmNamed } from '../../simulation/engine/testing/run.ts';
+import { headlineOf } from '../../console/view-models/headline/headline.ts';
+import { openDatacenter, type Opened } from '../../console/view-models/testing/datacenter.ts';
 
 const headline = (lab: Opened): string => {
   const { troubled } = answer(lab.engine, 'serviceTroubles', {});

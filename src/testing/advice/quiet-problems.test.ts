@@ -1,18 +1,18 @@
 /** Troubles in which nothing dies (F-70 to F-74), on random histories: plans end them, and slower is never quicker. */
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 import { runToCompletion } from '../../lib/slices.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { serviceProblems } from '../../engine/business/services/outages.ts';
-import type { Engine } from '../../engine/engine.ts';
-import { contentionIn } from '../../engine/load/contention.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { runRecoveryPlans } from '../../engine/testing/run-recovery-plans.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { openDatacenter } from '../../view-models/testing/datacenter.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { serviceProblems } from '../../simulation/engine/business/services/outages.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import { contentionIn } from '../../simulation/engine/load/contention.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { runRecoveryPlans } from '../../simulation/engine/testing/run-recovery-plans.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { openDatacenter } from '../../console/view-models/testing/datacenter.ts';
 import { writtenBy } from '../../powershell/programs/event-writers.ts';
 import { sampleSize } from '../sample-size.ts';
 

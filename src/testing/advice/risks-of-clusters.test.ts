@@ -1,14 +1,14 @@
 /** Risks with several clusters, of which one may be empty or down. The sample has five machines on CLUSTER-A. */
 import { expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { firstRow, riskPageOf, rowLabelOf } from '../../domain/risks/page/page.ts';
-import { riskRowsOf } from '../../domain/risks/page/rows.ts';
-import { createEngine } from '../../engine/engine.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import { membersOf } from '../../components/risk-tiles/members.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { savedOf } from '../../analysis/risks/job.ts';
-import { analyze } from '../../analysis/risks/testing/analyze.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { firstRow, riskPageOf, rowLabelOf } from '../../plan/risks/model/page/page.ts';
+import { riskRowsOf } from '../../plan/risks/model/page/rows.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import type { History } from '../../simulation/engine/testing/random-history.ts';
+import { membersOf } from '../../plan/components/risk-tiles/members.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
+import { savedOf } from '../../plan/risks/worker/job.ts';
+import { analyze } from '../../plan/risks/worker/testing/analyze.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 const SAMPLE = productDatacenter('replica');

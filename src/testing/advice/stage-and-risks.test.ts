@@ -1,15 +1,15 @@
 /** The stage breaks the part that the tile of Risks names. */
 import { expect, it } from 'vitest';
-import { riskSummariesOf } from '../../domain/risks/page/risk.ts';
-import { riskRowsOf } from '../../domain/risks/page/rows.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { faultsFor, audienceRequestsOf } from '../../features/present/requests.ts';
-import { savedAtStart } from '../../analysis/risks/job.ts';
-import { analyze } from '../../analysis/risks/testing/analyze.ts';
-import { worstPartsOf } from '../../analysis/risks/worst-parts.ts';
-import { nameOfIn } from '../../store/name-of.ts';
-import { membersOf } from '../../components/risk-tiles/members.ts';
+import { riskSummariesOf } from '../../plan/risks/model/page/risk.ts';
+import { riskRowsOf } from '../../plan/risks/model/page/rows.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
+import { faultsFor, audienceRequestsOf } from '../../present/views/requests.ts';
+import { savedAtStart } from '../../plan/risks/worker/job.ts';
+import { analyze } from '../../plan/risks/worker/testing/analyze.ts';
+import { worstPartsOf } from '../../plan/risks/worker/worst-parts.ts';
+import { nameOfIn } from '../../console/store/name-of.ts';
+import { membersOf } from '../../plan/components/risk-tiles/members.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 it.each(['reference', 'four-in-two-sites'] as const)(

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { DEFAULT_UPDATE } from '../../domain/hosts/updates.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { accepted, eventsOf, hostNamed, kill } from '../../engine/testing/run.ts';
+import { DEFAULT_UPDATE } from '../../simulation/domain/hosts/updates.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { accepted, eventsOf, hostNamed, kill } from '../../simulation/engine/testing/run.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 it('given the last node of a site, when an Updating Run drains it, then the Cluster Group leaves and the reason names the site', () => {

@@ -1,10 +1,10 @@
 /** A node that runs by force on the far side of a cut link, beside nodes that have quorum (F-40). */
 import { expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { memoryReserve } from '../../engine/checks/memory-reserve.ts';
-import { accepted, hostNamed, kill } from '../../engine/testing/run.ts';
-import { openDatacenter } from '../../view-models/testing/datacenter.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { memoryReserve } from '../../simulation/engine/checks/memory-reserve.ts';
+import { accepted, hostNamed, kill } from '../../simulation/engine/testing/run.ts';
+import { openDatacenter } from '../../console/view-models/testing/datacenter.ts';
 
 const cutOff = () => {
   const lab = openDatacenter('four-in-two-sites');

@@ -1,13 +1,13 @@
 /** Losing less must not do more harm (R-1330). */
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { HOUR, SECOND } from '../../domain/units.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { HOUR, SECOND } from '../../simulation/domain/units.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 import { checkPromises } from '../sweep/checks/promises.ts';

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
-import { FIRST_VALUES } from '../../domain/new-datacenter/values.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { moverOf, groupMovesOf } from '../../view-models/picture/moves.ts';
-import { createSeekableRun } from '../../learn/story/seekable-run.ts';
-import { withStore } from '../../store/compare/seekable-run-store.ts';
+import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file.ts';
+import { FIRST_VALUES } from '../../simulation/domain/new-datacenter/values.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { moverOf, groupMovesOf } from '../../console/view-models/picture/moves.ts';
+import { createSeekableRun } from '../../present/story/seekable-run.ts';
+import { withStore } from '../../console/store/compare/seekable-run-store.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 it('given a site that was failed over, then the picture knows the one move of each machine', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { accepted, hostNamed, vmNamed } from '../../simulation/engine/testing/run.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 const opened = (): Engine => {

@@ -1,15 +1,15 @@
 /** The sample with two sites: votes, work lost, the time until users work again, and what the console says of them. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import type { SiteId } from '../../domain/ids.ts';
-import { failoverRecoveryMs } from '../../domain/sites/outcome-text.ts';
-import { DAY, HOUR, MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
-import { buildReport } from '../../analysis/what-if/report/report.ts';
-import { finished, historyOf } from '../../analysis/what-if/testing/histories.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import type { SiteId } from '../../simulation/domain/ids.ts';
+import { failoverRecoveryMs } from '../../simulation/domain/sites/outcome-text.ts';
+import { DAY, HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { openDatacenter, type Opened } from '../../console/view-models/testing/datacenter.ts';
+import { buildReport } from '../../simulation/what-if/report/report.ts';
+import { finished, historyOf } from '../../simulation/what-if/testing/histories.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 const SAMPLE = JSON.parse(

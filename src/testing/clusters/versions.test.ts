@@ -1,19 +1,24 @@
 /** Heartbeats, the directory and the limits of later versions. */
 import { describe, expect, it } from 'vitest';
-import { OS_KEYS, type ClusterOs } from '../../domain/versions/cluster-os.ts';
-import type { NodeId } from '../../domain/ids.ts';
-import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
-import { withChange, FIRST_VALUES, ROLE_KEYS, machineRoleIn } from '../../domain/new-datacenter/values.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { fullyConnected } from '../../engine/cluster/membership/routes.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { accepted, eventsOf, firstAt, inject, kill } from '../../engine/testing/run.ts';
-import { validate } from '../../engine/manage/validation/report.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { toFile } from '../../scenario/to-file.ts';
-import { laterLibrary } from '../../domain/machines/library.ts';
-import { isSupported } from '../../domain/machines/supported-guests.ts';
+import { OS_KEYS, type ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import type { NodeId } from '../../simulation/domain/ids.ts';
+import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file.ts';
+import {
+  withChange,
+  FIRST_VALUES,
+  ROLE_KEYS,
+  machineRoleIn,
+} from '../../simulation/domain/new-datacenter/values.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { fullyConnected } from '../../simulation/engine/cluster/membership/routes.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { accepted, eventsOf, firstAt, inject, kill } from '../../simulation/engine/testing/run.ts';
+import { validate } from '../../simulation/engine/manage/validation/report.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { toFile } from '../../simulation/scenario/to-file.ts';
+import { laterLibrary } from '../../simulation/domain/machines/library.ts';
+import { isSupported } from '../../simulation/domain/machines/supported-guests.ts';
 import { reportOf, testIn } from '../datacenters/validated.ts';
 
 type Shape = {

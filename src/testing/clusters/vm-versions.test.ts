@@ -1,20 +1,20 @@
 /** Configuration versions (R-1600, R-1601) through moves, copies, storage and the version in the top bar. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
-import type { Scenario, ScenarioVm } from '../../domain/scenario.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { configurationOf } from '../../engine/checks/vm-version.ts';
-import { createEngine, reopenEngine, type Engine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { WORLD_VERSION } from '../../engine/kernel/world.ts';
-import { storedForm } from '../../engine/stored/form.ts';
-import { readWorld } from '../../engine/stored/read.ts';
-import { accepted, eventsOf, vmNamed } from '../../engine/testing/run.ts';
-import { onVersion } from '../../scenario/move-to-version.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import type { Ratings } from '../../domain/load/placement.ts';
+import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
+import type { Scenario, ScenarioVm } from '../../simulation/domain/scenario.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { configurationOf } from '../../simulation/engine/checks/vm-version.ts';
+import { createEngine, reopenEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';
+import { storedForm } from '../../simulation/engine/stored/form.ts';
+import { readWorld } from '../../simulation/engine/stored/read.ts';
+import { accepted, eventsOf, vmNamed } from '../../simulation/engine/testing/run.ts';
+import { onVersion } from '../../simulation/scenario/move-to-version.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import type { Ratings } from '../../simulation/domain/load/placement.ts';
 
 const file = JSON.parse(
   readFileSync(

@@ -1,9 +1,9 @@
 /** The owner of a witness looks at it every five seconds, so a fault at such an instant loses it at once. */
 import { expect, it } from 'vitest';
-import { SECOND } from '../../domain/units.ts';
-import { copy } from '../../engine/kernel/copy.ts';
-import { wrongVotes } from '../../engine/testing/watch-votes.ts';
-import { watched } from '../../engine/testing/watched.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
+import { copy } from '../../simulation/engine/kernel/copy.ts';
+import { wrongVotes } from '../../simulation/engine/testing/watch-votes.ts';
+import { watched } from '../../simulation/engine/testing/watched.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 const AT = 4_990 * SECOND;

@@ -5,35 +5,35 @@ import {
   workLossOf,
   noteLoss,
   type RecordedLoss,
-} from '../../analysis/what-if/report/losses.ts';
-import { backupsOf } from '../../domain/backup/backup.ts';
-import type { VmId } from '../../domain/ids.ts';
-import { isEncrypted } from '../../domain/machines/encryption.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { refusalText } from '../../domain/refusals.ts';
-import { recoveryPointTimesOf } from '../../domain/replica/log.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { eventsSince } from '../../engine/kernel/history.ts';
-import { clockIn, logNow } from '../../engine/manage/replica/record.ts';
-import { copyStateOf } from '../../engine/manage/replication/copy.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { vmNamed } from '../../engine/testing/run.ts';
-import type { Args, CommandName } from '../../protocol/commands.ts';
+} from '../../simulation/what-if/report/losses.ts';
+import { backupsOf } from '../../simulation/domain/backup/backup.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
+import { isEncrypted } from '../../simulation/domain/machines/encryption.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { refusalText } from '../../simulation/domain/refusals.ts';
+import { recoveryPointTimesOf } from '../../simulation/domain/replica/log.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { eventsSince } from '../../simulation/engine/kernel/history.ts';
+import { clockIn, logNow } from '../../simulation/engine/manage/replica/record.ts';
+import { copyStateOf } from '../../simulation/engine/manage/replication/copy.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { vmNamed } from '../../simulation/engine/testing/run.ts';
+import type { Args, CommandName } from '../../simulation/protocol/commands.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { checkedCounter } from '../checked-cases.ts';
 import { sampleSize } from '../sample-size.ts';
 import { untrueCopies } from '../sweep/checks/copies.ts';
-import { redactCopies } from '../../worker/redaction/replication.ts';
-import type { CopyList } from '../../domain/backup/copies.ts';
-import { runRecoveryPlans } from '../../engine/testing/run-recovery-plans.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { eventText } from '../../domain/outages/event-text.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { eventsOf } from '../../engine/testing/run.ts';
-import { redactEvents } from '../../worker/redaction/events.ts';
-import { redactWarnings } from '../../worker/redaction/warnings.ts';
+import { redactCopies } from '../../learn/worker/redaction/replication.ts';
+import type { CopyList } from '../../simulation/domain/backup/copies.ts';
+import { runRecoveryPlans } from '../../simulation/engine/testing/run-recovery-plans.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { eventText } from '../../simulation/domain/outages/event-text.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { eventsOf } from '../../simulation/engine/testing/run.ts';
+import { redactEvents } from '../../learn/worker/redaction/events.ts';
+import { redactWarnings } from '../../learn/worker/redaction/warnings.ts';
 
 const SEEDS = Array.from({ length: sampleSize(6, 300) }, (_, n) => `${process.env.SEED ?? 'copies'} ${n}`);
 

@@ -1,19 +1,19 @@
 /** In every sample, the loss that the list shows for a copy equals that of going back to it, and that in the log, also after other recoveries. */
 import { expect, it } from 'vitest';
-import type { CopyList, ListedCopy } from '../../domain/backup/copies.ts';
-import type { SimEvent } from '../../domain/events.ts';
-import type { VmId } from '../../domain/ids.ts';
-import { keepsDataElsewhere } from '../../domain/machines/encryption.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { eventsSince } from '../../engine/kernel/history.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
+import type { CopyList, ListedCopy } from '../../simulation/domain/backup/copies.ts';
+import type { SimEvent } from '../../simulation/domain/events.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
+import { keepsDataElsewhere } from '../../simulation/domain/machines/encryption.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { eventsSince } from '../../simulation/engine/kernel/history.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { productDatacenter, smallSamples } from '../datacenters/product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
-import { accepts } from '../../engine/answers/offers/refusal.ts';
+import { accepts } from '../../simulation/engine/answers/offers/refusal.ts';
 
 type Work = { from: SimMs; to: SimMs };
 

@@ -1,14 +1,14 @@
 /** What a failover left behind either returns, or is named before it is overwritten. */
 import { expect, it } from 'vitest';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { allEvents } from '../../engine/kernel/history.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { noteLoss, type RecordedLoss } from '../../analysis/what-if/report/losses.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { allEvents } from '../../simulation/engine/kernel/history.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { noteLoss, type RecordedLoss } from '../../simulation/what-if/report/losses.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
-import { WITH_DATA_DISK } from '../scripts/cases.ts';
+import { WITH_DATA_DISK } from '../../powershell/testing/view-script/cases.ts';
 
 it('given a disk that a failover left behind, when the machine fails back, then the report no longer counts it as lost', () => {
   const engine = createEngine(scenarioIn({ ...WITH_DATA_DISK, orders: [] }));

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { fileWith } from '../../scenario/testing/small-file.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { fileWith } from '../../simulation/scenario/testing/small-file.ts';
 import { checkWarnings } from '../sweep/checks/warnings.ts';
 
 it('given a file with a replica on a witness disk, then it opens with a warning, until the replication is removed', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { buildReport } from '../../analysis/what-if/report/report.ts';
-import { finished, historyOf } from '../../analysis/what-if/testing/histories.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { buildReport } from '../../simulation/what-if/report/report.ts';
+import { finished, historyOf } from '../../simulation/what-if/testing/histories.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 import SAMPLE from '../../../public/datacenters/replica.json' with { type: 'json' };
 

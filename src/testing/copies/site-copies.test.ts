@@ -1,11 +1,11 @@
 /** The lines of Sites, against what happens when that site is lost, and fails over by itself or is failed over at once. */
 import { expect, it } from 'vitest';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { CopyDirection } from '../../domain/sites/copy-lines.ts';
-import { DAY, HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import type { Engine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import type { CopyDirection } from '../../simulation/domain/sites/copy-lines.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import { openSample } from '../picture/film-cases.ts';
 import { sampleSize } from '../sample-size.ts';
 import { withoutChance } from '../sweep/checks/forecasts.ts';

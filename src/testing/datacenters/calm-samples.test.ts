@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { DAY } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
+import { DAY } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
 import { productDatacenter } from './product-datacenters.ts';
 
 const SAMPLES = readdirSync('public/datacenters').map((file) => file.replace('.json', ''));

@@ -1,23 +1,23 @@
 /** A virtual machine that an action created, in the past, in a saved datacenter and in Compare. */
 import { describe, expect, it } from 'vitest';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { statusOfVm } from '../../domain/machines/vm-status.ts';
-import { createEngine, reopenEngine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { stateHash } from '../../engine/kernel/hash.ts';
-import { named } from '../../engine/checks/names.ts';
-import { storedForm } from '../../engine/stored/form.ts';
-import shape from '../../engine/stored/shape.json' with { type: 'json' };
-import { datacenter } from '../../engine/testing/datacenters.ts';
-import type { Saved } from '../../protocol/saved.ts';
-import { createShapeCheck } from '../../replay/timeline/shape-check.ts';
-import { openSaved } from '../../replay/timeline/open-saved.ts';
-import { replaying } from '../../replay/timeline/replay.ts';
-import { mismatchIn, save } from '../../replay/timeline/saved.ts';
-import type { StoredEntry } from '../../replay/timeline/timeline.ts';
-import { compareRuns, type ComparedRuns } from '../../analysis/what-if/compare.ts';
-import { finished, historyOf } from '../../analysis/what-if/testing/histories.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { statusOfVm } from '../../simulation/domain/machines/vm-status.ts';
+import { createEngine, reopenEngine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { stateHash } from '../../simulation/engine/kernel/hash.ts';
+import { named } from '../../simulation/engine/checks/names.ts';
+import { storedForm } from '../../simulation/engine/stored/form.ts';
+import shape from '../../simulation/engine/stored/shape.json' with { type: 'json' };
+import { datacenter } from '../../simulation/engine/testing/datacenters.ts';
+import type { Saved } from '../../simulation/protocol/saved.ts';
+import { createShapeCheck } from '../../simulation/replay/timeline/shape-check.ts';
+import { openSaved } from '../../simulation/replay/timeline/open-saved.ts';
+import { replaying } from '../../simulation/replay/timeline/replay.ts';
+import { mismatchIn, save } from '../../simulation/replay/timeline/saved.ts';
+import type { StoredEntry } from '../../simulation/replay/timeline/timeline.ts';
+import { compareRuns, type ComparedRuns } from '../../simulation/what-if/compare.ts';
+import { finished, historyOf } from '../../simulation/what-if/testing/histories.ts';
 
 const ORDERS: TimedAction[] = [
   { at: MINUTE, do: 'createVm', name: 'NEW', source: 'Windows Server 2008', host: 'NODE1', start: true },

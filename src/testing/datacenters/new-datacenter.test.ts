@@ -1,31 +1,31 @@
 /** The four choices of New datacenter: each opens, and its forecast is what the Overview then shows. */
 import { expect, it } from 'vitest';
-import { frameOfDraft, forecastOfDraft } from '../../analysis/what-if/draft.ts';
-import { approximateTimeText } from '../../domain/diagnosis/wording.ts';
+import { frameOfDraft, forecastOfDraft } from '../../simulation/what-if/draft.ts';
+import { approximateTimeText } from '../../simulation/domain/diagnosis/wording.ts';
 import {
   newDesignOf,
   NEW_DESIGNS,
   toDesign,
   toSize,
   whyNotDesign,
-} from '../../domain/new-datacenter/designs.ts';
-import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
-import { MAX_IN_MIX, typicalMix } from '../../domain/new-datacenter/mix.ts';
-import { INITIAL_ANSWERS, withAnswer } from '../../domain/new-datacenter/sizing.ts';
-import { FIRST_VALUES, withChange, type FormValues } from '../../domain/new-datacenter/values.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { kill } from '../../engine/testing/run.ts';
-import { firstHostToFail } from '../../features/overview/overview-band.tsx';
-import { readFormText } from '../../scenario/forms/form-file.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { applySideFrame } from '../../store/compare/comparison-player.ts';
-import { createDatacenterStore } from '../../store/datacenter-store.ts';
-import { forecastText } from '../../view-models/forecasts/datacenter-forecast-text.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
+} from '../../simulation/domain/new-datacenter/designs.ts';
+import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file.ts';
+import { MAX_IN_MIX, typicalMix } from '../../simulation/domain/new-datacenter/mix.ts';
+import { INITIAL_ANSWERS, withAnswer } from '../../simulation/domain/new-datacenter/sizing.ts';
+import { FIRST_VALUES, withChange, type FormValues } from '../../simulation/domain/new-datacenter/values.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { kill } from '../../simulation/engine/testing/run.ts';
+import { firstHostToFail } from '../../console/features/overview/overview-band.tsx';
+import { readFormText } from '../../simulation/scenario/forms/form-file.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { applySideFrame } from '../../console/store/compare/comparison-player.ts';
+import { createDatacenterStore } from '../../console/store/datacenter-store.ts';
+import { forecastText } from '../../console/view-models/forecasts/datacenter-forecast-text.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
 import { sampleSize } from '../sample-size.ts';
 
 const seeds = (count: number) => Array.from({ length: count }, (_, i) => `new-datacenter-${i}`);

@@ -1,21 +1,21 @@
 /** A new datacenter carries its own load: without a fault, nothing is slow, even in the busiest hour. */
 import { expect, it } from 'vitest';
-import { pricedIn } from '../../analysis/cost/testing/tables.ts';
-import { DEGRADED_ABOVE } from '../../domain/load/contention.ts';
-import { formWarningsOf } from '../../domain/new-datacenter/advice.ts';
-import { NEW_DESIGNS, toDesign, whyNotDesign } from '../../domain/new-datacenter/designs.ts';
-import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
-import { MAX_IN_MIX, typicalMix } from '../../domain/new-datacenter/mix.ts';
-import { hardwareOffersFor } from '../../domain/new-datacenter/offers.ts';
-import { POOL_OFFERS } from '../../domain/new-datacenter/pool.ts';
-import { INITIAL_ANSWERS, withAnswer } from '../../domain/new-datacenter/sizing.ts';
-import type { FormValues } from '../../domain/new-datacenter/values.ts';
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import { VERSIONS } from '../../domain/versions/versions.ts';
-import { buildWorld } from '../../engine/build.ts';
-import { contentionIn } from '../../engine/load/contention.ts';
-import { formValuesIn } from '../../scenario/forms/form-file.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { pricedIn } from '../../plan/cost/worker/testing/tables.ts';
+import { DEGRADED_ABOVE } from '../../simulation/domain/load/contention.ts';
+import { formWarningsOf } from '../../simulation/domain/new-datacenter/advice.ts';
+import { NEW_DESIGNS, toDesign, whyNotDesign } from '../../simulation/domain/new-datacenter/designs.ts';
+import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file.ts';
+import { MAX_IN_MIX, typicalMix } from '../../simulation/domain/new-datacenter/mix.ts';
+import { hardwareOffersFor } from '../../simulation/domain/new-datacenter/offers.ts';
+import { POOL_OFFERS } from '../../simulation/domain/new-datacenter/pool.ts';
+import { INITIAL_ANSWERS, withAnswer } from '../../simulation/domain/new-datacenter/sizing.ts';
+import type { FormValues } from '../../simulation/domain/new-datacenter/values.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import { VERSIONS } from '../../simulation/domain/versions/versions.ts';
+import { buildWorld } from '../../simulation/engine/build.ts';
+import { contentionIn } from '../../simulation/engine/load/contention.ts';
+import { formValuesIn } from '../../simulation/scenario/forms/form-file.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { eachNth } from '../sample-size.ts';
 
 const after = (...changes: Partial<FormValues>[]) => changes.reduce(withAnswer, INITIAL_ANSWERS).values;

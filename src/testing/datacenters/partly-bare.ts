@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Scenario } from '../../domain/scenario.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 /** The sample of bare hosts, with HVNODE01 set up because random actions need a virtual machine. */

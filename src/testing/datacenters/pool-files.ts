@@ -1,7 +1,7 @@
 /** Test datacenters with Storage Spaces Direct: Windows Server 2022, a cloud witness, flash drives and no jitter. */
-import type { Resiliency } from '../../domain/pools/pool.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import type { Resiliency } from '../../simulation/domain/pools/pool.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 
 export type PoolShape = {
   servers: number;

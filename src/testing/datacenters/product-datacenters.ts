@@ -1,8 +1,8 @@
 /** The small datacenters that come with the product, for random histories. */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Scenario } from '../../domain/scenario.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { usesReplica } from '../../domain/replica/replica.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { usesReplica } from '../../simulation/domain/replica/replica.ts';
 
 const FOLDER = new URL('../../../public/datacenters/', import.meta.url);
 

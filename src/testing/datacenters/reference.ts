@@ -1,7 +1,7 @@
 /** The reference datacenter at a chosen time, for tests of load and placement. */
-import type { Scenario } from '../../domain/scenario.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { PRODUCT_DATACENTERS } from './product-datacenters.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
 
 export const TUESDAY = '2008-11-04T10:30:00';
 

@@ -1,13 +1,13 @@
 /** The replica sites that New datacenter offers. */
 import { expect, it } from 'vitest';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
-import { withChange, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { formValuesIn } from '../../scenario/forms/form-file.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { DESIGNS } from '../../engine/testing/random-replicas.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { newDatacenterFileOf } from '../../simulation/domain/new-datacenter/file.ts';
+import { withChange, FIRST_VALUES, type FormValues } from '../../simulation/domain/new-datacenter/values.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { formValuesIn } from '../../simulation/scenario/forms/form-file.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { DESIGNS } from '../../simulation/engine/testing/random-replicas.ts';
 
 it.each(
   DESIGNS.flatMap((design) =>

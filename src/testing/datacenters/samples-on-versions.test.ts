@@ -1,13 +1,13 @@
 /** Every sample on the oldest and the newest version: it runs there, or the reason names what that version lacks. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { OFFERED, versionAtStart } from '../../domain/versions/other-versions.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { allEvents } from '../../engine/kernel/history.ts';
-import { kill } from '../../engine/testing/run.ts';
-import { onVersion } from '../../scenario/move-to-version.ts';
+import { OFFERED, versionAtStart } from '../../simulation/domain/versions/other-versions.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { allEvents } from '../../simulation/engine/kernel/history.ts';
+import { kill } from '../../simulation/engine/testing/run.ts';
+import { onVersion } from '../../simulation/scenario/move-to-version.ts';
 import { scenarioIn, type CaseFile } from '../random-runs/case-file.ts';
 
 const FOLDER = 'public/datacenters';

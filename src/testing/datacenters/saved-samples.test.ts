@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { createEngine } from '../../engine/engine.ts';
-import { stateHash } from '../../engine/kernel/hash.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { toFile } from '../../scenario/to-file.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { stateHash } from '../../simulation/engine/kernel/hash.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { toFile } from '../../simulation/scenario/to-file.ts';
 import { productDatacenter } from './product-datacenters.ts';
 
 const SAMPLES = readdirSync(new URL('../../../public/datacenters', import.meta.url)).map((file) =>

@@ -1,10 +1,10 @@
 /** Opens the bundled datacenters, optionally changed, and reads their validation reports. */
 import { readFileSync } from 'node:fs';
-import type { Scenario } from '../../domain/scenario.ts';
-import type { ValidationReport, ValidationTestName } from '../../domain/validation.ts';
-import { parseScenarioText } from '../../scenario/parse.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { validate } from '../../engine/manage/validation/report.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { ValidationReport, ValidationTestName } from '../../simulation/domain/validation.ts';
+import { parseScenarioText } from '../../simulation/scenario/parse.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { validate } from '../../simulation/engine/manage/validation/report.ts';
 
 const FILES = {
   '2008': 'reference',

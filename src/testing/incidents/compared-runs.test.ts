@@ -1,12 +1,12 @@
 /** Wherever two runs are compared, the words do not depend on how long they were played, and agree with the console. */
 import { expect, it } from 'vitest';
-import type { Change } from '../../domain/replay/changes.ts';
-import { SIDES } from '../../domain/replay/comparison.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import { restoreEngine } from '../../engine/engine.ts';
-import { datacenter } from '../../engine/testing/datacenters.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
+import type { Change } from '../../simulation/domain/replay/changes.ts';
+import { SIDES } from '../../simulation/domain/replay/comparison.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import { restoreEngine } from '../../simulation/engine/engine.ts';
+import { datacenter } from '../../simulation/engine/testing/datacenters.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import {
   differenceOf,
   outcomeDowntime,
@@ -14,17 +14,17 @@ import {
   savingText,
   stillDownText,
   savingVerdictOf,
-} from '../../features/compare/result-text.ts';
-import { compareRuns, type ComparedRuns } from '../../analysis/what-if/compare.ts';
-import type { History } from '../../analysis/what-if/history.ts';
-import { proveChanges } from '../../analysis/what-if/prove.ts';
-import { buildReport } from '../../analysis/what-if/report/report.ts';
-import { headless } from '../../analysis/what-if/testing/headless.ts';
-import { finished, historyOf, randomHistory } from '../../analysis/what-if/testing/histories.ts';
-import { applySideFrame } from '../../store/compare/comparison-player.ts';
-import { createDatacenterStore } from '../../store/datacenter-store.ts';
-import { downtimeIn } from '../../view-models/outages/machine-outages.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
+} from '../../console/features/compare/result-text.ts';
+import { compareRuns, type ComparedRuns } from '../../simulation/what-if/compare.ts';
+import type { History } from '../../simulation/what-if/history.ts';
+import { proveChanges } from '../../simulation/what-if/prove.ts';
+import { buildReport } from '../../simulation/what-if/report/report.ts';
+import { headless } from '../../simulation/what-if/testing/headless.ts';
+import { finished, historyOf, randomHistory } from '../../simulation/what-if/testing/histories.ts';
+import { applySideFrame } from '../../console/store/compare/comparison-player.ts';
+import { createDatacenterStore } from '../../console/store/datacenter-store.ts';
+import { downtimeIn } from '../../console/view-models/outages/machine-outages.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
 import { sampleSize } from '../sample-size.ts';
 
 const KINDS = ['witness', 'noWitness', 'oneMoreNode', 'moreMemory'] as const;

@@ -2,10 +2,10 @@
  * Computes the cost of outages in the reference datacenter from its trace, in small time steps, independently of the
  * cost model.
  */
-import { CURVES, multiplierAt } from '../../domain/load/curves.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { DAY, HOUR, MINUTE } from '../../domain/units.ts';
-import { outagesInTrace } from '../../analysis/what-if/testing/trace-downtime.ts';
+import { CURVES, multiplierAt } from '../../simulation/domain/load/curves.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { DAY, HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { outagesInTrace } from '../../simulation/what-if/testing/trace-downtime.ts';
 
 const STEP_MS = 100;
 

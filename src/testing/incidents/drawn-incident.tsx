@@ -2,18 +2,18 @@
 import { QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, render, screen, waitFor } from '@testing-library/react';
 import type { ApiFetch } from '../../api/client/call.ts';
-import { ClientProvider, createQueryClient } from '../../api/client/client.tsx';
-import { useHeadlineAnswers } from '../../api/client/film.ts';
-import { useBusinessImpact } from '../../api/client/impact.ts';
-import { readPresentStatus } from '../../features/overview/present.ts';
-import { useReport, type ReportTools } from '../../features/report/incident/use-report.ts';
-import { HeadlineBand } from '../../components/headline-band.tsx';
-import { IncidentLine } from '../../features/outages/incident-line.tsx';
-import { Figures } from '../../features/overview/figures.tsx';
-import { useCaption } from '../../features/present/use-caption.ts';
-import { LIVE } from '../../protocol/frames.ts';
-import { startWhatIf } from '../../analysis/what-if/client.ts';
-import { DatacenterProvider } from '../../store/hooks.tsx';
+import { ClientProvider, createQueryClient } from '../../console/api-hooks/client.tsx';
+import { useHeadlineAnswers } from '../../console/api-hooks/film.ts';
+import { useBusinessImpact } from '../../console/api-hooks/impact.ts';
+import { readPresentStatus } from '../../console/features/overview/present.ts';
+import { useReport, type ReportTools } from '../../console/features/report/incident/use-report.ts';
+import { HeadlineBand } from '../../console/components/headline-band.tsx';
+import { IncidentLine } from '../../console/features/outages/incident-line.tsx';
+import { Figures } from '../../console/features/overview/figures.tsx';
+import { useCaption } from '../../present/views/use-caption.ts';
+import { LIVE } from '../../simulation/protocol/frames.ts';
+import { startWhatIf } from '../../simulation/what-if/client.ts';
+import { DatacenterProvider } from '../../console/store/hooks.tsx';
 import type { Play } from '../actions/gestures.ts';
 
 const REPORT_TOOLS: ReportTools = {

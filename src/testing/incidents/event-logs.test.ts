@@ -1,13 +1,13 @@
 /** Every Windows event that the console shows is in the log that Get-WinEvent reads on some computer. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { windowsEventsOf } from '../../domain/events.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { allEvents } from '../../engine/kernel/history.ts';
-import { randomHistory } from '../../engine/testing/random-history.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import { parseScenarioText } from '../../scenario/parse.ts';
+import { windowsEventsOf } from '../../simulation/domain/events.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { allEvents } from '../../simulation/engine/kernel/history.ts';
+import { randomHistory } from '../../simulation/engine/testing/random-history.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import { parseScenarioText } from '../../simulation/scenario/parse.ts';
 import { logEntriesOf } from '../../powershell/programs/event-log.ts';
 import { openShell } from '../../powershell/testing/shell-lab.ts';
 import { IS_THOROUGH, sampleSize } from '../sample-size.ts';

@@ -1,10 +1,10 @@
 /** A guest cluster does not notice that its application waits for a disk, but its users do. */
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { inject } from '../../engine/testing/run.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { inject } from '../../simulation/engine/testing/run.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 import { untrueIncident } from '../sweep/checks/incident.ts';
 

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { datacenter } from '../../engine/testing/datacenters.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { LIVE, type Frame } from '../../protocol/frames.ts';
-import { fullContent, replayedInfo } from '../../replay/play/frames.ts';
-import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
-import { allVmsIn, availableText } from '../../store/selectors/vms/vm-rows.ts';
-import { redactFrame } from '../../worker/redaction/frames.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { datacenter } from '../../simulation/engine/testing/datacenters.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { LIVE, type Frame } from '../../simulation/protocol/frames.ts';
+import { fullContent, replayedInfo } from '../../simulation/replay/play/frames.ts';
+import { applyFrame, createDatacenterStore } from '../../console/store/datacenter-store.ts';
+import { allVmsIn, availableText } from '../../console/store/selectors/vms/vm-rows.ts';
+import { redactFrame } from '../../learn/worker/redaction/frames.ts';
 
 const countAfter = (frame: Frame): string => {
   const store = createDatacenterStore();

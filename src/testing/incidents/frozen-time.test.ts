@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { isFreeze } from '../../domain/outages/freezes.ts';
-import { MAX_PAST_OUTAGES } from '../../domain/records/virtual-machines.ts';
-import { eventOf } from '../../engine/kernel/history.ts';
-import { shownChecksum } from '../../engine/kernel/shown-checksum.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { reopenEngine } from '../../engine/engine.ts';
-import { storedForm } from '../../engine/stored/form.ts';
-import { vmSpans } from '../../view-models/dashboard/strips.ts';
-import { downtimeIn } from '../../view-models/outages/machine-outages.ts';
-import { openDatacenter, type DatacenterName } from '../../view-models/testing/datacenter.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { isFreeze } from '../../simulation/domain/outages/freezes.ts';
+import { MAX_PAST_OUTAGES } from '../../simulation/domain/records/virtual-machines.ts';
+import { eventOf } from '../../simulation/engine/kernel/history.ts';
+import { shownChecksum } from '../../simulation/engine/kernel/shown-checksum.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { reopenEngine } from '../../simulation/engine/engine.ts';
+import { storedForm } from '../../simulation/engine/stored/form.ts';
+import { vmSpans } from '../../console/view-models/dashboard/strips.ts';
+import { downtimeIn } from '../../console/view-models/outages/machine-outages.ts';
+import { openDatacenter, type DatacenterName } from '../../console/view-models/testing/datacenter.ts';
 
 const FAULT_AT = MINUTE;
 

@@ -1,17 +1,17 @@
 /** Computes outages and the figures of a period from a history's events, independently of the engine's incidents. */
-import type { SimEvent } from '../../domain/events.ts';
-import type { VmId } from '../../domain/ids.ts';
-import { isFreeze, stopsAmong } from '../../domain/outages/freezes.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import type { SimSpan } from '../../domain/services/intervals.ts';
-import { HOUR } from '../../domain/units.ts';
-import { machineOutages } from '../../engine/business/money/losses.ts';
-import { createEngine } from '../../engine/engine.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import type { SimEvent } from '../../simulation/domain/events.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
+import { isFreeze, stopsAmong } from '../../simulation/domain/outages/freezes.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { SimSpan } from '../../simulation/domain/services/intervals.ts';
+import { HOUR } from '../../simulation/domain/units.ts';
+import { machineOutages } from '../../simulation/engine/business/money/losses.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import { formatDuration } from '../../lib/format/format.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import type { SavedAction } from '../../protocol/saved.ts';
-import { outagesInEvents } from '../../analysis/what-if/testing/trace-downtime.ts';
+import type { SavedAction } from '../../simulation/protocol/saved.ts';
+import { outagesInEvents } from '../../simulation/what-if/testing/trace-downtime.ts';
 
 /** One machine's downtime. */
 type Gap = { vm: VmId; from: number; to: number | null; planned: boolean };

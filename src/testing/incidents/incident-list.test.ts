@@ -1,17 +1,17 @@
 /** All views tell the same incident, and nothing changes one that has ended. */
 import { describe, expect, it } from 'vitest';
-import type { VmId } from '../../domain/ids.ts';
-import { incidentText } from '../../domain/outages/incident-text.ts';
-import { MINUTE, SECOND, DAY } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { NOTICED_MS } from '../../engine/business/services/slowness.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { RANDOM_ACTION_NAMES, ACTION_GENERATORS } from '../../engine/testing/random-actions.ts';
-import { randomScenario } from '../../engine/testing/random-scenario.ts';
-import { vmNamed } from '../../engine/testing/run.ts';
-import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
-import type { CommandName } from '../../protocol/commands.ts';
+import type { VmId } from '../../simulation/domain/ids.ts';
+import { incidentText } from '../../simulation/domain/outages/incident-text.ts';
+import { MINUTE, SECOND, DAY } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { NOTICED_MS } from '../../simulation/engine/business/services/slowness.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { RANDOM_ACTION_NAMES, ACTION_GENERATORS } from '../../simulation/engine/testing/random-actions.ts';
+import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
+import { vmNamed } from '../../simulation/engine/testing/run.ts';
+import { consoleOf, openDatacenter, type Opened } from '../../console/view-models/testing/datacenter.ts';
+import type { CommandName } from '../../simulation/protocol/commands.ts';
 import { PRODUCT_DATACENTERS, productDatacenter } from '../datacenters/product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 

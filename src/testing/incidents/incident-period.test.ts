@@ -1,17 +1,17 @@
 /** The business impact, the one period of an incident, and its ending: on random histories in every sample, and by hand. */
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { capitalized } from '../../domain/diagnosis/wording.ts';
-import { FAULT_CATALOGUE } from '../../domain/faults.ts';
-import { hasOwnCost } from '../../domain/services/counted-under.ts';
-import { DAY, HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { historyIn } from '../../engine/testing/random-history.ts';
-import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
+import { capitalized } from '../../simulation/domain/diagnosis/wording.ts';
+import { FAULT_CATALOGUE } from '../../simulation/domain/faults.ts';
+import { hasOwnCost } from '../../simulation/domain/services/counted-under.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { historyIn } from '../../simulation/engine/testing/random-history.ts';
+import { accepted, hostNamed, vmNamed } from '../../simulation/engine/testing/run.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
+import { consoleOf, openDatacenter, type Opened } from '../../console/view-models/testing/datacenter.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { IS_THOROUGH, sampleSize } from '../sample-size.ts';
 import { untrueIncident } from '../sweep/checks/incident.ts';

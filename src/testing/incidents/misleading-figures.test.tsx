@@ -1,14 +1,14 @@
 /** Figures and problems that would be true by their own definition, and still mislead. */
 import { cleanup, screen } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { servicesIn } from '../../engine/business/services/defined.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { openConsole } from '../../features/faults/testing/console.tsx';
-import { CostValue } from '../../features/overview/cost-value.tsx';
-import { LastFailover } from '../../features/sites/last-failover.tsx';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { servicesIn } from '../../simulation/engine/business/services/defined.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
+import { openConsole } from '../../console/features/faults/testing/console.tsx';
+import { CostValue } from '../../console/features/overview/cost-value.tsx';
+import { LastFailover } from '../../console/features/sites/last-failover.tsx';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 afterEach(cleanup);

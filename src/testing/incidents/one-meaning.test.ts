@@ -1,20 +1,20 @@
 /** A wait, a downtime and a pause are the same figure wherever they are shown. */
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { replicaFailoverActions } from '../../domain/outages/failover-actions.ts';
-import { isFreeze } from '../../domain/outages/freezes.ts';
-import { MAX_PAST_OUTAGES } from '../../domain/records/virtual-machines.ts';
-import { switchMs } from '../../domain/storage/fabrics.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { eventOf } from '../../engine/kernel/history.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { played } from '../../learn/story/testing/files.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { replicaFailoverActions } from '../../simulation/domain/outages/failover-actions.ts';
+import { isFreeze } from '../../simulation/domain/outages/freezes.ts';
+import { MAX_PAST_OUTAGES } from '../../simulation/domain/records/virtual-machines.ts';
+import { switchMs } from '../../simulation/domain/storage/fabrics.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { eventOf } from '../../simulation/engine/kernel/history.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { played } from '../../present/story/testing/files.ts';
 import { formatDuration } from '../../lib/format/format.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { downMs, stripSpans, vmSpans } from '../../view-models/dashboard/strips.ts';
-import { consoleOf, openDatacenter, type Opened } from '../../view-models/testing/datacenter.ts';
+import { downMs, stripSpans, vmSpans } from '../../console/view-models/dashboard/strips.ts';
+import { consoleOf, openDatacenter, type Opened } from '../../console/view-models/testing/datacenter.ts';
 import { productDatacenter, smallSamples } from '../datacenters/product-datacenters.ts';
 
 const incidentOf = ({ engine }: Opened) => answer(engine, 'businessImpact', {}).incident!;

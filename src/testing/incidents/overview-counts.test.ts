@@ -1,25 +1,25 @@
 /** Gives every sample every fault, and compares what the Overview counts with the report and the engine's records. */
 import { describe, expect, it } from 'vitest';
-import { FAULT_CATALOGUE, FAULT_KINDS, type FaultKind } from '../../domain/faults.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { presentOutageChart } from '../../engine/answers/outage-chart.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { serviceDowntime } from '../../engine/answers/recent.ts';
-import { slownessRows } from '../../engine/answers/slowness-rows.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { clusterConditionOf, spareNodesOf } from '../../view-models/headline/spare-nodes.ts';
+import { FAULT_CATALOGUE, FAULT_KINDS, type FaultKind } from '../../simulation/domain/faults.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { presentOutageChart } from '../../simulation/engine/answers/outage-chart.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { serviceDowntime } from '../../simulation/engine/answers/recent.ts';
+import { slownessRows } from '../../simulation/engine/answers/slowness-rows.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { clusterConditionOf, spareNodesOf } from '../../console/view-models/headline/spare-nodes.ts';
 import { runToCompletion } from '../../lib/slices.ts';
-import { clusterHealthIn } from '../../store/selectors/clusters/cluster-health.ts';
-import { unavailableCountsIn } from '../../view-models/outages/unavailable.ts';
+import { clusterHealthIn } from '../../console/store/selectors/clusters/cluster-health.ts';
+import { unavailableCountsIn } from '../../console/view-models/outages/unavailable.ts';
 import {
   consoleOf,
   openDatacenter,
   type DatacenterName,
   type Opened,
-} from '../../view-models/testing/datacenter.ts';
-import { faultIn, PREPARED } from '../../view-models/testing/faults.ts';
+} from '../../console/view-models/testing/datacenter.ts';
+import { faultIn, PREPARED } from '../../console/view-models/testing/faults.ts';
 import { smallSamples } from '../datacenters/product-datacenters.ts';
 import { checkedCounter } from '../checked-cases.ts';
 import { eachNth } from '../sample-size.ts';

@@ -1,13 +1,13 @@
 /** The report on each question gives the reason of its answer. */
 import { expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { buildWorld } from '../../engine/build.ts';
-import { changesAgainst } from '../../view-models/advice/changes-to-try.ts';
-import { questionFile, FAILURE_QUESTIONS, type Question } from '../../features/questions/questions.ts';
-import { tablesOf } from '../../features/view-script/testing/tables-of.ts';
-import { outageReasonsOf } from '../../analysis/what-if/prove.ts';
-import { buildReport } from '../../analysis/what-if/report/report.ts';
-import { finished } from '../../analysis/what-if/testing/histories.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { buildWorld } from '../../simulation/engine/build.ts';
+import { changesAgainst } from '../../console/view-models/advice/changes-to-try.ts';
+import { questionFile, FAILURE_QUESTIONS, type Question } from '../../learn/questions/questions.ts';
+import { tablesOf } from '../../powershell/view-script/testing/tables-of.ts';
+import { outageReasonsOf } from '../../simulation/what-if/prove.ts';
+import { buildReport } from '../../simulation/what-if/report/report.ts';
+import { finished } from '../../simulation/what-if/testing/histories.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 type Id = (typeof FAILURE_QUESTIONS)[number]['id'];

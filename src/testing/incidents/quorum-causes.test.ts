@@ -1,11 +1,11 @@
 /** What an incident says of a lost quorum. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { votesIn } from '../../domain/diagnosis.ts';
+import { votesIn } from '../../simulation/domain/diagnosis.ts';
 import { runToCompletion } from '../../lib/slices.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { currentIncident } from '../../engine/answers/incident-list.ts';
-import { describeDiagnosis } from '../../engine/answers/recovery/describe.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { currentIncident } from '../../simulation/engine/answers/incident-list.ts';
+import { describeDiagnosis } from '../../simulation/engine/answers/recovery/describe.ts';
 import { historyOf } from '../sweep/shrunk.ts';
 import type { CaseFile } from '../random-runs/case-file.ts';
 

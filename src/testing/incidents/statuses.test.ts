@@ -1,16 +1,16 @@
 /** The statuses of the API come from the engine, and those of the lists from the mirror. They must agree. */
 import { expect, it } from 'vitest';
-import { answer } from '../../engine/answers/queries.ts';
-import { randomHistory } from '../../engine/testing/random-history.ts';
-import { replayedInfo, fullContent } from '../../replay/play/frames.ts';
-import { cpuPercent } from '../../store/selectors/cpu-average.ts';
-import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
-import { usedMemory } from '../../store/selectors/hosts/host-memory.ts';
-import { hostRows, hostRowsIn } from '../../store/selectors/hosts/host-rows.ts';
-import { frame } from '../../store/testing/frame.ts';
-import { vmRows } from '../../store/selectors/vms/vm-rows.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { randomHistory } from '../../simulation/engine/testing/random-history.ts';
+import { replayedInfo, fullContent } from '../../simulation/replay/play/frames.ts';
+import { cpuPercent } from '../../console/store/selectors/cpu-average.ts';
+import { applyFrame, createDatacenterStore } from '../../console/store/datacenter-store.ts';
+import { usedMemory } from '../../console/store/selectors/hosts/host-memory.ts';
+import { hostRows, hostRowsIn } from '../../console/store/selectors/hosts/host-rows.ts';
+import { frame } from '../../console/store/testing/frame.ts';
+import { vmRows } from '../../console/store/selectors/vms/vm-rows.ts';
 import { sampleSize } from '../sample-size.ts';
-import { openRedactedLab, scenarioWith, stateOf } from '../drills/redacted-lab.ts';
+import { openRedactedLab, scenarioWith, stateOf } from '../../learn/testing/drills/redacted-lab.ts';
 
 const SEEDS = Array.from({ length: sampleSize(15, 500) }, (_, i) => `statuses ${i}`);
 

@@ -2,18 +2,18 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { expect, it } from 'vitest';
 import { openLab } from '../../../mocks/testing/api-lab.ts';
-import { startWhatIf } from '../../analysis/what-if/client.ts';
-import { NOT_REPEATED } from '../../analysis/what-if/prove.ts';
-import { fetchHistory } from '../../api/client/history.ts';
-import { isFreeze } from '../../domain/outages/freezes.ts';
-import { LONGEST_PAUSE_MS } from '../../domain/outages/outage-chart.ts';
-import type { ListedOutage } from '../../domain/records/outages.ts';
-import { shownChecksum } from '../../engine/kernel/shown-checksum.ts';
-import { storedForm } from '../../engine/stored/form.ts';
-import { fault, playedTo } from '../../features/report/incident/testing/pages.ts';
-import { savedFile } from '../../replay/files/to-saved-file.ts';
-import { createJournal } from '../../worker/persistence/idb-journal.ts';
-import { restoreDatabase } from '../../worker/testing/stored-database.ts';
+import { startWhatIf } from '../../simulation/what-if/client.ts';
+import { NOT_REPEATED } from '../../simulation/what-if/prove.ts';
+import { fetchHistory } from '../../console/api-hooks/history.ts';
+import { isFreeze } from '../../simulation/domain/outages/freezes.ts';
+import { LONGEST_PAUSE_MS } from '../../simulation/domain/outages/outage-chart.ts';
+import type { ListedOutage } from '../../simulation/domain/records/outages.ts';
+import { shownChecksum } from '../../simulation/engine/kernel/shown-checksum.ts';
+import { storedForm } from '../../simulation/engine/stored/form.ts';
+import { fault, playedTo } from '../../console/features/report/incident/testing/pages.ts';
+import { savedFile } from '../../simulation/replay/files/to-saved-file.ts';
+import { createJournal } from '../../simulation/worker/persistence/idb-journal.ts';
+import { restoreDatabase } from '../../simulation/worker/testing/stored-database.ts';
 import { readReleased, samplesIn } from '../released.ts';
 
 const opened = async (file: string) => {

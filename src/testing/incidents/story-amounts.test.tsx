@@ -1,15 +1,15 @@
 /** The stories of the app have no money of their own: their amounts and verdicts are those of the console. */
 import { expect, it } from 'vitest';
 import { call } from '../../api/client/call.ts';
-import type { OwnMoney } from '../../domain/money/money.ts';
-import { roughText } from '../../domain/money/amount-text.ts';
-import { closingAt } from '../../domain/replay/insurance.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { HOUR } from '../../domain/units.ts';
-import { Talk } from '../../features/present/talk.ts';
-import { STORIES } from '../../learn/story/catalog.ts';
-import { createSeekableRun } from '../../learn/story/seekable-run.ts';
-import { fileOf, played, playedAsReleased } from '../../learn/story/testing/files.ts';
+import type { OwnMoney } from '../../simulation/domain/money/money.ts';
+import { roughText } from '../../simulation/domain/money/amount-text.ts';
+import { closingAt } from '../../simulation/domain/replay/insurance.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { HOUR } from '../../simulation/domain/units.ts';
+import { Talk } from '../../present/views/talk.ts';
+import { STORIES } from '../../present/story/catalog.ts';
+import { createSeekableRun } from '../../present/story/seekable-run.ts';
+import { fileOf, played, playedAsReleased } from '../../present/story/testing/files.ts';
 import { drawn, apiFetchOf } from './drawn-incident.tsx';
 import { Play } from '../actions/gestures.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';

@@ -2,21 +2,21 @@
  * Checks a film's bar against the records of the engine. It lays the parts out in time, by their order and their widths
  * alone, and looks for a record that has each part's name at that time.
  */
-import type { SimEvent, SimEventName } from '../../domain/events.ts';
-import { isActionEvent, type Film, type FilmEnding } from '../../domain/film/film.ts';
-import type { Ids } from '../../domain/ids.ts';
-import { outageStepsOf } from '../../domain/outages/outage-steps.ts';
-import type { Job } from '../../domain/records/management.ts';
-import type { SimSpan } from '../../domain/services/intervals.ts';
-import { SECOND } from '../../domain/units.ts';
-import type { AnyOutage } from '../../engine/business/downtime.ts';
-import { incidentsSince, type Disruption } from '../../engine/business/incident-period.ts';
-import { machineOutages } from '../../engine/business/money/losses.ts';
-import { servicesIn } from '../../engine/business/services/defined.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import { allEvents, chainOf } from '../../engine/kernel/history.ts';
-import type { World } from '../../engine/kernel/world.ts';
+import type { SimEvent, SimEventName } from '../../simulation/domain/events.ts';
+import { isActionEvent, type Film, type FilmEnding } from '../../simulation/domain/film/film.ts';
+import type { Ids } from '../../simulation/domain/ids.ts';
+import { outageStepsOf } from '../../simulation/domain/outages/outage-steps.ts';
+import type { Job } from '../../simulation/domain/records/management.ts';
+import type { SimSpan } from '../../simulation/domain/services/intervals.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
+import type { AnyOutage } from '../../simulation/engine/business/downtime.ts';
+import { incidentsSince, type Disruption } from '../../simulation/engine/business/incident-period.ts';
+import { machineOutages } from '../../simulation/engine/business/money/losses.ts';
+import { servicesIn } from '../../simulation/engine/business/services/defined.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { fork, type Engine } from '../../simulation/engine/engine.ts';
+import { allEvents, chainOf } from '../../simulation/engine/kernel/history.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { runToCompletion } from '../../lib/slices.ts';
 

@@ -2,12 +2,12 @@
 import { cleanup, within } from '@testing-library/react';
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
-import type { Scenario } from '../../domain/scenario.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { SmallMap } from '../../features/map/small-map.tsx';
-import { pageOf, withPanes } from '../../features/map/testing/drawn.tsx';
-import { replayPlansOf } from '../../analysis/what-if/history.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
+import { SmallMap } from '../../console/features/map/small-map.tsx';
+import { pageOf, withPanes } from '../../console/features/map/testing/drawn.tsx';
+import { replayPlansOf } from '../../simulation/what-if/history.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 withPanes();

@@ -8,20 +8,20 @@ import {
   type Fault,
   type FaultKind,
   type FaultOf,
-} from '../../domain/faults.ts';
-import { SITE_FAULTS } from '../../domain/faults/site-faults.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { diagnose, forFrames } from '../../engine/answers/diagnosis/diagnose.ts';
-import { createEngine, allEntities } from '../../engine/engine.ts';
-import { accepted } from '../../engine/testing/run.ts';
-import { consoleOf, type Opened } from '../../view-models/testing/datacenter.ts';
-import { faultIn, PREPARED } from '../../view-models/testing/faults.ts';
-import { drawnOn, withPanes, type MapName } from '../../features/map/testing/drawn.tsx';
-import { applyFrame, createDatacenterStore } from '../../store/datacenter-store.ts';
-import { redactFrame } from '../../worker/redaction/frames.ts';
+} from '../../simulation/domain/faults.ts';
+import { SITE_FAULTS } from '../../simulation/domain/faults/site-faults.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { diagnose, forFrames } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { createEngine, allEntities } from '../../simulation/engine/engine.ts';
+import { accepted } from '../../simulation/engine/testing/run.ts';
+import { consoleOf, type Opened } from '../../console/view-models/testing/datacenter.ts';
+import { faultIn, PREPARED } from '../../console/view-models/testing/faults.ts';
+import { drawnOn, withPanes, type MapName } from '../../console/features/map/testing/drawn.tsx';
+import { applyFrame, createDatacenterStore } from '../../console/store/datacenter-store.ts';
+import { redactFrame } from '../../learn/worker/redaction/frames.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 import { eachNth } from '../sample-size.ts';
-import { POOL_FAULTS } from '../../domain/faults/pool-faults.ts';
+import { POOL_FAULTS } from '../../simulation/domain/faults/pool-faults.ts';
 
 withPanes();
 

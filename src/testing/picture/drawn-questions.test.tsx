@@ -1,14 +1,14 @@
 /** Whatever the headline or the answer of a question names is drawn on the Map, in the state that they claim. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { SECOND } from '../../domain/units.ts';
-import { restoreEngine } from '../../engine/engine.ts';
-import type { PartState } from '../../view-models/picture/part-state.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
-import { drawnOn, withPanes, type MapName } from '../../features/map/testing/drawn.tsx';
-import { questionFile, FAILURE_QUESTIONS } from '../../features/questions/questions.ts';
-import { replayPlansOf } from '../../analysis/what-if/history.ts';
-import { Replay, type ReplayPlan } from '../../analysis/what-if/replay.ts';
-import { finished } from '../../analysis/what-if/testing/histories.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
+import { restoreEngine } from '../../simulation/engine/engine.ts';
+import type { PartState } from '../../console/view-models/picture/part-state.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
+import { drawnOn, withPanes, type MapName } from '../../console/features/map/testing/drawn.tsx';
+import { questionFile, FAILURE_QUESTIONS } from '../../learn/questions/questions.ts';
+import { replayPlansOf } from '../../simulation/what-if/history.ts';
+import { Replay, type ReplayPlan } from '../../simulation/what-if/replay.ts';
+import { finished } from '../../simulation/what-if/testing/histories.ts';
 import { scenarioIn } from '../random-runs/case-file.ts';
 
 withPanes();

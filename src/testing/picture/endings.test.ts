@@ -1,11 +1,11 @@
 /** Histories in which an ending must not guess: its bar has only what was recorded, and its band only what is so. */
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import type { Engine } from '../../engine/engine.ts';
-import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import { accepted, hostNamed, vmNamed } from '../../simulation/engine/testing/run.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
 import { checkWayBack } from '../sweep/checks/way-back.ts';
 import { unrecordedParts } from './bar-records.ts';
 import { openSample } from './film-cases.ts';

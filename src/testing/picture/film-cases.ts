@@ -1,17 +1,17 @@
 /** Every fault and every move that a sample accepts, each on one of the objects that it can hit. */
 import { readdirSync } from 'node:fs';
-import { FAULT_KINDS } from '../../domain/faults.ts';
-import type { Film } from '../../domain/film/film.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { lazyCopy } from '../../engine/kernel/lazy-copy.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { ACTION_GENERATORS } from '../../engine/testing/random-actions.ts';
-import { engineOn } from '../../engine/wiring/core.ts';
-import { lazyEngineParts } from '../../engine/wiring/lazy-rules.ts';
-import { wiring } from '../../engine/wiring/wiring.ts';
-import type { Args, CommandName } from '../../protocol/commands.ts';
+import { FAULT_KINDS } from '../../simulation/domain/faults.ts';
+import type { Film } from '../../simulation/domain/film/film.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { lazyCopy } from '../../simulation/engine/kernel/lazy-copy.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { ACTION_GENERATORS } from '../../simulation/engine/testing/random-actions.ts';
+import { engineOn } from '../../simulation/engine/wiring/core.ts';
+import { lazyEngineParts } from '../../simulation/engine/wiring/lazy-rules.ts';
+import { wiring } from '../../simulation/engine/wiring/wiring.ts';
+import type { Args, CommandName } from '../../simulation/protocol/commands.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 
 export const SAMPLE_NAMES = readdirSync(new URL('../../../public/datacenters/', import.meta.url))

@@ -1,14 +1,14 @@
 /** Every sample with every fault and move that it accepts: the film, the band during it, and the way back after it. */
 import { describe, expect, it } from 'vitest';
-import type { PlanStep } from '../../domain/outages/recovery-plan.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import { hashOf } from '../../engine/kernel/hash.ts';
-import { accepted, hostNamed, vmNamed } from '../../engine/testing/run.ts';
+import type { PlanStep } from '../../simulation/domain/outages/recovery-plan.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { fork, type Engine } from '../../simulation/engine/engine.ts';
+import { hashOf } from '../../simulation/engine/kernel/hash.ts';
+import { accepted, hostNamed, vmNamed } from '../../simulation/engine/testing/run.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import { runToCompletion } from '../../lib/slices.ts';
-import { consoleOf } from '../../view-models/testing/datacenter.ts';
+import { consoleOf } from '../../console/view-models/testing/datacenter.ts';
 import { unrecordedParts } from './bar-records.ts';
 import { filmCasesOf, filmsOfPair, openSample, pairsOf, SAMPLE_NAMES } from './film-cases.ts';
 import { eachNth, IS_THOROUGH } from '../sample-size.ts';

@@ -1,7 +1,7 @@
 /** Each fault is injected in a scenario that the rule of this fault names. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { FAULT_CATALOGUE, FAULT_KINDS } from '../../domain/faults.ts';
+import { FAULT_CATALOGUE, FAULT_KINDS } from '../../simulation/domain/faults.ts';
 import { RULES } from './documented-rules.ts';
 
 const SCENARIOS = new URL('../../../scenarios/', import.meta.url);

@@ -1,7 +1,7 @@
 /** Rules broken on purpose, to prove that the checkers of runs catch each bug. */
-import type { Rule, Rules } from '../../engine/kernel/context.ts';
-import type { Wiring } from '../../engine/kernel/kernel.ts';
-import { wiring } from '../../engine/wiring/wiring.ts';
+import type { Rule, Rules } from '../../simulation/engine/kernel/context.ts';
+import type { Wiring } from '../../simulation/engine/kernel/kernel.ts';
+import { wiring } from '../../simulation/engine/wiring/wiring.ts';
 
 const broken = (rules: Rules, subscribers: Wiring['subscribers'] = {}): Wiring => ({
   ...wiring,

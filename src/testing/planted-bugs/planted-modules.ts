@@ -1,19 +1,19 @@
 /** Engine functions broken on purpose, each by a small, plausible mistake. */
-import type * as quorumDomain from '../../domain/clusters/quorum.ts';
-import type * as policy from '../../engine/cluster/groups/failover-policy.ts';
-import type * as budget from '../../engine/cluster/groups/failover-budget.ts';
-import type * as group from '../../engine/cluster/groups/group.ts';
-import type * as looksAlive from '../../engine/cluster/resources/looks-alive.ts';
-import type * as quorum from '../../engine/cluster/quorum/quorum.ts';
-import type * as recount from '../../engine/cluster/quorum/recount.ts';
-import type * as routes from '../../engine/cluster/membership/routes.ts';
-import type * as takeover from '../../engine/cluster/groups/takeover.ts';
-import type * as witness from '../../engine/cluster/quorum/witness.ts';
-import type * as lun from '../../engine/hardware/lun.ts';
-import type * as savedState from '../../engine/hyperv/saved-state.ts';
-import type * as random from '../../engine/kernel/random.ts';
-import type * as vmChecks from '../../engine/checks/vm-checks.ts';
-import type * as clusterChecks from '../../engine/checks/cluster-checks.ts';
+import type * as quorumDomain from '../../simulation/domain/clusters/quorum.ts';
+import type * as policy from '../../simulation/engine/cluster/groups/failover-policy.ts';
+import type * as budget from '../../simulation/engine/cluster/groups/failover-budget.ts';
+import type * as group from '../../simulation/engine/cluster/groups/group.ts';
+import type * as looksAlive from '../../simulation/engine/cluster/resources/looks-alive.ts';
+import type * as quorum from '../../simulation/engine/cluster/quorum/quorum.ts';
+import type * as recount from '../../simulation/engine/cluster/quorum/recount.ts';
+import type * as routes from '../../simulation/engine/cluster/membership/routes.ts';
+import type * as takeover from '../../simulation/engine/cluster/groups/takeover.ts';
+import type * as witness from '../../simulation/engine/cluster/quorum/witness.ts';
+import type * as lun from '../../simulation/engine/hardware/lun.ts';
+import type * as savedState from '../../simulation/engine/hyperv/saved-state.ts';
+import type * as random from '../../simulation/engine/kernel/random.ts';
+import type * as vmChecks from '../../simulation/engine/checks/vm-checks.ts';
+import type * as clusterChecks from '../../simulation/engine/checks/cluster-checks.ts';
 
 /** Takes a module's real exports and returns a replacement for one of them. */
 type Slip = (actual: unknown) => object;

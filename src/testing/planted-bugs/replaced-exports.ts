@@ -5,7 +5,7 @@
 import { registerHooks } from 'node:module';
 
 export type Fn = (...args: unknown[]) => unknown;
-/** An export. `file` is relative to `src/engine/`. */
+/** An export. `file` is relative to `src/simulation/engine/`. */
 type Export = { file: string; name: string };
 /** An export and its replacement. */
 export type Replaced = Export & { by: (real: Fn) => Fn };
@@ -13,7 +13,7 @@ type Module = Record<string, unknown>;
 type Switch = { real: Module; set: (value: unknown) => void };
 
 const SOURCES = new URL('../../', import.meta.url).href;
-const ENGINE = new URL('../../engine/', import.meta.url);
+const ENGINE = new URL('../../simulation/engine/', import.meta.url);
 
 let copies = 0;
 

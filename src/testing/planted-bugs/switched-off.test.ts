@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type * as cases from '../../replay/conditions/run-case.ts';
-import type * as reader from '../../scenario/parse.ts';
+import type * as cases from '../../simulation/replay/conditions/run-case.ts';
+import type * as reader from '../../simulation/scenario/parse.ts';
 import { withSwitches } from './replaced-exports.ts';
 import { RULES } from './documented-rules.ts';
 import { SWITCHED_OFF } from './switches.ts';
@@ -17,14 +17,14 @@ const SCENARIOS = new URL('../../../scenarios/', import.meta.url);
 const { exports: lab, replacing } = await withSwitches<Lab & typeof cases & typeof reader>(
   [...SWITCHED_OFF, ...CHECKED_OFF],
   [
-    'replay/conditions/run-case.ts',
-    'engine/engine.ts',
-    'engine/invariants.ts',
-    'engine/load/contention.ts',
-    'engine/answers/queries.ts',
-    'engine/testing/datacenters.ts',
-    'scenario/parse.ts',
-    'engine/manage/validation/report.ts',
+    'simulation/replay/conditions/run-case.ts',
+    'simulation/engine/engine.ts',
+    'simulation/engine/invariants.ts',
+    'simulation/engine/load/contention.ts',
+    'simulation/engine/answers/queries.ts',
+    'simulation/engine/testing/datacenters.ts',
+    'simulation/scenario/parse.ts',
+    'simulation/engine/manage/validation/report.ts',
   ],
 );
 

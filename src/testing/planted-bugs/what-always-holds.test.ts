@@ -3,8 +3,8 @@
  * a slip that breaks this rule and no other, and the watch over the run must say so by its number.
  */
 import { describe, expect, it } from 'vitest';
-import type * as datacenters from '../../engine/testing/datacenters.ts';
-import type * as watching from '../../engine/testing/watched.ts';
+import type * as datacenters from '../../simulation/engine/testing/datacenters.ts';
+import type * as watching from '../../simulation/engine/testing/watched.ts';
 import type { Breach, Tools } from './breaches/breach.ts';
 import { BREACHES } from './breaches.ts';
 import { withSwitches } from './replaced-exports.ts';

@@ -1,26 +1,26 @@
 /** What the diagnosis, the plan and Risks say about a pool. */
 import { expect, it } from 'vitest';
-import type { Fault } from '../../domain/faults.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { remedyText } from '../../domain/risks/risk-text.ts';
-import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
-import { describeDiagnosis } from '../../engine/answers/recovery/describe.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { proveCauses } from '../../analysis/what-if/contributors.ts';
-import { finished, recorded } from '../../analysis/what-if/testing/histories.ts';
-import { contributorsIn } from '../../domain/outages/contributors.ts';
-import { listedCauseIn } from '../../engine/answers/outage-list.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { randomRun } from '../../engine/testing/random-run.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { remedyText } from '../../plan/risks/model/risk-text.ts';
+import { warningsIn } from '../../simulation/engine/answers/diagnosis/warnings/warnings.ts';
+import { describeDiagnosis } from '../../simulation/engine/answers/recovery/describe.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { proveCauses } from '../../simulation/what-if/contributors.ts';
+import { finished, recorded } from '../../simulation/what-if/testing/histories.ts';
+import { contributorsIn } from '../../simulation/domain/outages/contributors.ts';
+import { listedCauseIn } from '../../simulation/engine/answers/outage-list.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { randomRun } from '../../simulation/engine/testing/random-run.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
 import { sampleSize } from '../sample-size.ts';
 import { unreportedHealthFaults } from '../sweep/checks/pools.ts';
-import { accepted, inject } from '../../engine/testing/run.ts';
-import { savedAtStart } from '../../analysis/risks/job.ts';
-import { openForCases } from '../../analysis/risks/open.ts';
-import { findRemedy } from '../../analysis/risks/remedy.ts';
-import { surveyOf } from '../../analysis/risks/survey.ts';
+import { accepted, inject } from '../../simulation/engine/testing/run.ts';
+import { savedAtStart } from '../../plan/risks/worker/job.ts';
+import { openForCases } from '../../plan/risks/worker/open.ts';
+import { findRemedy } from '../../plan/risks/worker/remedy.ts';
+import { surveyOf } from '../../plan/risks/worker/survey.ts';
 import { poolScenario } from '../datacenters/pool-files.ts';
 
 /** Two minutes pass after each fault. Rebuilding one drive takes an hour. */

@@ -3,17 +3,17 @@
  * count of copies that knows only the events and the active faults, not the gaps of the pool.
  */
 import { describe, expect, it } from 'vitest';
-import type { SimEvent } from '../../domain/events.ts';
-import type { FaultId, HostId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import type { Resiliency } from '../../domain/pools/pool.ts';
-import { DAY, MINUTE } from '../../domain/units.ts';
-import type { Engine } from '../../engine/engine.ts';
-import { eventsSince } from '../../engine/kernel/history.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { ACTION_GENERATORS } from '../../engine/testing/random-actions.ts';
-import { watched, type Watched } from '../../engine/testing/watched.ts';
-import type { CommandName } from '../../protocol/commands.ts';
+import type { SimEvent } from '../../simulation/domain/events.ts';
+import type { FaultId, HostId } from '../../simulation/domain/ids.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import type { Resiliency } from '../../simulation/domain/pools/pool.ts';
+import { DAY, MINUTE } from '../../simulation/domain/units.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import { eventsSince } from '../../simulation/engine/kernel/history.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { ACTION_GENERATORS } from '../../simulation/engine/testing/random-actions.ts';
+import { watched, type Watched } from '../../simulation/engine/testing/watched.ts';
+import type { CommandName } from '../../simulation/protocol/commands.ts';
 import { poolScenario } from '../datacenters/pool-files.ts';
 import { sampleSize } from '../sample-size.ts';
 

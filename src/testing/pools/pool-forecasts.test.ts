@@ -1,14 +1,14 @@
 /** The forecasts for the drives and the space of a pool: against figures by hand, and against what then happens. */
 import { expect, it } from 'vitest';
-import type { PlannedAction } from '../../domain/forecasts/action-forecast.ts';
-import type { HostId } from '../../domain/ids.ts';
-import { HOUR, MINUTE } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import { stateHash } from '../../engine/kernel/hash.ts';
-import { datacenter } from '../../engine/testing/datacenters.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { inject } from '../../engine/testing/run.ts';
+import type { PlannedAction } from '../../simulation/domain/forecasts/action-forecast.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { HOUR, MINUTE } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import { stateHash } from '../../simulation/engine/kernel/hash.ts';
+import { datacenter } from '../../simulation/engine/testing/datacenters.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { inject } from '../../simulation/engine/testing/run.ts';
 import { mibOf, poolScenario } from '../datacenters/pool-files.ts';
 import { sampleSize } from '../sample-size.ts';
 import { anyPoolChange, comparedForecast, take } from '../sweep/checks/forecasts.ts';

@@ -1,17 +1,17 @@
 /** A datacenter that has only a pool is never told in the words of an array (R-1515). */
 import { expect, it } from 'vitest';
-import { problemsOf } from '../../domain/diagnosis/problems.ts';
-import { describeWarnings } from '../../domain/diagnosis/described-warnings.ts';
-import { eventText } from '../../domain/outages/event-text.ts';
-import { refusalText, type RefusalCode } from '../../domain/refusals.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { textContextIn } from '../../engine/answers/diagnosis/text-context.ts';
-import { nameIn } from '../../engine/checks/names.ts';
-import { fork, type Engine } from '../../engine/engine.ts';
-import { allEvents } from '../../engine/kernel/history.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { ACTION_GENERATORS } from '../../engine/testing/random-actions.ts';
-import { randomRun } from '../../engine/testing/random-run.ts';
+import { problemsOf } from '../../simulation/domain/diagnosis/problems.ts';
+import { describeWarnings } from '../../simulation/domain/diagnosis/described-warnings.ts';
+import { eventText } from '../../simulation/domain/outages/event-text.ts';
+import { refusalText, type RefusalCode } from '../../simulation/domain/refusals.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { textContextIn } from '../../simulation/engine/answers/diagnosis/text-context.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
+import { fork, type Engine } from '../../simulation/engine/engine.ts';
+import { allEvents } from '../../simulation/engine/kernel/history.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { ACTION_GENERATORS } from '../../simulation/engine/testing/random-actions.ts';
+import { randomRun } from '../../simulation/engine/testing/random-run.ts';
 import { consoleTextsOf } from '../sweep/checks/sentences.ts';
 import { sampleSize } from '../sample-size.ts';
 

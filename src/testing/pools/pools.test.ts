@@ -1,20 +1,20 @@
 /** Storage Spaces Direct against the figures of Microsoft's documentation, and against our own rules where it has none. */
 import { describe, expect, it } from 'vitest';
-import { warningText } from '../../domain/diagnosis/warning-text.ts';
-import type { HostId } from '../../domain/ids.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { leftMBAt } from '../../domain/pools/copies.ts';
-import { volumeLayoutOf, reserveMB, usablePoolMB } from '../../domain/pools/layouts.ts';
-import { DAY, HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { textContextIn } from '../../engine/answers/diagnosis/text-context.ts';
-import { createEngine, reopenEngine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
-import { stateHash } from '../../engine/kernel/hash.ts';
-import { storedForm } from '../../engine/stored/form.ts';
-import { accepted, eventsOf, firstAt, inject } from '../../engine/testing/run.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { toFile } from '../../scenario/to-file.ts';
+import { warningText } from '../../simulation/domain/diagnosis/warning-text.ts';
+import type { HostId } from '../../simulation/domain/ids.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { leftMBAt } from '../../simulation/domain/pools/copies.ts';
+import { volumeLayoutOf, reserveMB, usablePoolMB } from '../../simulation/domain/pools/layouts.ts';
+import { DAY, HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { textContextIn } from '../../simulation/engine/answers/diagnosis/text-context.ts';
+import { createEngine, reopenEngine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
+import { stateHash } from '../../simulation/engine/kernel/hash.ts';
+import { storedForm } from '../../simulation/engine/stored/form.ts';
+import { accepted, eventsOf, firstAt, inject } from '../../simulation/engine/testing/run.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { toFile } from '../../simulation/scenario/to-file.ts';
 import { mibOf, poolScenario, type PoolShape } from '../datacenters/pool-files.ts';
 
 const host = (n: number): HostId => `host:${n}`;

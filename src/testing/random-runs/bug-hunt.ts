@@ -1,15 +1,15 @@
 /** The checks that must catch a bug in a rule before release: random runs, the cases in `scenarios/`, and forked runs. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createEngine, reopenEngine } from '../../engine/engine.ts';
-import { stateHash } from '../../engine/kernel/hash.ts';
-import type { Wiring } from '../../engine/kernel/kernel.ts';
-import { storedForm } from '../../engine/stored/form.ts';
-import { randomRun } from '../../engine/testing/random-run.ts';
-import { randomScenario } from '../../engine/testing/random-scenario.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import type { SimMs } from '../../domain/units.ts';
-import { parseScenarioText } from '../../scenario/parse.ts';
-import { runCase } from '../../replay/conditions/run-case.ts';
+import { createEngine, reopenEngine } from '../../simulation/engine/engine.ts';
+import { stateHash } from '../../simulation/engine/kernel/hash.ts';
+import type { Wiring } from '../../simulation/engine/kernel/kernel.ts';
+import { storedForm } from '../../simulation/engine/stored/form.ts';
+import { randomRun } from '../../simulation/engine/testing/random-run.ts';
+import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { parseScenarioText } from '../../simulation/scenario/parse.ts';
+import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { shrinkRun } from './shrink.ts';
 import { smallest } from './smallest.ts';
 

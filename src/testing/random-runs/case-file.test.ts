@@ -1,9 +1,9 @@
 /** What a random run did can be written down as a datacenter file, and the file does the same again. */
 import { describe, expect, it } from 'vitest';
-import type { TimedAction } from '../../domain/scenario.ts';
-import { randomRun } from '../../engine/testing/random-run.ts';
-import { randomScenario, type Size } from '../../engine/testing/random-scenario.ts';
-import { runCase } from '../../replay/conditions/run-case.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import { randomRun } from '../../simulation/engine/testing/random-run.ts';
+import { randomScenario, type Size } from '../../simulation/engine/testing/random-scenario.ts';
+import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { fileOf, named, scenarioIn } from './case-file.ts';
 import { sampleSize } from '../sample-size.ts';
 

@@ -1,15 +1,15 @@
 /** Converts a scenario and the actions of a run to a datacenter file for the headless runner. */
-import { faultValues, type Fault } from '../../domain/faults.ts';
-import type { AnyId } from '../../domain/ids.ts';
-import type { Scenario, ScenarioHost, TimedAction } from '../../domain/scenario.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { createEngine, type Engine } from '../../engine/engine.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { storageIn } from '../../scenario/pools.ts';
-import { distinctNameIn } from '../../engine/checks/names.ts';
-import { numberOf } from '../../engine/kernel/world.ts';
+import { faultValues, type Fault } from '../../simulation/domain/faults.ts';
+import type { AnyId } from '../../simulation/domain/ids.ts';
+import type { Scenario, ScenarioHost, TimedAction } from '../../simulation/domain/scenario.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { storageIn } from '../../simulation/scenario/pools.ts';
+import { distinctNameIn } from '../../simulation/engine/checks/names.ts';
+import { numberOf } from '../../simulation/engine/kernel/world.ts';
 
 /** A datacenter file as unparsed data. `orders` holds its timed actions. */
 export type CaseFile = Record<string, unknown> & { orders: Record<string, unknown>[] };

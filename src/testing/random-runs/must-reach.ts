@@ -3,15 +3,15 @@
  * average, so requiring it would fail a new seed by chance. `scripts/golden.test.ts` and `scripts/refusals.test.ts`
  * check that a scenario or a test covers every exemption.
  */
-import { SIM_EVENTS, type SimEventName } from '../../domain/events.ts';
-import { FAULT_KINDS } from '../../domain/faults.ts';
-import { REFUSALS, type RefusalCode } from '../../domain/refusals.ts';
-import type { CommandName } from '../../protocol/commands.ts';
-import { commandRules } from '../../engine/wiring/commands.ts';
-import { REDESIGNS } from '../../engine/testing/random-actions.ts';
-import { SOMETIMES_NAMES } from '../../engine/testing/sometimes.ts';
-import type { Tally } from '../../engine/testing/tally.ts';
-import { SETUP_NAMES } from '../../engine/testing/random-setup.ts';
+import { SIM_EVENTS, type SimEventName } from '../../simulation/domain/events.ts';
+import { FAULT_KINDS } from '../../simulation/domain/faults.ts';
+import { REFUSALS, type RefusalCode } from '../../simulation/domain/refusals.ts';
+import type { CommandName } from '../../simulation/protocol/commands.ts';
+import { commandRules } from '../../simulation/engine/wiring/commands.ts';
+import { REDESIGNS } from '../../simulation/engine/testing/random-actions.ts';
+import { SOMETIMES_NAMES } from '../../simulation/engine/testing/sometimes.ts';
+import type { Tally } from '../../simulation/engine/testing/tally.ts';
+import { SETUP_NAMES } from '../../simulation/engine/testing/random-setup.ts';
 
 /** Refusals that random actions cannot trigger. */
 const NEVER_REFUSED: readonly RefusalCode[] = [

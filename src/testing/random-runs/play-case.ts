@@ -1,13 +1,13 @@
 /** Runs a datacenter file's actions under all checkers, like a random run. */
-import type { TimedAction } from '../../domain/scenario.ts';
-import type { SimMs } from '../../domain/units.ts';
-import type { Wiring } from '../../engine/kernel/kernel.ts';
-import { afterHealing } from '../../engine/testing/after-healing.ts';
-import { newTally, type Tally } from '../../engine/testing/tally.ts';
-import { watched } from '../../engine/testing/watched.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { parseScenario } from '../../scenario/parse.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
+import type { TimedAction } from '../../simulation/domain/scenario.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import type { Wiring } from '../../simulation/engine/kernel/kernel.ts';
+import { afterHealing } from '../../simulation/engine/testing/after-healing.ts';
+import { newTally, type Tally } from '../../simulation/engine/testing/tally.ts';
+import { watched } from '../../simulation/engine/testing/watched.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
 import { named, type CaseFile } from './case-file.ts';
 
 export type Play = {

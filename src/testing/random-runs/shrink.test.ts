@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runCase } from '../../replay/conditions/run-case.ts';
+import { runCase } from '../../simulation/replay/conditions/run-case.ts';
 import { scenarioIn, type CaseFile } from './case-file.ts';
-import { randomRun } from '../../engine/testing/random-run.ts';
+import { randomRun } from '../../simulation/engine/testing/random-run.ts';
 import { PLANTED } from '../planted-bugs/planted-bugs.ts';
 import { shrinkRun } from './shrink.ts';
 import { smallest } from './smallest.ts';

@@ -2,13 +2,13 @@
  * Shrinks a failing run to a short case that breaks the same rule: it removes actions and objects, resets settings to
  * defaults and rounds times. A step is kept only if the case still fails.
  */
-import { MINUTE, SECOND, type SimMs } from '../../domain/units.ts';
-import type { Engine } from '../../engine/engine.ts';
-import type { Wiring } from '../../engine/kernel/kernel.ts';
-import { randomRun, RUN_MS, type RunOptions } from '../../engine/testing/random-run.ts';
-import { randomScenario } from '../../engine/testing/random-scenario.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { formatFileDuration, parseDuration } from '../../scenario/schema/duration.ts';
+import { MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import type { Wiring } from '../../simulation/engine/kernel/kernel.ts';
+import { randomRun, RUN_MS, type RunOptions } from '../../simulation/engine/testing/random-run.ts';
+import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import { formatFileDuration, parseDuration } from '../../simulation/scenario/schema/duration.ts';
 import { fileOf, writtenAction, named, type CaseFile } from './case-file.ts';
 import { playCase, type Play } from './play-case.ts';
 import { optionalSettings, thingsIn, withoutSettings, withoutThing } from './simpler-files.ts';

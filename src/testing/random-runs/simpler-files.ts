@@ -3,7 +3,7 @@
  * defaults.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { parseScenario } from '../../scenario/parse.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 import type { CaseFile } from './case-file.ts';
 
 type Branch = Record<string, unknown>;

@@ -1,8 +1,8 @@
 /** One share of a swarm: its seeds, their coverage, and shrunk cases for those that broke a rule. */
-import type { SimMs } from '../../domain/units.ts';
-import { randomRun } from '../../engine/testing/random-run.ts';
-import type { Size } from '../../engine/testing/random-scenario.ts';
-import { addTally, newTally, type Tally } from '../../engine/testing/tally.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { randomRun } from '../../simulation/engine/testing/random-run.ts';
+import type { Size } from '../../simulation/engine/testing/random-scenario.ts';
+import { addTally, newTally, type Tally } from '../../simulation/engine/testing/tally.ts';
 import { shrinkRun, type CounterExample } from './shrink.ts';
 
 type Runs = { seeds: readonly string[]; size: Size; untilMs: SimMs; heal: boolean };

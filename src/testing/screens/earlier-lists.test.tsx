@@ -1,7 +1,7 @@
 /** Addresses, stored columns and exported lists of Hosts, Virtual Machines and Storage, as they were at ede2f365. */
 import { fireEvent, screen } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { writeStored } from '../../ui/stored.ts';
+import { writeStored } from '../../console/ui/stored.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { beginHistory } from './history.ts';
 import { readText } from './reading.ts';

@@ -1,7 +1,7 @@
 /** The figures that views and dialogs draw are those of the engine's answers, at several instants of random histories. */
 import { afterAll, expect, it } from 'vitest';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { closeAll, performClicks } from './clicks.ts';
 import { DATACENTER_SCREENS } from './figures/datacenter.ts';

@@ -1,8 +1,8 @@
 /** The number beside each value of the filters pane is the number of rows that the list has with that value checked. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { SECOND } from '../../domain/units.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
+import { SECOND } from '../../simulation/domain/units.ts';
+import type { Dice } from '../../simulation/engine/testing/dice.ts';
 import { productDatacenter, smallSamples } from '../datacenters/product-datacenters.ts';
 import { IS_THOROUGH } from '../sample-size.ts';
 import { beginHistory, SEED } from './history.ts';

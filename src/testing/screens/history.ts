@@ -1,13 +1,13 @@
 /** Changes the datacenter at random from a second window, so that the window under test learns of it only from frames. */
 import { act } from '@testing-library/react';
-import { openTab } from '../../app/datacenters/testing/browser.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { MINUTE, SECOND } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { RANDOM_ACTION_NAMES, ACTION_GENERATORS } from '../../engine/testing/random-actions.ts';
-import type { CommandName } from '../../protocol/commands.ts';
-import { createLab } from '../../worker/testing/lab.ts';
+import { openTab } from '../../console/datacenters/testing/browser.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { RANDOM_ACTION_NAMES, ACTION_GENERATORS } from '../../simulation/engine/testing/random-actions.ts';
+import type { CommandName } from '../../simulation/protocol/commands.ts';
+import { createLab } from '../../simulation/worker/testing/lab.ts';
 
 /** Actions that change what most screens show. Half of all actions are drawn from these. */
 const HIGH_IMPACT_ACTIONS: readonly CommandName[] = [

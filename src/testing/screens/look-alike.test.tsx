@@ -1,13 +1,13 @@
 /** Variants of a drill that are meant to look alike draw the same blocks, strips, paths and charts. */
 import { expect, it } from 'vitest';
-import { openTab } from '../../app/datacenters/testing/browser.ts';
-import type { Drill } from '../../domain/learn/drill.ts';
-import { newDrillSession } from '../../domain/learn/drill-session.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { openTab } from '../../console/datacenters/testing/browser.ts';
+import type { Drill } from '../../simulation/domain/exercise/drill.ts';
+import { newDrillSession } from '../../learn/model/drill-session.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { bundledDrill } from '../../learn/drill/testing/drills.ts';
 import { readTranscript } from './reading.ts';
 import { openWindow, setUpPage } from './window.tsx';
-import { createLab } from '../../worker/testing/lab.ts';
+import { createLab } from '../../simulation/worker/testing/lab.ts';
 
 setUpPage();
 

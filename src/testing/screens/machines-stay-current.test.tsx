@@ -1,6 +1,6 @@
 /** Each view, tab and dialog of machines, services and their history that stayed open through a history reads like one that was just opened. */
 import { expect, it } from 'vitest';
-import { MINUTE } from '../../domain/units.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { SEED, type History } from './history.ts';
 import { compareAllOf, compareWithReopened, maxSkipped, type Visit } from './stays-current.ts';
 import { setUpPage } from './window.tsx';

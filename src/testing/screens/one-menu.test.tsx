@@ -1,13 +1,13 @@
 /** Each kind of object has one menu: the Overview lists the same actions as the object's view, also in a drill. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { openTab } from '../../app/datacenters/testing/browser.ts';
-import { newDrillSession } from '../../domain/learn/drill-session.ts';
-import { MINUTE } from '../../domain/units.ts';
+import { openTab } from '../../console/datacenters/testing/browser.ts';
+import { newDrillSession } from '../../learn/model/drill-session.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
 import { bundledDrill } from '../../learn/drill/testing/drills.ts';
-import type { Tables } from '../../store/datacenter-store.ts';
-import { routeOf } from '../../ui/layout/route-of.ts';
-import { createLab } from '../../worker/testing/lab.ts';
+import type { Tables } from '../../console/store/datacenter-store.ts';
+import { routeOf } from '../../console/ui/layout/route-of.ts';
+import { createLab } from '../../simulation/worker/testing/lab.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { beginHistory } from './history.ts';
 import { openWindow, setUpPage, type OpenWindow } from './window.tsx';

@@ -107,7 +107,7 @@ export const readTranscript = (root: Element = openDialog() ?? document.body, ma
 
 /**
  * Reads what a screen fixes when it opens, by design: its object, the kind of failover, a card's entries, and the
- * settings against which a form detects changes (`api/client/current-settings.ts`).
+ * settings against which a form detects changes (`console/api-hooks/current-settings.ts`).
  */
 export const readKind = (): string =>
   [

@@ -3,9 +3,9 @@
  * show that a figure has changed, not that it is right: accept a difference with `-u` only after reading it.
  */
 import { expect, it } from 'vitest';
-import { DEFAULT_UPDATE } from '../../domain/hosts/updates.ts';
-import { HOUR, MINUTE, SECOND } from '../../domain/units.ts';
-import type { CommandName } from '../../protocol/commands.ts';
+import { DEFAULT_UPDATE } from '../../simulation/domain/hosts/updates.ts';
+import { HOUR, MINUTE, SECOND } from '../../simulation/domain/units.ts';
+import type { CommandName } from '../../simulation/protocol/commands.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { crawl, performClicks, openDialog, otherChoices, waysOn } from './clicks.ts';
 import { beginHistory } from './history.ts';

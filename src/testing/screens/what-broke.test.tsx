@@ -1,12 +1,12 @@
 /** The whole console after a failure: each view opens on what broke, and marks what the diagnosis warns of. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { objectOf } from '../../domain/diagnosis/warnings.ts';
-import type { Fault } from '../../domain/faults.ts';
-import { isServing } from '../../domain/machines/vm-status.ts';
-import { MINUTE } from '../../domain/units.ts';
-import { diagnose } from '../../engine/answers/diagnosis/diagnose.ts';
-import { nameIn } from '../../engine/checks/names.ts';
+import { objectOf } from '../../simulation/domain/diagnosis/warnings.ts';
+import type { Fault } from '../../simulation/domain/faults.ts';
+import { isServing } from '../../simulation/domain/machines/vm-status.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { diagnose } from '../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { nameIn } from '../../simulation/engine/checks/names.ts';
 import { productDatacenter } from '../datacenters/product-datacenters.ts';
 import { sampleSize } from '../sample-size.ts';
 import { beginHistory } from './history.ts';

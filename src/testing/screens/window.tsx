@@ -3,12 +3,12 @@ import { act, cleanup, render } from '@testing-library/react';
 import { beforeAll, beforeEach, vi } from 'vitest';
 import { createApiFetch } from '../../../mocks/handlers.ts';
 import { App } from '../../app/app.tsx';
-import { lazyFiles } from '../../app/datacenters/lazy-files.ts';
-import { openTab, type Tab, type Worker } from '../../app/datacenters/testing/browser.ts';
-import { createQueryClient } from '../../api/client/client.tsx';
-import { savedFile } from '../../replay/files/to-saved-file.ts';
-import { stubDatabases } from '../../replay/files/testing/databases.ts';
-import { writeStored } from '../../ui/stored.ts';
+import { lazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { openTab, type Tab, type Worker } from '../../console/datacenters/testing/browser.ts';
+import { createQueryClient } from '../../console/api-hooks/client.tsx';
+import { savedFile } from '../../simulation/replay/files/to-saved-file.ts';
+import { stubDatabases } from '../../simulation/replay/files/testing/databases.ts';
+import { writeStored } from '../../console/ui/stored.ts';
 
 const BASE = new URL('http://lab.test/');
 const unused = () => Promise.reject(new Error('not part of these tests'));

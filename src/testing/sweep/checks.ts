@@ -2,16 +2,16 @@
  * The table of the sweep's checks. To add a kind of statement, write a function that compares it with the engine, and
  * add a row here. The swarm, its shrinking and `npm test` all use this table.
  */
-import type { Engine } from '../../engine/engine.ts';
-import { checkInvariants } from '../../engine/invariants.ts';
+import type { Engine } from '../../simulation/engine/engine.ts';
+import { checkInvariants } from '../../simulation/engine/invariants.ts';
 import { CAREFUL_KINDS, carelessReturn } from './checks/careful-return.ts';
 import { untrueGuests } from './checks/connect.ts';
 import { untrueDashboard } from './checks/dashboard.ts';
 import { checkDiagnosis } from './checks/diagnosis.ts';
-import type { Dice } from '../../engine/testing/dice.ts';
+import type { Dice } from '../../simulation/engine/testing/dice.ts';
 import { checkPlan } from './checks/plans.ts';
 import { checkPromises, COMMON_PROMISES } from './checks/promises.ts';
-import { replayed, type History } from '../../engine/testing/random-history.ts';
+import { replayed, type History } from '../../simulation/engine/testing/random-history.ts';
 import { checkWarnings } from './checks/warnings.ts';
 import { contradictions, consoleTextsOf } from './checks/sentences.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './checks/claims.ts';

@@ -1,9 +1,9 @@
 /** What happens later must not change what an earlier time has cost. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { MINUTE, type SimMs } from '../../domain/units.ts';
-import { answer } from '../../engine/answers/queries.ts';
-import { withSeed, type Engine } from '../../engine/engine.ts';
+import { MINUTE, type SimMs } from '../../simulation/domain/units.ts';
+import { answer } from '../../simulation/engine/answers/queries.ts';
+import { withSeed, type Engine } from '../../simulation/engine/engine.ts';
 import type { CaseFile } from '../random-runs/case-file.ts';
 import { historyOf } from './shrunk.ts';
 

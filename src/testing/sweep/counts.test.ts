@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { newTally } from '../../engine/testing/tally.ts';
+import { newTally } from '../../simulation/engine/testing/tally.ts';
 import type { CaseFile } from '../random-runs/case-file.ts';
 import { CHECKS, type Check } from './checks.ts';
 import { judged, neverJudged, skipped } from './counts.ts';

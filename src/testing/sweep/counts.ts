@@ -1,5 +1,5 @@
 /** Counts what the checks have judged and skipped, since a check that reports nothing may have examined nothing. */
-import { count, type Tally } from '../../engine/testing/tally.ts';
+import { count, type Tally } from '../../simulation/engine/testing/tally.ts';
 
 export type Counts = Pick<Tally, 'judged' | 'skipped'>;
 

@@ -1,9 +1,9 @@
 /** The histories that the sweep checks: mostly on the clusters that people run today. */
-import { OS_KEYS } from '../../domain/versions/cluster-os.ts';
-import type { Scenario } from '../../domain/scenario.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import { historyIn, type History } from '../../engine/testing/random-history.ts';
-import { randomScenario, type Size } from '../../engine/testing/random-scenario.ts';
+import { OS_KEYS } from '../../simulation/domain/versions/cluster-os.ts';
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import { historyIn, type History } from '../../simulation/engine/testing/random-history.ts';
+import { randomScenario, type Size } from '../../simulation/engine/testing/random-scenario.ts';
 import { smallSamples } from '../datacenters/product-datacenters.ts';
 
 const isFrom2016 = ({ clusters }: Scenario): boolean =>

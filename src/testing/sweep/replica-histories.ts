@@ -1,9 +1,9 @@
 /** Separate histories for Hyper-V Replica, so that the other histories' seeds are unaffected. */
-import { MINUTE } from '../../domain/units.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { historyIn, type History, type Opening } from '../../engine/testing/random-history.ts';
-import { designed } from '../../engine/testing/random-replicas.ts';
-import { randomScenario } from '../../engine/testing/random-scenario.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { historyIn, type History, type Opening } from '../../simulation/engine/testing/random-history.ts';
+import { designed } from '../../simulation/engine/testing/random-replicas.ts';
+import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
 
 /** Loses the first site, then takes some virtual machines through failover and failback, up to a random step. */
 const afterSiteLoss = (dice: Dice): Opening =>

@@ -5,7 +5,7 @@ import { sweptHistory } from './histories.ts';
 import { replicaHistory } from './replica-histories.ts';
 import { shrinkHistory } from './shrunk.ts';
 import { sweep } from './sweep.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
 import { upgradeHistory } from './upgrade-histories.ts';
 
 /**

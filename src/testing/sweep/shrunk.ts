@@ -1,10 +1,10 @@
 /** Shrinks a history with a false statement to a short datacenter file, and sweeps such files. */
-import { createEngine } from '../../engine/engine.ts';
-import { formatFileDuration } from '../../scenario/schema/duration.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import { runTimedAction } from '../../engine/wiring/by-name.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
-import { parseScenario } from '../../scenario/parse.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';
+import type { History } from '../../simulation/engine/testing/random-history.ts';
+import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
+import { parseScenario } from '../../simulation/scenario/parse.ts';
 import { caseOf, type CaseFile } from '../random-runs/case-file.ts';
 import { shrinkWith, type CounterExample } from '../random-runs/shrink.ts';
 import { CHECKS } from './checks.ts';

@@ -1,12 +1,12 @@
 /** The sweep: replays a history, and returns the false statements that the console makes along the way. */
-import type { SimMs } from '../../domain/units.ts';
-import { createEngine } from '../../engine/engine.ts';
-import { InvariantError } from '../../engine/kernel/invariant.ts';
-import { diceOf } from '../../engine/testing/dice.ts';
-import type { History } from '../../engine/testing/random-history.ts';
-import type { JournalEntry } from '../../protocol/commands.ts';
+import type { SimMs } from '../../simulation/domain/units.ts';
+import { createEngine } from '../../simulation/engine/engine.ts';
+import { InvariantError } from '../../simulation/engine/kernel/invariant.ts';
+import { diceOf } from '../../simulation/engine/testing/dice.ts';
+import type { History } from '../../simulation/engine/testing/random-history.ts';
+import type { JournalEntry } from '../../simulation/protocol/commands.ts';
 import { CHECKS, type Check } from './checks.ts';
-import { newTally } from '../../engine/testing/tally.ts';
+import { newTally } from '../../simulation/engine/testing/tally.ts';
 import { counting, type Counts } from './counts.ts';
 
 /** Returns the untrue statements of the first instant that has any, each as "TIME ms: CHECK: sentence". */

@@ -1,9 +1,9 @@
 /** Separate histories for rolling upgrades, so that the other histories' seeds are unaffected. */
-import { MINUTE } from '../../domain/units.ts';
-import { diceOf, type Dice } from '../../engine/testing/dice.ts';
-import { historyIn, type History, type Opening } from '../../engine/testing/random-history.ts';
-import { randomScenario } from '../../engine/testing/random-scenario.ts';
-import { UPGRADE_GENERATORS, upgradeStep } from '../../engine/testing/random-upgrades.ts';
+import { MINUTE } from '../../simulation/domain/units.ts';
+import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
+import { historyIn, type History, type Opening } from '../../simulation/engine/testing/random-history.ts';
+import { randomScenario } from '../../simulation/engine/testing/random-scenario.ts';
+import { UPGRADE_GENERATORS, upgradeStep } from '../../simulation/engine/testing/random-upgrades.ts';
 
 /** Mostly begins with the job, and then takes a few steps by hand. */
 const upgrading = (dice: Dice): Opening =>

@@ -1,4 +1,4 @@
-import { END, LOADER_TAG } from '../../../one-file/format.ts';
+import { END, LOADER_TAG } from '../../../lib/one-file/format.ts';
 
 /** Stands in for the HTML file of the build. */
 export const TEMPLATE = `<!doctype html><body>${LOADER_TAG}</script>${END}`;

@@ -2,10 +2,10 @@
 import { IDBFactory } from 'fake-indexeddb';
 import { Scorm12API } from 'scorm-again';
 import { vi } from 'vitest';
-import { newAttempt } from '../../../domain/learn/attempt.ts';
-import type { Mark } from '../../../domain/learn/agenda.ts';
-import { stubDatabases } from '../../../replay/files/testing/databases.ts';
-import type { OpenItem } from '../../learn/agenda/agenda-store.ts';
+import { newAttempt } from '../../../simulation/domain/exercise/attempt.ts';
+import type { Mark } from '../../../learn/model/agenda.ts';
+import { stubDatabases } from '../../../simulation/replay/files/testing/databases.ts';
+import type { OpenItem } from '../../../learn/pages/agenda/agenda-store.ts';
 
 const storageOf = (texts: Map<string, string>) => ({
   getItem: (key: string) => texts.get(key) ?? null,
@@ -93,9 +93,9 @@ export const openPage = async (browser: Browser, { items, platform, tab = new Ma
   }))
     vi.stubGlobal(name, value);
   vi.resetModules();
-  (await import('../../../one-file/loader/files.ts')).serveFiles();
-  const store = await import('../../learn/agenda/agenda-store.ts');
-  const { startReporting, useReporting } = await import('../reporting.ts');
+  (await import('../../one-file/loader/files.ts')).serveFiles();
+  const store = await import('../../../learn/pages/agenda/agenda-store.ts');
+  const { startReporting, useReporting } = await import('../../../learn/scorm/reporting.ts');
   const course = { title: 'Monday', items, isSingleDrill: false };
   if (!(await startReporting(course, platform !== undefined))) await store.offerAgenda(course);
   let turns = 0;

@@ -1,9 +1,9 @@
 /** The content of shared files, made from what comes with the app. */
-import { AGENDA_FORMAT } from '../../../domain/learn/agenda.ts';
+import { AGENDA_FORMAT } from '../../../learn/model/agenda.ts';
 import { drillJson } from '../../../learn/drill/testing/drills.ts';
-import { packedStory } from '../../../learn/story/pack.ts';
-import { datacentersOf, fileOf } from '../../../learn/story/testing/files.ts';
-import type { SharedContent } from '../../../replay/files/shared-file.ts';
+import { packedStory } from '../../../present/story/pack.ts';
+import { datacentersOf, fileOf } from '../../../present/story/testing/files.ts';
+import type { SharedContent } from '../../../simulation/replay/files/shared-file.ts';
 
 const contentOf = (kind: SharedContent['kind'], file: object): SharedContent => ({
   kind,

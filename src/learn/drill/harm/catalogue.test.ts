@@ -1,10 +1,10 @@
 /** A new action, or a new field of an action that changes settings, fails here until someone has decided whether it can do harm. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ACTION_NAMES } from '../../../domain/actions.ts';
-import { POLICIES_2008 } from '../../../domain/clusters/policies.ts';
-import { isForbidden } from '../../../domain/learn/drill.ts';
-import { changed } from '../../../scenario/testing/small-file.ts';
+import { ACTION_NAMES } from '../../../simulation/domain/actions.ts';
+import { POLICIES_2008 } from '../../../simulation/domain/clusters/policies.ts';
+import { isForbidden } from '../../../simulation/domain/exercise/drill.ts';
+import { changed } from '../../../simulation/scenario/testing/small-file.ts';
 import { playMoves } from '../play.ts';
 import { bundledDrill, drillFrom, drillJson } from '../testing/drills.ts';
 import { drillVerdictOf } from '../verdict.ts';

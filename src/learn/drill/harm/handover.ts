@@ -1,13 +1,13 @@
 /** Compares the end of a run with what the learner took over: what was harmed, and which faults are still there. */
-import { hasAssignedVote } from '../../../domain/clusters/votes.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { ActiveFault } from '../../../domain/records/management.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { isPossibleOwner } from '../../../engine/cluster/groups/failover-policy.ts';
-import { shownState } from '../../../engine/cluster/membership/component.ts';
-import type { World } from '../../../engine/kernel/world.ts';
+import { hasAssignedVote } from '../../../simulation/domain/clusters/votes.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import type { ActiveFault } from '../../../simulation/domain/records/management.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { isPossibleOwner } from '../../../simulation/engine/cluster/groups/failover-policy.ts';
+import { shownState } from '../../../simulation/engine/cluster/membership/component.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatMB, formatQuantity } from '../../../lib/format/format.ts';
-import type { Tally } from '../../../replay/conditions/tally.ts';
+import type { Tally } from '../../../simulation/replay/conditions/tally.ts';
 
 const stockOf = (vm: Vm) => ({
   id: vm.id,

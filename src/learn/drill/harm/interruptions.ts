@@ -1,12 +1,12 @@
 /** Finds the outages that a learner caused, by tracing each outage's root cause to one of the learner's actions. */
-import { LONGEST_INTERRUPTION } from '../../../domain/learn/drill.ts';
-import type { PastOutage } from '../../../domain/records/outages.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { can } from '../../../domain/versions/versions.ts';
+import { LONGEST_INTERRUPTION } from '../../../simulation/domain/exercise/drill.ts';
+import type { PastOutage } from '../../../simulation/domain/records/outages.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
 import { formatDuration } from '../../../lib/format/format.ts';
 import type { DrillRun } from '../run.ts';
 import { harmsTo, type Harm } from './handover.ts';
-import { chainOf } from '../../../engine/kernel/history.ts';
+import { chainOf } from '../../../simulation/engine/kernel/history.ts';
 
 /**
  * An outage longer than this is the harm `stopped` rather than `interrupted`, so that a brief interruption in the

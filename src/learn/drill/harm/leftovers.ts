@@ -2,19 +2,19 @@
  * Finds states that a learner should not leave behind. Most count as harm only if they arose after the takeover; those
  * in `unfinishedIn` count in any case. `essentials.ts` excuses those that a solution also leaves.
  */
-import { MODEL_NAMES, isRecommendedModel } from '../../../domain/clusters/quorum.ts';
-import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
-import type { Entities } from '../../../domain/records.ts';
-import { named } from '../../../engine/checks/names.ts';
-import { shownState } from '../../../engine/cluster/membership/component.ts';
-import { isController, needsDirectory } from '../../../engine/hardware/directory.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import type { Tally } from '../../../replay/conditions/tally.ts';
+import { MODEL_NAMES, isRecommendedModel } from '../../../simulation/domain/clusters/quorum.ts';
+import { isServing, vmHost } from '../../../simulation/domain/machines/vm-status.ts';
+import type { Entities } from '../../../simulation/domain/records.ts';
+import { named } from '../../../simulation/engine/checks/names.ts';
+import { shownState } from '../../../simulation/engine/cluster/membership/component.ts';
+import { isController, needsDirectory } from '../../../simulation/engine/hardware/directory.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Tally } from '../../../simulation/replay/conditions/tally.ts';
 import { harmsTo, type Harm } from './handover.ts';
-import { shareServerOf } from '../../../domain/clusters/witness-share.ts';
-import { reserveOf } from '../../../domain/clusters/reserve.ts';
-import { clusterLoad } from '../../../engine/checks/memory-reserve.ts';
-import { hasAssignedVote } from '../../../domain/clusters/votes.ts';
+import { shareServerOf } from '../../../simulation/domain/clusters/witness-share.ts';
+import { reserveOf } from '../../../simulation/domain/clusters/reserve.ts';
+import { clusterLoad } from '../../../simulation/engine/checks/memory-reserve.ts';
+import { hasAssignedVote } from '../../../simulation/domain/clusters/votes.ts';
 
 /** The memory size of each virtual machine at the takeover, by id. */
 type Sizes = ReadonlyMap<string, number>;

@@ -3,16 +3,16 @@
  * Any other change is harm, unless a solution makes it too. `catalogue.test.ts` checks that every field of every action
  * has been considered.
  */
-import { maxFailovers } from '../../../domain/clusters/failover-threshold.ts';
-import { policiesOf } from '../../../domain/clusters/policies.ts';
-import { clusterResiliency, groupResiliency } from '../../../domain/clusters/resiliency.ts';
-import { INTEGRATION_SERVICES } from '../../../domain/machines/integration.ts';
-import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
-import type { Entities } from '../../../domain/records.ts';
-import { clusterRolesOf, PRIORITIES, roleOf } from '../../../domain/roles/settings.ts';
-import { MINUTE, SECOND } from '../../../domain/units.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { reservesOf } from '../../../engine/manage/placement/score.ts';
+import { maxFailovers } from '../../../simulation/domain/clusters/failover-threshold.ts';
+import { policiesOf } from '../../../simulation/domain/clusters/policies.ts';
+import { clusterResiliency, groupResiliency } from '../../../simulation/domain/clusters/resiliency.ts';
+import { INTEGRATION_SERVICES } from '../../../simulation/domain/machines/integration.ts';
+import { adaptersOf } from '../../../simulation/domain/machines/mac-addresses.ts';
+import type { Entities } from '../../../simulation/domain/records.ts';
+import { clusterRolesOf, PRIORITIES, roleOf } from '../../../simulation/domain/roles/settings.ts';
+import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { reservesOf } from '../../../simulation/engine/manage/placement/score.ts';
 import { formatDuration, formatMB } from '../../../lib/format/format.ts';
 import type { Harm } from './handover.ts';
 

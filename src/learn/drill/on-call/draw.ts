@@ -1,9 +1,9 @@
 /** Draws the faults of a night. */
-import { sameFault } from '../../../domain/faults.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { vmHost } from '../../../domain/machines/vm-status.ts';
-import { accepts } from '../../../engine/answers/offers/refusal.ts';
-import type { World } from '../../../engine/kernel/world.ts';
+import { sameFault } from '../../../simulation/domain/faults.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { vmHost } from '../../../simulation/domain/machines/vm-status.ts';
+import { accepts } from '../../../simulation/engine/answers/offers/refusal.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { faultsAround, type NightFault } from './night-faults.ts';
 
 /** Returns a number from 0 to below 1. */

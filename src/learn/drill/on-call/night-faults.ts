@@ -1,11 +1,11 @@
 /** What can go wrong during a night on call, around one virtual machine. All repair times are our own assumptions. */
-import type { Fault, FaultKind } from '../../../domain/faults.ts';
-import type { HostId } from '../../../domain/ids.ts';
-import type { RepairObject } from '../../../domain/learn/repairs.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import { vmHost } from '../../../domain/machines/vm-status.ts';
-import type { World } from '../../../engine/kernel/world.ts';
+import type { Fault, FaultKind } from '../../../simulation/domain/faults.ts';
+import type { HostId } from '../../../simulation/domain/ids.ts';
+import type { RepairObject } from '../../../simulation/domain/exercise/repairs.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import { vmHost } from '../../../simulation/domain/machines/vm-status.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
 
 /** `minutes`: the repair time; null if a console action helps instead. `sign`: the symptom that the console shows. */
 type FaultProfile = { minutes: number | null; sign: string };

@@ -2,21 +2,21 @@
  * Writes a night on call as a drill file. A result names its night by a hash of that file, so after any change of a
  * word, the results that were saved before can no longer be replayed.
  */
-import type { Cause } from '../../../domain/outages/causes.ts';
-import { timeText } from '../../../domain/text/clock-text.ts';
-import { stagesOf } from '../../../domain/diagnosis/plan-text.ts';
-import { faultFields } from '../../../domain/faults.ts';
-import { DRILL_FORMAT, NIGHT_TITLE } from '../../../domain/learn/drill.ts';
-import { repairObjectsIn, requestFor } from '../../../domain/learn/repairs.ts';
-import { listed } from '../../../domain/text/listed.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { nameIn } from '../../../engine/checks/names.ts';
-import { formatFileDuration } from '../../../scenario/schema/duration.ts';
-import { toFile } from '../../../scenario/to-file.ts';
-import { namedAction } from '../../../replay/play/named-action.ts';
+import type { Cause } from '../../../simulation/domain/outages/causes.ts';
+import { timeText } from '../../../simulation/domain/text/clock-text.ts';
+import { stagesOf } from '../../../simulation/domain/diagnosis/plan-text.ts';
+import { faultFields } from '../../../simulation/domain/faults.ts';
+import { DRILL_FORMAT, NIGHT_TITLE } from '../../../simulation/domain/exercise/drill.ts';
+import { repairObjectsIn, requestFor } from '../../../simulation/domain/exercise/repairs.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { nameIn } from '../../../simulation/engine/checks/names.ts';
+import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
+import { toFile } from '../../../simulation/scenario/to-file.ts';
+import { namedAction } from '../../../simulation/replay/play/named-action.ts';
 import type { DrillFile } from '../schema.ts';
 import type { Par } from './par.ts';
 import { REPAIR_TEXTS, repairMsOf, signOf, REPAIR_TASKS, type NightFault } from './night-faults.ts';

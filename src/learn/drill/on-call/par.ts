@@ -1,13 +1,13 @@
 /** The par (reference result) of a night: the recovery plan, with repairs that take time. */
-import { sameFault } from '../../../domain/faults.ts';
-import { risksData, type PlanStep } from '../../../domain/outages/recovery-plan.ts';
-import type { SimMs } from '../../../domain/units.ts';
+import { sameFault } from '../../../simulation/domain/faults.ts';
+import { risksData, type PlanStep } from '../../../simulation/domain/outages/recovery-plan.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
-import type { Engine } from '../../../engine/engine.ts';
-import { planRecovery } from '../../../engine/answers/recovery/plan.ts';
-import { improvise } from '../../../engine/answers/recovery/plays.ts';
-import { Rehearsal } from '../../../engine/answers/recovery/rehearsal.ts';
-import { createPlayer } from '../../../replay/play/player.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
+import { planRecovery } from '../../../simulation/engine/answers/recovery/plan.ts';
+import { improvise } from '../../../simulation/engine/answers/recovery/plays.ts';
+import { Rehearsal } from '../../../simulation/engine/answers/recovery/rehearsal.ts';
+import { createPlayer } from '../../../simulation/replay/play/player.ts';
 import { repairMsOf, type NightFault } from './night-faults.ts';
 
 /** All repairs are requested at the takeover. Each action follows as soon as it can help. */

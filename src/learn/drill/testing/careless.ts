@@ -1,7 +1,7 @@
 /** Seeded careless attempts at every bundled drill and at some nights. */
-import type { Drill } from '../../../domain/learn/drill.ts';
-import { DRILLS } from '../../../domain/learn/drills.ts';
-import { diceOf } from '../../../engine/testing/dice.ts';
+import type { Drill } from '../../../simulation/domain/exercise/drill.ts';
+import { DRILLS } from '../../model/drills.ts';
+import { diceOf } from '../../../simulation/engine/testing/dice.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { playMoves, type PlayedAttempt } from '../play.ts';
 import { bundledDrill } from './drills.ts';

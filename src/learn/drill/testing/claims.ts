@@ -6,10 +6,10 @@
  * end, `when` and `conditions` as in a check, or "given" for what no learner can change.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import type { Attempt, DrillVerdict } from '../../../domain/learn/attempt.ts';
-import { type Criterion, type Drill } from '../../../domain/learn/drill.ts';
-import { toCondition } from '../../../scenario/parse.ts';
-import { shareOf } from '../../../replay/conditions/unmet.ts';
+import type { Attempt, DrillVerdict } from '../../../simulation/domain/exercise/attempt.ts';
+import { type Criterion, type Drill } from '../../../simulation/domain/exercise/drill.ts';
+import { toCondition } from '../../../simulation/scenario/parse.ts';
+import { shareOf } from '../../../simulation/replay/conditions/unmet.ts';
 import { learnerInputOf, runSetupOf } from '../play.ts';
 import { openRun } from '../run.ts';
 import { drillFile } from '../schema.ts';

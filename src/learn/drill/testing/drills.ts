@@ -1,6 +1,6 @@
 /** Loads drills for tests. */
 import { readFileSync } from 'node:fs';
-import type { Drill } from '../../../domain/learn/drill.ts';
+import type { Drill } from '../../../simulation/domain/exercise/drill.ts';
 import { readDrill } from '../read.ts';
 
 const jsonAt = (path: string): object =>

@@ -1,7 +1,7 @@
 /** Nights on call in the sample datacenters, for tests. */
 import { readFileSync } from 'node:fs';
-import type { Drill } from '../../../domain/learn/drill.ts';
-import { parseScenarioText } from '../../../scenario/parse.ts';
+import type { Drill } from '../../../simulation/domain/exercise/drill.ts';
+import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
 import { nightFile } from '../on-call/night.ts';
 import { drillFrom } from './drills.ts';
 

@@ -1,8 +1,8 @@
 /** Random partial attempts: some steps of a correct solution, some of a mistake, and a few random moves. */
-import type { Drill, MistakeExample, DrillMove } from '../../../domain/learn/drill.ts';
-import { repairObjectsIn, requestFor } from '../../../domain/learn/repairs.ts';
-import { SECOND } from '../../../domain/units.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
+import type { Drill, MistakeExample, DrillMove } from '../../../simulation/domain/exercise/drill.ts';
+import { repairObjectsIn, requestFor } from '../../../simulation/domain/exercise/repairs.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 
 const OWN_ACTIONS = ['quickMigrate', 'liveMigrate', 'startVm', 'resetVm', 'repair'] as const;
 

@@ -1,8 +1,8 @@
 /** Ways to spoil a drill's solution. The machine, the amount, the time and the wrong answers are random. */
-import type { Drill, DrillMove } from '../../../domain/learn/drill.ts';
-import { SECOND } from '../../../domain/units.ts';
-import { shownState } from '../../../engine/cluster/membership/component.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
+import type { Drill, DrillMove } from '../../../simulation/domain/exercise/drill.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import { shownState } from '../../../simulation/engine/cluster/membership/component.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import { playSolution } from '../play.ts';
 
 /** `needs` is the move that does the harm. If the datacenter refuses it, nothing is spoiled. */

@@ -4,9 +4,9 @@
  * and of the results that names no object of the datacenter. A quotation can have several sentences.
  */
 import { describe, expect, it } from 'vitest';
-import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import type { LessonId } from '../../../domain/learn/course.ts';
-import { LESSONS } from '../../../domain/learn/lessons/all.ts';
+import { OS_NAMES, type ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { LessonId } from '../../model/course.ts';
+import { LESSONS } from '../../model/lessons/all.ts';
 import { datacenterOf, type Change } from './datacenters.ts';
 import { Learner } from './learner.ts';
 

@@ -1,9 +1,9 @@
 /** The datacenter of a lesson: as it is, changed, or on another version. */
 import { readFileSync } from 'node:fs';
-import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import type { LessonId } from '../../../domain/learn/course.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import { parseScenario } from '../../../scenario/parse.ts';
+import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { LessonId } from '../../model/course.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { fileOn, type LessonFile } from '../versions.ts';
 
 export type { LessonFile };

@@ -1,13 +1,13 @@
 /** A simulated learner in a lesson's datacenter, who waits, acts and reads the state of the current step. */
-import type { LessonId } from '../../../domain/learn/course.ts';
-import type { LessonAction, StepResult } from '../../../domain/learn/lesson.ts';
-import { LESSONS } from '../../../domain/learn/lessons/all.ts';
-import type { Condition } from '../../../domain/replay/condition.ts';
-import { DAY, type SimMs } from '../../../domain/units.ts';
+import type { LessonId } from '../../model/course.ts';
+import type { LessonAction, StepResult } from '../../model/lesson.ts';
+import { LESSONS } from '../../model/lessons/all.ts';
+import type { Condition } from '../../../simulation/domain/replay/condition.ts';
+import { DAY, type SimMs } from '../../../simulation/domain/units.ts';
 import { engineLine } from '../../../cli/engine-line.ts';
-import type { JournalEntry } from '../../../protocol/commands.ts';
+import type { JournalEntry } from '../../../simulation/protocol/commands.ts';
 import { shellOver } from '../../../powershell/testing/shell-lab.ts';
-import { unmet } from '../../../replay/conditions/unmet.ts';
+import { unmet } from '../../../simulation/replay/conditions/unmet.ts';
 import { solutionActionsOf, stateOf } from '../progress.ts';
 import { stepOfAction, lessonRunOf, type LessonHistory } from '../run.ts';
 import { datacenterOf } from './datacenters.ts';

@@ -1,6 +1,6 @@
 /** Reads the Windows events of a learner's run. */
-import { windowsEventsOf } from '../../../domain/events.ts';
-import type { SimMs } from '../../../domain/units.ts';
+import { windowsEventsOf } from '../../../simulation/domain/events.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { Learner } from './learner.ts';
 
 /** The times at which an event with this ID was logged. */

@@ -1,9 +1,9 @@
 /** Shorthands for the actions, conditions and changes that lesson claims often use. */
-import type { FaultKind } from '../../../domain/faults.ts';
-import type { LessonAction } from '../../../domain/learn/lesson.ts';
-import type { Condition } from '../../../domain/replay/condition.ts';
-import type { NamedFaultFields } from '../../../domain/scenario.ts';
-import { MINUTE } from '../../../domain/units.ts';
+import type { FaultKind } from '../../../simulation/domain/faults.ts';
+import type { LessonAction } from '../../model/lesson.ts';
+import type { Condition } from '../../../simulation/domain/replay/condition.ts';
+import type { NamedFaultFields } from '../../../simulation/domain/scenario.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
 import type { Change } from './datacenters.ts';
 
 /** Longer than any failover. */

@@ -1,7 +1,7 @@
 /** Small clusters at a prompt: NODE1 to NODE3 with VM01 to VM03, unless the shape says otherwise. */
-import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import { datacenter, type Shape } from '../../../engine/testing/datacenters.ts';
+import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { datacenter, type Shape } from '../../../simulation/engine/testing/datacenters.ts';
 import { openShell } from '../../testing/shell-lab.ts';
 
 export const smallCluster = (os: ClusterOs, shape: Partial<Shape> = {}): Scenario =>

@@ -1,17 +1,20 @@
 /** The object of Get-Cluster. Heartbeats, votes and balancing are set by assigning to its properties. */
-import { HEARTBEAT_FIELDS, HEARTBEAT_SETTINGS } from '../../../domain/clusters/cluster-networks.ts';
-import { groupState } from '../../../domain/records/groups.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import { CLUSTER_SETTINGS } from '../../../domain/clusters/resiliency-settings.ts';
+import {
+  HEARTBEAT_FIELDS,
+  HEARTBEAT_SETTINGS,
+} from '../../../simulation/domain/clusters/cluster-networks.ts';
+import { groupState } from '../../../simulation/domain/records/groups.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { CLUSTER_SETTINGS } from '../../../simulation/domain/clusters/resiliency-settings.ts';
 import {
   BALANCING_LEVELS,
   BALANCING_MODES,
   CLUSTER_ROLE_NEEDS,
   type ClusterRoles,
-} from '../../../domain/roles/settings.ts';
-import { MINUTE, SECOND } from '../../../domain/units.ts';
-import { VERSIONS } from '../../../domain/versions/versions.ts';
-import type { VotesInput } from '../../../domain/clusters/votes.ts';
+} from '../../../simulation/domain/roles/settings.ts';
+import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { VERSIONS } from '../../../simulation/domain/versions/versions.ts';
+import type { VotesInput } from '../../../simulation/domain/clusters/votes.ts';
 import type { Connection, ActionFields } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import type { ApiRecord } from '../../connection/records.ts';
@@ -40,7 +43,7 @@ import {
   type ClusterProperty,
   type ClusterProperties,
 } from './properties.ts';
-import { FUNCTIONAL_LEVELS } from '../../../domain/versions/rolling-upgrade.ts';
+import { FUNCTIONAL_LEVELS } from '../../../simulation/domain/versions/rolling-upgrade.ts';
 
 const about = async (c: Connection, of: ClusterItem) => ({ cluster: (await runningCluster(c, of)).id });
 

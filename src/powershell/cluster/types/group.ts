@@ -1,9 +1,9 @@
 /** The object of Get-ClusterGroup. Failover, failback, priority and anti-affinity are set by assigning to its properties. */
-import { guidOf } from '../../../domain/text/guid.ts';
-import { groupState, type GroupState } from '../../../domain/records/groups.ts';
-import { groupResiliency } from '../../../domain/clusters/resiliency.ts';
-import { PRIORITIES, priorityOf } from '../../../domain/roles/settings.ts';
-import { HOUR } from '../../../domain/units.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { groupState, type GroupState } from '../../../simulation/domain/records/groups.ts';
+import { groupResiliency } from '../../../simulation/domain/clusters/resiliency.ts';
+import { PRIORITIES, priorityOf } from '../../../simulation/domain/roles/settings.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
 import type { Connection, ActionFields } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { drafts } from '../../connection/drafts.ts';

@@ -1,8 +1,8 @@
 /** The objects of cluster networks and of their interfaces. */
-import { guidOf } from '../../../domain/text/guid.ts';
-import { metricOf } from '../../../domain/clusters/network-metric.ts';
-import type { NetworkRole } from '../../../domain/records/hardware.ts';
-import { can } from '../../../domain/versions/versions.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { metricOf } from '../../../simulation/domain/clusters/network-metric.ts';
+import type { NetworkRole } from '../../../simulation/domain/records/hardware.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { runClusterAction } from '../acting.ts';

@@ -1,8 +1,8 @@
 /** The object of Get-ClusterNode. */
-import type { NodeId } from '../../../domain/ids.ts';
-import { nodeState, type NodeState } from '../../../domain/records/failover-cluster.ts';
-import { can } from '../../../domain/versions/versions.ts';
-import { hasAssignedVote, votersOf } from '../../../domain/clusters/votes.ts';
+import type { NodeId } from '../../../simulation/domain/ids.ts';
+import { nodeState, type NodeState } from '../../../simulation/domain/records/failover-cluster.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
+import { hasAssignedVote, votersOf } from '../../../simulation/domain/clusters/votes.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { drainsToTarget } from '../../connection/drafts.ts';
@@ -15,11 +15,11 @@ import {
   type ClusterItem,
   type ClusterObject,
 } from '../items.ts';
-import { BUILDS } from '../../../domain/versions/builds.ts';
+import { BUILDS } from '../../../simulation/domain/versions/builds.ts';
 import { changeVotes, clusterPropertyOf } from './cluster.ts';
 import { DRAIN_STATUS, NODE_STATE, NODE_STATUS, NODE_TYPE } from './enums.ts';
 import { since, toFlag } from './properties.ts';
-import { hostOs } from '../../../domain/versions/cluster-os.ts';
+import { hostOs } from '../../../simulation/domain/versions/cluster-os.ts';
 
 type NodeItem = ClusterObject<'nodes'>;
 

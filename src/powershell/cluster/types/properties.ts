@@ -1,5 +1,5 @@
 /** Builds the properties of cluster objects, and converts what is assigned to them. */
-import type { Capability } from '../../../domain/versions/versions.ts';
+import type { Capability } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { missingCapabilityText, lackOfAll } from '../../connection/versions.ts';
 import { toInteger, toText } from '../../language/convert.ts';

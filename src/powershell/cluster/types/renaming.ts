@@ -1,5 +1,5 @@
 /** The Name property of disks and networks. */
-import { nameKey } from '../../../domain/names.ts';
+import { nameKey } from '../../../simulation/domain/names.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { toText } from '../../language/convert.ts';
 import { NotSimulated } from '../../language/errors.ts';

@@ -1,7 +1,7 @@
 /** The object of Get-ClusterResource. Its policies are set by assigning to its properties. */
-import { guidOf } from '../../../domain/text/guid.ts';
-import { policiesOf, type ResourcePolicies } from '../../../domain/clusters/policies.ts';
-import { can } from '../../../domain/versions/versions.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { policiesOf, type ResourcePolicies } from '../../../simulation/domain/clusters/policies.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { toInteger } from '../../language/convert.ts';

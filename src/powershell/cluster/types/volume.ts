@@ -1,7 +1,7 @@
 /** The objects of Cluster Shared Volumes, and of disks that a cluster could take. */
-import { guidOf } from '../../../domain/text/guid.ts';
-import { HOUR } from '../../../domain/units.ts';
-import { can } from '../../../domain/versions/versions.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import type { RecordRef, ApiRecord } from '../../connection/records.ts';
@@ -10,7 +10,7 @@ import { clusterPropertyOf } from './cluster.ts';
 import { VOLUME_STATE } from './enums.ts';
 import { CHANGEABLE_NAME } from './renaming.ts';
 import { ownerOfResource, stateOfResource } from './resource.ts';
-import { sharedFolder } from '../../../domain/clusters/resource-names.ts';
+import { sharedFolder } from '../../../simulation/domain/clusters/resource-names.ts';
 
 type Lun = ApiRecord<'luns'>;
 

@@ -1,5 +1,5 @@
 /** The properties that the Hyper-V module has for a host. */
-import { can } from '../../../domain/versions/versions.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { drafts } from '../../connection/drafts.ts';
 import { NotSimulated } from '../../language/errors.ts';

@@ -1,13 +1,13 @@
 /** The properties that the Hyper-V module has for a virtual machine. */
-import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import type { VmReading } from '../../../domain/terms/console-status.ts';
-import { isRestore } from '../../../domain/backup/backup.ts';
-import { isDetached } from '../../../domain/replica/replica.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import type { VmPhase } from '../../../domain/records/virtual-machines.ts';
-import { GROUP_RESILIENCY, groupResiliency } from '../../../domain/clusters/resiliency.ts';
-import { SECOND } from '../../../domain/units.ts';
-import { can } from '../../../domain/versions/versions.ts';
+import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { VmReading } from '../../../simulation/domain/terms/console-status.ts';
+import { isRestore } from '../../../simulation/domain/backup/backup.ts';
+import { isDetached } from '../../../simulation/domain/replica/replica.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import type { VmPhase } from '../../../simulation/domain/records/virtual-machines.ts';
+import { GROUP_RESILIENCY, groupResiliency } from '../../../simulation/domain/clusters/resiliency.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { ApiRecord } from '../../connection/records.ts';
 import type { Column } from '../../language/object-type.ts';
@@ -17,7 +17,7 @@ import { adaptersIn, checkpointFrom, drivesOf, folderOn } from '../../vmm/object
 import { hostNameOf, machineRecordIn, startActionOf } from '../../vmm/objects/machine.ts';
 import { from, lacking, absentIf, type ObjectLinks, type Properties } from '../../vmm/objects/properties.ts';
 import { BYTES_PER_MB } from '../../vmm/values.ts';
-import { vmVersionOf } from '../../../domain/machines/vm-versions.ts';
+import { vmVersionOf } from '../../../simulation/domain/machines/vm-versions.ts';
 
 export const HYPER_V = 'Hyper-V';
 

@@ -2,11 +2,11 @@
  * The "other copy" of a replicated virtual machine: its replica, or after a failover its former primary. The simulation
  * stores little about it, so its object has few properties, and is refused wherever the VM record would be read.
  */
-import { diskName, diskSlotOf } from '../../../domain/machines/disk-slots.ts';
-import { vmVersionOf } from '../../../domain/machines/vm-versions.ts';
-import { isRemovedAt, ownEnd } from '../../../domain/replica/replica.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import { recoveryPointName } from '../../../domain/terms/vmm-names.ts';
+import { diskName, diskSlotOf } from '../../../simulation/domain/machines/disk-slots.ts';
+import { vmVersionOf } from '../../../simulation/domain/machines/vm-versions.ts';
+import { isRemovedAt, ownEnd } from '../../../simulation/domain/replica/replica.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { recoveryPointName } from '../../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { gone } from '../../connection/errors.ts';

@@ -4,10 +4,10 @@ import type {
   CopyStatus,
   ReplicaReport,
   ReplicaServer,
-} from '../../../domain/replica/replica.ts';
-import { DEFAULT_PORTS } from '../../../domain/replica/replica.ts';
-import { DEFAULT_RESYNC_WINDOW } from '../../../domain/replica/status.ts';
-import { MINUTE } from '../../../domain/units.ts';
+} from '../../../simulation/domain/replica/replica.ts';
+import { DEFAULT_PORTS } from '../../../simulation/domain/replica/replica.ts';
+import { DEFAULT_RESYNC_WINDOW } from '../../../simulation/domain/replica/status.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { TimeSpan, type Value } from '../../language/values.ts';
 import { hostById } from '../../vmm/inventory.ts';

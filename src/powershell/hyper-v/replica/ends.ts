@@ -1,5 +1,5 @@
 /** Finds the end of a replication (primary or replica) at which a cmdlet is run, and runs actions there. */
-import type { HostId, VmId } from '../../../domain/ids.ts';
+import type { HostId, VmId } from '../../../simulation/domain/ids.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Arguments, Parameters } from '../../language/cmdlet.ts';
 import { ShellError } from '../../language/errors.ts';

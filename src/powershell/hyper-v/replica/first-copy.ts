@@ -1,5 +1,5 @@
 /** The cmdlets for initial replication, which sends the first copy to the replica. */
-import { LONGEST_DELAY_MS } from '../../../domain/replica/replica.ts';
+import { LONGEST_DELAY_MS } from '../../../simulation/domain/replica/replica.ts';
 import { BY, replicaCmdlet, runActionsAt, eachReplica, invalid } from './ends.ts';
 import { hyperVCmdlet, AS_JOB } from '../define.ts';
 import { cmdletAction } from '../../vmm/change.ts';

@@ -1,6 +1,6 @@
 /** The cmdlets that list replications. */
-import { diskSlotOf } from '../../../domain/machines/disk-slots.ts';
-import { COPY_STATES, REPLICA_HEALTHS } from '../../../domain/replica/replica.ts';
+import { diskSlotOf } from '../../../simulation/domain/machines/disk-slots.ts';
+import { COPY_STATES, REPLICA_HEALTHS } from '../../../simulation/domain/replica/replica.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { hostById, isSameName, machineById, unqualifiedName } from '../../vmm/inventory.ts';
 import { HyperV } from '../../vmm/objects/types.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseScenario } from '../../../scenario/parse.ts';
-import { WITH_DATA_DISK, WITHOUT_REPLICAS } from '../../../testing/scripts/cases.ts';
+import { parseScenario } from '../../../simulation/scenario/parse.ts';
+import { WITH_DATA_DISK, WITHOUT_REPLICAS } from '../../testing/view-script/cases.ts';
 import { openShell } from '../../testing/shell-lab.ts';
 
 /** The prompt is on A1, which runs SQL01. The replica is on B1. */

@@ -1,6 +1,6 @@
 /** The cmdlets for the hosts and clusters that accept replicas, and the check of a connection to one. */
-import type { HostId } from '../../../domain/ids.ts';
-import { AUTHENTICATIONS, DEFAULT_PORTS } from '../../../domain/replica/replica.ts';
+import type { HostId } from '../../../simulation/domain/ids.ts';
+import { AUTHENTICATIONS, DEFAULT_PORTS } from '../../../simulation/domain/replica/replica.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { ApiRecord } from '../../connection/records.ts';
 import type { Arguments } from '../../language/cmdlet.ts';

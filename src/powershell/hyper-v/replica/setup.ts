@@ -1,8 +1,8 @@
 /** The cmdlets that enable replication, and change its settings or direction. */
-import type { VmId } from '../../../domain/ids.ts';
-import { diskName, diskSlotOf } from '../../../domain/machines/disk-slots.ts';
-import { isDetached } from '../../../domain/replica/replica.ts';
-import { DAY, MINUTE } from '../../../domain/units.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { diskName, diskSlotOf } from '../../../simulation/domain/machines/disk-slots.ts';
+import { isDetached } from '../../../simulation/domain/replica/replica.ts';
+import { DAY, MINUTE } from '../../../simulation/domain/units.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { Arguments } from '../../language/cmdlet.ts';
 import { toText, toTimeSpan } from '../../language/convert.ts';

@@ -1,5 +1,5 @@
 /** File share witnesses that cluster.exe has created. Each is only a draft until WMI makes it the cluster's witness. */
-import { nameKey } from '../../../domain/names.ts';
+import { nameKey } from '../../../simulation/domain/names.ts';
 import type { ClusterItem } from '../../cluster/items.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { drafts } from '../../connection/drafts.ts';

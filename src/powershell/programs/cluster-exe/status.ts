@@ -1,5 +1,5 @@
 /** Finds the objects that a line of cluster.exe names, and lists their status. */
-import { nameKey } from '../../../domain/names.ts';
+import { nameKey } from '../../../simulation/domain/names.ts';
 import {
   currentRecord,
   currentGroup,

@@ -1,12 +1,12 @@
 /** The disks, network adapters and checkpoints of a virtual machine: their lookup, and their properties in VMM. */
-import { diskName, diskSlotOf } from '../../../domain/machines/disk-slots.ts';
-import { fileMB } from '../../../domain/storage/file-sizes.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
-import { can } from '../../../domain/versions/versions.ts';
-import type { VmAdapter } from '../../../domain/machines/vm-devices.ts';
-import { virtualNetworkName } from '../../../domain/terms/vmm-names.ts';
-import { folderOfVolume } from '../../../domain/storage/volume-paths.ts';
+import { diskName, diskSlotOf } from '../../../simulation/domain/machines/disk-slots.ts';
+import { fileMB } from '../../../simulation/domain/storage/file-sizes.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { adaptersOf } from '../../../simulation/domain/machines/mac-addresses.ts';
+import { can } from '../../../simulation/domain/versions/versions.ts';
+import type { VmAdapter } from '../../../simulation/domain/machines/vm-devices.ts';
+import { virtualNetworkName } from '../../../simulation/domain/terms/vmm-names.ts';
+import { folderOfVolume } from '../../../simulation/domain/storage/volume-paths.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { gone } from '../../connection/errors.ts';
 import type { ApiRecord } from '../../connection/records.ts';

@@ -1,13 +1,13 @@
 /** The properties that VMM has for hosts, clusters and host groups. */
-import { OS_NAMES } from '../../../domain/versions/cluster-os.ts';
-import type { HostReading, HostStatus } from '../../../domain/terms/console-status.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import { ROOT_GROUP, withSubgroups } from '../../../domain/hosts/host-groups.ts';
-import type { HostGroupId } from '../../../domain/ids.ts';
-import { editionIn } from '../../../domain/versions/limits.ts';
-import { PRO_LEVELS } from '../../../domain/terms/vmm-names.ts';
-import { ESX_NAMES } from '../../../domain/vmware/esx.ts';
-import { folderOfVolume } from '../../../domain/storage/volume-paths.ts';
+import { OS_NAMES } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { HostReading, HostStatus } from '../../../simulation/domain/terms/console-status.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import { ROOT_GROUP, withSubgroups } from '../../../simulation/domain/hosts/host-groups.ts';
+import type { HostGroupId } from '../../../simulation/domain/ids.ts';
+import { editionIn } from '../../../simulation/domain/versions/limits.ts';
+import { PRO_LEVELS } from '../../../simulation/domain/terms/vmm-names.ts';
+import { ESX_NAMES } from '../../../simulation/domain/vmware/esx.ts';
+import { folderOfVolume } from '../../../simulation/domain/storage/volume-paths.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { usedBytes } from '../../cluster/types/volume.ts';
 import type { Connection } from '../../connection/connection.ts';

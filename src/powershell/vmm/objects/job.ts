@@ -1,6 +1,6 @@
 /** Jobs and their steps. */
-import { jobLabel } from '../../../domain/actions/job-labels.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
+import { jobLabel } from '../../../simulation/domain/actions/job-labels.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import { failureOf } from '../../connection/jobs.ts';

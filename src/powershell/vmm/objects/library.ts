@@ -1,8 +1,8 @@
 /** The items of the library. */
-import { APPS, GUESTS, type GuestKey } from '../../../domain/machines/guests.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import type { LibraryKind } from '../../../domain/records/library.ts';
-import { LIBRARY_NOUNS } from '../../../domain/terms/vmm-names.ts';
+import { APPS, GUESTS, type GuestKey } from '../../../simulation/domain/machines/guests.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import type { LibraryKind } from '../../../simulation/domain/records/library.ts';
+import { LIBRARY_NOUNS } from '../../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../../connection/connection.ts';
 import { objectType } from '../../connection/definitions.ts';
 import type { RecordRef, ApiRecord } from '../../connection/records.ts';

@@ -1,13 +1,13 @@
 /** The properties that VMM has for a virtual machine. */
-import type { ShownVmStatus, VmReading } from '../../../domain/terms/console-status.ts';
-import { allFilesMB } from '../../../domain/storage/file-sizes.ts';
-import { GUESTS } from '../../../domain/machines/guests.ts';
-import { guidOf } from '../../../domain/text/guid.ts';
-import type { JobId, VmId } from '../../../domain/ids.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { SECOND } from '../../../domain/units.ts';
-import type { StartAction } from '../../../domain/machines/vm-settings.ts';
-import { START_VALUES, STOP_VALUES } from '../../../domain/terms/vmm-names.ts';
+import type { ShownVmStatus, VmReading } from '../../../simulation/domain/terms/console-status.ts';
+import { allFilesMB } from '../../../simulation/domain/storage/file-sizes.ts';
+import { GUESTS } from '../../../simulation/domain/machines/guests.ts';
+import { guidOf } from '../../../simulation/domain/text/guid.ts';
+import type { JobId, VmId } from '../../../simulation/domain/ids.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import type { StartAction } from '../../../simulation/domain/machines/vm-settings.ts';
+import { START_VALUES, STOP_VALUES } from '../../../simulation/domain/terms/vmm-names.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { ApiRecord } from '../../connection/records.ts';
 import { enumType } from '../../language/values.ts';

@@ -1,7 +1,7 @@
 /** Helpers for building property tables. */
-import { OS_NAMES, type ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import type { HostGroupId, HostId, JobId } from '../../../domain/ids.ts';
-import { can, versionWith, type Capability } from '../../../domain/versions/versions.ts';
+import { OS_NAMES, type ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { HostGroupId, HostId, JobId } from '../../../simulation/domain/ids.ts';
+import { can, versionWith, type Capability } from '../../../simulation/domain/versions/versions.ts';
 import type { Connection } from '../../connection/connection.ts';
 import type { RecordRef } from '../../connection/records.ts';
 import type { Property, TypeDefinition } from '../../language/object-type.ts';

@@ -1,7 +1,7 @@
 /** A prompt on three nodes with one virtual machine each: VM01 on NODE1, and so on. */
-import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
-import { datacenter } from '../../../engine/testing/datacenters.ts';
-import { vmNamed } from '../../../engine/testing/run.ts';
+import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
+import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
+import { vmNamed } from '../../../simulation/engine/testing/run.ts';
 import { openShell } from '../../testing/shell-lab.ts';
 
 export function smallLab(os: ClusterOs = '2008R2') {

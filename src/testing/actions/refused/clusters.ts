@@ -1,5 +1,5 @@
 /** Refused actions on hosts, nodes and clusters, and on their settings and disks. */
-import { LETTERS } from '../../../domain/storage/drive-letters.ts';
+import { LETTERS } from '../../../simulation/domain/storage/drive-letters.ts';
 import { ALONE_IS_OFF, fault, R2, refused, type FileAction, type RefusedActionCase } from './row.ts';
 
 const evict = (host: string, at = '1m') => ({ at, do: 'evictNode', host });

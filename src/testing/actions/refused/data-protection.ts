@@ -1,5 +1,5 @@
 /** Refused actions of replication, backup and restore, and on a guest's note. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { fault, R2, refused, type RefusedActionCase } from './row.ts';
 
 const COPY = {

@@ -1,5 +1,5 @@
 /** Faults that are refused because they cannot affect their target. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { ALONE_IS_OFF, fault, refused, type RefusedActionCase } from './row.ts';
 
 const OFF = { do: 'turnOffVm', vm: 'SQL01' };

@@ -1,5 +1,5 @@
 /** Refused actions that set up hosts, host groups and clusters. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { ALONE_IS_OFF, fault, refused, type RefusedActionCase } from './row.ts';
 
 const role = (network: string, to: number) => ({ do: 'changeNetworkRole', network, role: to });

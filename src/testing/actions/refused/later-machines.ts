@@ -1,5 +1,5 @@
 /** Actions on virtual machines that even later Windows versions refuse. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { refused, type RefusedActionCase } from './row.ts';
 
 const on = (os: string, guest = 'windows-2022', ...more: Change[]) => ({

@@ -1,5 +1,5 @@
 /** Refused actions that change or delete a virtual machine. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { fault, R2, refused, type RefusedActionCase } from './row.ts';
 
 const OFF = { do: 'turnOffVm', vm: 'SQL01' };

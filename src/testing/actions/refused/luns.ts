@@ -1,5 +1,5 @@
 /** Refused actions on LUNs, and refused moves of virtual machines with their files. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { ALONE_IS_OFF, fault, refused, type RefusedActionCase } from './row.ts';
 import { REFUSED_OF_VOLUMES } from './volumes.ts';
 

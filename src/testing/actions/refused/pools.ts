@@ -1,5 +1,5 @@
 /** Actions that Storage Spaces Direct refuses, and pool actions without a pool. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { poolFile } from '../../datacenters/pool-files.ts';
 import { fault, refused, type FileAction, type RefusedActionCase } from './row.ts';
 

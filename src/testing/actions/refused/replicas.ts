@@ -1,6 +1,6 @@
 /** Refused actions of Hyper-V Replica. */
-import { REPLICA_ACTIONS } from '../../../domain/actions/replicas.ts';
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import { REPLICA_ACTIONS } from '../../../simulation/domain/actions/replicas.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { fault, refused, type FileAction, type RefusedActionCase } from './row.ts';
 
 const OF_A_REPLICA = Object.entries(REPLICA_ACTIONS).flatMap(([name, { on }]) =>

@@ -1,5 +1,5 @@
 /** Refused role settings, and moves that a hard rule forbids. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { refused, type RefusedActionCase } from './row.ts';
 
 const version = (os: string): Change => ['clusters[0].os', os];

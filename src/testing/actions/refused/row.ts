@@ -1,6 +1,6 @@
 /** Types and builders for the test cases of refused actions. */
-import type { RefusalCode } from '../../../domain/refusals.ts';
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { RefusalCode } from '../../../simulation/domain/refusals.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 
 /** An action as in a file, but `at` is optional: setup actions default to one second, the refused action to one minute. */
 export type FileAction = { at?: string; do: string; [field: string]: unknown };

@@ -1,5 +1,5 @@
 /** Refusals of actions and faults on sites. NODE3 is in site B, and all else in A. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { fault, refused, type FileAction, type RefusedActionCase } from './row.ts';
 
 const COPY = {

@@ -1,5 +1,5 @@
 /** Refused actions of a rolling upgrade. */
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { fault, refused, type FileAction, type RefusedActionCase } from './row.ts';
 
 const on = (os: string, ...more: Change[]): Change[] => [['clusters[0].os', os], ...more];

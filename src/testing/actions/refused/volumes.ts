@@ -1,6 +1,6 @@
 /** Refusals for paths of new LUNs, pass-through disks of new virtual machines, and maintenance of shared volumes. */
-import { LETTERS } from '../../../domain/storage/drive-letters.ts';
-import type { Change } from '../../../scenario/testing/small-file.ts';
+import { LETTERS } from '../../../simulation/domain/storage/drive-letters.ts';
+import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { R2, refused, type RefusedActionCase } from './row.ts';
 
 const lun = (more: object) => ({ do: 'createLun', cluster: 'CLUSTER1', sizeMB: 64, ...more });

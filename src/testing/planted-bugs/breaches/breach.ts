@@ -1,12 +1,12 @@
 /** Mutation testing: a breach is a bug planted in one engine function, with the steps that expose it. */
-import type { Fault } from '../../../domain/faults.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import type { afterHealing } from '../../../engine/testing/after-healing.ts';
-import type { Shape } from '../../../engine/testing/datacenters.ts';
-import type { goesOneWay } from '../../../engine/testing/same-way.ts';
-import type { Watched } from '../../../engine/testing/watched.ts';
-import type { Args, CommandName } from '../../../protocol/commands.ts';
+import type { Fault } from '../../../simulation/domain/faults.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import type { afterHealing } from '../../../simulation/engine/testing/after-healing.ts';
+import type { Shape } from '../../../simulation/engine/testing/datacenters.ts';
+import type { goesOneWay } from '../../../simulation/engine/testing/same-way.ts';
+import type { Watched } from '../../../simulation/engine/testing/watched.ts';
+import type { Args, CommandName } from '../../../simulation/protocol/commands.ts';
 import type { Fn, Replaced } from '../replaced-exports.ts';
 
 /** Helpers loaded with the engine under test, in which some functions are replaced. */

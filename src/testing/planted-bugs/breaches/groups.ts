@@ -1,7 +1,7 @@
 /** Planted bugs in groups and resources: ownership, retries and placement. */
-import type { GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
-import { HOUR, MINUTE } from '../../../domain/units.ts';
-import type { Ctx, ReadWorld } from '../../../engine/kernel/context.ts';
+import type { GroupId, NodeId, ResourceId } from '../../../simulation/domain/ids.ts';
+import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
+import type { Ctx, ReadWorld } from '../../../simulation/engine/kernel/context.ts';
 import { always, idle } from '../switches/off.ts';
 import { aMinute, after, breach, type Breach, first, healed, inject, lose, runAction } from './breach.ts';
 

@@ -1,8 +1,8 @@
 /** Planted bugs in virtual machines, the resources that they use and their saved data. */
-import type { HostId, VmId } from '../../../domain/ids.ts';
-import type { Vm, VmPhase } from '../../../domain/records/virtual-machines.ts';
-import type { Ctx } from '../../../engine/kernel/context.ts';
-import type { World } from '../../../engine/kernel/world.ts';
+import type { HostId, VmId } from '../../../simulation/domain/ids.ts';
+import type { Vm, VmPhase } from '../../../simulation/domain/records/virtual-machines.ts';
+import type { Ctx } from '../../../simulation/engine/kernel/context.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { always, idle } from '../switches/off.ts';
 import { aMinute, breach, type Breach, first, healed, inject, lose, runAction } from './breach.ts';
 

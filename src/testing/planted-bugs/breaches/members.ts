@@ -1,9 +1,9 @@
 /** Planted bugs in membership, quorum and the witness. */
-import { MINUTE } from '../../../domain/units.ts';
-import type { ClusterId, ComponentId, NodeId } from '../../../domain/ids.ts';
-import type { Ctx, ReadWorld } from '../../../engine/kernel/context.ts';
-import { allEvents } from '../../../engine/kernel/history.ts';
-import { PRIORITY } from '../../../engine/kernel/priority.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import type { ClusterId, ComponentId, NodeId } from '../../../simulation/domain/ids.ts';
+import type { Ctx, ReadWorld } from '../../../simulation/engine/kernel/context.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
+import { PRIORITY } from '../../../simulation/engine/kernel/priority.ts';
 import { always, idle } from '../switches/off.ts';
 import { aMinute, after, breach, type Breach, first, healed, inject, lose, runAction } from './breach.ts';
 

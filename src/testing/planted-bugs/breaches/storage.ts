@@ -1,6 +1,6 @@
 /** Planted bugs in storage, time and the cluster database. */
-import type { QueueEntry } from '../../../engine/kernel/world.ts';
-import type { Ctx } from '../../../engine/kernel/context.ts';
+import type { QueueEntry } from '../../../simulation/engine/kernel/world.ts';
+import type { Ctx } from '../../../simulation/engine/kernel/context.ts';
 import { always, idle } from '../switches/off.ts';
 import { aMinute, after, breach, type Breach, first, inject, lose, runAction } from './breach.ts';
 import { poolScenario } from '../../datacenters/pool-files.ts';

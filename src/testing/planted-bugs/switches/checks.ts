@@ -2,14 +2,14 @@
  * Rules that a test covers but no scenario does. Each is disabled by replacing a function, with a check like that
  * test's.
  */
-import type { datacenter } from '../../../engine/testing/datacenters.ts';
-import type { createEngine, Engine } from '../../../engine/engine.ts';
-import { allEvents } from '../../../engine/kernel/history.ts';
-import type { contentionIn } from '../../../engine/load/contention.ts';
-import type { answer } from '../../../engine/answers/queries.ts';
-import type { checkInvariants } from '../../../engine/invariants.ts';
-import type { validate } from '../../../engine/manage/validation/report.ts';
-import type { parseScenario } from '../../../scenario/parse.ts';
+import type { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
+import type { createEngine, Engine } from '../../../simulation/engine/engine.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
+import type { contentionIn } from '../../../simulation/engine/load/contention.ts';
+import type { answer } from '../../../simulation/engine/answers/queries.ts';
+import type { checkInvariants } from '../../../simulation/engine/invariants.ts';
+import type { validate } from '../../../simulation/engine/manage/validation/report.ts';
+import type { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { DATA_PROTECTION_CHECKS } from './data-protection.ts';
 import { LOAD_CHECKS } from './load.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
@@ -88,7 +88,7 @@ const halves = (real: (...args: unknown[]) => unknown) => (heap: unknown, due: u
 const backwards = (real: (...args: unknown[]) => unknown) => (heap: unknown, due: unknown, index: unknown) =>
   real(heap, { ...(due as { class: number }), class: 9 - (due as { class: number }).class }, index);
 
-const REPLAY = 'src/engine/kernel/replay.test.ts';
+const REPLAY = 'src/simulation/engine/kernel/replay.test.ts';
 
 export const CHECKED_OFF: readonly Checked[] = [
   ...VALIDATION_CHECKS,
@@ -140,7 +140,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-207',
       'nobody writes the database',
-      'src/engine/cluster/quorum/database.test.ts',
+      'src/simulation/engine/cluster/quorum/database.test.ts',
       ['cluster/quorum/database.ts', 'writeDatabase'],
       idle,
     ),
@@ -157,7 +157,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'I-34',
       'an evicted node stays in the lists',
-      'src/engine/testing/random-runs.test.ts',
+      'src/simulation/engine/testing/random-runs.test.ts',
       ['cluster/membership/evict.ts', 'removeEvictedNode'],
       idle,
     ),
@@ -168,7 +168,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-505',
       'a host runs whatever has room',
-      'src/engine/hyperv/limits.test.ts',
+      'src/simulation/engine/hyperv/limits.test.ts',
       ['../domain/versions/limits.ts', 'maxRunningVms'],
       always(1_000),
     ),
@@ -193,7 +193,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-616',
       'an array has a port for every host',
-      'src/scenario/testing/bad-hardware.ts',
+      'src/simulation/scenario/testing/bad-hardware.ts',
       ['../scenario/checks/check-hardware.ts', 'checkArrays'],
       idle,
     ),
@@ -220,7 +220,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-506',
       'every edition is clustered',
-      'src/scenario/testing/bad-limits.ts',
+      'src/simulation/scenario/testing/bad-limits.ts',
       ['../scenario/checks/check-limits.ts', 'checkLimits'],
       idle,
     ),
@@ -243,7 +243,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'I-21',
       'nobody looks at a machine that failed',
-      'src/engine/faults/guest-faults.test.ts',
+      'src/simulation/engine/faults/guest-faults.test.ts',
       ['hyperv/health.ts', 'looksAlive'],
       idle,
     ),
@@ -254,7 +254,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-408',
       'everybody looks every five seconds',
-      'src/engine/cluster/groups/policies.test.ts',
+      'src/simulation/engine/cluster/groups/policies.test.ts',
       ['cluster/resources/health.ts', 'untilLooksAlive'],
       always(60_000),
     ),
@@ -273,7 +273,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'G-01',
       'guests miss nobody',
-      'src/engine/invariants/guest-clusters.ts',
+      'src/simulation/engine/invariants/guest-clusters.ts',
       ['guests/membership.ts', 'updateGuestMember'],
       idle,
     ),
@@ -284,7 +284,7 @@ export const CHECKED_OFF: readonly Checked[] = [
     ...off(
       'R-312',
       'leaving a host is told to take no time',
-      'src/engine/manage/hosts/evacuation.test.ts',
+      'src/simulation/engine/manage/hosts/evacuation.test.ts',
       ['answers/forecast/play.ts', 'estimateOf'],
       always({ ms: 0, leastMs: 0, mostMs: 0 }),
     ),

@@ -1,5 +1,5 @@
 /** Switches that disable the rules of replication, backup and restore. */
-import { withCopy } from '../../../engine/testing/with-copy.ts';
+import { withCopy } from '../../../simulation/engine/testing/with-copy.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
@@ -79,7 +79,7 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
   ),
 ];
 
-const REPLICATED = 'src/engine/manage/replication/replication.test.ts';
+const REPLICATED = 'src/simulation/engine/manage/replication/replication.test.ts';
 
 const replicated = (lab: Lab, kind: 'synchronous' | 'scheduled') => {
   const plain = lab.datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });
@@ -106,7 +106,7 @@ export const DATA_PROTECTION_CHECKS: readonly Checked[] = [
     ...off(
       'R-1125',
       'backups are not known',
-      'src/engine/manage/backup/backup.test.ts',
+      'src/simulation/engine/manage/backup/backup.test.ts',
       ['answers/diagnosis/own-copies.ts', 'withBackups'],
       () => (_, blocked) => blocked,
     ),

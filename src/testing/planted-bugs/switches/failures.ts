@@ -1,8 +1,8 @@
 /** Switches that disable the rules of groups that fail, lose their node or wait. */
-import type { GroupId, NodeId, ResourceId } from '../../../domain/ids.ts';
-import type { policiesOf } from '../../../domain/clusters/policies.ts';
-import type { Ctx, ReadWorld } from '../../../engine/kernel/context.ts';
-import { allEvents } from '../../../engine/kernel/history.ts';
+import type { GroupId, NodeId, ResourceId } from '../../../simulation/domain/ids.ts';
+import type { policiesOf } from '../../../simulation/domain/clusters/policies.ts';
+import type { Ctx, ReadWorld } from '../../../simulation/engine/kernel/context.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 /** Counts a group's events of one kind so far. */

@@ -1,11 +1,11 @@
 /** Switches that disable the rules of load and placement. */
-import { DEFAULT_PLACEMENT, type Ratings } from '../../../domain/load/placement.ts';
-import { NO_LOAD } from '../../../domain/load/utilization.ts';
+import { DEFAULT_PLACEMENT, type Ratings } from '../../../simulation/domain/load/placement.ts';
+import { NO_LOAD } from '../../../simulation/domain/load/utilization.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 const PLACED = 'placement-follows-its-settings';
-const RATED = 'src/engine/manage/placement/ratings.test.ts';
+const RATED = 'src/simulation/engine/manage/placement/ratings.test.ts';
 
 export const LOAD_SWITCHES: readonly SwitchedOff[] = [
   off('R-880', 'hosts have no load', 'a-surge-of-load', ['load/present.ts', 'loadOfHost'], always(NO_LOAD)),
@@ -61,7 +61,7 @@ export const LOAD_CHECKS: readonly Checked[] = [
     ...off(
       'R-889',
       'nothing gives way',
-      'src/engine/business/customers/customers.test.ts',
+      'src/simulation/engine/business/customers/customers.test.ts',
       ['business/customers/forecast.ts', 'growthForecast'],
       always(null),
     ),
@@ -77,7 +77,7 @@ export const LOAD_CHECKS: readonly Checked[] = [
     ...off(
       'R-887',
       'an array is never busy',
-      'src/engine/load/contention.test.ts',
+      'src/simulation/engine/load/contention.test.ts',
       ['load/capacity.ts', 'capacityOfArray'],
       always({ at: () => Infinity, changes: [] }),
     ),
@@ -91,7 +91,7 @@ export const LOAD_CHECKS: readonly Checked[] = [
     ...off(
       'R-886',
       'hosts remember nothing',
-      'src/engine/load/history.test.ts',
+      'src/simulation/engine/load/history.test.ts',
       ['kernel/activity-log.ts', 'noteActivity'],
       idle,
     ),

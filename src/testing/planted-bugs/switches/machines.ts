@@ -1,7 +1,7 @@
 /** Switches that disable the rules of how hosts run virtual machines. */
-import type { NodeId, VmId } from '../../../domain/ids.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import type { Ctx, ReadWorld } from '../../../engine/kernel/context.ts';
+import type { NodeId, VmId } from '../../../simulation/domain/ids.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import type { Ctx, ReadWorld } from '../../../simulation/engine/kernel/context.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 /** Substitutes an altered copy of each machine when memory is distributed. */

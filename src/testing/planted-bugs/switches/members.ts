@@ -1,6 +1,6 @@
 /** Switches that disable the rules of membership, networks, quorum, and nodes joining and leaving. */
-import type { NodeId } from '../../../domain/ids.ts';
-import type { ReadWorld } from '../../../engine/kernel/context.ts';
+import type { NodeId } from '../../../simulation/domain/ids.ts';
+import type { ReadWorld } from '../../../simulation/engine/kernel/context.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const MEMBER_SWITCHES: readonly SwitchedOff[] = [

@@ -1,5 +1,5 @@
 /** Switches that disable the rules of names, addresses and the directory, and of additions, evictions and setup. */
-import type { World } from '../../../engine/kernel/world.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const NAME_SWITCHES: readonly SwitchedOff[] = [

@@ -7,7 +7,7 @@ export type SwitchedOff = {
   without: string;
   /** A folder under `scenarios/`. */
   shownBy: string;
-  /** The file's path relative to `src/engine/`. */
+  /** The file's path relative to `src/simulation/engine/`. */
   file: string;
   /** An export of that file, used by another file. */
   name: string;

@@ -1,6 +1,6 @@
 /** Switches that disable the rules of votes, the witness and the cluster database. */
-import type { NodeId } from '../../../domain/ids.ts';
-import type { ReadWorld } from '../../../engine/kernel/context.ts';
+import type { NodeId } from '../../../simulation/domain/ids.ts';
+import type { ReadWorld } from '../../../simulation/engine/kernel/context.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
 
 export const QUORUM_SWITCHES: readonly SwitchedOff[] = [

@@ -1,10 +1,10 @@
 /** Switches that disable the rules of Hyper-V Replica. */
-import { allEvents } from '../../../engine/kernel/history.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
 import { productDatacenter } from '../../datacenters/product-datacenters.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, idle, off, type SwitchedOff } from './off.ts';
-import type { VmId } from '../../../domain/ids.ts';
-import type { Ctx } from '../../../engine/kernel/context.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import type { Ctx } from '../../../simulation/engine/kernel/context.ts';
 
 export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
   off(
@@ -145,8 +145,8 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
   ),
 ];
 
-const TESTED = 'src/engine/manage/replica/replica.test.ts';
-const ENDS = 'src/engine/manage/replica/ends.test.ts';
+const TESTED = 'src/simulation/engine/manage/replica/replica.test.ts';
+const ENDS = 'src/simulation/engine/manage/replica/ends.test.ts';
 
 /** Returns an engine in which the site of an old domain controller was lost 100 s after its last log closed. */
 const afterLoss = (lab: Lab) => {

@@ -1,10 +1,10 @@
 /** Switches that disable the rules of cluster validation. */
-import { OS_KEYS } from '../../../domain/versions/cluster-os.ts';
-import type { Fault } from '../../../domain/faults.ts';
-import type { ClusterLoad } from '../../../domain/clusters/reserve.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import type { ValidationReport, ValidationTestName } from '../../../domain/validation.ts';
-import type { ValidationContext } from '../../../engine/manage/validation/context.ts';
+import { OS_KEYS } from '../../../simulation/domain/versions/cluster-os.ts';
+import type { Fault } from '../../../simulation/domain/faults.ts';
+import type { ClusterLoad } from '../../../simulation/domain/clusters/reserve.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import type { ValidationReport, ValidationTestName } from '../../../simulation/domain/validation.ts';
+import type { ValidationContext } from '../../../simulation/engine/manage/validation/context.ts';
 import type { Checked, Lab } from './checks.ts';
 import { always, off, type SwitchedOff } from './off.ts';
 
@@ -48,8 +48,8 @@ export const VALIDATION_SWITCHES: readonly SwitchedOff[] = [
   ),
 ];
 
-const SETUPS = 'src/engine/manage/validation/setups.test.ts';
-const REPORT = 'src/engine/manage/validation/report.test.ts';
+const SETUPS = 'src/simulation/engine/manage/validation/setups.test.ts';
+const REPORT = 'src/simulation/engine/manage/validation/report.test.ts';
 
 type ValidationSetup = {
   change?: (scenario: Scenario) => void;

@@ -1,7 +1,11 @@
 /** The expected figures of the Overview, and of the views of services, outages and storage. */
-import { timeLeftText } from '../../../domain/diagnosis/wording.ts';
-import { amountText } from '../../../domain/money/amount-text.ts';
-import { incidentCostText, incidentLengthText, shareText } from '../../../domain/services/impact-text.ts';
+import { timeLeftText } from '../../../simulation/domain/diagnosis/wording.ts';
+import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import {
+  incidentCostText,
+  incidentLengthText,
+  shareText,
+} from '../../../simulation/domain/services/impact-text.ts';
 import { formatCount, formatDuration, formatMB } from '../../../lib/format/format.ts';
 import { readText } from '../reading.ts';
 import type { ScreenContext, Screen } from './statement.ts';

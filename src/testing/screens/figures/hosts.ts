@@ -1,9 +1,9 @@
 /** The expected figures of hosts and clusters, and of the dialogs that act on them. */
-import { priceText } from '../../../domain/forecasts/move-price.ts';
-import type { ActionForecast } from '../../../domain/forecasts/action-forecast.ts';
-import { DEFAULT_UPDATE } from '../../../domain/hosts/updates.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { freeMemoryMB } from '../../../engine/hardware/free-memory.ts';
+import { priceText } from '../../../simulation/domain/forecasts/move-price.ts';
+import type { ActionForecast } from '../../../simulation/domain/forecasts/action-forecast.ts';
+import { DEFAULT_UPDATE } from '../../../simulation/domain/hosts/updates.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { freeMemoryMB } from '../../../simulation/engine/hardware/free-memory.ts';
 import { formatDuration, formatMB, formatQuantity } from '../../../lib/format/format.ts';
 import { range, slowest, type ScreenContext, type Screen } from './statement.ts';
 

@@ -1,7 +1,7 @@
 /** The expected figures of a virtual machine, and of the dialogs that act on it. */
-import { isServing, vmHost } from '../../../domain/machines/vm-status.ts';
-import { priceText } from '../../../domain/forecasts/move-price.ts';
-import { HOUR } from '../../../domain/units.ts';
+import { isServing, vmHost } from '../../../simulation/domain/machines/vm-status.ts';
+import { priceText } from '../../../simulation/domain/forecasts/move-price.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
 import { formatDuration, formatMB, formatQuantity } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { allIn } from '../clicks.ts';

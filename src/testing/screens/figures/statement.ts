@@ -1,10 +1,10 @@
 /** Describes a screen's expected text, computed from the engine's answers without that screen's code. */
-import type { DurationEstimate } from '../../../domain/forecasts/forecast.ts';
-import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
-import type { Refusal } from '../../../domain/refusals.ts';
-import type { World } from '../../../engine/kernel/world.ts';
+import type { DurationEstimate } from '../../../simulation/domain/forecasts/forecast.ts';
+import type { ClusterId, HostId, VmId } from '../../../simulation/domain/ids.ts';
+import type { Refusal } from '../../../simulation/domain/refusals.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatDuration } from '../../../lib/format/format.ts';
-import type { Answer, QueryArgs, WorldQueryName } from '../../../protocol/queries.ts';
+import type { Answer, QueryArgs, WorldQueryName } from '../../../simulation/protocol/queries.ts';
 import type { Clicks } from '../clicks.ts';
 
 export type ScreenContext = {

@@ -1,12 +1,12 @@
 /** Panes of stories, lessons and drills, and of importing or creating a datacenter. */
 import { useEffect, type ReactNode } from 'react';
-import { Import } from '../../../app/datacenters/import.tsx';
+import { Import } from '../../../plan/import/import.tsx';
 import { Dialogs, type OpenedDialog } from '../../../app/dialogs/dialogs.tsx';
-import { Present } from '../../../app/dialogs/present.tsx';
-import { LearnSide } from '../../../app/learn/side.tsx';
-import { parseRoute } from '../../../app/routing/routing.ts';
-import { Assessment } from '../../../app/views/assessment.tsx';
-import { recordLesson, recordScore } from '../../../features/learn/progress-store.ts';
+import { Present } from '../../../present/present.tsx';
+import { LearnSide } from '../../../learn/pages/side.tsx';
+import { parseRoute } from '../../../console/routing/routing.ts';
+import { Assessment } from '../../../plan/assessment/assessment.tsx';
+import { recordLesson, recordScore } from '../../../learn/views/progress-store.ts';
 import { inventory } from './histories.ts';
 import { noted } from './outgoing.ts';
 import { AROUND, nothing, type Pane } from './pane.ts';

@@ -3,20 +3,20 @@
  * sample, `drill/ID`, `lesson/ID`, `import/FILE` or `practice/LEVEL/NUMBER`.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { caseToBegin } from '../../../app/learn/practice-case.ts';
-import type { Exercise } from '../../../domain/learn/exercise.ts';
-import { newDrillSession } from '../../../domain/learn/drill-session.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import { convert } from '../../../import/inventory/convert/convert.ts';
-import { readInventory } from '../../../import/inventory/forms/read-inventory.ts';
-import { SUGGESTED } from '../../../import/inventory/review.ts';
+import { caseToBegin } from '../../../learn/pages/practice-case.ts';
+import type { Exercise } from '../../../simulation/domain/exercise/exercise.ts';
+import { newDrillSession } from '../../../learn/model/drill-session.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { convert } from '../../../plan/import/inventory/convert/convert.ts';
+import { readInventory } from '../../../plan/import/inventory/forms/read-inventory.ts';
+import { SUGGESTED } from '../../../plan/import/inventory/review.ts';
 import { readDrill } from '../../../learn/drill/read.ts';
-import { parseScenario } from '../../../scenario/parse.ts';
+import { parseScenario } from '../../../simulation/scenario/parse.ts';
 
 const jsonIn = (path: string) => JSON.parse(readFileSync(path, 'utf8')) as object;
 
 export const inventory = (name: string) =>
-  new File([readFileSync(`src/import/inventory/forms/testing/recorded/${name}`, 'utf8')], name);
+  new File([readFileSync(`src/plan/import/inventory/forms/testing/recorded/${name}`, 'utf8')], name);
 
 const scenarioOf = (file: object): Scenario => {
   const read = parseScenario({ ...file, expect: [] });

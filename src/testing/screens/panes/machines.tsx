@@ -1,20 +1,20 @@
-import { ConnectPane } from '../../../features/connect/connect-pane.tsx';
-import { DeployDialog } from '../../../features/library/deploy-dialog.tsx';
-import { LibraryView } from '../../../features/library/library-view.tsx';
-import { ConvertDialog } from '../../../features/virtual-machines/actions/convert-dialog.tsx';
-import { DeleteDialog } from '../../../features/virtual-machines/actions/delete-dialog.tsx';
-import { LoseMemoryDialog } from '../../../features/virtual-machines/actions/lose-memory-dialog.tsx';
-import { MigrateDialog } from '../../../features/virtual-machines/migrate/migrate-dialog.tsx';
-import { PropertiesDialog } from '../../../features/virtual-machines/properties/properties-dialog.tsx';
-import { ReplicaDialog } from '../../../features/virtual-machines/replica/replica-dialog.tsx';
-import { ReplicaTab } from '../../../features/virtual-machines/replica/replica-tab.tsx';
-import { VirtualMachinesView } from '../../../features/virtual-machines/virtual-machines-view.tsx';
-import { VmJobs } from '../../../features/virtual-machines/details/vm-jobs.tsx';
-import { VmOverview } from '../../../features/virtual-machines/details/vm-overview.tsx';
-import { VmStorage } from '../../../features/virtual-machines/details/vm-storage.tsx';
-import { VmSummary } from '../../../features/virtual-machines/details/vm-summary.tsx';
-import { WhyPane } from '../../../features/why/why-pane.tsx';
-import { recordsOfKind } from '../../../store/hooks.tsx';
+import { ConnectPane } from '../../../console/features/connect/connect-pane.tsx';
+import { DeployDialog } from '../../../console/features/library/deploy-dialog.tsx';
+import { LibraryView } from '../../../console/features/library/library-view.tsx';
+import { ConvertDialog } from '../../../console/features/virtual-machines/actions/convert-dialog.tsx';
+import { DeleteDialog } from '../../../console/features/virtual-machines/actions/delete-dialog.tsx';
+import { LoseMemoryDialog } from '../../../console/features/virtual-machines/actions/lose-memory-dialog.tsx';
+import { MigrateDialog } from '../../../console/features/virtual-machines/migrate/migrate-dialog.tsx';
+import { PropertiesDialog } from '../../../console/features/virtual-machines/properties/properties-dialog.tsx';
+import { ReplicaDialog } from '../../../console/features/virtual-machines/replica/replica-dialog.tsx';
+import { ReplicaTab } from '../../../console/features/virtual-machines/replica/replica-tab.tsx';
+import { VirtualMachinesView } from '../../../console/features/virtual-machines/virtual-machines-view.tsx';
+import { VmJobs } from '../../../console/features/virtual-machines/details/vm-jobs.tsx';
+import { VmOverview } from '../../../console/features/virtual-machines/details/vm-overview.tsx';
+import { VmStorage } from '../../../console/features/virtual-machines/details/vm-storage.tsx';
+import { VmSummary } from '../../../console/features/virtual-machines/details/vm-summary.tsx';
+import { WhyPane } from '../../../console/features/why/why-pane.tsx';
+import { recordsOfKind } from '../../../console/store/hooks.tsx';
 import { AROUND, nothing, withId, type Pane } from './pane.ts';
 
 export const MACHINE_PANES: Record<string, Pane> = {

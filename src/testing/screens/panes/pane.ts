@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { LazyFiles } from '../../../app/datacenters/lazy-files.ts';
-import type { DatacenterStore } from '../../../store/datacenter-store.ts';
+import type { LazyFiles } from '../../../console/datacenters/lazy-files.ts';
+import type { DatacenterStore } from '../../../console/store/datacenter-store.ts';
 import { noted } from './outgoing.ts';
 
 /** Renders one part of the console alone. `subject` has the words after the time in a case's heading. */

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { MINUTE } from '../../../domain/units.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
 import { setUpPage } from '../window.tsx';
 import { PANES } from './all.ts';
 import { changesOf } from './changes.ts';

@@ -1,18 +1,18 @@
 /** The panes that simulate copies of the datacenter or navigate its history. */
 import { Compare, ProvedAdvice } from '../../../app/dialogs/compare.tsx';
-import { Cost } from '../../../app/views/cost.tsx';
-import { DecisionView } from '../../../app/views/decision.tsx';
-import { RisksInReport, Risks } from '../../../app/views/risks.tsx';
-import type { PlayYears } from '../../../domain/years/forecast.ts';
-import { readPresentStatus } from '../../../features/overview/present.ts';
-import { ReportDialog } from '../../../features/report/report-dialog.tsx';
-import { BranchesDialog } from '../../../features/time-strip/branches-dialog.tsx';
-import { ContinueDialog } from '../../../features/time-strip/continue-dialog.tsx';
-import { TimeStrip } from '../../../features/time-strip/time-strip.tsx';
-import { WhyPane } from '../../../features/why/why-pane.tsx';
-import { YearsAhead } from '../../../features/years/years-ahead.tsx';
-import { playYears } from '../../../analysis/years/client.ts';
-import { startWhatIf } from '../../../analysis/what-if/client.ts';
+import { Cost } from '../../../plan/cost/cost.tsx';
+import { DecisionView } from '../../../plan/cost/decision.tsx';
+import { RisksInReport, Risks } from '../../../plan/risks/risks.tsx';
+import type { PlayYears } from '../../../plan/years/model/forecast.ts';
+import { readPresentStatus } from '../../../console/features/overview/present.ts';
+import { ReportDialog } from '../../../console/features/report/report-dialog.tsx';
+import { BranchesDialog } from '../../../console/features/time-strip/branches-dialog.tsx';
+import { ContinueDialog } from '../../../console/features/time-strip/continue-dialog.tsx';
+import { TimeStrip } from '../../../console/features/time-strip/time-strip.tsx';
+import { WhyPane } from '../../../console/features/why/why-pane.tsx';
+import { YearsAhead } from '../../../plan/years/views/years-ahead.tsx';
+import { playYears } from '../../../plan/years/worker/client.ts';
+import { startWhatIf } from '../../../simulation/what-if/client.ts';
 import { AROUND, nothing, type Pane } from './pane.ts';
 
 /** Links are stubbed: a real one is compressed in another thread, which these tests cannot wait for. */

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { Drawer } from '../../../features/powershell/drawer.tsx';
+import { Drawer } from '../../../powershell/views/drawer.tsx';
 import { serveShell } from '../../../powershell/worker/serve.ts';
 import { nothing, type Pane } from './pane.ts';
 

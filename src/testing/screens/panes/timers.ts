@@ -1,7 +1,7 @@
 /** Replaces real time with fake timers, so that the page renders the same on a busy computer. */
 import { readFileSync } from 'node:fs';
 import { vi } from 'vitest';
-import { settled } from '../../../worker/testing/hand-clock.ts';
+import { settled } from '../../../simulation/worker/testing/hand-clock.ts';
 
 /** The longest timer that runs. Shorter ones defer work; longer ones hide a notice or retry. */
 const LONGEST_MS = 900;

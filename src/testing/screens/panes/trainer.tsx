@@ -1,11 +1,11 @@
 /** What a trainer sees: the editor of a drill, and the results of a class. */
 import { useEffect } from 'react';
-import type { LazyFiles } from '../../../app/datacenters/lazy-files.ts';
-import { EditorSide } from '../../../app/learn/trainer/editor.tsx';
-import { Results } from '../../../app/learn/trainer/results.tsx';
-import { NEW_DRAFT } from '../../../domain/learn/draft.ts';
-import { attemptScenarioOf } from '../../../domain/learn/drill.ts';
-import { openDraft, useDrillDraft } from '../../../features/learn/trainer/draft-store.ts';
+import type { LazyFiles } from '../../../console/datacenters/lazy-files.ts';
+import { EditorSide } from '../../../learn/pages/trainer/editor.tsx';
+import { Results } from '../../../learn/pages/trainer/results.tsx';
+import { NEW_DRAFT } from '../../../learn/model/draft.ts';
+import { attemptScenarioOf } from '../../../simulation/domain/exercise/drill.ts';
+import { openDraft, useDrillDraft } from '../../../learn/views/trainer/draft-store.ts';
 import { solutionAttemptOf } from '../../../learn/drill/judge.ts';
 import { bundledDrill } from '../../../learn/drill/testing/drills.ts';
 import { writeResult } from '../../../learn/trainer/result-file.ts';

@@ -2,22 +2,22 @@
  * Carries out Return to normal, and checks that it is careful: it stops no service that could have kept running, and
  * ends with each machine at home. Teams and homes are worked out here, without the code of the plan.
  */
-import type { HostId, VmId } from '../../../domain/ids.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { isMigration, type RecoveryStep } from '../../../domain/outages/recovery-plan.ts';
-import type { WayBack } from '../../../domain/outages/way-back.ts';
-import { MINUTE, type SimMs } from '../../../domain/units.ts';
-import { accepts } from '../../../engine/answers/offers/refusal.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { presentServices } from '../../../engine/business/services/defined.ts';
-import { checkProcessorsFit } from '../../../engine/checks/live-checks.ts';
-import { obstacleOn } from '../../../engine/checks/obstacles.ts';
-import { createEngine, type Engine } from '../../../engine/engine.ts';
-import { reachesGuest } from '../../../engine/hardware/network.ts';
-import { vmsMovingWith } from '../../../engine/hyperv/migration-forecast.ts';
-import { allEvents } from '../../../engine/kernel/history.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { replayed, type History } from '../../../engine/testing/random-history.ts';
+import type { HostId, VmId } from '../../../simulation/domain/ids.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { isMigration, type RecoveryStep } from '../../../simulation/domain/outages/recovery-plan.ts';
+import type { WayBack } from '../../../simulation/domain/outages/way-back.ts';
+import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import { accepts } from '../../../simulation/engine/answers/offers/refusal.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { presentServices } from '../../../simulation/engine/business/services/defined.ts';
+import { checkProcessorsFit } from '../../../simulation/engine/checks/live-checks.ts';
+import { obstacleOn } from '../../../simulation/engine/checks/obstacles.ts';
+import { createEngine, type Engine } from '../../../simulation/engine/engine.ts';
+import { reachesGuest } from '../../../simulation/engine/hardware/network.ts';
+import { vmsMovingWith } from '../../../simulation/engine/hyperv/migration-forecast.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { replayed, type History } from '../../../simulation/engine/testing/random-history.ts';
 import { judged, skipped } from '../counts.ts';
 
 export const CAREFUL_KINDS = ['move', 'move with a stand-in', 'home', 'home after an update'];

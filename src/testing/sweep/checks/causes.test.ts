@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { proveCauses } from '../../../analysis/what-if/contributors.ts';
-import { finished, recorded } from '../../../analysis/what-if/testing/histories.ts';
-import { contributorsIn } from '../../../domain/outages/contributors.ts';
-import type { Fault } from '../../../domain/faults.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { createEngine, type Engine } from '../../../engine/engine.ts';
-import { diceOf } from '../../../engine/testing/dice.ts';
-import { accepted, vmNamed } from '../../../engine/testing/run.ts';
+import { proveCauses } from '../../../simulation/what-if/contributors.ts';
+import { finished, recorded } from '../../../simulation/what-if/testing/histories.ts';
+import { contributorsIn } from '../../../simulation/domain/outages/contributors.ts';
+import type { Fault } from '../../../simulation/domain/faults.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { createEngine, type Engine } from '../../../simulation/engine/engine.ts';
+import { diceOf } from '../../../simulation/engine/testing/dice.ts';
+import { accepted, vmNamed } from '../../../simulation/engine/testing/run.ts';
 import { productDatacenter } from '../../datacenters/product-datacenters.ts';
 import { untrueServices } from './services.ts';
 

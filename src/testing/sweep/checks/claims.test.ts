@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { answer } from '../../../engine/answers/queries.ts';
-import { vmNamed } from '../../../engine/testing/run.ts';
-import { downtimeIn } from '../../../view-models/outages/machine-outages.ts';
-import { HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
-import { openDatacenter, type Opened } from '../../../view-models/testing/datacenter.ts';
-import type { CommandName } from '../../../protocol/commands.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { vmNamed } from '../../../simulation/engine/testing/run.ts';
+import { downtimeIn } from '../../../console/view-models/outages/machine-outages.ts';
+import { HOUR, MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { openDatacenter, type Opened } from '../../../console/view-models/testing/datacenter.ts';
+import type { CommandName } from '../../../simulation/protocol/commands.ts';
 import { sampleSize } from '../../sample-size.ts';
 import { untrueClaims, untrueDrain, untrueHeadlinePromises } from './claims.ts';
 import { sweptHistory } from '../histories.ts';

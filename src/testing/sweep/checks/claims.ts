@@ -2,28 +2,28 @@
  * Checks the claims (virtual machines and blocker) of the headline and the rows of What is wrong against the records.
  * Each promise is simulated on a copy.
  */
-import { type BlockedClaim, explainMachines } from '../../../domain/diagnosis/machine-text.ts';
-import type { VmId } from '../../../domain/ids.ts';
-import { isNeverStarted, isServing } from '../../../domain/machines/vm-status.ts';
-import { offerText } from '../../../domain/forecasts/offers.ts';
-import type { Host } from '../../../domain/records/hardware.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { HOUR } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import type { Engine } from '../../../engine/engine.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { downIn, claimsOf } from '../../../view-models/outages/down.ts';
-import { downtimeIn } from '../../../view-models/outages/machine-outages.ts';
-import { verdictOf } from '../../../view-models/testing/answered.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
+import { type BlockedClaim, explainMachines } from '../../../simulation/domain/diagnosis/machine-text.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { isNeverStarted, isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { offerText } from '../../../simulation/domain/forecasts/offers.ts';
+import type { Host } from '../../../simulation/domain/records/hardware.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { downIn, claimsOf } from '../../../console/view-models/outages/down.ts';
+import { downtimeIn } from '../../../console/view-models/outages/machine-outages.ts';
+import { verdictOf } from '../../../console/view-models/testing/answered.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { differs, withoutChance } from './forecasts.ts';
-import { textContextOf } from '../../../view-models/text-context.ts';
+import { textContextOf } from '../../../console/view-models/text-context.ts';
 import { skipped } from '../counts.ts';
 import { brokenPromises } from './promises.ts';
-import type { Blocker } from '../../../domain/diagnosis.ts';
+import type { Blocker } from '../../../simulation/domain/diagnosis.ts';
 import { findsOf, says } from '../phrases.ts';
-import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { isEncrypted } from '../../../simulation/domain/machines/encryption.ts';
 
 /** `counted` lists the virtual machines of the preceding sentence, to which "They" and "The virtual machines" refer. */
 type StatedClaim = { text: string; claim: BlockedClaim; counted: readonly VmId[] };

@@ -1,12 +1,12 @@
 /** Compares what Connect shows of each guest with its phase, and with an actual ping in a copy. */
-import { isLostAt, nextPingAt } from '../../../domain/connect/pings.ts';
-import { guestAnswers } from '../../../domain/hosts/ping.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { pastStopsOf } from '../../../domain/outages/freezes.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { guestIn } from '../../../engine/manage/machines/connect.ts';
+import { isLostAt, nextPingAt } from '../../../simulation/domain/connect/pings.ts';
+import { guestAnswers } from '../../../simulation/domain/hosts/ping.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { pastStopsOf } from '../../../simulation/domain/outages/freezes.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { guestIn } from '../../../simulation/engine/manage/machines/connect.ts';
 
 const untrueOf = (world: World, vm: Vm): (string | false)[] => {
   const { screen, uptimeMs, bootedAt, pingGaps } = guestIn(world, vm.id);

@@ -1,16 +1,16 @@
 /** Compares what the console says about the copies of encrypted virtual machines with what its actions then do. */
-import type { VmId } from '../../../domain/ids.ts';
-import { isEncrypted, lastEncryptedAt } from '../../../domain/machines/encryption.ts';
-import { HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import type { AnyAction } from '../../../engine/answers/diagnosis/copy-threat.ts';
-import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { restoreEngine, type Engine } from '../../../engine/engine.ts';
-import type { ListedCopy } from '../../../domain/backup/copies.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { DescribedPlan } from '../../../domain/outages/recovery-plan.ts';
-import { timeText } from '../../../domain/text/clock-text.ts';
-import type { SimEvent } from '../../../domain/events.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { isEncrypted, lastEncryptedAt } from '../../../simulation/domain/machines/encryption.ts';
+import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import type { AnyAction } from '../../../simulation/engine/answers/diagnosis/copy-threat.ts';
+import { diagnose } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { restoreEngine, type Engine } from '../../../simulation/engine/engine.ts';
+import type { ListedCopy } from '../../../simulation/domain/backup/copies.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import type { DescribedPlan } from '../../../simulation/domain/outages/recovery-plan.ts';
+import { timeText } from '../../../simulation/domain/text/clock-text.ts';
+import type { SimEvent } from '../../../simulation/domain/events.ts';
 
 /** Recovery points last a day at most. */
 const LATER = [MINUTE, 30 * MINUTE, 3 * HOUR, 26 * HOUR];

@@ -1,12 +1,12 @@
 /** Checks the time shown as left for a start or a migration by running the simulation on. */
-import { SIM_EVENTS, type SimEvent } from '../../../domain/events.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { SECOND } from '../../../domain/units.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { recoveryOf } from '../../../view-models/outages/recovery.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
+import { SIM_EVENTS, type SimEvent } from '../../../simulation/domain/events.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { recoveryOf } from '../../../console/view-models/outages/recovery.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { skipped } from '../counts.ts';
 
 /** A countdown says "about", and jitter varies each remaining step. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE } from '../../../domain/units.ts';
-import { accepted, kill } from '../../../engine/testing/run.ts';
-import { openDatacenter } from '../../../view-models/testing/datacenter.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { accepted, kill } from '../../../simulation/engine/testing/run.ts';
+import { openDatacenter } from '../../../console/view-models/testing/datacenter.ts';
 import { drawnOf, untrueInDrawn, type Drawn } from './dashboard.ts';
 
 describe('given a failover five minutes ago', () => {

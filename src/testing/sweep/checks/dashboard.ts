@@ -2,36 +2,40 @@
  * Checks the blocks, strips, steps, paths and charts of Hosts, Virtual Machines and Storage against the engine's
  * records.
  */
-import { vmMemoryMB } from '../../../domain/hosts/memory.ts';
-import type { VmId } from '../../../domain/ids.ts';
-import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
-import { axisAt } from '../../../domain/outages/recent.ts';
-import type { Host } from '../../../domain/records/hardware.ts';
-import { MAX_PAST_OUTAGES, type Outage, type Vm } from '../../../domain/records/virtual-machines.ts';
+import { vmMemoryMB } from '../../../simulation/domain/hosts/memory.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { isActive, isServing, vmHost } from '../../../simulation/domain/machines/vm-status.ts';
+import { axisAt } from '../../../simulation/domain/outages/recent.ts';
+import type { Host } from '../../../simulation/domain/records/hardware.ts';
+import {
+  MAX_PAST_OUTAGES,
+  type Outage,
+  type Vm,
+} from '../../../simulation/domain/records/virtual-machines.ts';
 import { same } from '../../../lib/same.ts';
-import { CONTROLLERS } from '../../../domain/storage/controllers.ts';
-import { pathsOf } from '../../../domain/storage/fabrics.ts';
-import { HOUR, type SimMs } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { openOutages } from '../../../engine/business/downtime.ts';
-import type { Engine } from '../../../engine/engine.ts';
-import { isServed, isStalled, reachesLun } from '../../../engine/hardware/lun-access.ts';
-import { allEvents } from '../../../engine/kernel/history.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import type { Block } from '../../../view-models/dashboard/blocks.ts';
-import { capacityBlocks } from '../../../view-models/dashboard/capacity.ts';
-import { vmCourse } from '../../../view-models/dashboard/course.ts';
-import { hostBlocks } from '../../../view-models/dashboard/host-blocks.ts';
-import { failureCard } from '../../../view-models/dashboard/host-card.ts';
-import { vmNeeds } from '../../../view-models/dashboard/needs.ts';
-import { pathsTo } from '../../../view-models/dashboard/paths.ts';
-import { stripSpans } from '../../../view-models/dashboard/strips.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
-import { summaryCharts } from '../../../features/performance/summary-specs.ts';
+import { CONTROLLERS } from '../../../simulation/domain/storage/controllers.ts';
+import { pathsOf } from '../../../simulation/domain/storage/fabrics.ts';
+import { HOUR, type SimMs } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { openOutages } from '../../../simulation/engine/business/downtime.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
+import { isServed, isStalled, reachesLun } from '../../../simulation/engine/hardware/lun-access.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import type { Block } from '../../../console/view-models/dashboard/blocks.ts';
+import { capacityBlocks } from '../../../console/view-models/dashboard/capacity.ts';
+import { vmCourse } from '../../../console/view-models/dashboard/course.ts';
+import { hostBlocks } from '../../../console/view-models/dashboard/host-blocks.ts';
+import { failureCard } from '../../../console/view-models/dashboard/host-card.ts';
+import { vmNeeds } from '../../../console/view-models/dashboard/needs.ts';
+import { pathsTo } from '../../../console/view-models/dashboard/paths.ts';
+import { stripSpans } from '../../../console/view-models/dashboard/strips.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
+import { summaryCharts } from '../../../console/features/performance/summary-specs.ts';
 import { formatMB } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { lunRowsIn } from '../../../store/selectors/storage/lun-rows.ts';
+import { lunRowsIn } from '../../../console/store/selectors/storage/lun-rows.ts';
 
 export const drawnOf = (engine: Engine) => {
   const state = consoleOf(engine).state();

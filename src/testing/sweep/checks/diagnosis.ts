@@ -1,12 +1,16 @@
 /** Compares a diagnosis with what happens when the datacenter is left alone. */
-import { isStopped, type Blocker } from '../../../domain/diagnosis.ts';
-import type { ClusterId, VmId } from '../../../domain/ids.ts';
-import { HOUR, MINUTE } from '../../../domain/units.ts';
-import { isServing, isUnderCreation, waitsForStorage } from '../../../domain/machines/vm-status.ts';
-import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { balancesRegularly } from '../../../engine/manage/roles/build.ts';
+import { isStopped, type Blocker } from '../../../simulation/domain/diagnosis.ts';
+import type { ClusterId, VmId } from '../../../simulation/domain/ids.ts';
+import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
+import {
+  isServing,
+  isUnderCreation,
+  waitsForStorage,
+} from '../../../simulation/domain/machines/vm-status.ts';
+import { diagnose } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { balancesRegularly } from '../../../simulation/engine/manage/roles/build.ts';
 import { checkPromises, isFailingOver } from './promises.ts';
 import { judged, skipped } from '../counts.ts';
 

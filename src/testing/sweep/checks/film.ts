@@ -1,9 +1,9 @@
 /** Checks that the film of the last action is short, that its bar adds up, and that it comes true if nobody acts. */
-import type { Film } from '../../../domain/film/film.ts';
-import { paceOf } from '../../../domain/film/pace.ts';
-import { SECOND } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
+import type { Film } from '../../../simulation/domain/film/film.ts';
+import { paceOf } from '../../../simulation/domain/film/pace.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { same } from '../../../lib/same.ts';
 import { judged, skipped } from '../counts.ts';

@@ -1,11 +1,11 @@
 /** The warnings of dialogs in known cases, and that their check notices a missing or an invented one. */
 import { expect, it } from 'vitest';
-import type { WithWarnings } from '../../../domain/forecasts/forecast.ts';
-import { DEFAULT_UPDATE } from '../../../domain/hosts/updates.ts';
-import { SECOND } from '../../../domain/units.ts';
-import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { createEngine } from '../../../engine/engine.ts';
+import type { WithWarnings } from '../../../simulation/domain/forecasts/forecast.ts';
+import { DEFAULT_UPDATE } from '../../../simulation/domain/hosts/updates.ts';
+import { SECOND } from '../../../simulation/domain/units.ts';
+import { warningsIn } from '../../../simulation/engine/answers/diagnosis/warnings/warnings.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../../simulation/engine/engine.ts';
 import { productDatacenter } from '../../datacenters/product-datacenters.ts';
 import { comparedWarnings, formOf } from './forecast-warnings.ts';
 import { take, withoutChance } from './forecasts.ts';

@@ -13,26 +13,26 @@ import {
   type PlannedAction,
   type PoolForecast,
   type QuorumForecast,
-} from '../../../domain/forecasts/action-forecast.ts';
-import type { SimEvent } from '../../../domain/events.ts';
-import { FAULT_CATALOGUE, faultFields, isChoice, type Fault } from '../../../domain/faults.ts';
-import type { RestartForecast } from '../../../domain/forecasts/forecast.ts';
-import type { ClusterId, HostId, VmId } from '../../../domain/ids.ts';
-import { isActive, isServing, vmHost } from '../../../domain/machines/vm-status.ts';
+} from '../../../simulation/domain/forecasts/action-forecast.ts';
+import type { SimEvent } from '../../../simulation/domain/events.ts';
+import { FAULT_CATALOGUE, faultFields, isChoice, type Fault } from '../../../simulation/domain/faults.ts';
+import type { RestartForecast } from '../../../simulation/domain/forecasts/forecast.ts';
+import type { ClusterId, HostId, VmId } from '../../../simulation/domain/ids.ts';
+import { isActive, isServing, vmHost } from '../../../simulation/domain/machines/vm-status.ts';
 import { same } from '../../../lib/same.ts';
-import { DAY, MINUTE } from '../../../domain/units.ts';
-import { hasHa } from '../../../domain/vmware/esx.ts';
-import { HORIZON_MS } from '../../../engine/answers/forecast/play.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { fork, restoreEngine, type Engine } from '../../../engine/engine.ts';
-import { poolsIn } from '../../../engine/hardware/pools.ts';
-import { reachesLun } from '../../../engine/hardware/lun-access.ts';
-import { startFailure } from '../../../engine/hyperv/start-checks.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { ACTION_GENERATORS } from '../../../engine/testing/random-actions.ts';
-import type { CommandName } from '../../../protocol/commands.ts';
+import { DAY, MINUTE } from '../../../simulation/domain/units.ts';
+import { hasHa } from '../../../simulation/domain/vmware/esx.ts';
+import { HORIZON_MS } from '../../../simulation/engine/answers/forecast/play.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { fork, restoreEngine, type Engine } from '../../../simulation/engine/engine.ts';
+import { poolsIn } from '../../../simulation/engine/hardware/pools.ts';
+import { reachesLun } from '../../../simulation/engine/hardware/lun-access.ts';
+import { startFailure } from '../../../simulation/engine/hyperv/start-checks.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { ACTION_GENERATORS } from '../../../simulation/engine/testing/random-actions.ts';
+import type { CommandName } from '../../../simulation/protocol/commands.ts';
 
 export const withoutChance = (engine: Engine): Engine =>
   restoreEngine({ ...engine.snapshot(), timing: { ...engine.world.timing, jitter: false } });

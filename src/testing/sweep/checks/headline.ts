@@ -1,13 +1,13 @@
 /** Checks that the headline is two sentences that fit their lines, and that its time comes true if nobody acts. */
-import { isActionEvent, type Film } from '../../../domain/film/film.ts';
-import { MINUTE, SECOND } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { NOTICED_MS } from '../../../engine/business/services/slowness.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import { MAX_DETAIL_LENGTH, MAX_SENTENCE_LENGTH } from '../../../view-models/headline/forms.ts';
-import type { Headline } from '../../../view-models/headline/headline.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
+import { isActionEvent, type Film } from '../../../simulation/domain/film/film.ts';
+import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { NOTICED_MS } from '../../../simulation/engine/business/services/slowness.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import { MAX_DETAIL_LENGTH, MAX_SENTENCE_LENGTH } from '../../../console/view-models/headline/forms.ts';
+import type { Headline } from '../../../console/view-models/headline/headline.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { judged, skipped } from '../counts.ts';
 
 export const HEADLINE_KINDS = ['worksAgain', 'finished', 'waitsForYou'];

@@ -1,18 +1,18 @@
 /** Checks the business impact and the incident against the services, and that all views tell the same of them. */
-import { isWaiting, type BusinessImpact } from '../../../domain/services/business-impact.ts';
-import { incidentLengthText } from '../../../domain/services/impact-text.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { amountsIn, moneyIn } from '../../../engine/business/money/figures.ts';
-import { servicesIn } from '../../../engine/business/services/defined.ts';
-import { frozenIn } from '../../../engine/checks/stalls.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
+import { isWaiting, type BusinessImpact } from '../../../simulation/domain/services/business-impact.ts';
+import { incidentLengthText } from '../../../simulation/domain/services/impact-text.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { amountsIn, moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { servicesIn } from '../../../simulation/engine/business/services/defined.ts';
+import { frozenIn } from '../../../simulation/engine/checks/stalls.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import type { Headline } from '../../../view-models/headline/headline.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
+import type { Headline } from '../../../console/view-models/headline/headline.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { judged, skipped } from '../counts.ts';
 import { disturbs, toleranceMs } from './countdowns.ts';
 

@@ -1,16 +1,16 @@
 /** Checks job forecasts by running the jobs on a full copy of the datacenter, both without jitter. */
-import type { VmDestination } from '../../../domain/forecasts/forecast.ts';
-import { MAINTENANCE_CHOICES } from '../../../domain/hosts/maintenance.ts';
-import type { JobId, VmId } from '../../../domain/ids.ts';
-import { isActive } from '../../../domain/machines/vm-status.ts';
-import type { Refusal } from '../../../domain/refusals.ts';
-import { DAY, HOUR, type SimMs } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { ACTION_GENERATORS } from '../../../engine/testing/random-actions.ts';
-import type { Args, CommandName } from '../../../protocol/commands.ts';
+import type { VmDestination } from '../../../simulation/domain/forecasts/forecast.ts';
+import { MAINTENANCE_CHOICES } from '../../../simulation/domain/hosts/maintenance.ts';
+import type { JobId, VmId } from '../../../simulation/domain/ids.ts';
+import { isActive } from '../../../simulation/domain/machines/vm-status.ts';
+import type { Refusal } from '../../../simulation/domain/refusals.ts';
+import { DAY, HOUR, type SimMs } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { ACTION_GENERATORS } from '../../../simulation/engine/testing/random-actions.ts';
+import type { Args, CommandName } from '../../../simulation/protocol/commands.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** The jobs whose arguments are drawn at random, and whose forecast takes the same arguments. */

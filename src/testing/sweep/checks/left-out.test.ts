@@ -1,12 +1,12 @@
 /** A statement that is left out passes the sweep too, so these cases of it also have what is said instead. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { OS_KEYS } from '../../../domain/versions/cluster-os.ts';
-import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { createEngine } from '../../../engine/engine.ts';
-import { accepted } from '../../../engine/testing/run.ts';
-import { consoleOf, openDatacenter } from '../../../view-models/testing/datacenter.ts';
+import { OS_KEYS } from '../../../simulation/domain/versions/cluster-os.ts';
+import { diagnose } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { createEngine } from '../../../simulation/engine/engine.ts';
+import { accepted } from '../../../simulation/engine/testing/run.ts';
+import { consoleOf, openDatacenter } from '../../../console/view-models/testing/datacenter.ts';
 import type { CaseFile } from '../../random-runs/case-file.ts';
 import { smallSamples } from '../../datacenters/product-datacenters.ts';
 import { historyOf } from '../shrunk.ts';

@@ -2,22 +2,22 @@
  * Builds an object's menus and cards with the console's own code, using callbacks that only record what an entry
  * starts.
  */
-import { directActions } from '../../../domain/actions.ts';
-import type { HostId } from '../../../domain/ids.ts';
-import { cardActions, type CardTools } from '../../../view-models/picture/card-actions.ts';
-import { cardOf } from '../../../view-models/picture/card.ts';
-import { lookUpId } from '../../../view-models/picture/topology.ts';
-import type { Opened } from '../../../view-models/testing/datacenter.ts';
-import { hostActions } from '../../../features/hosts/actions/host-actions.ts';
-import { jobActions } from '../../../features/jobs/job-actions.ts';
-import { itemActions } from '../../../features/library/library-actions.ts';
-import { partActions } from '../../../features/map/part-actions.ts';
-import { arrayActions, lunActions, poolActions } from '../../../features/storage/lun-actions.ts';
-import { selectionActions } from '../../../features/virtual-machines/actions/selection-actions.ts';
-import type { CommandName } from '../../../protocol/commands.ts';
-import { jobRows } from '../../../store/selectors/job-rows.ts';
-import { lunRows } from '../../../store/selectors/storage/lun-rows.ts';
-import type { Action } from '../../../ui/menus/action.ts';
+import { directActions } from '../../../simulation/domain/actions.ts';
+import type { HostId } from '../../../simulation/domain/ids.ts';
+import { cardActions, type CardTools } from '../../../console/view-models/picture/card-actions.ts';
+import { cardOf } from '../../../console/view-models/picture/card.ts';
+import { lookUpId } from '../../../console/view-models/picture/topology.ts';
+import type { Opened } from '../../../console/view-models/testing/datacenter.ts';
+import { hostActions } from '../../../console/features/hosts/actions/host-actions.ts';
+import { jobActions } from '../../../console/features/jobs/job-actions.ts';
+import { itemActions } from '../../../console/features/library/library-actions.ts';
+import { partActions } from '../../../console/features/map/part-actions.ts';
+import { arrayActions, lunActions, poolActions } from '../../../console/features/storage/lun-actions.ts';
+import { selectionActions } from '../../../console/features/virtual-machines/actions/selection-actions.ts';
+import type { CommandName } from '../../../simulation/protocol/commands.ts';
+import { jobRows } from '../../../console/store/selectors/job-rows.ts';
+import { lunRows } from '../../../console/store/selectors/storage/lun-rows.ts';
+import type { Action } from '../../../console/ui/menus/action.ts';
 
 /** An entry sends an action, or opens a dialog for one on an object. */
 export type Started = { name: CommandName; args: object } | { name: CommandName; on: string | null };

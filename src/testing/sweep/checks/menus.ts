@@ -2,17 +2,17 @@
  * Checks that a menu or card entry is enabled exactly when the engine accepts its action, by running the action on a
  * copy.
  */
-import { actionOf, isDirect, type ActionName } from '../../../domain/actions.ts';
-import { FORM_ACTIONS, offerText } from '../../../domain/forecasts/offers.ts';
-import type { Refusal } from '../../../domain/refusals.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { stateHash } from '../../../engine/kernel/hash.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { ACTION_GENERATORS } from '../../../engine/testing/random-actions.ts';
-import { answered, verdictOf } from '../../../view-models/testing/answered.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
-import type { Action } from '../../../ui/menus/action.ts';
+import { actionOf, isDirect, type ActionName } from '../../../simulation/domain/actions.ts';
+import { FORM_ACTIONS, offerText } from '../../../simulation/domain/forecasts/offers.ts';
+import type { Refusal } from '../../../simulation/domain/refusals.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { stateHash } from '../../../simulation/engine/kernel/hash.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { ACTION_GENERATORS } from '../../../simulation/engine/testing/random-actions.ts';
+import { answered, verdictOf } from '../../../console/view-models/testing/answered.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
+import type { Action } from '../../../console/ui/menus/action.ts';
 import { menusOf, type Started } from './menus-of.ts';
 
 type ActionCall = { name: ActionName; args: object };

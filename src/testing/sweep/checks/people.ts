@@ -1,12 +1,12 @@
 /** Checks that whoever waits has a problem with a next step or a time, and what is said about applications. */
-import type { BlockedApplication } from '../../../domain/diagnosis.ts';
-import { isFrozen } from '../../../domain/outages/freezes.ts';
-import type { DescribedPlan } from '../../../domain/outages/recovery-plan.ts';
-import { isWaiting } from '../../../domain/services/business-impact.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { isAnswering } from '../../../engine/guests/application.ts';
+import type { BlockedApplication } from '../../../simulation/domain/diagnosis.ts';
+import { isFrozen } from '../../../simulation/domain/outages/freezes.ts';
+import type { DescribedPlan } from '../../../simulation/domain/outages/recovery-plan.ts';
+import { isWaiting } from '../../../simulation/domain/services/business-impact.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { isAnswering } from '../../../simulation/engine/guests/application.ts';
 import { judged, skipped } from '../counts.ts';
 
 export const PEOPLE_KINDS = ['wait', 'return of an application', 'plan for an application', 'its incident'];

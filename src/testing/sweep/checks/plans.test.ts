@@ -1,7 +1,7 @@
 /** A plan that claims nothing passes the sweep too, so these cases of it also have their right answers. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { describeDiagnosis } from '../../../engine/answers/recovery/describe.ts';
+import { describeDiagnosis } from '../../../simulation/engine/answers/recovery/describe.ts';
 import { checkPlan } from './plans.ts';
 import type { CaseFile } from '../../random-runs/case-file.ts';
 import { historyOf } from '../shrunk.ts';

@@ -1,18 +1,18 @@
 /** Checks recovery plans by running their steps in separate runs, as the timed actions of a datacenter file. */
-import { leftDownIn, unplacedIn } from '../../../domain/diagnosis/forecast-text.ts';
-import type { VmId } from '../../../domain/ids.ts';
-import { risksData, type PlanAction } from '../../../domain/outages/recovery-plan.ts';
-import type { TimedAction } from '../../../domain/scenario.ts';
-import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
+import { leftDownIn, unplacedIn } from '../../../simulation/domain/diagnosis/forecast-text.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { risksData, type PlanAction } from '../../../simulation/domain/outages/recovery-plan.ts';
+import type { TimedAction } from '../../../simulation/domain/scenario.ts';
+import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
-import type { Engine } from '../../../engine/engine.ts';
-import { runTimedAction } from '../../../engine/wiring/by-name.ts';
-import { cleanCopiesOf } from '../../../engine/manage/copies.ts';
-import { planRecovery } from '../../../engine/answers/recovery/plan.ts';
-import { namesFor, timedActionOf } from '../../../engine/answers/recovery/describe.ts';
-import { replayed, type History } from '../../../engine/testing/random-history.ts';
-import { delayedBy, delayPastRetries } from '../../../engine/answers/recovery/retries.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
+import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
+import { cleanCopiesOf } from '../../../simulation/engine/manage/copies.ts';
+import { planRecovery } from '../../../simulation/engine/answers/recovery/plan.ts';
+import { namesFor, timedActionOf } from '../../../simulation/engine/answers/recovery/describe.ts';
+import { replayed, type History } from '../../../simulation/engine/testing/random-history.ts';
+import { delayedBy, delayPastRetries } from '../../../simulation/engine/answers/recovery/retries.ts';
 
 /** How long a virtual machine must stay available. */
 const STAYS_MS = 6 * MINUTE;

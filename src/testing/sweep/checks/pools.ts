@@ -1,8 +1,8 @@
 /** Compares the warnings about a pool with the faults that `Get-HealthFault` lists for it, in both directions. */
-import type { Warning } from '../../../domain/diagnosis/warnings.ts';
-import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.ts';
-import { nameIn } from '../../../engine/checks/names.ts';
-import type { Engine } from '../../../engine/engine.ts';
+import type { Warning } from '../../../simulation/domain/diagnosis/warnings.ts';
+import { warningsIn } from '../../../simulation/engine/answers/diagnosis/warnings/warnings.ts';
+import { nameIn } from '../../../simulation/engine/checks/names.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
 import { faultsOf } from '../../../powershell/storage/health-faults.ts';
 import type { Volume } from '../../../powershell/storage/objects.ts';
 

@@ -1,8 +1,8 @@
 /** Checks the preparations of an upgrade: a required one that is missing refuses it, and any other is in its warnings. */
-import { answer } from '../../../engine/answers/queries.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { UPGRADE_GENERATORS } from '../../../engine/testing/random-upgrades.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { UPGRADE_GENERATORS } from '../../../simulation/engine/testing/random-upgrades.ts';
 import { judged, skipped } from '../counts.ts';
 import { differs } from './forecasts.ts';
 

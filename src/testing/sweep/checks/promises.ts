@@ -1,19 +1,19 @@
 /** Checks on a copy that whatever the diagnosis says will happen automatically does happen. */
-import { isStopped } from '../../../domain/diagnosis.ts';
-import { takesPower } from '../../../domain/faults/power.ts';
-import type { HostId, VmId, AnyId, ClusterId } from '../../../domain/ids.ts';
-import { isActive } from '../../../domain/machines/vm-status.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
-import { hostAbsence, memberAbsence } from '../../../engine/checks/absence.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import type { Vm } from '../../../domain/records/virtual-machines.ts';
-import type { PromisedOutcome } from '../../../domain/diagnosis/promises.ts';
-import type { Explanation } from '../../../domain/diagnosis/wording.ts';
-import { explainCluster } from '../../../domain/diagnosis/cluster-text.ts';
-import { explainMachines } from '../../../domain/diagnosis/machine-text.ts';
-import { textContextIn } from '../../../engine/answers/diagnosis/text-context.ts';
+import { isStopped } from '../../../simulation/domain/diagnosis.ts';
+import { takesPower } from '../../../simulation/domain/faults/power.ts';
+import type { HostId, VmId, AnyId, ClusterId } from '../../../simulation/domain/ids.ts';
+import { isActive } from '../../../simulation/domain/machines/vm-status.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { diagnose } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { hostAbsence, memberAbsence } from '../../../simulation/engine/checks/absence.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import type { PromisedOutcome } from '../../../simulation/domain/diagnosis/promises.ts';
+import type { Explanation } from '../../../simulation/domain/diagnosis/wording.ts';
+import { explainCluster } from '../../../simulation/domain/diagnosis/cluster-text.ts';
+import { explainMachines } from '../../../simulation/domain/diagnosis/machine-text.ts';
+import { textContextIn } from '../../../simulation/engine/answers/diagnosis/text-context.ts';
 import { judged, skipped } from '../counts.ts';
 
 /** Advances the engine, and returns the first instant within `ms` at which `holds` is true. */

@@ -1,11 +1,11 @@
 /** Checks the forecast of a failover to replicas by running it on a full copy of the datacenter, both without jitter. */
-import type { VmId } from '../../../domain/ids.ts';
-import { isServing, waitsForStorage } from '../../../domain/machines/vm-status.ts';
-import { FAILOVER_KINDS, type ReplicaFailoverChoice } from '../../../domain/replica/replica.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import type { Engine } from '../../../engine/engine.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { isServing, waitsForStorage } from '../../../simulation/domain/machines/vm-status.ts';
+import { FAILOVER_KINDS, type ReplicaFailoverChoice } from '../../../simulation/domain/replica/replica.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
 import { differs, withoutChance } from './forecasts.ts';
 
 /** Starts a failover, and returns whether it was accepted. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import type { Fault } from '../../../domain/faults.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { createEngine } from '../../../engine/engine.ts';
-import { diceOf } from '../../../engine/testing/dice.ts';
-import type { JournalEntry } from '../../../protocol/commands.ts';
+import type { Fault } from '../../../simulation/domain/faults.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { createEngine } from '../../../simulation/engine/engine.ts';
+import { diceOf } from '../../../simulation/engine/testing/dice.ts';
+import type { JournalEntry } from '../../../simulation/protocol/commands.ts';
 import { smallSamples } from '../../datacenters/product-datacenters.ts';
 import { untrueInReport } from './reports.ts';
 

@@ -1,7 +1,7 @@
 /** The sweep takes these checks for few histories, so here they get some for certain. */
 import { expect, it } from 'vitest';
-import { diceOf } from '../../../engine/testing/dice.ts';
-import { randomHistory } from '../../../engine/testing/random-history.ts';
+import { diceOf } from '../../../simulation/engine/testing/dice.ts';
+import { randomHistory } from '../../../simulation/engine/testing/random-history.ts';
 import { sampleSize } from '../../sample-size.ts';
 import { replicaHistory } from '../replica-histories.ts';
 import { asImported, untruePrice, untrueTiles } from './risks.ts';

@@ -2,31 +2,31 @@
  * Checks that each Risks tile's figure matches what Watch it fail simulates, and that a fix's price is the difference
  * in Cost once it is applied. Both need a whole analysis, so each runs on only some histories.
  */
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { DesignTable } from '../../../domain/cost/table.ts';
-import { stopOf } from '../../../domain/outages/freezes.ts';
-import { MINUTE, SECOND } from '../../../domain/units.ts';
-import { type CaseCell, type RisksJob, caseLossOf } from '../../../domain/risks/analysis.ts';
-import { riskPageOf } from '../../../domain/risks/page/page.ts';
-import { riskRowsOf } from '../../../domain/risks/page/rows.ts';
-import type { RiskTileData } from '../../../domain/risks/page/tiles.ts';
-import { fixCandidatesIn } from '../../../domain/risks/prices.ts';
-import { caseDowntimeText, cellLabel, verdictLabel } from '../../../domain/risks/text.ts';
-import { createEngine, type Engine } from '../../../engine/engine.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import type { History } from '../../../engine/testing/random-history.ts';
-import { membersOf } from '../../../components/risk-tiles/members.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
-import { DesignComparison } from '../../../analysis/cost/table.ts';
-import { applied } from '../../../analysis/risks/applied/answer.ts';
-import { savedOf } from '../../../analysis/risks/job.ts';
-import { openForCases } from '../../../analysis/risks/open.ts';
-import { pricesOf } from '../../../analysis/cost/fix-prices/answer.ts';
-import { analyze } from '../../../analysis/risks/testing/analyze.ts';
-import { watchFailure } from '../../../analysis/risks/watch/tasks.ts';
-import type { ReplayRun } from '../../../analysis/what-if/replay.ts';
-import { finished } from '../../../analysis/what-if/testing/histories.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import type { DesignTable } from '../../../plan/cost/model/table.ts';
+import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
+import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { type CaseCell, type RisksJob, caseLossOf } from '../../../plan/risks/model/analysis.ts';
+import { riskPageOf } from '../../../plan/risks/model/page/page.ts';
+import { riskRowsOf } from '../../../plan/risks/model/page/rows.ts';
+import type { RiskTileData } from '../../../plan/risks/model/page/tiles.ts';
+import { fixCandidatesIn } from '../../../plan/risks/model/prices.ts';
+import { caseDowntimeText, cellLabel, verdictLabel } from '../../../plan/risks/model/text.ts';
+import { createEngine, type Engine } from '../../../simulation/engine/engine.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import type { History } from '../../../simulation/engine/testing/random-history.ts';
+import { membersOf } from '../../../plan/components/risk-tiles/members.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
+import { DesignComparison } from '../../../plan/cost/worker/table.ts';
+import { applied } from '../../../plan/risks/worker/applied/answer.ts';
+import { savedOf } from '../../../plan/risks/worker/job.ts';
+import { openForCases } from '../../../plan/risks/worker/open.ts';
+import { pricesOf } from '../../../plan/cost/worker/fix-prices/answer.ts';
+import { analyze } from '../../../plan/risks/worker/testing/analyze.ts';
+import { watchFailure } from '../../../plan/risks/worker/watch/tasks.ts';
+import type { ReplayRun } from '../../../simulation/what-if/replay.ts';
+import { finished } from '../../../simulation/what-if/testing/histories.ts';
 import { met, skipped } from '../counts.ts';
 
 /** Larger datacenters have hundreds of failure pairs, so they get only single failures. */

@@ -1,17 +1,17 @@
 /** Collects all of the console's texts about a datacenter at one instant, and finds where they contradict the engine. */
-import { countGuestVotes } from '../../../domain/clusters/guest-clusters.ts';
-import { votesIn } from '../../../domain/diagnosis.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { describeDiagnosis } from '../../../engine/answers/recovery/describe.ts';
-import { clusterHealthIn } from '../../../store/selectors/clusters/cluster-health.ts';
-import { allVmsIn } from '../../../store/selectors/vms/vm-rows.ts';
-import { voters } from '../../../store/selectors/clusters/voters.ts';
-import { downIn } from '../../../view-models/outages/down.ts';
-import { tileAppearance } from '../../../view-models/picture/tile-appearance.ts';
-import { remedyActionsOf } from '../../../view-models/problems/remedy.ts';
-import { consoleOf, type Opened } from '../../../view-models/testing/datacenter.ts';
+import { countGuestVotes } from '../../../simulation/domain/clusters/guest-clusters.ts';
+import { votesIn } from '../../../simulation/domain/diagnosis.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { diagnose } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { describeDiagnosis } from '../../../simulation/engine/answers/recovery/describe.ts';
+import { clusterHealthIn } from '../../../console/store/selectors/clusters/cluster-health.ts';
+import { allVmsIn } from '../../../console/store/selectors/vms/vm-rows.ts';
+import { voters } from '../../../console/store/selectors/clusters/voters.ts';
+import { downIn } from '../../../console/view-models/outages/down.ts';
+import { tileAppearance } from '../../../console/view-models/picture/tile-appearance.ts';
+import { remedyActionsOf } from '../../../console/view-models/problems/remedy.ts';
+import { consoleOf, type Opened } from '../../../console/view-models/testing/datacenter.ts';
 import { findsOf, says } from '../phrases.ts';
 
 const saidIn = (lab: Opened) => {

@@ -2,28 +2,28 @@
  * Checks what the report and Why? say about services against machine outages and service states over the whole history.
  * agreement.test.ts compares those states with an observer.
  */
-import type { VmId } from '../../../domain/ids.ts';
-import type { ListedOutage } from '../../../domain/records/outages.ts';
-import { NOT_PRICED } from '../../../domain/money/amount-text.ts';
-import { causeOf } from '../../../domain/outages/causes.ts';
-import { causesOf } from '../../../domain/services/causes-text.ts';
-import { outageLengthText } from '../../../domain/services/length-text.ts';
-import type { Service, ServiceInterval } from '../../../domain/services/service.ts';
-import type { ServiceOutage } from '../../../domain/services/status.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { servicesIn } from '../../../engine/business/services/defined.ts';
-import { moneyIn } from '../../../engine/business/money/figures.ts';
-import { expectedIntervals } from '../../../engine/business/services/states.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import type { ListedOutage } from '../../../simulation/domain/records/outages.ts';
+import { NOT_PRICED } from '../../../simulation/domain/money/amount-text.ts';
+import { causeOf } from '../../../simulation/domain/outages/causes.ts';
+import { causesOf } from '../../../simulation/domain/services/causes-text.ts';
+import { outageLengthText } from '../../../simulation/domain/services/length-text.ts';
+import type { Service, ServiceInterval } from '../../../simulation/domain/services/service.ts';
+import type { ServiceOutage } from '../../../simulation/domain/services/status.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { servicesIn } from '../../../simulation/engine/business/services/defined.ts';
+import { moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { expectedIntervals } from '../../../simulation/engine/business/services/states.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
-import type { Engine } from '../../../engine/engine.ts';
-import { nameIn } from '../../../engine/checks/names.ts';
-import { allEvents, chainOf } from '../../../engine/kernel/history.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import { whySummary } from '../../../features/why/why-summary.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
+import { nameIn } from '../../../simulation/engine/checks/names.ts';
+import { allEvents, chainOf } from '../../../simulation/engine/kernel/history.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import { whySummary } from '../../../console/features/why/why-summary.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { LONGEST_PAUSE_MS } from '../../../domain/outages/outage-chart.ts';
-import { PAUSE, sessionsText } from '../../../domain/services/text.ts';
+import { LONGEST_PAUSE_MS } from '../../../simulation/domain/outages/outage-chart.ts';
+import { PAUSE, sessionsText } from '../../../simulation/domain/services/text.ts';
 import { findsOf, says } from '../phrases.ts';
 
 /**

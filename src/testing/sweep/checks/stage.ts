@@ -3,31 +3,31 @@
  * administrator at the console could. Requests and recovery entries come from the stage's code; the administrator does
  * not use the plan.
  */
-import type { RunAction } from '../../../api/client/run-action.tsx';
-import { isFailback } from '../../../domain/diagnosis/way-back-text.ts';
-import type { VmId } from '../../../domain/ids.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import { stopOf } from '../../../domain/outages/freezes.ts';
-import type { DescribedPlan } from '../../../domain/outages/recovery-plan.ts';
-import { MINUTE, SECOND } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { createEngine, fork, type Engine } from '../../../engine/engine.ts';
-import type { Dice } from '../../../engine/testing/dice.ts';
-import type { History } from '../../../engine/testing/random-history.ts';
-import { headlineOf } from '../../../view-models/headline/headline.ts';
-import { answered } from '../../../view-models/testing/answered.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
-import { faultsFor, audienceRequestsOf } from '../../../features/present/requests.ts';
+import type { RunAction } from '../../../console/api-hooks/run-action.tsx';
+import { isFailback } from '../../../simulation/domain/diagnosis/way-back-text.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
+import type { DescribedPlan } from '../../../simulation/domain/outages/recovery-plan.ts';
+import { MINUTE, SECOND } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { createEngine, fork, type Engine } from '../../../simulation/engine/engine.ts';
+import type { Dice } from '../../../simulation/engine/testing/dice.ts';
+import type { History } from '../../../simulation/engine/testing/random-history.ts';
+import { headlineOf } from '../../../console/view-models/headline/headline.ts';
+import { answered } from '../../../console/view-models/testing/answered.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
+import { faultsFor, audienceRequestsOf } from '../../../present/views/requests.ts';
 import {
   RUN_PLAN_LABEL,
   recoveryOffersOf,
   type RecoveryCallbacks,
-} from '../../../features/present/recovery-offers.ts';
-import type { CommandName } from '../../../protocol/commands.ts';
-import { withPlan } from '../../../worker/session/planned.ts';
+} from '../../../present/views/recovery-offers.ts';
+import type { CommandName } from '../../../simulation/protocol/commands.ts';
+import { withPlan } from '../../../simulation/worker/session/planned.ts';
 import { smallSamples } from '../../datacenters/product-datacenters.ts';
 import { menusOf } from './menus-of.ts';
-import { usesReplica } from '../../../domain/replica/replica.ts';
+import { usesReplica } from '../../../simulation/domain/replica/replica.ts';
 
 const WAITS = [0, 5 * SECOND, 40 * SECOND, 3 * MINUTE, 12 * MINUTE];
 /** The stage gets the time that the console took, plus this. The cluster's own retry after an hour must not count. */

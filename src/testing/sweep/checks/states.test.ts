@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../../domain/faults.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { createEngine } from '../../../engine/engine.ts';
-import type { History } from '../../../engine/testing/random-history.ts';
-import { accepted } from '../../../engine/testing/run.ts';
-import type { JournalEntry } from '../../../protocol/commands.ts';
+import type { Fault } from '../../../simulation/domain/faults.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { createEngine } from '../../../simulation/engine/engine.ts';
+import type { History } from '../../../simulation/engine/testing/random-history.ts';
+import { accepted } from '../../../simulation/engine/testing/run.ts';
+import type { JournalEntry } from '../../../simulation/protocol/commands.ts';
 import { openShell } from '../../../powershell/testing/shell-lab.ts';
 import { productDatacenter } from '../../datacenters/product-datacenters.ts';
 import { sampleSize } from '../../sample-size.ts';

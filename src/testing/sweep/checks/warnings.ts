@@ -1,23 +1,23 @@
 /** Compares a diagnosis's warnings with a plain reading of the records, before and after the plan runs. */
-import { objectOf, idOf, type Warning } from '../../../domain/diagnosis/warnings.ts';
-import { diskSlotOf } from '../../../domain/machines/disk-slots.ts';
-import { isServing } from '../../../domain/machines/vm-status.ts';
-import type { Cluster } from '../../../domain/records/failover-cluster.ts';
-import type { Host, Lun } from '../../../domain/records/hardware.ts';
-import { needsFailback } from '../../../domain/replica/replica.ts';
-import type { Scenario } from '../../../domain/scenario.ts';
-import { pathsOf } from '../../../domain/storage/fabrics.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { diagnose } from '../../../engine/answers/diagnosis/diagnose.ts';
-import { describeDiagnosis } from '../../../engine/answers/recovery/describe.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { stateHash } from '../../../engine/kernel/hash.ts';
-import { allEvents } from '../../../engine/kernel/history.ts';
-import type { World } from '../../../engine/kernel/world.ts';
-import { copyStateOf } from '../../../engine/manage/replication/copy.ts';
-import { runTimedAction } from '../../../engine/wiring/by-name.ts';
-import { diceOf } from '../../../engine/testing/dice.ts';
-import { randomHistory } from '../../../engine/testing/random-history.ts';
+import { objectOf, idOf, type Warning } from '../../../simulation/domain/diagnosis/warnings.ts';
+import { diskSlotOf } from '../../../simulation/domain/machines/disk-slots.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import type { Cluster } from '../../../simulation/domain/records/failover-cluster.ts';
+import type { Host, Lun } from '../../../simulation/domain/records/hardware.ts';
+import { needsFailback } from '../../../simulation/domain/replica/replica.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { pathsOf } from '../../../simulation/domain/storage/fabrics.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { diagnose } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { describeDiagnosis } from '../../../simulation/engine/answers/recovery/describe.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { stateHash } from '../../../simulation/engine/kernel/hash.ts';
+import { allEvents } from '../../../simulation/engine/kernel/history.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { copyStateOf } from '../../../simulation/engine/manage/replication/copy.ts';
+import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
+import { diceOf } from '../../../simulation/engine/testing/dice.ts';
+import { randomHistory } from '../../../simulation/engine/testing/random-history.ts';
 
 /**
  * Returns a random history, often extended. Few histories alone leave problems after their faults end, lose a node

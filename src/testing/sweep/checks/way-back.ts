@@ -1,18 +1,18 @@
 /** Carries out the way back to normal, and compares what it has announced with what the console says afterward. */
-import { idOf } from '../../../domain/diagnosis/warnings.ts';
-import { isRolling } from '../../../domain/machines/moved-away.ts';
-import { isNeverStarted, isServing } from '../../../domain/machines/vm-status.ts';
-import type { PricedWait, WayBack } from '../../../domain/outages/way-back.ts';
-import { isWaiting, type IncidentPeriod } from '../../../domain/services/business-impact.ts';
-import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
-import { warningsIn } from '../../../engine/answers/diagnosis/warnings/warnings.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { GRID_MS } from '../../../engine/business/services/slowness.ts';
-import type { Engine } from '../../../engine/engine.ts';
+import { idOf } from '../../../simulation/domain/diagnosis/warnings.ts';
+import { isRolling } from '../../../simulation/domain/machines/moved-away.ts';
+import { isNeverStarted, isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import type { PricedWait, WayBack } from '../../../simulation/domain/outages/way-back.ts';
+import { isWaiting, type IncidentPeriod } from '../../../simulation/domain/services/business-impact.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { warningsIn } from '../../../simulation/engine/answers/diagnosis/warnings/warnings.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { GRID_MS } from '../../../simulation/engine/business/services/slowness.ts';
+import type { Engine } from '../../../simulation/engine/engine.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { same } from '../../../lib/same.ts';
-import { toDoOf } from '../../../view-models/problems/to-do.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
+import { toDoOf } from '../../../console/view-models/problems/to-do.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
 import { judged, skipped } from '../counts.ts';
 
 export const WAY_BACK_KINDS = ['heading', 'end', 'wait'];

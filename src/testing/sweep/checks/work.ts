@@ -1,17 +1,17 @@
 /** Checks the share of stopped work, the time until it resumes, and the picture's tiles and piles against the services. */
-import { FIGURES } from '../../../domain/money/figures.ts';
-import type { ServiceStatus } from '../../../domain/services/status.ts';
-import type { WorkStatus } from '../../../domain/services/work.ts';
-import { MINUTE } from '../../../domain/units.ts';
-import { answer } from '../../../engine/answers/queries.ts';
-import { moneyIn } from '../../../engine/business/money/figures.ts';
-import { intervalsIn } from '../../../engine/business/services/states.ts';
-import { fork, type Engine } from '../../../engine/engine.ts';
-import { eventsSince } from '../../../engine/kernel/history.ts';
-import { flowOf, PILE } from '../../../view-models/flow/flow.ts';
-import { serviceTilesOf } from '../../../view-models/flow/service-tiles.ts';
-import { consoleOf } from '../../../view-models/testing/datacenter.ts';
-import { machineOfMember } from '../../../store/selectors/frozen-services.ts';
+import { FIGURES } from '../../../simulation/domain/money/figures.ts';
+import type { ServiceStatus } from '../../../simulation/domain/services/status.ts';
+import type { WorkStatus } from '../../../simulation/domain/services/work.ts';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { answer } from '../../../simulation/engine/answers/queries.ts';
+import { moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { intervalsIn } from '../../../simulation/engine/business/services/states.ts';
+import { fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { eventsSince } from '../../../simulation/engine/kernel/history.ts';
+import { flowOf, PILE } from '../../../console/view-models/flow/flow.ts';
+import { serviceTilesOf } from '../../../console/view-models/flow/service-tiles.ts';
+import { consoleOf } from '../../../console/view-models/testing/datacenter.ts';
+import { machineOfMember } from '../../../console/store/selectors/frozen-services.ts';
 import { judged, skipped } from '../counts.ts';
 import { disturbs, toleranceMs } from './countdowns.ts';
 

@@ -1,0 +1,85 @@
+import type { FromWorker, ToWorker } from '../../simulation/protocol/messages.ts';
+import type { StartWorker, WorkerEnd, WorkerEvents } from '../../simulation/worker/client/worker-end.ts';
+
+const COULD_NOT_START =
+  'The simulation worker could not be started. Reload the page; if that does not help, this browser is too old or blocks web workers.';
+
+/** The name tells the worker the address of the app: each installation on the same origin has its own datacenter. */
+const workerName = () => `failover-lab ${new URL('.', document.baseURI).pathname}`;
+
+type AnyPort = {
+  postMessage: (message: ToWorker) => void;
+  onmessage: ((event: MessageEvent<FromWorker>) => void) | null;
+};
+
+const endOf = (port: AnyPort, events: WorkerEvents, close: () => void): WorkerEnd => {
+  port.onmessage = ({ data }) => events.message(data);
+  return { post: (message) => port.postMessage(message), close };
+};
+
+/**
+ * Used if the browser blocks workers, so that the constructor throws. Reports the worker as lost once the window can
+ * receive that.
+ */
+const noWorker = (events: WorkerEvents): WorkerEnd => {
+  queueMicrotask(() => events.lost(COULD_NOT_START));
+  return { post: () => {}, close: () => {} };
+};
+
+const startDedicated: StartWorker = (events) => {
+  try {
+    const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), {
+      type: 'module',
+      name: workerName(),
+    });
+    worker.onerror = (event) => events.lost(event.message || COULD_NOT_START, !event.message);
+    return endOf(worker, events, () => worker.terminate());
+  } catch {
+    return noWorker(events);
+  }
+};
+
+const newShared = (): SharedWorker | null => {
+  if (typeof SharedWorker === 'undefined') return null;
+  try {
+    return new SharedWorker(new URL('./engine.worker.ts', import.meta.url), {
+      type: 'module',
+      name: workerName(),
+    });
+  } catch {
+    return null;
+  }
+};
+
+/** Starts one worker for all windows of this address if the browser supports that; otherwise one for this window. */
+export const startWorker: StartWorker = (events) => {
+  const shared = newShared();
+  if (!shared) return startDedicated(events);
+  /**
+   * Messages that were sent before the first answer. If the shared worker does not start, its replacement gets them
+   * again.
+   */
+  let early: ToWorker[] | null = [];
+  const listeners: WorkerEvents = {
+    lost: events.lost,
+    message: (message) => {
+      early = null;
+      events.message(message);
+    },
+  };
+  let end = endOf(shared.port, listeners, () => shared.port.close());
+  // A browser that supports shared workers, but not as modules, fails here before any answer.
+  shared.onerror = () => {
+    if (!early) return events.lost(COULD_NOT_START);
+    shared.port.close();
+    end = startDedicated(listeners);
+    for (const message of early) end.post(message);
+  };
+  return {
+    post: (message) => {
+      early?.push(message);
+      end.post(message);
+    },
+    close: () => end.close(),
+  };
+};

@@ -1,9 +1,0 @@
-/** The icon shown before a problem, by severity. */
-import type { Severity } from '../domain/diagnosis/warning-text.ts';
-import type { Status } from '../ui/controls/status-badge.tsx';
-
-export const SEVERITY_SHAPES: Record<Severity, { status: Status; title: string }> = {
-  serious: { status: 'error', title: 'Critical' },
-  warning: { status: 'warning', title: 'Warning' },
-  note: { status: 'info', title: 'Information' },
-};

@@ -1,0 +1,115 @@
+/**
+ * The standard hooks for showing an API response. They refetch when the datacenter changes, and keep the old response
+ * visible meanwhile.
+ */
+import { hashKey, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
+import { useCallback, useSyncExternalStore } from 'react';
+import type { AnswerOf, OperationName } from '../../api/contract/operations.ts';
+import { useStoreToSubscribe } from '../store/hooks.tsx';
+import { call, type CallOptions } from '../../api/client/call.ts';
+import { useClient } from './client.tsx';
+import type { ApiProblem } from '../../api/client/problem.ts';
+import { isOutdated, autoRefresh, loadAndTrack, type QueryOutcome } from './auto-refresh.ts';
+
+export type { AnswerOf };
+
+/** Sends a request about the instant that the window shows. */
+export type SendRequest = <N extends OperationName>(
+  name: N,
+  options?: CallOptions<N>,
+) => Promise<AnswerOf<N>>;
+
+type Settings = {
+  enabled?: boolean;
+  /** The query simulates copies of the datacenter, or is drawn as a chart. It refetches less often while the clock runs. */
+  isCostly?: boolean;
+  /** While this stays the same, the previous query's response is shown until the new one arrives. */
+  subject?: string;
+};
+
+type Question<T> = Settings & {
+  /** A name, and the arguments of `load`. Nothing about the state of the datacenter belongs here. */
+  key: readonly [name: string, ...args: unknown[]];
+  /**
+   * Loads responses that are shown side by side, so that they change together. While nothing is shown yet, `preview`
+   * accepts a provisional result.
+   */
+  load: (ask: SendRequest, preview?: (first: T) => void) => Promise<T>;
+};
+
+export type CurrentAnswer<T> = {
+  data: T | undefined;
+  error: ApiProblem | null;
+  /** The answer is being replaced: it is for the previous question, from before an action, or of another paused instant. */
+  isOutdated: boolean;
+  retry: () => void;
+};
+
+export const useCurrentAnswer = <T>(question: Question<T>): CurrentAnswer<T> => {
+  const { key, load, enabled = true, isCostly = false, subject } = question;
+  const { apiFetch, view, scope } = useClient();
+  const store = useStoreToSubscribe();
+  const cache = useQueryClient().getQueryCache();
+  // A disabled query must not keep a response cached that is never refetched.
+  const queryKey = enabled ? [scope, ...key] : [];
+  const hash = hashKey(queryKey);
+  const { data, error, isPlaceholderData, refetch } = useQuery<QueryOutcome<T>, ApiProblem>({
+    queryKey,
+    queryFn: ({ signal, client }) =>
+      loadAndTrack({ store, cache, hash, isCostly }, signal, () =>
+        load(
+          (name, options) => call(apiFetch, name, { ...options, view, signal }),
+          client.getQueryData(queryKey) ? undefined : (answer) => client.setQueryData(queryKey, { answer }),
+        ),
+      ),
+    meta: { subject },
+    placeholderData: (previous, query) =>
+      enabled && subject !== undefined && query?.meta?.subject === subject && query.queryKey[0] === scope
+        ? previous
+        : undefined,
+    enabled,
+    staleTime: Infinity,
+    // An unused response is not refetched, so it must not stay in the cache.
+    gcTime: 0,
+  });
+  const subscribe = useCallback(
+    (onChange: () => void) => (enabled ? autoRefresh({ store, cache, hash, isCostly }, onChange) : () => {}),
+    [enabled, store, cache, hash, isCostly],
+  );
+  const isBehind = useSyncExternalStore(subscribe, () => enabled && isOutdated({ store, cache, hash }));
+  return {
+    data: error ? undefined : data?.answer,
+    error: error ?? data?.problem ?? null,
+    isOutdated: isBehind || isPlaceholderData,
+    retry: () => void refetch(),
+  };
+};
+
+/** Loads a single operation with `useCurrentAnswer`. */
+export const useAnswer = <N extends OperationName>(
+  name: N,
+  { enabled, isCostly, subject, ...options }: CallOptions<N> & Settings = {},
+) =>
+  useCurrentAnswer({ key: [name, options], load: (ask) => ask(name, options), enabled, isCostly, subject });
+
+/** Returns undefined while the forecast loads, and null if the request failed. */
+export const useForecast = <N extends OperationName>(name: N, options: CallOptions<N> & Settings) => {
+  const { data, error } = useAnswer(name, { ...options, isCostly: true });
+  return error ? null : data;
+};
+
+export type KnownAnswer = { [N in OperationName]: { name: N; options: CallOptions<N>; answer: AnswerOf<N> } }[
+  | 'businessImpact'
+  | 'tolerance'
+  | 'work'];
+
+/** Seeds the cache, so that `useAnswer` shows these responses immediately. It still requests them. */
+export const provideAnswers = (queries: QueryClient, scope: string, known: readonly KnownAnswer[]): void => {
+  for (const { name, options, answer } of known) {
+    const queryKey = [scope, name, options];
+    queries.setQueryData(queryKey, { answer });
+    // The default `gcTime` timer is already running, and keeps the response until its component mounts. Later timers
+    // must be 0, but react-query never shortens `gcTime`.
+    queries.getQueryCache().find({ queryKey })!.gcTime = 0;
+  }
+};

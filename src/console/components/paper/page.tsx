@@ -1,0 +1,35 @@
+/** One sheet of the decision paper, with its header. */
+import { useState, type ReactNode } from 'react';
+import type { CostVerdict } from '../../../plan/cost/model/text.ts';
+import { useDatacenter } from '../../store/hooks.tsx';
+import { useOnePage } from './use-one-page.ts';
+import '../../ui/print.css';
+
+const today = (): string => new Date().toLocaleDateString('en-US', { dateStyle: 'long' });
+
+export function PaperPage({
+  title,
+  headline,
+  detail,
+  list,
+  children,
+}: CostVerdict & { title: string; list?: ReactNode; children: ReactNode }) {
+  const name = useDatacenter(({ datacenter }) => datacenter?.name);
+  const [date] = useState(today);
+  return (
+    <article ref={useOnePage()} className="report-sheet decision ui-printed" aria-label={title}>
+      <header>
+        <span>
+          <b>{title}</b> {name}
+        </span>
+        <span>{date}</span>
+      </header>
+      <div>
+        <h3>{headline.split(/(Hyper-V)/).map((part, i) => (i % 2 ? <span key={i}>{part}</span> : part))}</h3>
+        {list}
+        <p className="report-lead">{detail}</p>
+      </div>
+      {children}
+    </article>
+  );
+}

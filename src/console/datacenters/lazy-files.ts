@@ -1,0 +1,60 @@
+/** Lazily loads the code that saves and opens datacenters, because most visits only use the one that is already open. */
+import type { Link } from '../../simulation/worker/client/link.ts';
+import type { DatacenterStore } from '../store/datacenter-store.ts';
+import { currentExportSource } from '../ui/export/export-source.ts';
+import { readStored } from '../ui/stored.ts';
+import type { AppliedChanges } from '../../plan/risks/applied-changes.ts';
+import type { DatacenterFiles } from './datacenter-files.ts';
+
+export type LazyFiles = () => Promise<DatacenterFiles>;
+
+/**
+ * The changes from Plan that led to a run. Each has the number of user actions up to it, and the entry of the
+ * datacenter `before` it, if that is separate.
+ */
+type AppliedSteps = { run: number; steps: { before?: number; actions: number }[] };
+
+export const appliedKey = ({ pathname }: URL): string => `failover-lab applied ${pathname}`;
+export const readApplied = (base: URL) => readStored(appliedKey(base)) as AppliedSteps | undefined;
+
+/** Undo calls this first, because the worker knows nothing about a datacenter that was replaced. */
+export const lastChange = { undo: (): Promise<{ run: number } | null> => Promise.resolve(null) };
+
+let changing: Promise<unknown> | null = null;
+
+/** Runs a change of design. Undo waits for it and then reverts it; otherwise it would undo the preceding action. */
+export const changeDesign = <T>(
+  files: LazyFiles,
+  change: (changes: AppliedChanges) => Promise<T>,
+): Promise<T> => {
+  const done = files()
+    .then(({ changes }) => changes())
+    .then(change);
+  changing = done.catch(() => {}).finally(() => (changing = null));
+  return done;
+};
+
+/** Creates the lazy loader. It also connects exports and Undo to the open datacenter. */
+export const lazyFiles = (link: Link, store: DatacenterStore, base: URL): LazyFiles => {
+  let files: Promise<DatacenterFiles> | null = null;
+  const load = async () => {
+    try {
+      const { createDatacenterFiles } = await import('./datacenter-files.ts');
+      return createDatacenterFiles(link, store, base);
+    } catch (error) {
+      // Clears the cached promise, so that the next call retries.
+      files = null;
+      throw error;
+    }
+  };
+  const getFiles = () => (files ??= load());
+  currentExportSource.isReal = () => store.getState().isPrivate;
+  currentExportSource.table = async () => (await getFiles()).nameTable();
+  lastChange.undo = async () => {
+    // The first frame of the changed datacenter can arrive after the change has ended.
+    const isChanged =
+      Boolean(await changing) || readApplied(base)?.run === (store.getState().datacenter?.run ?? -1);
+    return isChanged ? (await (await getFiles()).changes()).undo() : null;
+  };
+  return getFiles;
+};

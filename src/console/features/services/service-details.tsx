@@ -1,0 +1,220 @@
+/** The details of a service: its state, machines, dependencies and outages. */
+import { Fragment, type ReactNode } from 'react';
+import { useAnswer } from '../../api-hooks/use-current.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import { amountText, countedText } from '../../../simulation/domain/money/amount-text.ts';
+import { dependenciesOf } from '../../../simulation/domain/services/dependency-order.ts';
+import type { MemberId, ServiceDependency } from '../../../simulation/domain/services/service.ts';
+import { serviceSentence, type ServiceStatus } from '../../../simulation/domain/services/status.ts';
+import { outageLengthText } from '../../../simulation/domain/services/length-text.ts';
+import { HOUR } from '../../../simulation/domain/units.ts';
+import { capitalizedCause } from '../../components/service-state.tsx';
+import { formatCount, formatDuration } from '../../../lib/format/format.ts';
+import { isFrozenIn } from '../../store/selectors/blocked.ts';
+import { useDateTimeText } from '../../store/date-clock.ts';
+import { machineOfMember } from '../../store/selectors/frozen-services.ts';
+import { useDatacenter, useNameOf } from '../../store/hooks.tsx';
+import { LinkButton } from '../../ui/controls/link-button.tsx';
+import { PlainTable } from '../../ui/controls/plain-table.tsx';
+import { PropertyColumns, PropertyList } from '../../ui/controls/property-list.tsx';
+import { Tabs } from '../../ui/controls/tabs.tsx';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { DependencyGraph } from './dependency-graph.tsx';
+import { serviceDowntimeText } from './service-columns.tsx';
+import { hasOnlyIndirectUsers, type ShownService } from './shown-service.ts';
+import { isUnpriced } from '../../../simulation/domain/services/counted-under.ts';
+
+type DetailsProps = Pick<ViewProps, 'tab' | 'onTab' | 'onSelect' | 'goTo'> & {
+  service: ShownService;
+  all: readonly ShownService[];
+  currency: string;
+};
+
+const MAX_MACHINES = 12;
+
+const inLine = (items: readonly ReactNode[]): ReactNode =>
+  items.length === 0
+    ? 'None'
+    : items.map((item, i) => (
+        <Fragment key={i}>
+          {i > 0 && ', '}
+          {item}
+        </Fragment>
+      ));
+
+/** A member of a service. A guest cluster links to its active node, and an external server has no link. */
+function Machine({ id, down, goTo }: { id: MemberId; down: string | false } & Pick<ViewProps, 'goTo'>) {
+  const name = useNameOf()(id);
+  const vm = useDatacenter(({ tables }) => machineOfMember(tables, id));
+  const isFrozen = useDatacenter((state) => vm !== undefined && isFrozenIn(state, vm));
+  return (
+    <>
+      {vm ? <LinkButton onClick={() => goTo('virtual-machines', vm)}>{name}</LinkButton> : name}
+      {isFrozen ? ' (frozen)' : down && ` (${down})`}
+    </>
+  );
+}
+
+const holdsText = ({ holdsMs }: ServiceDependency): string =>
+  holdsMs === 0 ? '' : ` (after ${formatDuration(holdsMs)})`;
+
+const redundancyText = ({ machines, split }: ServiceStatus): string => {
+  if (machines.length > 1 && !split) return 'Any machine can take over';
+  const isClustered = machines.length > 0 && machines.every((id) => id.startsWith('guestCluster:'));
+  if (isClustered) return 'Another node of the guest cluster can take over';
+  return machines.length > 1 ? 'None: each machine has its own users' : 'None';
+};
+
+const costsOf = (service: ServiceStatus, all: readonly ServiceStatus[], currency: string) => {
+  const { name, stakePerHour, cost, countedUnder, isComplete } = service;
+  if (isUnpriced(service))
+    return [{ name: 'Cost', value: 'no price: the service is set to lose no work and no sales' }];
+  const total = !isComplete && cost === 0 ? 'none known' : countedText(cost, currency, isComplete);
+  const stopsOthers = all.some(({ needs }) => needs.some((it) => it.service === name && it.holdsMs < HOUR));
+  return [
+    {
+      name: 'An hour down',
+      value: `${amountText(stakePerHour, currency)} at this time${stopsOthers ? ', with its dependents' : ''}`,
+    },
+    {
+      name: 'Cost',
+      value:
+        countedUnder.length > 0
+          ? `counted under ${listed(countedUnder)}`
+          : `${total}${stopsOthers ? ' for this service alone' : ''}`,
+    },
+  ];
+};
+
+function Overview({ service, all, currency, onSelect, goTo }: DetailsProps) {
+  const { name, state, since, trouble, machines, down, needs, uses } = service;
+  const clock = useDateTimeText();
+  const link = (other: string) => <LinkButton onClick={() => onSelect(other)}>{other}</LinkButton>;
+  const isDown = new Set(down);
+  // A role can stop while its machine runs.
+  const downWords = service.role ? 'not providing it' : 'unavailable';
+  const shown = [...down, ...machines.filter((id) => !isDown.has(id))].slice(0, MAX_MACHINES);
+  const more =
+    machines.length > shown.length ? [`and ${formatCount(machines.length - shown.length)} more`] : [];
+  const dependents = all.filter((other) => dependenciesOf(other).includes(name));
+  return (
+    <>
+      {trouble && (
+        <p className="services-sentence">
+          <strong>{serviceSentence({ name, state, ...trouble })}</strong> {trouble.notice}
+        </p>
+      )}
+      <PropertyColumns>
+        <PropertyList
+          properties={[
+            {
+              name: state,
+              value: service.hasJustChanged
+                ? ''
+                : since === null
+                  ? 'since the start'
+                  : `since ${clock(since)}`,
+            },
+            {
+              name: 'Users',
+              value: hasOnlyIndirectUsers(service)
+                ? 'those of the services that need it'
+                : `${formatCount(service.sessions)} now, ${formatCount(service.users)} at the peak`,
+            },
+            { name: 'Downtime', value: serviceDowntimeText(service) },
+            ...costsOf(service, all, currency),
+          ]}
+        />
+        <PropertyList
+          properties={[
+            {
+              name: 'Runs on',
+              value: inLine([
+                ...shown.map((id) => (
+                  <Machine key={id} id={id} down={isDown.has(id) && downWords} goTo={goTo} />
+                )),
+                ...more,
+              ]),
+            },
+            {
+              name: 'Redundancy',
+              value: redundancyText(service),
+            },
+          ]}
+        />
+        <PropertyList
+          properties={[
+            {
+              name: 'Needs',
+              value: inLine(
+                needs.map((it) => (
+                  <Fragment key={it.service}>
+                    {link(it.service)}
+                    {holdsText(it)}
+                  </Fragment>
+                )),
+              ),
+            },
+            ...(uses.length > 0 ? [{ name: 'Uses', value: inLine(uses.map(link)) }] : []),
+            {
+              name: 'Needed by',
+              value: inLine(
+                dependents.map((other) => {
+                  const need = other.needs.find((it) => it.service === name);
+                  return (
+                    <Fragment key={other.name}>
+                      {link(other.name)}
+                      {need ? holdsText(need) : ' (only uses it)'}
+                    </Fragment>
+                  );
+                }),
+              ),
+            },
+          ]}
+        />
+      </PropertyColumns>
+    </>
+  );
+}
+
+function Outages({ name }: { name: string }) {
+  const found = useAnswer('serviceOutages', { query: { service: name } }).data;
+  const clock = useDateTimeText();
+  return (
+    <PlainTable
+      title={
+        found && found.total > found.items.length ? `The latest ${found.items.length} outages` : 'Outages'
+      }
+      rows={found?.items ?? []}
+      rowId={({ from }) => String(from)}
+      emptyText={found ? `${name} has always been available.` : 'Loading outages…'}
+      columns={[
+        { title: 'Began', cell: ({ from }) => clock(from) },
+        { title: 'State', cell: outageLengthText },
+        { title: 'Cause', cell: ({ cause }) => capitalizedCause(cause) },
+        { title: 'What users noticed', cell: ({ notice }) => notice },
+      ]}
+    />
+  );
+}
+
+export function ServiceDetails(props: DetailsProps) {
+  const { name } = props.service;
+  return (
+    <Tabs
+      label={`Details of ${name}`}
+      subject={name}
+      value={props.tab}
+      onChange={props.onTab}
+      tabs={[
+        { id: 'overview', title: 'Overview', content: () => <Overview {...props} /> },
+        {
+          id: 'dependencies',
+          title: 'Dependencies',
+          content: () => <DependencyGraph services={props.all} selected={name} onSelect={props.onSelect} />,
+        },
+        { id: 'outages', title: 'Outages', content: () => <Outages name={name} /> },
+      ]}
+    />
+  );
+}

@@ -1,0 +1,26 @@
+import { cleanup, fireEvent, screen } from '@testing-library/react';
+import { afterEach, expect, it, vi } from 'vitest';
+import { MINUTE } from '../../../simulation/domain/units.ts';
+import { accepted, kill, vmNamed } from '../../../simulation/engine/testing/run.ts';
+import type { ViewProps } from '../../ui/layout/view-props.ts';
+import { openConsole } from '../faults/testing/console.tsx';
+import { ServicesView } from './services-view.tsx';
+
+afterEach(cleanup);
+
+it('given the details of a service on a guest cluster, when its other node takes over, then the link leads to that node', async () => {
+  const { engine, render, show, runUntil } = openConsole({ nodes: 2, vmsPerNode: 1, guests: {} });
+  const [{ id }] = Object.values(engine.world.guestClusters);
+  accepted(engine, 'addService', { name: 'Payroll', guestClusters: [id] });
+  show();
+  const goTo = vi.fn<ViewProps['goTo']>();
+  const ignored = { onSelect: () => {}, onTab: () => {}, onQuery: () => {} };
+  render(<ServicesView {...ignored} goTo={goTo} selected="Payroll" tab={null} query="" within={null} />);
+  const link = await screen.findByRole('button', { name: 'GUESTS' });
+
+  kill(engine, 'NODE1');
+  runUntil(10 * MINUTE);
+  fireEvent.click(link);
+
+  expect(goTo).toHaveBeenCalledWith('virtual-machines', vmNamed(engine, 'VM02'));
+});

@@ -1,0 +1,81 @@
+/** The two sentences above the picture of a new datacenter. A shortage comes before the time of a failover. */
+import type { OverCommitted } from '../../../simulation/domain/clusters/reserve.ts';
+import { approximateTimeText } from '../../../simulation/domain/diagnosis/wording.ts';
+import type { DatacenterForecast } from '../../../simulation/domain/new-datacenter/forecast.ts';
+import type { NameOf } from '../../../simulation/domain/outages/event-text.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import { nameOfIn } from '../../store/name-of.ts';
+import { clusterHealthIn } from '../../store/selectors/clusters/cluster-health.ts';
+import { weakestOf } from '../headline/headline.ts';
+import { clusterConditionOf, spareNodesOf } from '../headline/spare-nodes.ts';
+import { lossEffectOf } from '../headline/tolerated.ts';
+
+export type ForecastText = { sentence: string; detail: string; isWarning: boolean };
+
+export const forecastWarningText = (sentence: string, detail: string): ForecastText => ({
+  sentence,
+  detail,
+  isWarning: true,
+});
+
+/** For a cluster that is too large to play each loss, the engine's reserve of memory decides. */
+const weaknessOf = (
+  { tolerances }: DatacenterForecast,
+  reserves: readonly OverCommitted[],
+  nameOf: NameOf,
+) => {
+  const played = Object.values(tolerances).find((it) => it?.limit?.hosts.length === 1)?.limit;
+  if (played)
+    return forecastWarningText(
+      `Losing ${nameOf(played.hosts[0])} would ${lossEffectOf(played)}.`,
+      played.keepsQuorum ? 'Add memory or hosts.' : 'Add a witness or a host.',
+    );
+  const short = reserves.find(
+    ({ cluster, lost }) => lost.length === 1 && tolerances[cluster]?.nodes === null,
+  );
+  return (
+    short &&
+    forecastWarningText(`Without ${short.lost[0]}, the cluster is short of memory.`, 'Add memory or hosts.')
+  );
+};
+
+const lossText = ({ loss }: DatacenterForecast): string => {
+  if (!loss) return 'There is no failover to forecast.';
+  const outcome = {
+    worksAgain: `everyone works again after about ${approximateTimeText(loss.ms)}`,
+    keptWorking: 'everyone keeps working',
+    waitsForYou: 'people wait for an administrator',
+  }[loss.outcome];
+  return `If ${loss.host} fails, ${outcome}.`;
+};
+
+/** The figure *Cluster can lose* of the Overview. */
+const spareText = ({ tolerances }: DatacenterForecast, state: DatacenterState): string => {
+  const cluster = weakestOf(clusterHealthIn(state));
+  const spare =
+    cluster && spareNodesOf(cluster, tolerances[cluster.id] ?? null, clusterConditionOf(cluster, state));
+  if (!spare || 'doubt' in spare) return '';
+  const { count, unit, isMinimum, isPlayed } = spare;
+  return `The cluster can lose ${isMinimum ? 'at least ' : ''}${count} ${unit}${isPlayed ? '' : ', counting quorum only'}.`;
+};
+
+/** `state` mirrors the draft. `isOfForm`: a machine is off only if the form found no room for it. */
+export const forecastText = (
+  forecast: DatacenterForecast,
+  state: DatacenterState,
+  isOfForm: boolean,
+): ForecastText => {
+  if (isOfForm && forecast.off.length > 0)
+    return forecastWarningText(
+      `No host has room for ${listed(forecast.off, 2)}.`,
+      'Add memory, processors or hosts.',
+    );
+  return (
+    weaknessOf(forecast, state.overCommitted, nameOfIn(state.tables)) ?? {
+      sentence: lossText(forecast),
+      detail: spareText(forecast, state),
+      isWarning: forecast.loss?.outcome === 'waitsForYou',
+    }
+  );
+};

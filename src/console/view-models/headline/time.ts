@@ -1,0 +1,100 @@
+/** The first sentence of the headline: how long people wait or have waited, if nobody acts. */
+import { isProblem, type Diagnosis } from '../../../simulation/domain/diagnosis.ts';
+import { timeLeftText } from '../../../simulation/domain/diagnosis/wording.ts';
+import {
+  isWaiting,
+  type IncidentPart,
+  type IncidentPeriod,
+} from '../../../simulation/domain/services/business-impact.ts';
+import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
+import { formatDuration, formatElapsed } from '../../../lib/format/format.ts';
+import { incidentIn } from './period.ts';
+import type { Account, Ending, Headline, HeadlineContext } from './situation.ts';
+
+type Time = Pick<Headline, 'sentence' | 'ending' | 'promise'>;
+
+/** What the time must know of the second sentence. */
+type Subject = Pick<Account, 'since' | 'isBesideStopped'>;
+
+const worksAgain = (isSlow: boolean): string => `Everyone works ${isSlow ? 'at full speed ' : ''}again`;
+
+const endsSlow = (parts: readonly IncidentPart[]): boolean => parts.at(-1)?.kind === 'slow';
+
+/** The failure that the second sentence names comes first, if people were already waiting well before it. */
+const lengthText = (ms: SimMs, ownMs: SimMs): string =>
+  ms - ownMs < MINUTE ? formatElapsed(ms) : `${formatElapsed(ownMs)} (${formatElapsed(ms)} in all)`;
+
+/** Whether the cluster will start every blocked machine again. In a large one, the end of that is too far to foresee. */
+const isLeftToCluster = ({ machines }: Diagnosis): boolean => {
+  const blocked = machines.filter(isProblem);
+  return (
+    blocked.length > 0 && blocked.every(({ blocker, retryAt }) => blocker.kind === 'idle' && retryAt !== null)
+  );
+};
+
+/** Returns the time while people wait or work slowly. Only the film knows that nothing will end their wait. */
+const whileHindered = (
+  { state, impact, film }: HeadlineContext,
+  { since = 0, isBesideStopped }: Subject,
+): Time => {
+  const { hindered, incident, worksAgainAt } = impact!;
+  const isSlow = hindered.length > 0 && !hindered.some(isWaiting);
+  const soFar = `${isSlow ? 'Slow' : 'Down'} for ${lengthText(incident!.ms, state.at - since)}`;
+  const returnAt = film?.returnsAt.find((it) => it > state.at);
+  // A film stops before a wait that is very long but ends, such as that for the next attempt of the cluster.
+  const isStuck = !isBesideStopped && film?.outcome === 'waitsForYou' && (worksAgainAt ?? 0) <= film.to;
+  if (!returnAt && isStuck && (worksAgainAt !== null || !isLeftToCluster(state.diagnosis)))
+    return { sentence: `${soFar}, and waiting for you.`, promise: { kind: 'waitsForYou' } };
+  const at = [returnAt, worksAgainAt].find((it) => it && it > state.at);
+  if (!at) return { sentence: `${soFar}.` };
+  return {
+    sentence: `${worksAgain(isSlow)} in about ${timeLeftText(at - state.at)}.`,
+    promise: { kind: 'worksAgain', at },
+  };
+};
+
+const finishing = (at: SimMs, { state }: HeadlineContext): Time => ({
+  sentence: `Finished in about ${timeLeftText(at - state.at)}.`,
+  promise: { kind: 'finished', at },
+});
+
+/** `periodMs` is longer than the wait if everyone worked in between. */
+const afterWait = (ending: Ending, periodMs: SimMs): Time => ({
+  sentence: `${worksAgain(endsSlow(ending.parts))} after ${formatDuration(ending.ms)}${ending.ms < periodMs ? ' in all' : ''}.`,
+  ending,
+});
+
+/** An incident also lasts through the pauses of a job, in which everyone works. */
+const isHindered = ({ state, impact, film, down }: HeadlineContext): boolean => {
+  const { incident, hindered } = impact!;
+  if (incident?.to !== null) return false;
+  // Machines that belong to no service have users, too. The film knows how long they count.
+  const isAwaited = film ? state.at < (film.ending?.at ?? Infinity) : !incident.hasUsers;
+  return hindered.length > 0 || (down.length > 0 && isAwaited);
+};
+
+const ofFilm = (situation: HeadlineContext, incident: IncidentPeriod | null): Time | null => {
+  const { film, state } = situation;
+  if (!film?.ending) return null;
+  const { ending, outcome, to } = film;
+  if (ending.at > state.at) return finishing(outcome === 'keptWorking' ? ending.at : to, situation);
+  // An incident can begin without an action, long after the film.
+  if ((incident?.to ?? 0) > ending.at) return null;
+  return outcome === 'worksAgain'
+    ? afterWait(ending, ending.at - ending.from)
+    : { sentence: `Finished after ${formatDuration(ending.ms)}, and everyone kept working.`, ending };
+};
+
+const ofIncident = ({ ending, ms, cost, from, to }: IncidentPeriod): Time | null =>
+  ending && afterWait({ parts: ending.parts, machine: ending.machine, ms, cost }, to! - from);
+
+/** Returns null if there is no time to tell. */
+export const timeOf = (situation: HeadlineContext, subject: Subject = {}): Time | null => {
+  const { state, impact } = situation;
+  if (!impact || state.isRedacted) return null;
+  if (isHindered(situation)) return whileHindered(situation, subject);
+  const incident = incidentIn(situation);
+  return (
+    ofFilm(situation, incident) ?? (incident && impact.hindered.length === 0 ? ofIncident(incident) : null)
+  );
+};

@@ -1,0 +1,327 @@
+/**
+ * The one layout of a datacenter's picture. It turns a structure and a size into boxes, lanes and streets, and reads
+ * nothing from the page. From the top: services, waiting lane, work lane with its switches, hosts, quiet line, spare lanes,
+ * storage. A *street* is the gap left of a host or array, in which a wire runs down to it. See docs/picture-layout.md.
+ */
+import type { ArrayId, HostId, NetworkId } from '../../../simulation/domain/ids.ts';
+import { zoneColumns, type GroupColumns, type ZoneColumns } from './columns.ts';
+import { bottomOf, divideEvenly, rightOf, type Box, type Point, type Size } from './geometry.ts';
+import {
+  fitHeight,
+  hasBelt,
+  HEIGHTS,
+  hostHeightIn,
+  lanesIn,
+  poolHeightOf,
+  rowCountIn,
+  storageOf,
+  type Context,
+} from './heights.ts';
+import { roomFor } from './pack.ts';
+import { quietLineOf, type LineLabel, type QuietLine } from './quiet-line.ts';
+import type { Seating } from './seats.ts';
+import { serviceRowOf, type ServiceRowLayout } from './service-row.ts';
+import { BAY, TARGET, type HostGroup, type Measures, type Structure, type Zone } from './structure.ts';
+
+/** `approach` is the route from the waiting lane into the street beside the box. Its last point is in that street. */
+export type Reachable = Box & { approach: Point[] };
+
+/** `body` is the room for virtual machines, and `pool` that for the copies and drives of a storage pool. */
+export type HostBox = Reachable & { id: HostId; body: Box; pool: Box | null; isInLastRow: boolean };
+
+/** `label` is the row with the array's name, and `disks` the room for its disks. */
+export type ArrayBox = Reachable & { id: ArrayId; label: Box; disks: Box | null; isBelt?: true };
+
+export type GroupLayout = {
+  group: HostGroup;
+  hosts: HostBox[];
+  /** The area of the hosts. With `isFramed`, it is drawn. */
+  box: Box;
+  isFramed: boolean;
+  belt: ArrayBox | null;
+  line: QuietLine;
+  spareLanes: Box[];
+  /** The y at which the hosts' storage paths end; null if there is no array directly below the group. */
+  storageY: number | null;
+};
+
+/** `label` is the name of a site. */
+export type ZoneLayout = {
+  zone: Zone;
+  box: Box;
+  label: Reachable | null;
+  groups: GroupLayout[];
+  arrays: ArrayBox[];
+};
+
+export type PictureLayout = Size &
+  ServiceRowLayout & {
+    zones: ZoneLayout[];
+    areStacked: boolean;
+    /** The gap after each zone but the last, and the place of a witness that stands in the first gap. */
+    gaps: Box[];
+    witness: (LineLabel & { of: HostGroup }) | null;
+    switches: (Reachable & { id: NetworkId })[];
+    seating: Seating;
+    hasCopies: boolean;
+    measures: Measures;
+  };
+
+/** The gap between the work lane and the hosts. */
+const BELOW_LANE = 19;
+/** The width that the label of a site or switch needs besides its name: a bay, an icon, and a word on its state. */
+const BESIDE = { site: BAY + 90, switch: BAY + 44 };
+
+type Placing = Context & { waitingY: number; hostHeight: number };
+
+/**
+ * The part of a zone that is being placed. `street` is the x of the street outside the zone's left edge. A street right of
+ * `openFrom` can be entered straight from above; the others are reached along the cross street at `crossY`.
+ */
+type Access = { street: number; openFrom: number; crossY: number };
+
+const approachOf = (x: number, { street, openFrom, crossY }: Access, { waitingY }: Placing): Point[] =>
+  x === street || x > openFrom
+    ? [{ x, y: waitingY }]
+    : [
+        { x: street, y: waitingY },
+        { x: street, y: crossY },
+        { x, y: crossY },
+      ];
+
+type Band = { y: number; rows: number; access: Access; lanesHeight: number; hasStorage: boolean };
+
+const groupLayoutOf = (
+  columns: GroupColumns,
+  band: Band,
+  isFirst: boolean,
+  placing: Placing,
+): GroupLayout => {
+  const { group, x, w, isFramed } = columns;
+  const { hostHeight, measures, extras } = placing;
+  const frame = isFramed ? HEIGHTS.frame : 0;
+  const box = { x, w, y: band.y, h: band.rows * (hostHeight + HEIGHTS.rowGap) - HEIGHTS.rowGap + 2 * frame };
+  const poolHeight = poolHeightOf(columns, extras);
+  const hosts = group.hosts.map((id, i): HostBox => {
+    const [place, row] = [i % columns.columns.length, Math.floor(i / columns.columns.length)];
+    const column = columns.columns[place];
+    const y = box.y + frame + row * (hostHeight + HEIGHTS.rowGap);
+    const street = isFirst && place === 0 ? band.access.street : column.x - measures.street / 2;
+    return {
+      ...column,
+      id,
+      y,
+      h: hostHeight,
+      approach: approachOf(street, band.access, placing),
+      body: {
+        x: column.x + measures.padding,
+        y: y + measures.head,
+        w: column.w - 2 * measures.padding,
+        h: hostHeight - measures.head - poolHeight - 3,
+      },
+      pool: group.pool && { ...column, y: y + hostHeight - poolHeight, h: poolHeight },
+      isInLastRow: row === columns.rows - 1,
+    };
+  });
+  const belt = hasBelt(columns) ? { x, w, y: hosts[0].pool!.y, h: HEIGHTS.belt } : null;
+  const bottom = bottomOf(box);
+  return {
+    group,
+    hosts,
+    box,
+    isFramed,
+    belt: belt && {
+      ...belt,
+      id: group.pool!.id,
+      approach: hosts[0].approach,
+      label: belt,
+      disks: null,
+      isBelt: true,
+    },
+    line: quietLineOf(columns, bottom + HEIGHTS.quietLine - TARGET / 2),
+    spareLanes: Array.from({ length: group.spareLanes }, (_, i) => ({
+      x,
+      w,
+      y: bottom + HEIGHTS.quietLine + i * TARGET,
+      h: TARGET,
+    })),
+    storageY: band.hasStorage ? bottom + band.lanesHeight : null,
+  };
+};
+
+const arrayBoxesOf = (columns: ZoneColumns, top: number, street: number, placing: Placing): ArrayBox[] => {
+  const { rows, h, gap, diskRows } = storageOf(columns, placing);
+  const wall = columns.zone.site ? placing.measures.wall : 0;
+  const inner = { x: columns.x + wall, w: columns.w - 2 * wall };
+  return rows.flatMap((ids, row) =>
+    divideEvenly(inner, ids.length, placing.measures.street).map((span, i): ArrayBox => {
+      const y = top + gap + row * (h + gap);
+      const access = { street, openFrom: Infinity, crossY: y - gap / 2 };
+      return {
+        ...span,
+        id: ids[i],
+        y,
+        h,
+        approach: approachOf(i === 0 ? street : span.x - placing.measures.street / 2, access, placing),
+        label: { x: span.x + 4, y: y + h - TARGET - 4, w: span.w - 8, h: TARGET },
+        disks: diskRows > 0 ? { x: span.x + 4, y: y + 2, w: span.w - 8, h: diskRows * TARGET } : null,
+      };
+    }),
+  );
+};
+
+const zoneLayoutOf = (columns: ZoneColumns, top: number, isAtTop: boolean, placing: Placing): ZoneLayout => {
+  const { zone, bands, x, w } = columns;
+  const { measures } = placing;
+  const street = x - measures.street / 2;
+  const label = zone.site && {
+    x: x + measures.wall,
+    y: top + 2,
+    w: Math.min(w - 2 * measures.wall, roomFor(zone.site.name) + BESIDE.site),
+    h: TARGET,
+    approach: [{ x: street, y: placing.waitingY }],
+  };
+  const storage = storageOf(columns, placing);
+  let y = top + (zone.site ? HEIGHTS.siteHead : 0);
+  const groups = bands.flatMap((all, i) => {
+    if (i > 0) y += HEIGHTS.crossStreet;
+    const isOpen = isAtTop && i === 0;
+    const band: Band = {
+      y,
+      rows: rowCountIn(all),
+      access: { street, openFrom: isOpen ? rightOf(label ?? { x, w: 0 }) + 2 : Infinity, crossY: y - 3 },
+      lanesHeight: lanesIn(all) + storage.gap,
+      hasStorage: i === bands.length - 1 && zone.arrays.length > 0,
+    };
+    const placed = all.map((one, k) => groupLayoutOf(one, band, k === 0, placing));
+    y = bottomOf(placed[0].box) + lanesIn(all);
+    return placed;
+  });
+  const arrays = arrayBoxesOf(columns, y, street, placing);
+  const bottom = Math.max(y, ...arrays.map(bottomOf)) + (zone.site ? HEIGHTS.siteFoot : 0);
+  return { zone, box: { x, w, y: top, h: bottom - top }, label, groups, arrays };
+};
+
+const gapsBetween = (zones: readonly ZoneLayout[], areStacked: boolean): Box[] =>
+  zones.slice(1).map(({ box }, i) => {
+    const before = zones[i].box;
+    return areStacked
+      ? { ...box, y: bottomOf(before), h: box.y - bottomOf(before) }
+      : { ...box, x: rightOf(before), w: box.x - rightOf(before) };
+  });
+
+/** Places the switches on the work lane, each between two streets, so that no wire crosses one. Those left over get no place. */
+const switchBoxesOf = (
+  zones: readonly ZoneLayout[],
+  y: number,
+  end: number,
+  placing: Omit<Placing, 'hostHeight'>,
+) => {
+  const { structure, measures, waitingY } = placing;
+  const entered = zones.flatMap(({ groups }) => groups.flatMap(({ hosts }) => hosts));
+  const streets = [...new Set(entered.map(({ approach }) => approach[0].x))].toSorted((a, b) => a - b);
+  const inset = measures.street / 2;
+  let from = -Infinity;
+  return structure.switches.flatMap(({ id, name }) => {
+    const wanted = roomFor(name) + BESIDE.switch;
+    // Without services there are no wires, and the switches simply follow each other.
+    const street = structure.services === null ? Math.max(streets[0], from) : streets.find((x) => x >= from);
+    if (street === undefined) return [];
+    const next = structure.services === null ? undefined : streets.find((x) => x > street);
+    const w = Math.min(wanted, (next === undefined ? end : next - inset) - street - inset);
+    if (w < BESIDE.switch) return [];
+    from = street + inset + w;
+    return { id, x: street + inset, y: y - TARGET / 2, w, h: TARGET, approach: [{ x: street, y: waitingY }] };
+  });
+};
+
+/** The witness of a cluster in two sites belongs to neither, and stands between them if they are side by side. */
+const withWitnessBetween = (structure: Structure): { owner: HostGroup | undefined; structure: Structure } => {
+  const owner = structure.zones.flatMap(({ groups }) => groups).find((it) => it.isStretched && it.witness);
+  const zones = structure.zones.map((zone) => ({
+    ...zone,
+    groups: zone.groups.map((group) => (group === owner ? { ...group, witness: null } : group)),
+  }));
+  return { owner, structure: { ...structure, zones } };
+};
+
+const WITNESS_HEIGHT = 50;
+
+/**
+ * `room` has a corner if the layout is one of several in a picture. The `w` and `h` of the result are its right and its
+ * bottom edge.
+ */
+export const pictureLayoutOf = (whole: Structure, room: Size | Box, measures: Measures): PictureLayout => {
+  const box = { x: 0, y: 0, ...room };
+  const moved = withWitnessBetween(whole);
+  const beside = zoneColumns(moved.structure, box, measures);
+  const { zones: columns, areStacked } = beside.areStacked ? zoneColumns(whole, box, measures) : beside;
+  const structure = areStacked ? whole : moved.structure;
+  const row = serviceRowOf(
+    structure.services,
+    { x: box.x + measures.margin, w: box.w - 2 * measures.margin },
+    box.y,
+  );
+  const hasLane = structure.services !== null || structure.switches.length > 0;
+  const top = hasLane ? row.lanes.working + BELOW_LANE : box.y + 2;
+  const bottom = Math.min(6, measures.margin);
+  const stacks = areStacked ? [columns] : columns.map((zone) => [zone]);
+  const { context, height, seating } = fitHeight(stacks, bottomOf(box) - top - bottom, structure, measures);
+  const placing = { ...context, waitingY: row.lanes.waiting };
+  const zones = stacks.flatMap((stack) => {
+    const hostHeight = hostHeightIn(stack, height, context);
+    let y = top;
+    return stack.map((one, i) => {
+      const zone = zoneLayoutOf(one, y + (measures.heading ?? 0), i === 0 && !measures.isTopClosed, {
+        ...placing,
+        hostHeight,
+      });
+      y = bottomOf(zone.box) + HEIGHTS.betweenSites;
+      return zone;
+    });
+  });
+  const gaps = gapsBetween(zones, areStacked);
+  const lineY = zones[0].groups[0].line.y;
+  return {
+    ...row,
+    w: rightOf(box),
+    h: top + height + bottom,
+    zones,
+    areStacked,
+    gaps,
+    witness:
+      areStacked || !moved.owner
+        ? null
+        : {
+            ...insideGap(gaps[0]),
+            y: lineY - TARGET - WITNESS_HEIGHT + 4,
+            h: WITNESS_HEIGHT,
+            text: moved.owner.witness!,
+            of: moved.owner,
+          },
+    switches: switchBoxesOf(zones, row.lanes.working, rightOf(box) - measures.margin, placing),
+    seating,
+    hasCopies: context.extras.hasCopies,
+    measures,
+  };
+};
+
+/** Returns the part of the gap between two sites that labels may use. The street of the second site takes the rest. */
+export const insideGap = (gap: Box): Box => ({ ...gap, x: gap.x + 2, w: gap.w - 12 });
+
+export const groupsIn = ({ zones }: PictureLayout): GroupLayout[] => zones.flatMap(({ groups }) => groups);
+
+export const hostBoxesIn = (layout: PictureLayout): HostBox[] =>
+  groupsIn(layout).flatMap(({ hosts }) => hosts);
+
+/** Returns the x at which memory leaves a host, and below which its disk then stands. */
+export const dockOf = (host: HostBox): number => rightOf(host) - TARGET;
+
+/** Returns the arrays and the belts of the pools. */
+export const arraysIn = (layout: PictureLayout): ArrayBox[] => [
+  ...layout.zones.flatMap(({ arrays }) => arrays),
+  ...groupsIn(layout).flatMap(({ belt }) => belt ?? []),
+];
+
+/** Whether each host of a group has its own line down to the storage. Otherwise its paths appear in the spare lane when needed. */
+export const hasPathLines = ({ line, storageY }: GroupLayout): boolean => line.isSpread && storageY !== null;

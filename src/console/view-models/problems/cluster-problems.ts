@@ -1,0 +1,27 @@
+/** The problem rows for stopped clusters. */
+import { isStopped } from '../../../simulation/domain/diagnosis.ts';
+import { explainCluster } from '../../../simulation/domain/diagnosis/cluster-text.ts';
+import { clusterDiagnosisIn } from '../../store/selectors/blocked.ts';
+import type { DatacenterState } from '../../store/datacenter-store.ts';
+import type { DatacenterProblem } from './problem.ts';
+import { textContextOf } from '../text-context.ts';
+
+export const clusterProblems = (state: DatacenterState): DatacenterProblem[] =>
+  [...state.tables.clusters.values()].flatMap(({ id, name, component, downSince }): DatacenterProblem[] => {
+    const diagnosis = clusterDiagnosisIn(state, id);
+    const stopped = diagnosis && isStopped(diagnosis) && diagnosis;
+    if (!stopped && !(state.isRedacted && component === null)) return [];
+    const reason = stopped ? explainCluster(stopped, textContextOf(state)).reason : undefined;
+    return [
+      {
+        id,
+        severity: 'serious',
+        since: downSince ?? 0,
+        on: id,
+        name,
+        text: 'is down',
+        reason,
+        remedy: null,
+      },
+    ];
+  });

@@ -1,9 +1,0 @@
-/** Display labels for the keys in the records. */
-import type { Nic } from '../../domain/records/hardware.ts';
-
-export const PURPOSES: Record<Nic['purpose'], string> = {
-  parent: 'Management',
-  heartbeat: 'Heartbeat',
-  storage: 'Storage',
-  guest: 'Virtual machines',
-};

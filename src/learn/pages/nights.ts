@@ -1,0 +1,61 @@
+/** Generates a random night on call in the user's own datacenter or in a sample, and starts it. */
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import { lastDatacenter, nextNight, rememberNight, type NightChoice } from '../views/on-call/next-night.ts';
+import { loadAdvice } from '../../lib/browser/load-advice.ts';
+import type { DrawnNight } from '../drill/on-call/night.ts';
+import { askTrainer } from '../trainer/client.ts';
+import { parseScenarioText } from '../../simulation/scenario/parse.ts';
+import { DATACENTERS, fetchSample } from '../../console/datacenters/datacenters.ts';
+import type { StartResult, Exercises } from './exercises.ts';
+import { beginDrill } from './trainer/begin-drill.ts';
+
+/** The id of the user's own datacenter. A sample's id is its file name. */
+export const OWN_DATACENTER = '';
+
+export const NIGHT_DATACENTERS = [
+  { id: OWN_DATACENTER, name: 'My own datacenter' },
+  // Bare hosts run nothing that could go down.
+  ...DATACENTERS.filter(({ file }) => file !== 'bare-hosts.json').map(({ file, name }) => ({
+    id: file,
+    name,
+  })),
+];
+
+const NOT_LOADED = {
+  ok: false,
+  reason: 'The datacenter could not be loaded.',
+  next: loadAdvice(),
+} as const;
+
+const scenarioNamed = async (exercises: Exercises, id: string): Promise<Scenario | null> => {
+  if (id === OWN_DATACENTER) return exercises.ownScenario();
+  const read = parseScenarioText(await (await fetchSample(id, document.baseURI)).text());
+  return read.ok ? read.scenario : null;
+};
+
+export const drawNight = async (
+  exercises: Exercises,
+  { datacenter, night }: NightChoice,
+): Promise<DrawnNight> => {
+  const scenario = await scenarioNamed(exercises, datacenter).catch(() => null);
+  return scenario ? askTrainer('nightFile', [scenario, night]) : NOT_LOADED;
+};
+
+export const beginNight = async (
+  exercises: Exercises,
+  choice: NightChoice,
+  keep: boolean,
+): Promise<StartResult> => {
+  const night = await drawNight(exercises, choice);
+  return night.ok
+    ? beginDrill(exercises, night.file, keep)
+    : { ok: false, message: `${night.reason} ${night.next}` };
+};
+
+/** Starts the night after the last one, in the same datacenter. */
+export const beginNextNight = async (exercises: Exercises, keep: boolean): Promise<StartResult> => {
+  const choice = { datacenter: lastDatacenter(NIGHT_DATACENTERS), night: nextNight() };
+  const begun = await beginNight(exercises, choice, keep);
+  if (begun.ok) rememberNight(choice);
+  return begun;
+};

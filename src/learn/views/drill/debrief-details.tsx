@@ -1,0 +1,117 @@
+/** The debrief's second page: every text, point and step. */
+import type { ReactNode } from 'react';
+import {
+  STEP_OUTCOMES,
+  takenStepText,
+  type DrillVerdict,
+  type VerdictRow,
+} from '../../../simulation/domain/exercise/attempt.ts';
+import type { SimMs } from '../../../simulation/domain/units.ts';
+import { useClockText } from '../../../console/store/clock.ts';
+import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
+import { StatusShape } from '../../../console/ui/controls/status-badge.tsx';
+import { Marked, Prose } from '../prose.tsx';
+import type { Note } from './debrief-notes.ts';
+
+type TopicProps = { title: string; isDangerous?: boolean | undefined; link?: ReactNode; children: ReactNode };
+
+export function Topic({ title, isDangerous, link, children }: TopicProps) {
+  return (
+    <section className="debrief-topic" data-dangerous={isDangerous}>
+      <div>
+        <h3>
+          <Marked text={title} />
+        </h3>
+        {link}
+      </div>
+      {children}
+    </section>
+  );
+}
+
+function Row({ text, points, of, reason }: VerdictRow) {
+  const [status, title] =
+    points >= of
+      ? (['good', 'All points'] as const)
+      : points > 0
+        ? (['warning', 'Some points'] as const)
+        : (['error', 'No points'] as const);
+  return (
+    <li>
+      <StatusShape status={points < 0 ? 'info' : status} title={points < 0 ? 'Deducted' : title} />
+      <div>
+        <Marked text={text} />
+        <Prose text={reason} />
+      </div>
+      <b>{points < 0 ? `−${-points}` : `${points} of ${of}`}</b>
+    </li>
+  );
+}
+
+type DetailsProps = { verdict: DrillVerdict; notes: Note[]; onShow: (at: SimMs) => void };
+
+export function Details({ verdict, notes, onShow }: DetailsProps) {
+  const clockText = useClockText();
+  const { cause, missed, rows, steps, remaining = [], applications = [], alternatives = [] } = verdict;
+  const texts = [
+    { title: 'The hidden cause', text: cause },
+    ...notes,
+    { title: 'Still not repaired at the end', text: remaining.join(' ') },
+    {
+      title: 'Applications',
+      text: applications
+        .map(({ name, downtime }) => `The application of ${name} was unavailable for ${downtime}.`)
+        .join(' '),
+    },
+    ...alternatives.map((way) => ({ title: 'Another way that passes', text: way.join('\n\n') })),
+  ].filter(({ text }) => text);
+  return (
+    <div className="debrief-columns">
+      <div>
+        {texts.map(({ text, ...topic }, index) => (
+          <Topic key={index} {...topic}>
+            <Prose text={text} />
+          </Topic>
+        ))}
+        <Topic title="Steps taken">
+          {steps.length === 0 && <p>No action was taken.</p>}
+          <ol>
+            {steps.map((step, index) => (
+              <li key={index}>
+                <LinkButton onClick={() => onShow(step.at)}>{clockText(step.at)}</LinkButton>
+                <div>
+                  <Marked text={takenStepText(step)} />
+                  {step.outcome && <Prose text={STEP_OUTCOMES[step.outcome]} />}
+                </div>
+              </li>
+            ))}
+          </ol>
+        </Topic>
+      </div>
+      <div>
+        {missed && (
+          <Topic title="Essential, and missed">
+            <ul>
+              {missed.map(({ text, reason }, index) => (
+                <li key={index}>
+                  <StatusShape status="error" title="Missed" />
+                  <div>
+                    <Marked text={text} />
+                    <Prose text={reason} />
+                  </div>
+                </li>
+              ))}
+            </ul>
+          </Topic>
+        )}
+        <Topic title="Points">
+          <ul>
+            {rows.map((row, index) => (
+              <Row key={index} {...row} />
+            ))}
+          </ul>
+        </Topic>
+      </div>
+    </div>
+  );
+}

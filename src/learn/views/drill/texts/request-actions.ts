@@ -1,0 +1,107 @@
+/** Turns a drill's evidence and repairs into entries for cards, the views' actions, the panel and the search. */
+import { GUESS_PRICE } from '../../../../simulation/domain/exercise/drill.ts';
+import { inquiryText } from '../../../../simulation/domain/exercise/evidence.ts';
+import type { RepairObject } from '../../../../simulation/domain/exercise/repairs.ts';
+import { formatDuration } from '../../../../lib/format/format.ts';
+import { stableValue } from '../../../../console/store/memo/stable-rows.ts';
+import { useDerived } from '../../../../console/store/selectors/rows.ts';
+import type { Action } from '../../../../console/ui/menus/action.ts';
+import {
+  EVIDENCE_OBJECTS,
+  evidenceRequest,
+  listedRequests,
+  drillOffersIn,
+  requestsOn,
+  workRequest,
+  type DrillOffers,
+  type DrillRequest,
+} from './requests.ts';
+
+type SendRequest = (body: DrillRequest['body']) => unknown;
+
+/** The entries under one heading. `price` is the rule that concerns all of them. */
+export type RequestGroup = Action & { items: readonly Action[]; price?: string };
+
+const MAX_ON_CARD = 4;
+const MAX_IN_MENU = 12;
+
+const stableOffers = stableValue(drillOffersIn);
+export const useDrillOffers = (): DrillOffers | null => useDerived(stableOffers);
+
+/** Without `price`, the note has only the duration. */
+const actionOf = (request: DrillRequest, send: SendRequest, label: string, price?: number): Action => {
+  const { body, text, takes, isPending } = request;
+  const isRepair = body.kind === 'repair';
+  return {
+    id: text,
+    label,
+    icon: isRepair ? 'heal' : 'eye',
+    note: `${formatDuration(takes)}${isRepair && price ? `, −${price} points if useless` : ''}`,
+    disabled: isPending ? 'Already requested. The log shows when it ends.' : undefined,
+    run: () => void send(body),
+  };
+};
+
+const groupsOf = (evidence: readonly Action[], repairs: readonly Action[], price?: number): RequestGroup[] =>
+  [
+    { id: 'drill-evidence', label: 'Evidence', icon: 'eye' as const, items: evidence },
+    {
+      id: 'drill-repairs',
+      label: 'Repairs',
+      icon: 'heal' as const,
+      items: repairs,
+      ...(price && { price: `A useless repair costs ${price} points.` }),
+    },
+  ].filter(({ items }) => items.length > 0);
+
+export const isRequestGroup = ({ id }: Action): boolean => id.startsWith('drill-');
+
+/** Returns the submenus Evidence and Repairs of one object. */
+export const menusOn = (offers: DrillOffers | null, id: string, send: SendRequest): RequestGroup[] => {
+  if (!offers) return [];
+  const { evidence, repairs } = requestsOn(offers, id);
+  const entry = (one: DrillRequest) => actionOf(one, send, one.label, GUESS_PRICE);
+  return groupsOf(evidence.map(entry), repairs.map(entry));
+};
+
+export const cardGroupsOn = (offers: DrillOffers, id: string, send: SendRequest): RequestGroup[] => {
+  const { evidence, repairs } = requestsOn(offers, id);
+  const entry = (one: DrillRequest) => actionOf(one, send, one.label);
+  const items = repairs.map(entry);
+  const all: Action = { id: 'all', label: 'Request a repair', icon: 'heal', items };
+  return groupsOf(evidence.map(entry), items.length > MAX_ON_CARD ? [all] : items, GUESS_PRICE);
+};
+
+/** Splits a long list of names into submenus, so that each fits into the window. */
+const inRanges = (items: readonly Action[]): readonly Action[] => {
+  if (items.length <= MAX_IN_MENU) return items;
+  const size = Math.max(MAX_IN_MENU, Math.ceil(items.length / MAX_IN_MENU));
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, i) => {
+    const some = items.slice(i * size, (i + 1) * size);
+    const label = `${some[0].label} to ${some.at(-1)!.label}`;
+    return some.length === 1 ? some[0] : { id: label, label, items: inRanges(some) };
+  });
+};
+
+/** Returns everything that the drill offers. With `isFlat`, as for the search, each entry has its whole text. */
+export const allMenus = (offers: DrillOffers | null, send: SendRequest, isFlat = false): RequestGroup[] => {
+  if (!offers) return [];
+  const entry = (one: DrillRequest, label = one.text) => actionOf(one, send, label, GUESS_PRICE);
+  const byName = (label: string, kinds: readonly RepairObject[], of: (name: string) => DrillRequest) => {
+    const items = kinds
+      .flatMap((wanted) => offers.objects.filter(({ kind }) => kind === wanted))
+      .map(({ name }) => entry(of(name), isFlat ? undefined : name));
+    return isFlat || items.length === 0 ? items : [{ id: label, label, items: inRanges(items) }];
+  };
+  const evidence = offers.evidenceKinds.flatMap((kind) =>
+    kind === 'call'
+      ? [entry(evidenceRequest(offers, kind))]
+      : byName(inquiryText({ evidence: kind, of: '' }).trim(), EVIDENCE_OBJECTS[kind], (name) =>
+          evidenceRequest(offers, kind, name),
+        ),
+  );
+  return groupsOf(evidence, [
+    ...listedRequests(offers).map((one) => entry(one)),
+    ...offers.work.flatMap((one) => byName(one.text, [one.of], (name) => workRequest(offers, one, name))),
+  ]);
+};

@@ -1,0 +1,167 @@
+/** The dialog that collects learners' result files and shows the results of the class. */
+import { useState } from 'react';
+import { useOpening, type OpenOther } from '../../../console/api-hooks/opening.ts';
+import type { ResultIntake, DrillResult } from '../../model/result.ts';
+import { listed } from '../../../simulation/domain/text/listed.ts';
+import { loadAdvice } from '../../../lib/browser/load-advice.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
+import { Button } from '../../../console/ui/controls/button.tsx';
+import { Dialog } from '../../../console/ui/layout/dialog.tsx';
+import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
+import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';
+import { NO_DATACENTER } from '../../../console/ui/export/export-source.ts';
+import { useListExport } from '../../../console/ui/grid/export-button.tsx';
+import { MenuButton } from '../../../console/ui/menus/menu.tsx';
+import { ClassTable, ClassMistakes } from './class-table.tsx';
+import { EXPORTED_COLUMNS, gridColumns } from './result-columns.ts';
+import { ResultDetails } from './result-details.tsx';
+import { useResults, type ResultsService } from './use-results.ts';
+import './trainer.css';
+
+type ResultsDialogProps = {
+  desk: ResultsService;
+  dropped: readonly File[];
+  chooseFiles: (take: (files: File[]) => void) => void;
+  /** Opens the attempt of a result in the console. */
+  open: OpenOther<DrillResult>;
+  onClose: () => void;
+};
+
+const ABOUT =
+  'Drop the files of your learners here. Each attempt is played again, which reveals an edited score, but this is practice, not a secure exam. Choose a score for its replay, or a name for all attempts.';
+const NOT_STORED = 'This browser cannot store the results. Choose Save as CSV before you close this page.';
+
+const BY_NAME = { source: NO_DATACENTER, sort: { column: 'learner', descending: false } };
+
+const intakeText = ({ added, drills, duplicates }: ResultIntake): string =>
+  [
+    added > 0 && `Added ${formatQuantity(added, 'file')}.`,
+    drills.length > 0 && `Added to My drills: ${listed(drills)}.`,
+    duplicates.length > 0 && `Already in the grid: ${listed(duplicates)}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+
+function RefusedFiles({ refused }: Pick<ResultIntake, 'refused'>) {
+  return (
+    refused.length > 0 && (
+      <div role="alert" className="ui-form-problem trainer-wrap">
+        <ul>
+          {refused.map(({ name, reason }, place) => (
+            <li key={place}>
+              <strong>{name}</strong> was not read. {reason}
+            </li>
+          ))}
+        </ul>
+      </div>
+    )
+  );
+}
+
+function SaveAsCsv({ rows, grid }: Omit<Awaited<ReturnType<ResultsService['list']>>, 'isStored'>) {
+  const { save } = useListExport();
+  const disabled = grid.learners.length === 0 ? 'There are no results yet.' : undefined;
+  const saveGrid = () =>
+    save({
+      ...BY_NAME,
+      label: 'Class',
+      rows: grid.learners,
+      columns: gridColumns(grid.columns),
+      getRowId: ({ key }) => key,
+    });
+  const saveAttempts = () =>
+    save({ ...BY_NAME, label: 'Results', rows, columns: EXPORTED_COLUMNS, getRowId: ({ id }) => String(id) });
+  const actions = [
+    { id: 'grid', label: 'The grid', disabled, run: saveGrid },
+    { id: 'attempts', label: 'All attempts', disabled, run: saveAttempts },
+  ];
+  return <MenuButton label="Save as CSV" actions={actions} />;
+}
+
+export function ResultsDialog({ desk, dropped, chooseFiles, open, onClose }: ResultsDialogProps) {
+  const { rows, grid, isStored, checking, adding, removing } = useResults(desk, dropped);
+  const { learners } = grid;
+  const [chosenKey, choose] = useState<string | null>(null);
+  const chosen = learners.find(({ key }) => key === chosenKey);
+  const [isClearing, setClearing] = useState(false);
+  const opening = useOpening(open, onClose);
+  const onReplay = (result: DrillResult) => !opening.isPending && void opening.start(result);
+  const clear = () => {
+    if (isClearing) removing.mutate(learners);
+    setClearing(!isClearing);
+  };
+  const error = adding.error ?? removing.error;
+  return (
+    <Dialog
+      title="Results"
+      open
+      wide
+      onClose={onClose}
+      description={ABOUT}
+      buttons={
+        <>
+          <Button
+            look={isClearing ? 'danger' : 'plain'}
+            disabled={learners.length === 0}
+            onClick={clear}
+            onBlur={() => setClearing(false)}
+          >
+            {isClearing
+              ? `Remove ${formatQuantity(learners.length, 'learner')} permanently`
+              : 'Clear the grid'}
+          </Button>
+          <SaveAsCsv rows={rows} grid={grid} />
+          <Button onClick={onClose}>Close</Button>
+          {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- Enter adds more results */}
+          <Button look="primary" autoFocus onClick={() => chooseFiles(adding.mutate)}>
+            Add files…
+          </Button>
+        </>
+      }
+    >
+      <p role="status" className="trainer-wrap">
+        {adding.isPending ? 'Playing the attempts again…' : adding.data && intakeText(adding.data)}
+      </p>
+      {checking && (
+        <ProgressBar
+          label="Files checked"
+          fraction={checking.done / checking.total}
+          text={`${checking.done} of ${formatQuantity(checking.total, 'file')} checked`}
+        />
+      )}
+      {adding.data && <RefusedFiles refused={adding.data.refused} />}
+      {error && (
+        <FormProblem>
+          The grid was not brought up to date. {error.message} {loadAdvice()}
+        </FormProblem>
+      )}
+      {!isStored && <FormProblem>{NOT_STORED}</FormProblem>}
+      {opening.problem && (
+        <FormProblem>
+          {opening.problem} {opening.isLost && 'To open the attempt anyway, choose it again.'}
+        </FormProblem>
+      )}
+      {learners.length > 0 ? (
+        <ClassTable
+          grid={grid}
+          chosen={chosen}
+          onLearner={(learner) => choose(learner?.key ?? null)}
+          onReplay={onReplay}
+        />
+      ) : (
+        !adding.isPending && (
+          <p>No results yet. Learners hand in an agenda in Learn, or save one drill in its debrief.</p>
+        )
+      )}
+      {chosen && (
+        <ResultDetails
+          key={chosen.key}
+          learner={chosen}
+          onReplay={onReplay}
+          onRemove={() => removing.mutate([chosen])}
+        />
+      )}
+      <ClassMistakes grid={grid} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,122 @@
+/** The expected amounts are calculated here from the price lists. */
+import { expect, it } from 'vitest';
+import { pricedIn } from '../../cost/worker/testing/tables.ts';
+import { DEFAULT_HOSTS, type HostChoice } from '../model/clusters.ts';
+import { assessedPriceText } from '../model/price.ts';
+import { hardwareOffersFor } from '../../../simulation/domain/new-datacenter/offers.ts';
+import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
+import { answer } from './tasks.ts';
+import type { AssessmentFindings, AssessmentQuestion } from './question.ts';
+import { SAMPLE_TABLE } from './sample.ts';
+
+const TODAY: HostChoice = { os: '2025', processors: 32, memoryGB: 256, spare: 1 };
+
+const ask = async (more: Partial<AssessmentQuestion> = {}) => {
+  const question = {
+    title: '',
+    source: new Blob([SAMPLE_TABLE]),
+    choices: {},
+    hosts: DEFAULT_HOSTS,
+    leaveOut: false,
+  };
+  const { price, assessment, datacenter } = (await answer({ ...question, ...more })) as AssessmentFindings;
+  return { price: price!, plan: assessment!.plan!, datacenter };
+};
+
+const withTotal = (amounts: Record<string, number>) => ({
+  ...amounts,
+  total: Object.values(amounts).reduce((a, b) => a + b),
+});
+
+it('given the sample with 2025, then 18 servers and 3 hosts cost what the price list adds up to', async () => {
+  const { price, plan } = await ask({ hosts: TODAY });
+  const roomOf = (units: number, watts: number) => 300 * units + 0.1275 * 1.56 * 8.76 * watts;
+  const upkeep = (hardware: number, staff: number, room: number) => ({
+    support: 3 * Math.round(0.1 * hardware),
+    administration: expect.closeTo(3 * staff, -1) as number,
+    room: 3 * Math.round(room),
+  });
+  // A machine needs its administration on any hardware, so that part of a server's is left out.
+  const ofServers = upkeep(18 * 5_000, 18 * (96_800 / 45 - 96_800 / 76), roomOf(18 * 2, 18 * 150));
+  const host = 15_000 - 16 * 125 - 256 * 8;
+  // The hosts, an array, a domain controller, two storage switches, one for heartbeats, and three more ports each.
+  const hardware = 3 * host + 30_000 + 5_000 + 2 * 8_000 + 2_000 + 9 * 250;
+  expect(price.ways).toMatchObject({
+    keep: { hardware: 0, licenses: 0, setup: 0, ...ofServers },
+    // One of the servers runs Linux.
+    renew: { hardware: 18 * 5_000, licenses: 17 * 1_176, setup: 0, ...ofServers },
+    hosts: {
+      hardware,
+      licenses: 3 * (6_771 + 3_968) + 1_176,
+      setup: 65 * (24 + 4 + 18 * 4),
+      ...upkeep(hardware, (4 * 96_800) / 45, roomOf(3 * 2 + 3 + 2 + 3, 3 * 400 + 400 + 150 + 3 * 50)),
+    },
+  });
+  for (const { total, ...rows } of Object.values(price.ways)) expect(withTotal(rows).total).toBe(total);
+  const [keep, renew, hosts] = Object.values(price.ways).map(({ total }) => total);
+  const [all, more, less] = [hosts, hosts - keep, renew - hosts].map((it) => it.toLocaleString('en-US'));
+  expect(assessedPriceText(price, plan).replaceAll(/\s/g, ' ')).toBe(
+    `In 3 years, the hosts cost $${all}. That is $${more} more than keeping the 18 servers, and $${less} less than buying new ones.`,
+  );
+});
+
+it.each<Partial<AssessmentQuestion>>([
+  {},
+  { hosts: TODAY },
+  { hosts: { ...DEFAULT_HOSTS, spare: 2 }, figures: { host: 9_000, termYears: 5 } },
+  { hosts: TODAY, figures: { host: 9_000, hostToday: 20_000, kilowattHour: 0.3 } },
+])('given %j, then Cost shows the same price for the created datacenter', async (more) => {
+  const { price, datacenter } = await ask(more);
+  const parsed = parseScenarioText(await (datacenter as Blob).text());
+  const open = parsed.ok
+    ? pricedIn(parsed.scenario).designs.find(({ source }) => source.kind === 'open')
+    : null;
+  expect([price.ways.hosts.total, price.priceYear]).toEqual([
+    open?.bills.bought.total,
+    more.hosts === TODAY ? 2025 : 2008,
+  ]);
+});
+
+it('given a listed figure, when it is changed, then an amount changes, and the figure is marked as entered', async () => {
+  const { price } = await ask();
+  expect(price.figures.length).toBeGreaterThan(15);
+  for (const { name, value, origin } of price.figures) {
+    expect(origin).toMatch(name === 'termYears' ? /3 to 5/ : /^(Source: |Our (assumption|estimate))/);
+    const changed = (await ask({ figures: { [name]: name === 'termYears' ? 4 : 2 * value } })).price;
+    expect([name, changed.ways]).not.toEqual([name, price.ways]);
+    expect(changed.figures.find((it) => it.name === name)?.origin).toBe('Your figure');
+  }
+});
+
+it('given a server of $6,000, then keeping 17 costs their support, and buying them also their price', async () => {
+  const [before, after] = [await ask(), await ask({ figures: { server: 6_000 } })].map(
+    ({ price }) => price.ways,
+  );
+  const more = 17 * (6_000 - 4_000);
+  expect([after.keep.total - before.keep.total, after.renew.total - before.renew.total]).toEqual([
+    0.3 * more,
+    1.3 * more,
+  ]);
+});
+
+const LARGE = Array.from({ length: 24 }, (_, i) => `S${i},8,${[32, 64, 76][i % 3]},10,Windows Server 2019`);
+
+it.each([
+  ['the sample', SAMPLE_TABLE, '2008'],
+  ['24 servers with 1,376 GB', ['Server,CPUs,RAM (GB),Avg CPU %,OS', ...LARGE].join('\n'), '2025'],
+] as const)(
+  'given %s, then it begins with the cheapest size that takes the most servers',
+  async (_, table, os) => {
+    const source = new Blob([table]);
+    const [first, offers] = [await ask({ source }), hardwareOffersFor(os)];
+    const others = [];
+    for (const processors of offers.processors)
+      for (const memoryGB of offers.memoryGB)
+        others.push(await ask({ source, hosts: { os, processors, memoryGB, spare: 1 } }));
+    const candidates = Math.max(...others.map(({ plan }) => plan?.candidates ?? 0));
+    const totals = others.flatMap(({ plan, price }) =>
+      plan?.candidates === candidates ? price.ways.hosts.total : [],
+    );
+    expect([first.plan.candidates, first.price.ways.hosts.total]).toEqual([candidates, Math.min(...totals)]);
+  },
+);

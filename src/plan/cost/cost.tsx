@@ -1,0 +1,51 @@
+/**
+ * Connects Cost and Years ahead to their workers, to the Map for a cell, and to the code that opens a recommended
+ * design.
+ */
+import type { DecisionToPresent } from './model/to-present.ts';
+import type { ShownFailure } from './views/cell-dialog.tsx';
+import { CostView } from './views/cost-view.tsx';
+import type { OpenDesign } from './views/use-design-action.ts';
+import type { PlayAverages } from './views/with-averages.tsx';
+import { YearsAhead } from '../years/views/years-ahead.tsx';
+import { jobOfDesign, planCost, playDesigns } from './worker/client.ts';
+import { playYears } from '../years/worker/client.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { DialogPart } from '../../console/ui/loading/part.tsx';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { answeringToolsOf } from '../facts/answering-tools.ts';
+
+const DesignFailure = lazyComponent(async () => (await import('./design-failure.tsx')).DesignFailure);
+
+const years = <YearsAhead play={playYears} />;
+
+const playAverages: PlayAverages = async (job, source, watch) =>
+  planCost((source ? await jobOfDesign(job, source) : job).saved.state, watch);
+
+const drawFailure = (shown: ShownFailure) => (
+  <DialogPart title="The failure" onClose={shown.onClose}>
+    <DesignFailure {...shown} />
+  </DialogPart>
+);
+
+type CostProps = Pick<ViewProps, 'goTo'> & {
+  files: LazyFiles;
+  onReport: () => void;
+  onImportAgain: () => void;
+  onPresent: (decision: DecisionToPresent) => void;
+};
+
+export function Cost({ files, ...props }: CostProps) {
+  const openDesign: OpenDesign = (source) =>
+    changeDesign(files, ({ apply, open }) =>
+      source.kind === 'fixed' && !source.scenario ? apply(source.trial) : open(source.scenario!),
+    );
+  return (
+    <CostView
+      {...props}
+      {...answeringToolsOf(files)}
+      {...{ playDesigns, playAverages, years, drawFailure, openDesign }}
+    />
+  );
+}

@@ -1,0 +1,23 @@
+/** Helpers for the input field of a cost figure: its unit, formatting, parsing and hint. */
+import { FIGURES } from '../../../simulation/domain/money/figures.ts';
+import type { FigureName } from '../../../simulation/domain/money/money.ts';
+import { isOptional, figureOriginOf } from '../../../simulation/domain/money/origins.ts';
+import { RATE_NAMES, RATES } from '../../../simulation/domain/money/rates.ts';
+import { figureText, readAmount, type ParsedAmount } from '../../../simulation/domain/money/typed-amount.ts';
+
+export const figureUnitOf = (name: FigureName, currency: string): string | undefined => {
+  const { unit } = FIGURES[name];
+  return unit === 'amount' || name === 'exchangeRate' ? currency : unit === 'percent' ? '%' : undefined;
+};
+
+export const figureInputText = (name: FigureName, value: number): string =>
+  value === 0 && isOptional(name) ? '' : figureText(value, FIGURES[name].unit);
+
+export const readField = (name: FigureName, text: string, currency: string): ParsedAmount =>
+  text.trim() === '' && isOptional(name) ? { value: 0 } : readAmount(text, FIGURES[name], currency);
+
+/** Returns the source of a figure. For a default failure rate, that is the basis of our estimate. */
+export const figureHintOf: typeof figureOriginOf = (name, value, ...defaults) => {
+  const rate = RATE_NAMES.find((one) => name === `${one}PerYear` && value === RATES[one].perYear);
+  return rate ? `Our estimate. ${RATES[rate].basis}` : figureOriginOf(name, value, ...defaults);
+};

@@ -1,0 +1,57 @@
+/** The line below the table, which prices the worst outage that remains. */
+import type { ReactNode } from 'react';
+import { roughText } from '../../../simulation/domain/money/amount-text.ts';
+import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/money/hour-text.ts';
+import { referenceIn } from '../model/recommend.ts';
+import { worstOutage } from '../model/text.ts';
+import { formatCount } from '../../../lib/format/format.ts';
+import type { ComparedDesigns } from './compared.ts';
+import { FigureInput } from './figure-inputs.tsx';
+
+function Outage({ decision, workingHour }: ComparedDesigns) {
+  const { recommended, closest, isComplete, currency } = decision;
+  if (!isComplete) return 'the worst outage costs …';
+  const column = recommended ?? closest ?? referenceIn(decision);
+  const [worst, whose] = [
+    worstOutage(column, workingHour),
+    recommended ? '' : ` with ${column.design.phrase}`,
+  ];
+  if (workingHour === 0) return 'what would an outage cost you? Enter your figure.';
+  if (!worst) return `no outage is known${whose}.`;
+  return (
+    <>
+      {worst.phrase} costs{' '}
+      <b>
+        {worst.outcome.assumed.length > 0 && '~'}
+        {roughText(worst.cost, currency)}
+      </b>{' '}
+      in downtime{whose}.
+    </>
+  );
+}
+
+export function AssumedNote({ decision }: ComparedDesigns) {
+  return (
+    <small className="cost-assumed">{decision.isRepaired && 'With all faults repaired. '}~ assumed</small>
+  );
+}
+
+export function OutageLine({ note, ...run }: ComparedDesigns & { note?: ReactNode }) {
+  const { money, workingHour, hourFrom } = run;
+  return (
+    <div className="cost-outage">
+      <div>
+        At {money.currency}
+        <FigureInput
+          name="costOfWorkingHour"
+          money={money}
+          isInSentence
+          placeholder={workingHour > 0 ? formatCount(workingHour) : undefined}
+        />{' '}
+        a working hour{hourFrom !== 'entered' && workingHour > 0 && ` (${HOUR_ORIGIN_LABELS.assumed})`},{' '}
+        <Outage {...run} />
+      </div>
+      {note}
+    </div>
+  );
+}

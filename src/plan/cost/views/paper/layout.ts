@@ -1,0 +1,78 @@
+/** The arrangement of a design, without names, for the picture on the decision paper. */
+import { isNeverStarted } from '../../../../simulation/domain/machines/vm-status.ts';
+import type { Entities } from '../../../../simulation/domain/records.ts';
+import { isLocalDisks } from '../../../../simulation/domain/storage/local-disks.ts';
+import type { RisksJob } from '../../../risks/model/analysis.ts';
+import { formatQuantity } from '../../../../lib/format/format.ts';
+
+type Records = { [K in keyof Entities]: Entities[K][] };
+
+/** One host, or several that share a box. With `isSpare`, its squares are replicas. */
+export type DesignHostBox = { title: string; caption: string; squares: number; isSpare: boolean };
+
+/** `storage` is null for local disks. */
+export type SiteLayout = {
+  title: string;
+  network: string;
+  boxes: DesignHostBox[];
+  storage: string | null;
+  hasDrives: boolean;
+  directories: number;
+};
+
+export type DesignLayout = { places: SiteLayout[]; hasOutsideWitness: boolean; hasOutsideDirectory: boolean };
+
+type Host = Entities['hosts'];
+
+/** The number of boxes that fit across the paper. */
+const MAX_BOXES = 4;
+
+const boxOf = ({ vms }: Records, hosts: readonly Host[], number: number): DesignHostBox => {
+  const isHere = (host?: string) => hosts.some(({ id }) => id === host);
+  const used = vms.filter((vm) => !isNeverStarted(vm));
+  const machines = used.filter(({ lastHost }) => isHere(lastHost)).length;
+  const copies = used.filter(({ replica }) => isHere(replica?.host)).length;
+  const noun = hosts.every(({ cluster }) => cluster) ? 'Node' : 'Host';
+  const spare = copies > 0 ? formatQuantity(copies, 'replica') : 'In reserve';
+  return {
+    title: hosts.length > 1 ? formatQuantity(hosts.length, noun.toLowerCase()) : `${noun} ${number}`,
+    caption: machines > 0 ? formatQuantity(machines, 'machine') : spare,
+    squares: machines || copies,
+    isSpare: machines === 0,
+  };
+};
+
+const switchesOf = ({ nics }: Host): number =>
+  new Set(nics.flatMap(({ purpose, network }) => (purpose === 'guest' && network) || [])).size;
+
+export const designLayoutOf = ({ saved }: RisksJob): DesignLayout => {
+  // The cast is needed because the API contract types the state of a saved datacenter only as an object.
+  const { records } = saved.state as unknown as { records: Records };
+  const all = records.hosts;
+  const sites = [...Map.groupBy(all, ({ site }) => site)];
+  const directories = records.servers.filter((it) => !it.vm && it.roles.includes('directory'));
+  // With several sites, a domain controller without a site is outside them all, and survives the loss of any.
+  const within = directories.filter(({ site }) => site !== null || sites.length === 1);
+  const places = sites.map(([site, hosts], i): SiteLayout => {
+    const isHere = (it: Pick<Host, 'site'>) => (it.site ?? sites[0][0]) === site;
+    const shared = records.arrays.filter((it) => isHere(it) && !isLocalDisks(it));
+    const arrays = shared.filter(({ pool }) => !pool).length;
+    const hasPool = arrays < shared.length;
+    const groups = all.length <= MAX_BOXES ? hosts.map((host) => [host]) : [hosts];
+    const storage = [hasPool && 'Mirrored drives', arrays > 0 && formatQuantity(arrays, 'array')];
+    return {
+      title: sites.length === 1 ? 'One site' : `Site ${i + 1}`,
+      network: formatQuantity(Math.max(1, Math.min(...hosts.map(switchesOf))), 'LAN switch', 'LAN switches'),
+      boxes: groups.map((group) => boxOf(records, group, all.indexOf(group[0]) + 1)),
+      storage: storage.filter(Boolean).join(', ') || null,
+      hasDrives: hasPool || arrays === 0,
+      directories: within.filter(isHere).length,
+    };
+  });
+  const models = records.clusters.map(({ quorumModel }) => quorumModel);
+  return {
+    places,
+    hasOutsideDirectory: within.length < directories.length,
+    hasOutsideWitness: models.includes('NFSM') || models.includes('NCM'),
+  };
+};

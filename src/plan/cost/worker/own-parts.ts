@@ -1,0 +1,297 @@
+/** Builds a recipe (a standard design) from owned hosts, arrays and drives, and buys the rest. */
+
+import { sizeHosts } from '../../../simulation/domain/hosts/size-hosts.ts';
+import { type Design, devicesOf } from '../../../simulation/domain/money/designs.ts';
+import type { Host } from '../../../simulation/domain/records/hardware.ts';
+import type { Scenario } from '../../../simulation/domain/scenario.ts';
+import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
+import type { Bill } from '../model/table.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
+import { rowName, type Baseline } from './baseline.ts';
+import { assumes } from './invented.ts';
+import { ownersBill } from './bill/bills.ts';
+import { hostSizesOf } from './bill/bill-input.ts';
+import { orderedArraysOf } from './bill/hardware-lines.ts';
+import { designOnPlatforms, withQuotes, type BuiltDesign } from './candidates.ts';
+import { machinesIn, estateOf, type WorkloadVm } from './machines.ts';
+import {
+  marketIn,
+  type builderFor,
+  type RecipeParts,
+  type DesignRecipe,
+  type ChosenHosts,
+} from './new-designs.ts';
+import { type SizedHostGroup, type HardwareMarket, maxHosts, type SizingRequirements } from './sizing.ts';
+
+type Need = { machines: readonly WorkloadVm[]; market: HardwareMarket };
+
+/** How many sizes of owned hosts are tried. Each takes several builds. */
+const MAX_SIZES = 3;
+
+/**
+ * Returns up to three groups of hosts like `like`: the fewest that suffice with more memory, one more, and the fewest
+ * that suffice unchanged.
+ */
+const groupsLike = (
+  like: Host,
+  fit: readonly Host[],
+  wanted: SizingRequirements,
+  { machines, market }: Need,
+): SizedHostGroup[] => {
+  const [isCluster, found] = [wanted.storage !== 'local', [] as SizedHostGroup[]];
+  for (
+    let count = isCluster ? 2 : 1;
+    count <= Math.min(2 * fit.length, maxHosts(wanted, market));
+    count += 1
+  ) {
+    const group = sizeHosts(machines, { count, isCluster, like }, market);
+    if (!group) continue;
+    const present = fit
+      .slice(0, count * (wanted.sites ?? 1))
+      .map(({ name, model, cpu, logicalCpus, ramMB }) => ({
+        name,
+        model,
+        cpu,
+        logicalCpus,
+        ramMB: Math.max(ramMB, 1_024 * group.ramGB),
+      }));
+    // An added host is sized by need, however large the owned ones are.
+    const added = sizeHosts(machines, { count, isCluster }, market) ?? group;
+    const isEnough = 1_024 * group.ramGB <= like.ramMB;
+    if (isEnough || found.length < 2) found.push({ ...added, present });
+    if (isEnough) break;
+  }
+  return found;
+};
+
+const coresIn = ({ present = [] }: SizedHostGroup): number => sumOf(present, (it) => it.logicalCpus);
+
+/**
+ * Returns groups of owned hosts, fewest hosts and cores first. Hosts are taken in the order of `stock`, the exact size
+ * before larger ones.
+ */
+const choicesFrom = (stock: readonly Host[], wanted: SizingRequirements, need: Need): SizedHostGroup[] => {
+  const sizes = [
+    ...Map.groupBy(stock, ({ logicalCpus, ramMB, cpu }) =>
+      [logicalCpus, ramMB, cpu.vendor, cpu.family].join(),
+    ).values(),
+  ];
+  const groups = sizes
+    .toSorted((a, b) => b.length - a.length)
+    .slice(0, MAX_SIZES)
+    .flatMap((alike) => {
+      const [like] = alike;
+      const larger = stock.filter(
+        ({ logicalCpus, cpu }) =>
+          logicalCpus >= like.logicalCpus && (wanted.storage === 'local' || cpu.family === like.cpu.family),
+      );
+      return groupsLike(like, [...new Set([...alike, ...larger])], wanted, need);
+    });
+  return groups.sort((a, b) => a.hosts.length - b.hosts.length || coresIn(a) - coresIn(b));
+};
+
+const storageOf = (world: World, owned: Design) => {
+  const arrays = orderedArraysOf(owned)
+    .map(({ id }) => world.arrays[id])
+    .filter((it) => !isLocalDisks(it));
+  const pool = owned.arrays.map(({ id }) => world.arrays[id].pool).find((it) => it?.media === 'flash');
+  const fabric = Object.values(world.hosts).find((it) => it.fabric !== 'pool')?.fabric;
+  const drives = sumOf(pool?.servers ?? [], (it) => it.drives);
+  const pairsIn = (file: Scenario) =>
+    file.arrays
+      .filter((it) => !it.pool && !isLocalDisks(it))
+      .flatMap((made, i) => (arrays.at(i)?.model === made.model ? { made, had: arrays[i] } : []));
+  return {
+    draftFor: (group: SizedHostGroup | undefined): RecipeParts['draft'] => ({
+      ...(fabric &&
+        arrays
+          .map(({ model, disks, writeMBs, readMBs, iops }) => ({
+            fabric,
+            array: { model, disks, writeMBs, readMBs, iops },
+          }))
+          .at(0)),
+      ...(pool && {
+        pool: {
+          driveGB: pool.driveGB,
+          drives: group?.hosts.length === pool.servers.length ? pool.servers[0].drives : 0,
+        },
+      }),
+    }),
+    finish: (file: Scenario) => {
+      for (const { made, had } of pairsIn(file))
+        made.capacityMB = Math.max(made.capacityMB ?? 0, had.capacityMB);
+      // Two sites that already use a domain controller elsewhere need no new one.
+      if (
+        file.sites &&
+        owned.sites > 1 &&
+        Object.values(world.servers).some(({ vm, site }) => vm === null && site === null)
+      )
+        file.servers = file.servers!.slice(0, -1).map((it) => ({ ...it, site: undefined }));
+      // Keep the distance between the owned sites.
+      for (const link of file.siteLinks ?? []) link.km = Object.values(world.siteLinks).at(0)?.km ?? link.km;
+    },
+    reusedIn: (file: Scenario) => ({
+      arrays: pairsIn(file).length,
+      drives: file.arrays.every((it) => !it.pool || it.pool.driveGB === pool?.driveGB) ? drives : 0,
+    }),
+  };
+};
+
+const without = (stock: readonly Host[], taken: ChosenHosts): Host[] => {
+  const names = new Set(taken.flatMap((group) => group?.present?.map(({ name }) => name) ?? []));
+  return stock.filter(({ name }) => !names.has(name));
+};
+
+/** A built design with the owner's bill on each platform. */
+type Way = BuiltDesign & { bills: Bill[] };
+
+const cheapest = <T>(all: readonly T[], priceOf: (one: T) => number): T[] =>
+  all.toSorted((a, b) => priceOf(a) - priceOf(b)).slice(0, 1);
+
+/**
+ * How many host choices are tried per cluster when there are several clusters. Each takes a build, and more hosts
+ * rarely cost less.
+ */
+const MAX_CHOICES = 3;
+
+export class OwnParts {
+  readonly #world: World;
+  readonly #baseline: Baseline;
+  readonly #build: ReturnType<typeof builderFor>;
+  readonly #isPossible: (built: BuiltDesign) => boolean;
+  readonly #estates: WorkloadVm[][];
+  readonly #stock: Host[];
+  readonly #built = new Map<string, Way | null>();
+  /** Caches host choices by storage kind and number of sites: replicas do not change which hosts are best. */
+  readonly #chosen = new Map<string, ChosenHosts[]>();
+
+  constructor(
+    world: World,
+    baseline: Baseline,
+    build: ReturnType<typeof builderFor>,
+    isPossible: (built: BuiltDesign) => boolean,
+  ) {
+    const { imported, owned } = baseline;
+    [this.#world, this.#baseline, this.#build, this.#isPossible] = [world, baseline, build, isPossible];
+    this.#estates = machinesIn(world, imported);
+    this.#stock = hostSizesOf(owned)
+      .flatMap(({ id, isWrittenOff }) => (id in world.hosts && !isWrittenOff ? world.hosts[id] : []))
+      .filter(({ power }) => power.kind === 'on');
+  }
+
+  /** Returns the cheapest build of a recipe for each platform. */
+  waysFor(recipe: DesignRecipe): BuiltDesign[] {
+    const { storage, sites, copy } = recipe;
+    const { imported, owned } = this.#baseline;
+    this.#built.clear();
+    // For an import with an array, try only new hosts on that array. The fixes already cover its present hosts, and
+    // keep all that the files show about them.
+    if (imported && storage === 'array' && !sites && devicesOf(owned).length > 0) {
+      const isReal = !assumes(imported, 'vsan', 's2d') && devicesOf(owned).length === owned.arrays.length;
+      return isReal ? [this.#priced(recipe, [], [], true) ?? []].flat() : [];
+    }
+    const key = [storage, sites].join();
+    if (!this.#chosen.has(key)) this.#chosen.set(key, this.#hostsFor(recipe));
+    const ways = this.#chosen
+      .get(key)!
+      .flatMap((hosts) =>
+        (copy && !sites ? [...this.#copiesBeside(hosts), []] : [[]]).flatMap(
+          (copies) => this.#priced(recipe, hosts, copies) ?? [],
+        ),
+      )
+      .filter(({ source }) => source.kind === 'new' && source.reuses);
+    const best = ways.at(0)?.bills.flatMap((_, i) => cheapest(ways, ({ bills }) => bills[i].total));
+    return [...new Set(best)];
+  }
+
+  #choicesFrom(
+    stock: readonly Host[],
+    wanted: SizingRequirements,
+    machines: readonly WorkloadVm[],
+  ): SizedHostGroup[] {
+    return choicesFrom(stock, wanted, { machines, market: marketIn(this.#world) });
+  }
+
+  /**
+   * Returns the host choices to try. For one cluster: each set of owned hosts, and new hosts. For several: the first
+   * choice, and each cluster's cheapest on each platform.
+   */
+  #hostsFor(recipe: DesignRecipe): ChosenHosts[] {
+    const [{ hosts, vms }, { imported, clusterOf }] = [this.#world, this.#baseline];
+    const choices = this.#estates.map((machines) => {
+      const estate = estateOf(hosts[vms[machines[0].id].lastHost]);
+      const stock = this.#stock.filter((it) => !imported || estateOf(it) === estate);
+      return this.#choicesFrom(stock, recipe, machines);
+    });
+    const length = choices.length > 1 ? MAX_CHOICES : choices[0].length;
+    const rounds = [
+      ...Array.from({ length }, (_, i): ChosenHosts => choices.map((own) => own.at(i) ?? own.at(0))),
+      [],
+    ];
+    if (choices.length === 1) return rounds;
+    const tried = rounds.flatMap((chosen) => {
+      const way = this.#priced(recipe, chosen, []);
+      return way ? { chosen, ...way } : [];
+    });
+    const partOf = ({ byCluster, total }: Bill, [{ settings }]: WorkloadVm[]) =>
+      byCluster?.clusters.find(({ name }) => name === rowName(clusterOf.get(settings.name)!))?.total ?? total;
+    const mixed = (tried.at(0)?.bills ?? []).map((_, platform) =>
+      this.#estates.map(
+        (machines, i) => cheapest(tried, ({ bills }) => partOf(bills[platform], machines))[0].chosen[i],
+      ),
+    );
+    return [rounds[0], ...mixed];
+  }
+
+  /** Assigns leftover hosts of any cluster to hold the replicas, those of another site first. */
+  #copiesBeside(hosts: ChosenHosts): ChosenHosts[] {
+    const awayRank = ({ site }: Host) => Number(site !== this.#stock[0].site);
+    let left = without(this.#stock, hosts).sort((a, b) => awayRank(b) - awayRank(a));
+    const choices = this.#estates.map((machines) => {
+      const own = this.#choicesFrom(left, { storage: 'local' }, machines);
+      left = without(left, own.slice(0, 1));
+      return own;
+    });
+    return choices.length > 1 ? [choices.map((own) => own.at(0))] : choices[0].map((it) => [it]);
+  }
+
+  /**
+   * Builds and bills a recipe; null if it cannot be built. An import keeps no storage by default: no export shows which
+   * drives are reusable.
+   */
+  #priced(
+    recipe: DesignRecipe,
+    hosts: ChosenHosts,
+    copies: ChosenHosts,
+    keepsStorage = !this.#baseline.imported,
+  ): Way | null {
+    const [baseline, reserved] = [this.#baseline, this.#stock];
+    const taken = [...hosts, ...copies].flatMap((it) => it?.present ?? []);
+    const key = JSON.stringify([taken, [hosts, copies].map((all) => all.map((it) => it?.hosts.length))]);
+    if (this.#built.has(key)) return this.#built.get(key)!;
+    const storage = keepsStorage ? storageOf(this.#world, baseline.owned) : undefined;
+    const draft = { ...storage?.draftFor(hosts[0]), reserved };
+    const made = this.#build(recipe, { hosts, copies, draft, finish: storage?.finish });
+    if ('reason' in made) return null;
+    const { origins, world } = made;
+    const reuses = {
+      hosts: origins.hosts.flatMap(({ name }) => (taken.some((it) => it.name === name) ? name : [])),
+      ...(storage?.reusedIn(origins) ?? { arrays: 0, drives: 0 }),
+    };
+    // Mark the array as assumed, so that its upkeep stays out of the price when the design is opened.
+    const assumed = keepsStorage && baseline.imported && { assumptions: [{ topic: 'array' as const }] };
+    const scenario = { ...withQuotes(origins, world, baseline), ...assumed };
+    const source = {
+      kind: 'new' as const,
+      scenario,
+      ...(reuses.hosts.length + reuses.arrays > 0 && { reuses }),
+    };
+    const built = { source, world, origins };
+    const way = this.#isPossible(built)
+      ? { ...built, bills: designOnPlatforms(built, baseline).map((it) => ownersBill(it, baseline)) }
+      : null;
+    this.#built.set(key, way);
+    return way;
+  }
+}

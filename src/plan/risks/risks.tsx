@@ -1,0 +1,64 @@
+/** Connects Risks, as a view and as a section of the Report, to its workers, the Map and Compare. */
+import { useDesigns } from '../cost/views/use-designs.ts';
+import { ImportAnswers } from './views/import-answers.tsx';
+import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
+import { MarkedMap } from './views/marked-map/marked-map.tsx';
+import type { FixCallbacks } from './views/applying.tsx';
+import { RisksSection } from './views/risks-section.tsx';
+import type { WatchedFailureProps } from './views/use-watching.tsx';
+import { RisksView } from './views/risks-view.tsx';
+import { playDesigns, requestPrices } from '../cost/worker/client.ts';
+import { findRisks } from './worker/client.ts';
+import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
+import { DialogPart } from '../../console/ui/loading/part.tsx';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { answeringToolsOf } from '../facts/answering-tools.ts';
+
+const WatchedFailure = lazyComponent(async () => (await import('./watched-failure.tsx')).WatchedFailure);
+
+const Validation = lazyComponent(
+  async () => (await import('../../console/features/validation/validation.tsx')).ValidationSection,
+);
+
+const dialog = (watched: WatchedFailureProps) => (
+  <DialogPart title="The failure" onClose={watched.onClose}>
+    <WatchedFailure {...watched} />
+  </DialogPart>
+);
+
+type RisksProps = Pick<ViewProps, 'goTo'> & {
+  files: LazyFiles;
+  onPrint: (section: 'cost') => void;
+  onImportAgain: () => void;
+  onCompare: (request: CompareRequest) => void;
+};
+
+export function Risks({ files, goTo, onPrint, onImportAgain, onCompare }: RisksProps) {
+  const designs = useDesigns(playDesigns, { onlyWithTargets: true });
+  const opened = async () => (await files()).changes();
+  const changes: FixCallbacks = {
+    apply: (trial) => changeDesign(files, ({ apply }) => apply(trial)),
+    takeBack: async () => (await opened()).takeBack(),
+    canTakeBack: async () => (await opened()).canTakeBack(),
+  };
+  return (
+    <RisksView
+      goTo={goTo}
+      find={findRisks}
+      askPrices={requestPrices}
+      dialog={dialog}
+      map={(props) => <MarkedMap {...props} />}
+      designs={designs}
+      facts={<ImportAnswers {...answeringToolsOf(files)} />}
+      changes={changes}
+      validation={<Validation goTo={goTo} onShow={(practice) => onCompare({ practice })} isShort />}
+      onReport={() => onPrint('cost')}
+      onImport={onImportAgain}
+    />
+  );
+}
+
+export const RisksInReport = (props: Pick<ViewProps, 'goTo'> & { onReady: (isReady: boolean) => void }) => (
+  <RisksSection {...props} find={findRisks} askPrices={requestPrices} dialog={dialog} />
+);

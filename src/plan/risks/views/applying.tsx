@@ -1,0 +1,115 @@
+/** Applies a fix or an answer to the open datacenter, lists the applied ones, and undoes the last. */
+import { useEffect, useEffectEvent, useState } from 'react';
+import { useReplacement } from '../../../console/api-hooks/commands.ts';
+import { isTried, type Survey, type FixCandidate } from '../model/analysis.ts';
+import { appliedLists } from '../model/applied.ts';
+import { useDatacenter } from '../../../console/store/hooks.tsx';
+import { useReadOnly } from '../../../console/store/selectors/rows.ts';
+import { Button } from '../../../console/ui/controls/button.tsx';
+import { useNotify } from '../../../console/ui/layout/notices.tsx';
+
+export type FixCallbacks = {
+  apply: (candidate: FixCandidate) => Promise<unknown>;
+  takeBack: () => Promise<unknown>;
+  /** False for a datacenter that came with its changes, from a file or a link. */
+  canTakeBack: () => Promise<boolean>;
+};
+
+/** Null where nothing can be changed: in the Report, and in a read-only window. */
+export type FixControls = {
+  start: (candidate: FixCandidate) => void;
+  takeBack: (() => void) | null;
+  isPending: boolean;
+} | null;
+
+/** `hasApplied` avoids a query to the browser's storage when there is nothing to undo. */
+export const useApplying = (changes: FixCallbacks | undefined, hasApplied: boolean): FixControls => {
+  const [notify, readOnly] = [useNotify(), useReadOnly()];
+  const run = useDatacenter(({ datacenter }) => datacenter?.run);
+  const [undoableRun, setUndoableRun] = useState<number>();
+  const ask = useEffectEvent(async () => changes?.canTakeBack());
+  useEffect(() => {
+    if (hasApplied)
+      ask().then(
+        (can) => can && setUndoableRun(run),
+        () => {},
+      );
+  }, [hasApplied, run]);
+  const replacing = useReplacement((candidate: FixCandidate | null) =>
+    candidate ? changes!.apply(candidate) : changes!.takeBack(),
+  );
+  const start = (candidate: FixCandidate | null) =>
+    void replacing
+      .mutateAsync(candidate)
+      .catch(({ message }: Error) =>
+        notify({ kind: 'error', title: 'The datacenter was not changed', text: message }),
+      );
+  const takeBack = run !== undefined && undoableRun === run ? () => start(null) : null;
+  return changes && !readOnly ? { start, takeBack, isPending: replacing.isPending } : null;
+};
+
+export function Applied({ survey }: { survey: Survey }) {
+  const lists = appliedLists(survey);
+  return (
+    lists.length > 0 && (
+      <div className="weak-applied">
+        {lists.map(({ title, items }) => (
+          <div key={title}>
+            <b>{title}:</b>
+            <ul aria-label={title}>
+              {items.map((item, place) => (
+                <li key={place}>{item}</li>
+              ))}
+            </ul>
+          </div>
+        ))}
+      </div>
+    )
+  );
+}
+
+/** Shows the last applied change in the page's bar. All failures has the full lists. */
+export function LastApplied({ survey, applying }: { survey: Survey; applying: FixControls }) {
+  const last = survey.applied?.at(-1);
+  return (
+    last && (
+      <>
+        <p className="risks-applied" data-may-cut>
+          {appliedLists({ ...survey, applied: [last] })[0]?.items[0]}
+        </p>
+        {applying?.takeBack && (
+          <Button icon="undo" disabled={applying.isPending} onClick={applying.takeBack}>
+            {isTried(last) ? 'Undo the last change' : 'Undo the last answer'}
+          </Button>
+        )}
+      </>
+    )
+  );
+}
+
+type ApplyProps = { applying: FixControls; trial: FixCandidate; of: string; children?: string };
+
+export function ApplyButton({ applying, trial, of, children = 'Apply this change' }: ApplyProps) {
+  return (
+    applying && (
+      <Button
+        aria-label={`${children}: ${of}`}
+        disabled={applying.isPending}
+        onClick={() => applying.start(trial)}
+      >
+        {children}
+      </Button>
+    )
+  );
+}
+
+export function FixScript({ text }: { text: string }) {
+  return (
+    text !== '' && (
+      <details className="weak-script">
+        <summary>Script, not tested on a real cluster</summary>
+        <pre translate="no">{text}</pre>
+      </details>
+    )
+  );
+}

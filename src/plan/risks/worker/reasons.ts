@@ -1,0 +1,54 @@
+/** Why virtual machines stay down, from the diagnosis of the engine. */
+import { timeText } from '../../../simulation/domain/text/clock-text.ts';
+import type { Blocker, Diagnosis } from '../../../simulation/domain/diagnosis.ts';
+import { blockerLabel } from '../../../simulation/domain/diagnosis/labels.ts';
+import { explainMachines } from '../../../simulation/domain/diagnosis/machine-text.ts';
+import { sentences, type TextContext } from '../../../simulation/domain/diagnosis/wording.ts';
+import type { VmId } from '../../../simulation/domain/ids.ts';
+import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
+import { hasHa } from '../../../simulation/domain/vmware/esx.ts';
+import type { DownReason } from '../model/analysis.ts';
+import { clustersWithProblems } from '../../../simulation/engine/answers/diagnosis/clusters.ts';
+import { diagnoseAmong } from '../../../simulation/engine/answers/diagnosis/diagnose.ts';
+import { lunElsewhere } from '../../../simulation/engine/cluster/storage/site-storage.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { nameIn } from '../../../simulation/engine/checks/names.ts';
+
+/** In a failover cluster, or protected by VMware HA. */
+export const isHighlyAvailable = ({ hosts }: World, vm: Vm): boolean =>
+  vm.group !== null || hasHa(vm, hosts[vm.lastHost]);
+
+const kindOf = (blocker: Blocker, { clusters }: Diagnosis): string => {
+  if (blocker.kind === 'obstacle') return blocker.obstacle.kind;
+  if (blocker.kind === 'parked' && blocker.why !== 'preempted') return 'apart';
+  if (blocker.kind !== 'clusterStopped') return blocker.kind;
+  return clusters.find(({ cluster }) => cluster === blocker.cluster)!.stop!.lacks;
+};
+
+/** Nodes of another site look idle in the picture, so the reason says why they do not help. */
+const ofOtherSite = (world: World, { blocker, vms }: Diagnosis['machines'][number]): string | false => {
+  const { group } = world.vms[vms[0]];
+  if (blocker.kind !== 'noOwner' || group === null) return false;
+  const hosts = world.clusters[world.groups[group].cluster].nodes.map((node) => world.nodes[node].host);
+  return (
+    hosts.some((host) => lunElsewhere(world, group, host) !== null) &&
+    'The nodes of another site cannot reach the disks until an administrator fails the site over to a copy.'
+  );
+};
+
+export const downReasonsOf = (world: World, down: readonly VmId[]): DownReason[] => {
+  const clock: TextContext['clock'] = (at) => timeText(world.datacenter.startsAt, at);
+  const words: TextContext = { nameOf: nameIn(world), now: world.now, clock };
+  return [true, false].flatMap((isProtected) => {
+    const vms = down.filter((id) => isHighlyAvailable(world, world.vms[id]) === isProtected);
+    if (vms.length === 0) return [];
+    const diagnosis = diagnoseAmong(world, { clusters: clustersWithProblems(world), vms, luns: [] });
+    return diagnosis.machines.map((blocked) => ({
+      kind: kindOf(blocked.blocker, diagnosis),
+      label: blockerLabel(blocked.blocker, diagnosis) ?? 'Down',
+      text: sentences(explainMachines(blocked, diagnosis, words).reason, ofOtherSite(world, blocked)),
+      vms: blocked.vms.map((id) => world.vms[id].name),
+      isHighlyAvailable: isProtected,
+    }));
+  });
+};

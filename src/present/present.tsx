@@ -1,0 +1,116 @@
+/** The presentation, with the stories that it can show. */
+import { use, useEffect, useEffectEvent, useState } from 'react';
+import { useClient } from '../console/api-hooks/client.tsx';
+import { TOPICS } from '../learn/model/topics.ts';
+import type { Scenario } from '../simulation/domain/scenario.ts';
+import { recordWatched } from '../learn/views/progress-store.ts';
+import { Presentation } from './views/presentation.tsx';
+import type { PresentationProps } from './views/use-presentation.ts';
+import type { StoryLibrary } from './views/use-story.ts';
+import { LEADING_STORIES, STORIES, STORY_ALIASES } from './story/catalog.ts';
+import { useStore } from '../console/store/hooks.tsx';
+import { lazyComponent } from '../console/ui/loading/lazy.tsx';
+import type { LazyFiles } from '../console/datacenters/lazy-files.ts';
+import type { OpenedDialog } from '../app/dialogs/dialogs.tsx';
+import { isFromLearn } from './story-address.ts';
+import { hasCarried, readCarried } from '../console/sharing/carried.ts';
+import { withSharedStory } from './shared-story.ts';
+import { call } from '../api/client/call.ts';
+import { askRisks } from '../plan/risks/worker/client.ts';
+import type { RisksJob } from '../plan/risks/model/analysis.ts';
+import type { RiskQuery } from './views/requests.ts';
+
+/** Loaded on demand because it includes the engine, which the stage does not need for the open datacenter. */
+const storyFiles = () => import('./story-files.ts');
+
+const FiguresDialog = lazyComponent(
+  async () => (await import('../plan/cost/views/figures-dialog.tsx')).StoryFiguresDialog,
+);
+
+const open: StoryLibrary['open'] = async (source, watch) => (await storyFiles()).loadStory(source, watch);
+
+const isStoryAddress = () => /[?&]story=/.test(location.hash);
+
+/** The longest that an audience should wait for the search for the worst failure. */
+const TIMEOUT_MS = 5_000;
+
+const useWorstParts = (): NonNullable<StoryLibrary['worstParts']> => {
+  const { apiFetch, view } = useClient();
+  const find = async (asked: RiskQuery, signal: AbortSignal) => {
+    const saved = await call(apiFetch, 'savedDatacenter', { query: { state: 'with' }, view });
+    // The contract describes a saved datacenter only as an object.
+    return askRisks('worstPartsOf', [{ ...asked, saved: saved as RisksJob['saved'] }], { signal });
+  };
+  return (asked) =>
+    new Promise((resolve) => {
+      const signal = AbortSignal.timeout(TIMEOUT_MS);
+      signal.addEventListener('abort', () => resolve([]));
+      find(asked, signal).then(resolve, () => resolve([]));
+    });
+};
+
+const NOT_SAVED_ERROR = {
+  ok: false,
+  message:
+    'This browser cannot store the open datacenter, so it was not replaced. Choose Play freely instead.',
+} as const;
+
+const stories = TOPICS.flatMap(({ title: topic, story = [] }) =>
+  story.map((id) => ({ ...STORIES.find((one) => one.id === id)!, topic })),
+);
+
+const onWatched = (id: string) => recordWatched('story', id);
+
+type PresentProps = Omit<PresentationProps, 'library'> & {
+  files: LazyFiles;
+  onOpen: (dialog: OpenedDialog) => void;
+};
+
+export function Present({ files, onOpen, ...props }: PresentProps) {
+  const [leadsToLearn] = useState(isFromLearn);
+  const carried = hasCarried() ? use(readCarried()) : null;
+  useEffect(() => {
+    delete document.documentElement.dataset.arriving;
+  }, []);
+  const worstParts = useWorstParts();
+  const store = useStore();
+  // Closes the stage, which would cover the banner of an internal error. A story plays its own datacenter, and continues.
+  const onStopped = useEffectEvent(() => {
+    if (!isStoryAddress() && !props.decision) props.onClose();
+  });
+  useEffect(
+    () =>
+      store.subscribe(({ status }, before) => {
+        if (status.kind === 'crashed' && before.status.kind !== 'crashed') onStopped();
+      }),
+    [store],
+  );
+  const toLearn = () => {
+    props.onClose();
+    onOpen({ kind: 'learn' });
+  };
+  const toCost = () => {
+    props.onClose();
+    location.hash = '#/cost';
+  };
+  const toConsole = async (scenario: Scenario) => {
+    const opened = await (await files()).openAtEnd(scenario).catch(() => NOT_SAVED_ERROR);
+    if (!opened.ok) throw new Error(opened.message);
+  };
+  return (
+    <Presentation
+      {...props}
+      offersStories={!isStoryAddress() && !props.decision}
+      library={{
+        ...withSharedStory({ stories, open, leading: LEADING_STORIES }, carried),
+        aliases: STORY_ALIASES,
+        worstParts,
+        FiguresDialog,
+        toConsole,
+        toCost,
+        onWatched,
+        onEnd: leadsToLearn ? toLearn : undefined,
+      }}
+    />
+  );
+}

@@ -1,0 +1,185 @@
+/** Loads or writes a story, and plays it. Errors have a message for the presenter. */
+import type { DecisionToPresent } from '../plan/cost/model/to-present.ts';
+import type { PlayedStory, PresenterMoney } from '../simulation/domain/replay/story.ts';
+import type { Scenario } from '../simulation/domain/scenario.ts';
+import { FNV_START, fold, mix } from '../simulation/domain/text/text-hash.ts';
+import { withHourCost } from '../plan/cost/views/compared.ts';
+import type { SimMs } from '../simulation/domain/units.ts';
+import { loadAdvice } from '../lib/browser/load-advice.ts';
+import type { OpenedStory, StorySource, StoryWatch } from './views/use-story.ts';
+import type { storyTasks } from './story/tasks.ts';
+import { askStory } from './story/client.ts';
+import type { StoryFiles } from './story/pack.ts';
+import type { StoryInput } from './story/schema.ts';
+import { isStory, STORY_FORMAT, DATACENTER_NEXT_STEPS } from '../simulation/scenario/file-kind.ts';
+import { ONE_OBJECT, readJsonFile } from '../simulation/scenario/json-file.ts';
+import { formatQuantity } from '../lib/format/format.ts';
+
+/** The stage replays a story in the page, which a huge datacenter would freeze. */
+const LARGEST_MB = 8;
+
+const BOTH_FILES = `Select a story, a JSON file whose "format" is "${STORY_FORMAT}", together with its datacenter.`;
+
+const TWO_FILES = 'A story has two files: the story and its datacenter. Select both of them together.';
+
+const fetched = async (path: string): Promise<unknown> => {
+  try {
+    const response = await fetch(path);
+    if (!response.ok) throw new Error(response.statusText);
+    return await response.json();
+  } catch (cause) {
+    throw new Error(`The story could not be loaded. ${loadAdvice()}`, {
+      cause,
+    });
+  }
+};
+
+const jsonOf = async (file: File): Promise<unknown> => {
+  if (file.size > LARGEST_MB * 1_000_000)
+    throw new Error(
+      `${file.name}: The file is larger than ${LARGEST_MB} MB. Use a smaller datacenter or story.`,
+    );
+  const read = readJsonFile(new Uint8Array(await file.arrayBuffer()));
+  if (read.ok) return read.file;
+  const [{ reason, next }] = read.problems;
+  // For the wrong kind of file, the parser advises opening a datacenter, which would mislead here.
+  const misleads = [ONE_OBJECT, ...DATACENTER_NEXT_STEPS].includes(next);
+  throw new Error(`${file.name}: ${reason} ${misleads ? BOTH_FILES : next}`);
+};
+
+/** What the worker has found of each scenario. */
+const knownMarks = new WeakMap<Scenario, readonly SimMs[]>();
+
+const storyIn = (played: ReturnType<typeof storyTasks.play>): PlayedStory => {
+  if (played.ok) {
+    for (const [scenario, marks] of played.marks) knownMarks.set(scenario, marks);
+    return played.story;
+  }
+  const [{ field, reason, next }, ...others] = played.problems;
+  const more = others.length > 0 ? ` (${formatQuantity(others.length, 'more problem')})` : '';
+  throw new Error(`${field === '' ? '' : `${field}: `}${reason} ${next}${more}`);
+};
+
+/** Resolves when the first beat is played. The worker then plays the whole story. */
+const prepare = async (files: StoryFiles, money: PresenterMoney, signal?: AbortSignal) => {
+  const first = await askStory('play', [files, money, 1], { signal });
+  const whole = askStory('play', [files, money, Infinity]).then(storyIn);
+  // The caller awaits it later, or never if another story has been opened by then.
+  whole.catch(() => {});
+  // The message counts the problems of all beats.
+  if (!first.ok) return { opening: await whole, upcoming: [], whole };
+  const { upcoming, takes, basis, isReal } = first;
+  return {
+    opening: storyIn(first),
+    upcoming,
+    whole,
+    isReal,
+    ...(takes && { takes: { kind: takes, basis } }),
+  };
+};
+
+/** It brings the engine, which loads while the worker starts. */
+const loadRuns = () => import('./story/seekable-run.ts');
+
+const inOneFile = (story: unknown): StoryFiles => ({ story, datacenter: undefined, others: new Map() });
+
+const asFile = async (files: StoryFiles, own: PresenterMoney, isNeutral: boolean) => {
+  const { file, money, names } = await askStory('packed', [files, own, isNeutral]);
+  return { title: file.title, file: new Blob([storyText(file)], { type: 'application/json' }), money, names };
+};
+
+const checksumOf = ({ story, datacenter, others }: StoryFiles): string => {
+  const text = JSON.stringify([story, datacenter, ...others.values()]);
+  return `${mix(fold(text, FNV_START))}-${mix(fold(text, text.length))}`;
+};
+
+const ofFiles = async (files: StoryFiles, signal?: AbortSignal): Promise<OpenedStory> => {
+  const [preparation, runs] = await Promise.all([prepare(files, {}, signal), loadRuns()]);
+  return {
+    ...preparation,
+    checksum: checksumOf(files),
+    createSeekableRun: (scenario, money) => runs.createSeekableRun(scenario, money, knownMarks.get(scenario)),
+    withMoney: (money) => prepare(files, money),
+    asFile: async (isNeutral) => {
+      const { money: _, ...content } = await asFile(files, {}, isNeutral);
+      return content;
+    },
+    asPage: async (isNeutral, own) => {
+      const { names, ...content } = await asFile(files, own, isNeutral);
+      const { asPage } = await import('../console/sharing/write.ts');
+      if (content.file.size > LARGEST_MB * 1_000_000)
+        throw new Error(
+          `The story is larger than ${LARGEST_MB} MB, and could not be opened again. Print the slides instead.`,
+        );
+      return { ...(await asPage({ kind: 'story', ...content })), names };
+    },
+    withNeutralNames: async (own) => {
+      const { file, money, names } = await askStory('packed', [files, own, true]);
+      return { story: storyIn(await askStory('play', [inOneFile(file), money, Infinity])), names };
+    },
+  };
+};
+
+/** Indents the story, which people edit. Each datacenter has one line at the end, where it is out of their way. */
+const storyText = ({ files = {}, ...story }: StoryInput): string => {
+  const lines = Object.entries(files).map(
+    ([name, file]) => `    ${JSON.stringify(name)}: ${JSON.stringify(file)}`,
+  );
+  return `${JSON.stringify(story, null, 2).slice(0, -2)},\n  "files": {\n${lines.join(',\n')}\n  }\n}\n`;
+};
+
+/** The worker builds and rehearses each design. The texts are written here, because the table is too large to send. */
+const ofDecision = async (request: DecisionToPresent, watch?: StoryWatch): Promise<StoryFiles> => {
+  const [{ outlineOf }, { decisionStory }] = await Promise.all([
+    import('./story/decision/outline.ts'),
+    import('./story/decision/write.ts'),
+  ]);
+  const outline = outlineOf(request);
+  const { today, chosen, job } = outline;
+  const staged = async ({ column, outcome }: typeof today) => {
+    const design = await askStory('stageDesign', [job, column.design.source, outcome], {
+      signal: watch?.signal,
+    });
+    // The job may be older than the cost of an hour. The texts have that cost, and the file must show that it was entered.
+    return { ...design, datacenter: withHourCost(design.datacenter as Scenario, request.money) };
+  };
+  watch?.onProgress({ fraction: 0.1, text: 'Rehearsing the failure…' });
+  const open = await staged(today);
+  watch?.onProgress({ fraction: 0.4, text: 'Building the proposal…' });
+  const proposal = chosen === today ? null : await staged(chosen);
+  watch?.onProgress({ fraction: 0.8, text: 'Writing the talk…' });
+  return inOneFile(decisionStory(outline, open, proposal));
+};
+
+const ofApp = async (id: string): Promise<StoryFiles> => {
+  const story = await fetched(`./stories/${id}/story.json`);
+  const names = await askStory('namesIn', [story]);
+  const all = await Promise.all(
+    names.map(async (name) => [name, await fetched(`./stories/${id}/${name}`)] as const),
+  );
+  return { story, datacenter: all.at(0)?.[1], others: new Map(all) };
+};
+
+/** Reads the files that the user chose. If the story has only one datacenter, its file may have any name. */
+const ofChosen = async (chosen: readonly File[]): Promise<StoryFiles> => {
+  const all = await Promise.all(chosen.map(async (file) => [file.name, await jsonOf(file)] as const));
+  const [stories, others] = [true, false].map((is) => all.filter(([, file]) => isStory(file) === is));
+  if (stories.length !== 1) throw new Error(TWO_FILES);
+  const [[, story]] = stories;
+  const [named, names] = [new Map(others), await askStory('namesIn', [story])];
+  if (others.length === 0 && names.length > 0) throw new Error(TWO_FILES);
+  const isAlone = others.length === 1 && names.length < 2;
+  return { story, datacenter: isAlone ? others[0][1] : named.get(names[0]), others: named };
+};
+
+const filesOf = (source: StorySource, watch?: StoryWatch): Promise<StoryFiles> => {
+  if (typeof source === 'string') return ofApp(source);
+  return 'decision' in source ? ofDecision(source, watch) : ofChosen(source);
+};
+
+/** Rejects once the signal of `watch` aborts. */
+export const loadStory = async (source: StorySource, watch?: StoryWatch): Promise<OpenedStory> => {
+  // `ofFiles` reports a failure.
+  loadRuns().catch(() => {});
+  return ofFiles(await filesOf(source, watch), watch?.signal);
+};

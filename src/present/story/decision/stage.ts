@@ -1,0 +1,156 @@
+/**
+ * Turns a design of Cost into a datacenter file, and one of its failures into the actions of a beat. It rehearses that
+ * beat, so that a picture never contradicts the figures of Cost that stand above it.
+ */
+import { jobOf } from '../../../plan/cost/worker/open.ts';
+import { patch } from '../../../plan/cost/worker/patching.ts';
+import { foundFaults } from '../../../plan/risks/worker/imported.ts';
+import { openForAnalysis } from '../../../plan/risks/worker/open.ts';
+import { Testbed } from '../../../plan/risks/worker/testbed.ts';
+import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
+import type { DesignSource, FailureOutcome } from '../../../plan/cost/model/table.ts';
+import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
+import type { RisksJob } from '../../../plan/risks/model/analysis.ts';
+import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
+import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
+import { listedAmounts } from '../../../simulation/engine/business/money/figures.ts';
+import { named } from '../../../simulation/engine/checks/names.ts';
+import { createEngine, fork, type Engine } from '../../../simulation/engine/engine.ts';
+import { copy } from '../../../simulation/engine/kernel/copy.ts';
+import type { World } from '../../../simulation/engine/kernel/world.ts';
+import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
+import { clamp } from '../../../lib/format/numbers.ts';
+import { namedAction } from '../../../simulation/replay/play/named-action.ts';
+import { formatFileDuration } from '../../../simulation/scenario/schema/duration.ts';
+import { actionIn, toFile } from '../../../simulation/scenario/to-file.ts';
+import { basisIn } from '../amounts.ts';
+import type { StoryInput } from '../schema.ts';
+
+type Beat = StoryInput['beats'][number];
+type Playback = Pick<Beat, 'orders' | 'skip' | 'until' | 'hold' | 'pace' | 'expect'>;
+
+export type StagedDesign = {
+  name: string;
+  datacenter: object;
+  priceYear: number;
+  /** Repeats, out of sight, what has been done to the datacenter since its file. */
+  opening: Playback;
+  /** Null if the failure cannot be played, or ends otherwise than Cost says, as with what only an inventory shows. */
+  failure: Playback | null;
+};
+
+/** Actions that leave nothing behind in a repaired datacenter, or whose result the file of the story has already. */
+const NOT_REPEATED = new Set(['injectFault', 'healFault', 'healEverything', 'configureMoney', 'setTargets']);
+
+/** How long a beat continues after its last change: a glance, or until services have recovered or a host has shut down. */
+const [GLANCE_MS, FINISHING_MS] = [5 * SECOND, 6 * MINUTE];
+/** How long the audience should watch a failure. */
+const WATCHED_MS = 12 * SECOND;
+
+const unavailableIn = ({ vms }: World): number => Object.values(vms).filter((vm) => !isServing(vm)).length;
+
+/** The schema of stories takes the actions of datacenter files, for which `actionIn` has no narrower type. */
+const written = (actions: readonly TimedAction[], from: SimMs) =>
+  actions.map((action) => actionIn({ ...action, at: action.at - from })) as Beat['orders'];
+
+/** Returns the faults that an import found and the user's actions, as far as the story's `file` accepts them. */
+const historyIn = (file: Scenario, { scenario, actions }: ReturnType<typeof openForAnalysis>['history']) => {
+  const engine = createEngine(file);
+  const accepted: TimedAction[] = [];
+  // A beat has no action at its very start.
+  engine.runUntil(1);
+  for (const fault of foundFaults(scenario))
+    if (runTimedAction(engine, fault).ok) accepted.push({ ...fault, at: 1 });
+  for (const action of actions.filter(({ name }) => !NOT_REPEATED.has(name))) {
+    engine.runUntil(Math.max(action.at, engine.world.now));
+    const timed = namedAction(engine.world, { ...action, at: engine.world.now });
+    if (runTimedAction(engine, timed).ok) accepted.push(timed);
+  }
+  return accepted;
+};
+
+/** Returns whether all actions were accepted. */
+const playOn = (engine: Engine, actions: readonly TimedAction[]): boolean =>
+  actions.every((action) => {
+    engine.runUntil(action.at);
+    return runTimedAction(engine, action).ok;
+  });
+
+/** A condition that always holds, because these beats end by the clock. */
+const AT_ONCE: Beat['until'] = [{ all: true, hostsOn: '>=0' }];
+
+/** Plays the case of Cost again from the state of `engine`, a minute later, which keeps the phase of its heartbeats. */
+const failureIn = (engine: Engine, origins: Scenario, outcome: FailureOutcome): Playback | null => {
+  const { world } = engine;
+  const { shown, downtimeMs, overload, machines } = outcome;
+  if (!shown || downtimeMs === null || !shown.failure.hosts.every((host) => named(world, 'hosts', host)))
+    return null;
+  const rehearsal = fork(engine);
+  rehearsal.runUntil(world.now + MINUTE);
+  const testbed = new Testbed(copy(rehearsal.world), { origins });
+  const { orders, failsAt, settledAt } =
+    outcome.kind === 'patching'
+      ? patch(testbed, named(testbed.world, 'hosts', shown.failure.hosts[0])!).cell
+      : testbed.play(shown.failure, true);
+  if (orders.length === 0) return null;
+  const staysDown = waitsForRepair(outcome) && !overload;
+  const lastAt = orders.at(-1)!.at;
+  const isUnderWay = staysDown ? outcome.kind === 'patching' : downtimeMs > 0;
+  const endsAt = Math.max(lastAt, settledAt) + (isUnderWay ? FINISHING_MS : GLANCE_MS);
+  if (!playOn(rehearsal, orders)) return null;
+  rehearsal.runUntil(endsAt);
+  const unavailable = unavailableIn(testbed.world) + (staysDown ? machines : 0);
+  while (unavailableIn(rehearsal.world) !== unavailable) {
+    if (rehearsal.world.now >= endsAt + FINISHING_MS) return null;
+    // An outage counts from the loss of a machine's disks, but the machine stops only when its I/O times out.
+    rehearsal.runUntil(rehearsal.world.now + GLANCE_MS);
+  }
+  return {
+    orders: written(orders, world.now),
+    until: AT_ONCE,
+    hold: formatFileDuration(rehearsal.world.now - lastAt),
+    pace: clamp(Math.round((rehearsal.world.now - failsAt) / WATCHED_MS), 1, 100),
+    expect: [{ all: true, unavailable }],
+  };
+};
+
+/** `job` has the open datacenter, from which `source` derives the design. */
+export const stageDesign = (job: RisksJob, source: DesignSource, outcome: FailureOutcome): StagedDesign => {
+  const { history, world } = openForAnalysis(jobOf(job, source).saved);
+  const amounts = listedAmounts(world).filter(({ name }) =>
+    history.scenario.vms.some((vm) => vm.name === name),
+  );
+  const scenario: Scenario = {
+    ...history.scenario,
+    // Figures of its own keep a presenter from entering others, which the written amounts would not follow.
+    money: {
+      ...world.money,
+      perHour: Object.fromEntries(amounts.map(({ name, perHour }) => [name, perHour])),
+    },
+    orders: [],
+    randomFaults: [],
+    expect: [],
+  };
+  const past = historyIn(scenario, history);
+  const engine = createEngine(scenario);
+  playOn(engine, past);
+  const lastAt = engine.world.now;
+  const restsAt = past.length > 0 ? new Testbed(copy(engine.world), { origins: scenario }).world.now : 0;
+  const end = Math.ceil(restsAt / MINUTE) * MINUTE;
+  engine.runUntil(end);
+  return {
+    name: scenario.name,
+    datacenter: toFile(scenario),
+    priceYear: basisIn(scenario).priceYear,
+    opening:
+      past.length === 0
+        ? {}
+        : {
+            orders: written(past, 0),
+            until: AT_ONCE,
+            hold: formatFileDuration(end - lastAt),
+            skip: formatFileDuration(end),
+          },
+    failure: failureIn(engine, scenario, outcome),
+  };
+};

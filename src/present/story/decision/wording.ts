@@ -1,0 +1,60 @@
+/** The short phrases in which the talk about a decision gives the outcomes and amounts of Cost. */
+import { outcomeTimeText, FAILURE_PHRASES, roundedTimeText } from '../../../plan/cost/model/cell-text.ts';
+import type { JudgedOutcome } from '../../../plan/cost/model/judge.ts';
+import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
+import type { DesignCandidate, FailureOutcome } from '../../../plan/cost/model/table.ts';
+import { roughText } from '../../../simulation/domain/money/amount-text.ts';
+import { formatQuantity } from '../../../lib/format/format.ts';
+import type { Outline } from './outline.ts';
+
+/** What one such outage costs; null where the paper gives no amount either. */
+export const outageLossText = (
+  outcome: FailureOutcome,
+  { workingHour, decision }: Outline,
+): string | null => {
+  const cost = outcome.kind === 'patching' || outcome.overload ? 0 : outcome.workingHours * workingHour;
+  return cost >= 1 && outcome.downtimeMs !== null ? roughText(cost, decision.currency) : null;
+};
+
+export const hostsText = ({ hosts, shape }: DesignCandidate): string =>
+  formatQuantity(hosts, 'host') + (shape.sites === 2 ? ' in two sites' : '');
+
+/** A room takes the "~" of Cost for a minus. */
+export const spokenDowntime = (outcome: FailureOutcome): string => outcomeTimeText(outcome, 'about ');
+
+/**
+ * Says what a failure does, in sentences from the fullest to the shortest. An outage that ends by itself within its target
+ * is told by its end, so that it does not sound worse than one that stops fewer machines for longer.
+ */
+export const effectTexts = (outcome: JudgedOutcome): string[] => {
+  const { kind, downtimeMs, machines, overload, isTooFull, isTooLong } = outcome;
+  const [failure, time] = [FAILURE_PHRASES[kind], spokenDowntime(outcome)];
+  if (isTooFull && !isTooLong) return [`${failure} leaves too little reserve`];
+  if (downtimeMs === null) return [`${failure} has an unknown result`];
+  if (overload) return [`${failure} overloads the other hosts`];
+  if (downtimeMs === 0) return [`${failure} stops no machine`];
+  if (!isTooLong && !waitsForRepair(outcome))
+    return kind === 'patching'
+      ? [`patching pauses work for ${time}`]
+      : [`work resumes ${time} after ${failure}`, `work resumes after ${time}`];
+  const stopped = machines > 0 ? formatQuantity(machines, 'machine') : 'work';
+  return [`${failure} stops ${stopped} for ${time}`, `${failure} stops ${stopped}`];
+};
+
+/** The downtime, and the reason for a miss that the downtime does not explain. */
+export const outcomeResultText = (outcome: JudgedOutcome): string => {
+  const { isTooLong, isTooFull, losesTooMuch, lostWorkMs } = outcome;
+  if (losesTooMuch) return `${spokenDowntime(outcome)}, loses ${roundedTimeText(lostWorkMs)}`;
+  return isTooFull && !isTooLong ? `${spokenDowntime(outcome)}, overfull` : spokenDowntime(outcome);
+};
+
+export const outcomeCellText = (outcome: JudgedOutcome): string =>
+  `${outcome.status === 'missed' ? '✗ ' : ''}${outcomeResultText(outcome)}`;
+
+/** Joins as many of `parts` as fit into `max` characters. A part is never cut, so that a name in it can be replaced. */
+export const partsThatFit = (parts: readonly string[], separator: string, max: number): string[] =>
+  parts.filter((_, i) => parts.slice(0, i + 1).join(separator).length <= max);
+
+/** Counts as the audience reads: numbers, signs and units of one letter are no words. */
+export const readWordsIn = (text: string): number =>
+  text.split(/\s+/).filter((word) => /\p{L}{2}/u.test(word)).length;

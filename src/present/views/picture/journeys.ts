@@ -1,0 +1,152 @@
+/**
+ * Draws the three ways to another host. A quick migration goes down through the disk, and a live migration along the
+ * network. A restart is dashed, because no memory travels. The route stays drawn, in green, while the arrival is recent.
+ */
+import { pastStopsOf, stopOf } from '../../../simulation/domain/outages/freezes.ts';
+import type { MemoryTransfer } from '../../../console/view-models/picture/transfers.ts';
+import { isRestore } from '../../../simulation/domain/backup/backup.ts';
+import type { HostId } from '../../../simulation/domain/ids.ts';
+import { bottomOf, centerOf, type Point } from '../../../console/view-models/layout/geometry.ts';
+import { LINE, wayDown } from './floor-plan.ts';
+import { textWidth } from './geometry.ts';
+import type { StageMachine } from './machines.ts';
+import type { StageLabel, StageMarks, Wire } from './marks.ts';
+import { cellOf, diedInPlace, hostLaneOf, lastMoveOf, movesOfMachine, type PlacedPanel } from './panel.ts';
+import type { StageDisk } from './storage.ts';
+
+type Way = MemoryTransfer['way'] | 'restart';
+type Journey = {
+  way: Way;
+  from: HostId;
+  to: HostId;
+  step: MemoryTransfer['step'] | 'done';
+  lun?: string;
+  vm?: string;
+};
+
+const TEXTS: Record<Way, Partial<Record<Journey['step'], string[]>>> = {
+  quick: {
+    down: ['Memory goes down to the disk', 'Memory to disk'],
+    handover: ['The disk changes owner', 'New owner'],
+    up: ['Memory comes up from the disk', 'Memory from disk'],
+    done: ['Moved through the disk', 'Moved'],
+  },
+  live: {
+    across: ['Live migration over the network', 'Live copy'],
+    done: ['Moved live, over the network', 'Moved live'],
+  },
+  restart: { across: ['Restarting elsewhere', 'Restarting'], done: ['Restarted elsewhere', 'Restarted'] },
+};
+
+const SAME_DISKS = ['Same disks, other servers', 'Same disks'];
+
+const journeyOf = (machine: StageMachine, panel: PlacedPanel): Journey | null => {
+  if (machine.transfer) return machine.transfer;
+  const pending = movesOfMachine(panel, machine).find(({ done }) => done === null);
+  const outage = stopOf(machine.vm);
+  const move = (outage && pending) ?? lastMoveOf(panel, machine);
+  if (!move || machine.mismatch || (move.done && diedInPlace(panel, machine))) return null;
+  const { planned, memory } = outage ?? pastStopsOf(machine.vm)[0];
+  const begun = panel.state.events.findLast(({ id }) => id === move.begun)?.kind;
+  const isLive = begun === 'liveMigrationStarted' || begun === 'vmotionStarted';
+  const way = isLive ? 'live' : planned && !memory ? 'quick' : 'restart';
+  if (outage && (way !== 'restart' || machine.state !== 'moving')) return null;
+  return { way, from: move.from, to: move.to, step: outage ? 'across' : 'done' };
+};
+
+/**
+ * Returns one journey for each way and pair of hosts, those in progress first. With several rows of hosts, only memory
+ * transfers are drawn.
+ */
+const journeysIn = (panel: PlacedPanel): Journey[] => {
+  const all = panel.machines
+    .flatMap((machine) => journeyOf(machine, panel) ?? [])
+    .filter(({ from, to, lun }) => cellOf(panel, from) && cellOf(panel, to) && (panel.plan.rows === 1 || lun))
+    .toSorted((a, b) => Number(a.step === 'done') - Number(b.step === 'done'));
+  const isBusy = (way: Way) => all.some((one) => one.way === way && one.step !== 'done');
+  const shown = all.filter(({ way, step }) => step !== 'done' || way === 'restart' || !isBusy(way));
+  return [...Map.groupBy(shown, ({ way, from, to }) => `${way} ${from} ${to}`).values()].map(
+    ([first]) => first,
+  );
+};
+
+const drawn = (journey: Journey, panel: PlacedPanel, disks: readonly StageDisk[]) => {
+  const { way, step } = journey;
+  const lane = hostLaneOf(panel, journey.from);
+  const storage = bottomOf(lane) + 0.6;
+  const disk = way === 'quick' ? disks.find(({ part }) => part.id === journey.lun) : undefined;
+  const y = way === 'quick' && panel.arrays.every(({ pool }) => !pool) ? storage + 3 : lane.y + LINE;
+  const leg = (host: HostId, end = y): Point[] => {
+    const cell = cellOf(panel, host)!;
+    const isBelow = disk && Math.abs(centerOf(disk) - centerOf(cell.box)) < cell.box.w / 2 - 1;
+    return wayDown(cell, end, centerOf(isBelow ? disk : cell.box));
+  };
+  const [out, back] = [leg(journey.from), leg(journey.to).toReversed()];
+  const [start, end] = [out.at(-1)!, back[0]];
+  const whole = [...out, ...back];
+  const active = {
+    down: leg(journey.from, storage),
+    up: leg(journey.to, storage).toReversed(),
+    handover:
+      disk && Math.abs(end.x - centerOf(disk)) < disk.w
+        ? [start, { y, x: start.x < end.x ? disk.x : disk.x + disk.w }]
+        : [start, end],
+    across: whole,
+    done: whole,
+  }[step];
+  const tone = step === 'done' ? 'good' : 'busy';
+  const isStream = journey.vm !== undefined && step !== 'handover';
+  const wires: Wire[] = [
+    ...(active === whole ? [] : [{ points: whole, tone, form: 'route' } as const]),
+    { points: active, tone, form: 'flow', way: `${way} ${step}`, isStream },
+  ];
+  return { way, step, wires, start: start.x, end: end.x };
+};
+
+type Drawn = ReturnType<typeof drawn>;
+
+/** Labels the first of these arrows: beside its moving part, or where the label covers no arrowhead. */
+const labelFor = (arrows: readonly Drawn[], isOneArray: boolean): StageLabel => {
+  const [{ way, step, start, end, wires }] = arrows;
+  const stops = arrows.flatMap((one) => [one.start, one.end]).toSorted((a, b) => a - b);
+  const gaps = stops.slice(1).map((to, i) => ({ x: stops[i], w: to - stops[i] }));
+  const gap = gaps.reduce((widest, one) => (one.w >= widest.w ? one : widest));
+  const all = way === 'restart' && step === 'across' && isOneArray ? SAME_DISKS : TEXTS[way][step]!;
+  const texts = all.filter((text, i) => i === all.length - 1 || gap.w === 0 || textWidth(text) + 8 < gap.w);
+  const beside = (from: number, toward: number) =>
+    from + (toward < from ? -1 : 1) * (textWidth(texts[0]) / 2 + 3.5);
+  const x = step === 'down' ? beside(start, end) : step === 'up' ? beside(end, start) : centerOf(gap);
+  return { texts, tone: wires[0].tone, x };
+};
+
+/** Returns the arrows, and one label for each way. */
+export const journeysOf = (
+  panel: PlacedPanel,
+  disks: readonly StageDisk[],
+): { wires: Wire[]; labels: StageLabel[] } => {
+  const all = journeysIn(panel).map((one) => drawn(one, panel, disks));
+  const isOneArray = panel.arrays.length === 1 && !panel.arrays[0].pool;
+  return {
+    wires: all.flatMap(({ wires }) => wires).toReversed(),
+    labels: Array.from(Map.groupBy(all, ({ way }) => way).values(), (arrows) => labelFor(arrows, isOneArray)),
+  };
+};
+
+/** Draws the backup from which a machine is being restored, or was just restored, with an arrow to the machine's host. */
+export const backupMarks = (panel: PlacedPanel): Partial<StageMarks> => {
+  const machine = panel.machines.find(
+    ({ vm }) =>
+      (vm.backupWork && isRestore(vm.backupWork)) || (vm.lastRestore?.at ?? -1) >= panel.view.newsSince,
+  );
+  if (!machine) return {};
+  const [cell, lane] = [cellOf(panel, machine.host)!, hostLaneOf(panel, machine.host)];
+  const [x, y] = [
+    centerOf(cell.box) + (centerOf(cell.box) > centerOf(lane) ? -1 : 1) * 0.4 * cell.box.w,
+    lane.y + LINE,
+  ];
+  const tone = machine.vm.backupWork ? 'busy' : 'good';
+  return {
+    wires: [{ points: [{ x, y }, ...wayDown(cell, y).toReversed()], tone, form: 'flow', way: 'backup' }],
+    labels: [{ texts: ['From the backup', 'Backup'], tone, x }],
+  };
+};

@@ -1,0 +1,124 @@
+/** The wires between objects, and the labels on them. */
+import { TONES, type PicturePart } from '../../../console/view-models/picture/part-state.ts';
+import type { Status } from '../../../console/ui/controls/status-badge.tsx';
+import { clamp, sum } from '../../../lib/format/numbers.ts';
+import {
+  bottomOf,
+  centerOf,
+  spreadApart,
+  type Box,
+  type Point,
+} from '../../../console/view-models/layout/geometry.ts';
+import { SHAPE, textWidth } from './geometry.ts';
+
+export type Wire = {
+  points: Point[];
+  tone: Status;
+  /** A `flow` has an arrowhead. A `route` is the part of a journey that is not in use at the moment. */
+  form: 'cable' | 'broken' | 'flow' | 'route' | 'tie';
+  part?: PicturePart;
+  /** For a flow: how the machine gets to its new host. */
+  way?: string;
+  /** Memory streams along the wire. */
+  isStream?: boolean;
+};
+
+/** `texts` runs from longest to shortest. `x` is the preferred center. */
+export type StageLabel = {
+  texts: string[];
+  tone: Status;
+  x: number;
+  part?: PicturePart;
+  way?: string;
+  hasVote?: boolean | undefined;
+};
+/** An upright chip has a large icon above its text. With `hasBay`, work can wait at it. */
+export type Chip = Box & Omit<StageLabel, 'texts'> & { text: string; isUpright?: boolean; hasBay?: boolean };
+/** `labels` have no place yet. They go on the quiet line. */
+export type StageMarks = { wires: Wire[]; chips: Chip[]; labels: StageLabel[] };
+
+const CHIP = { h: 3.9, padding: 2, gap: 1, vote: 2, above: 0.55 };
+
+/** Whether a chip shows a state icon after the glyph of its part. */
+export const hasStateShape = (part?: PicturePart): part is PicturePart =>
+  part !== undefined && part.state !== 'fine';
+
+const widthOf = ({ part, hasVote }: StageLabel, text: string): number =>
+  CHIP.padding +
+  (hasVote === undefined ? 0 : CHIP.vote) +
+  textWidth(text) +
+  (part ? SHAPE : 0) +
+  (hasStateShape(part) ? SHAPE : 0);
+
+/**
+ * Lines up labels along the bottom of a lane, with the longest texts at which all fit. If none fit, the last labels are
+ * dropped.
+ */
+export const chipsIn = (lane: Box, labels: readonly StageLabel[]): Chip[] => {
+  // The first label matters most, so it is shortened last.
+  const chipsAt = (step: number) =>
+    labels.map((label, i): Chip => {
+      const text = label.texts[clamp(i === 0 ? step - 2 : step, 0, label.texts.length - 1)];
+      const w = widthOf(label, text);
+      return { ...label, text, x: label.x - w / 2, y: bottomOf(lane) - CHIP.above - CHIP.h, w, h: CHIP.h };
+    });
+  const fits = (chips: Chip[]) => sum(chips.map(({ w }) => w + CHIP.gap)) <= lane.w + CHIP.gap;
+  if (labels.length === 0) return [];
+  const chips = [0, 1, 2, 3, 4].map(chipsAt).find(fits);
+  return chips ? spreadApart(chips, lane, CHIP.gap) : chipsIn(lane, labels.slice(0, -1));
+};
+
+/** Places the arrows' `own` labels, and puts the `others` into the wider free part of the lane if they fit there. */
+const chipsBeside = (
+  lane: Box,
+  arrows: readonly Wire[],
+  own: readonly StageLabel[],
+  others: readonly StageLabel[],
+): Chip[] => {
+  const chips = chipsIn(lane, own);
+  const taken = [
+    ...arrows.flatMap(({ points }) => points.map(({ x }) => x)),
+    ...chips.flatMap(({ x, w }) => [x, x + w]),
+  ];
+  const [from, to] = [Math.min(...taken) - CHIP.padding, Math.max(...taken) + CHIP.padding];
+  const [left, right] = [
+    { ...lane, w: from - lane.x },
+    { ...lane, x: to, w: lane.x + lane.w - to },
+  ];
+  const beside = taken.length === 0 ? [] : chipsIn(left.w > right.w ? left : right, others);
+  return beside.length === others.length ? [...chips, ...beside] : chipsIn(lane, [...others, ...own]);
+};
+
+/** Puts each label into the lane that is nearest to it. `own` are the labels of the `arrows`. */
+export const chipsAlong = (
+  lanes: readonly Box[],
+  arrows: readonly Wire[],
+  own: readonly StageLabel[],
+  others: readonly StageLabel[],
+): Chip[] => {
+  const laneOf = ({ x }: StageLabel) => {
+    const distance = (lane: Box) => Math.abs(centerOf(lane) - x) - lane.w / 2;
+    return lanes.reduce((nearest, lane) => (distance(lane) < distance(nearest) ? lane : nearest));
+  };
+  return lanes.flatMap((lane) => {
+    const isHere = (label: StageLabel) => laneOf(label) === lane;
+    return chipsBeside(lane, lanes.length === 1 ? arrows : [], own.filter(isHere), others.filter(isHere));
+  });
+};
+
+export const levelLine = (from: number, to: number, y: number): Point[] => [from, to].map((x) => ({ x, y }));
+
+/** The label of a part: its name, and its state unless it is fine. */
+export const stageLabelOf = (part: PicturePart, x: number): StageLabel => ({
+  part,
+  x,
+  tone: TONES[part.state],
+  texts: [part.state === 'fine' ? part.name : `${part.name}: ${part.word}`, part.name, ''],
+});
+
+export const wireOf = (points: Point[], part?: PicturePart): Wire => ({
+  points,
+  part,
+  tone: TONES[part?.state ?? 'fine'],
+  form: part?.state === 'failed' || part?.state === 'halted' ? 'broken' : 'cable',
+});

@@ -1,0 +1,100 @@
+import { Button } from '../../console/ui/controls/button.tsx';
+import { ALL_STORIES, entryAt, type StageMenuSection } from './menu.ts';
+import type { PresentationState } from './use-presentation.ts';
+import './stage-menu.css';
+
+/** A text with more characters than this, such as a plan, takes the space of the hint below it. */
+const LONG = 130;
+
+const focus = (button: HTMLElement | null) => button?.focus();
+
+type EntriesProps = {
+  section: StageMenuSection;
+  current: string;
+  onPoint: (id: string) => void;
+  hasCards: boolean;
+};
+
+function Entries({ section: { title, entries }, current, onPoint, hasCards }: EntriesProps) {
+  return (
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      <div className={entries[0].topic && 'stage-topics'}>
+        {Array.from(
+          Map.groupBy(entries, ({ topic }) => topic),
+          ([topic = '', members]) => (
+            <div key={topic}>
+              {topic && <h3>{topic}</h3>}
+              {members.map(({ id, label, key, about, run }) => (
+                <button
+                  key={id}
+                  type="button"
+                  ref={id === current ? focus : null}
+                  className={id === current ? 'ui-selected' : undefined}
+                  aria-keyshortcuts={key}
+                  aria-describedby="stage-about"
+                  onFocus={() => onPoint(id)}
+                  onPointerMove={() => onPoint(id)}
+                  onClick={run}
+                >
+                  {label} {key && <kbd aria-hidden="true">{key}</kbd>}
+                  {hasCards && <small>{about}</small>}
+                </button>
+              ))}
+            </div>
+          ),
+        )}
+      </div>
+    </section>
+  );
+}
+
+export function StageMenu({
+  show: { section: only, cursor, setCursor, problem, talk, setCover, leave, isOpening },
+  menu,
+}: {
+  show: PresentationState;
+  menu: readonly StageMenuSection[];
+}) {
+  const current = entryAt(menu, cursor);
+  const hasCards = isOpening && only === null;
+  return (
+    <div className={hasCards ? 'stage stage-menu stage-cards' : 'stage stage-menu'}>
+      <div className="stage-menu-head">
+        <h1>
+          {talk?.story.title ??
+            (only === null || only === ALL_STORIES ? 'Choose a story' : 'Choose a way back')}
+        </h1>
+        {!hasCards && <Button onClick={() => setCover(null)}>Close the menu</Button>}
+        <Button onClick={leave}>Leave</Button>
+      </div>
+      <nav aria-label="Stories and menu">
+        {Array.from(
+          Map.groupBy(menu, ({ title, column = title }) => column),
+          ([column, sections]) => (
+            <div key={column}>
+              {sections.map((section) => (
+                <Entries
+                  key={section.title}
+                  section={section}
+                  current={current.id}
+                  onPoint={setCursor}
+                  hasCards={hasCards}
+                />
+              ))}
+            </div>
+          ),
+        )}
+      </nav>
+      <div className="stage-menu-foot">
+        <p id="stage-about">{!hasCards && current.about !== problem && current.about}</p>
+        {problem !== null && <p role="alert">{problem}</p>}
+        <small className="ui-muted" hidden={(current.about?.length ?? 0) > LONG}>
+          Move with Next and Back. Select with Enter or the clicker’s black-screen button.
+          <br />
+          Esc or the clicker’s start button closes this menu, or opens it for questions during a story.
+        </small>
+      </div>
+    </div>
+  );
+}

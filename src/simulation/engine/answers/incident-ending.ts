@@ -1,0 +1,120 @@
+/** Describes an incident that is over: what caused it, and where its time went. */
+import type { Stage, StageMark } from '../../domain/film/stages.ts';
+import { causeOf } from '../../domain/outages/causes.ts';
+import { unbroken } from '../../domain/outages/freezes.ts';
+import type { IncidentEnding, IncidentPart } from '../../domain/services/business-impact.ts';
+import type { Sliced } from '../../../lib/slices.ts';
+import { outageLengthOf, type AnyOutage } from '../business/downtime.ts';
+import { affectedMs, type FoundIncident, type Disruption } from '../business/incident-period.ts';
+import { machineOutages } from '../business/money/losses.ts';
+import { nameIn } from '../checks/names.ts';
+import { chainOf } from '../kernel/history.ts';
+import { originOf } from '../kernel/origin.ts';
+import type { World } from '../kernel/world.ts';
+import { causesIn } from './outage-causes.ts';
+import { marksOfOutage, marksOfService } from './outage-stages.ts';
+
+type Mark = StageMark & { isOfMachine: boolean };
+
+const SLOW: Stage = { label: 'Slow', kind: 'slow' };
+
+export const isSlow = ({ interval }: Disruption): boolean => interval?.cause.kind === 'slow';
+
+type OutageBehind = (disruption: Disruption) => AnyOutage | undefined;
+
+/** Returns a function that finds the outage of the virtual machine behind a hindrance, if there is one. */
+const outagesBehindIn = (world: World): OutageBehind => {
+  const outages = new Map(machineOutages(world).map((it) => [`${it.vm} ${it.from}`, it]));
+  return ({ interval, outage }) =>
+    interval?.cause.kind === 'down'
+      ? outages.get(`${interval.cause.member} ${interval.cause.since}`)
+      : outage;
+};
+
+/** Returns the stages of the wait that ended last. */
+const marksOfWait = (world: World, last: Disruption, outage: AnyOutage | undefined): Mark[] => {
+  const { from, to, interval } = last;
+  const cause = interval?.cause.kind === 'down' ? interval.cause : null;
+  const span = { from: Math.min(from, cause?.since ?? from), to: interval?.recovering ? from : to };
+  const marks = outage ? marksOfOutage(world, outage) : marksOfService(world, span, cause?.because ?? 0);
+  const down = marks.map((it) => ({ ...it, isOfMachine: outage !== undefined }));
+  if (!interval?.recovering) return down;
+  const at = Math.min(from, outage?.to ?? from);
+  const label = `Reconnect to ${interval.through.at(-1)}`;
+  return [...down, { label, kind: 'reconnecting', at, isOfMachine: false }];
+};
+
+/** Returns the stages of the last wait, after one for the time before it. */
+export const withEarlierStage = (incident: FoundIncident, stages: readonly Mark[]): Mark[] => {
+  const start = stages[0].at;
+  const isPlanned = incident.hindrances.every(({ from, planned }) => planned || from >= start);
+  const label = isPlanned ? 'Other machines first' : 'Earlier outages';
+  return [{ label, kind: 'waiting', at: incident.from, isOfMachine: false }, ...stages];
+};
+
+/** Measures the stages. Together they cover the whole incident, so the parts add up to its duration. */
+const partsOf = (incident: FoundIncident, stages: readonly Mark[]): IncidentPart[] => {
+  const marks = withEarlierStage(incident, stages);
+  const parts: IncidentPart[] = [];
+  let from = incident.from;
+  for (const [i, mark] of marks.entries()) {
+    const to = Math.min(incident.to, Math.max(from, marks[i + 1]?.at ?? Infinity));
+    const ms = affectedMs(incident, { from, to });
+    from = to;
+    if (parts.at(-1)?.label === mark.label) parts.at(-1)!.ms += ms;
+    else if (ms > 0) parts.push({ label: mark.label, kind: mark.kind, ms, isOfMachine: mark.isOfMachine });
+  }
+  return parts;
+};
+
+const downtimeAround = (world: World, { vm, from }: AnyOutage) => {
+  const whole = unbroken(machineOutages(world).filter((it) => it.vm === vm)).findLast(
+    (it) => it.from <= from,
+  )!;
+  return { vm, from, ms: outageLengthOf(world, whole) };
+};
+
+/** Returns the bar of an incident that is over, and the `stages` in time that it was measured from. */
+export const barOf = (world: World, incident: FoundIncident) => {
+  const waits = incident.hindrances.filter((it) => !isSlow(it));
+  const last = waits.toSorted((a, b) => a.to - b.to).at(-1);
+  const outage = last && outagesBehindIn(world)(last);
+  const slow = { ...SLOW, at: last?.to ?? incident.from, isOfMachine: false };
+  const stages = [...(last ? marksOfWait(world, last, outage) : []), slow];
+  return {
+    stages,
+    parts: partsOf(incident, stages),
+    machine: outage?.to ? downtimeAround(world, outage) : null,
+  };
+};
+
+/** Returns a function that names the causes of the failures, or else of the planned downtime, or else of the first hindrance. */
+export const incidentCausesIn = (world: World) => {
+  const [outageBehind, causesOf, nameOf] = [outagesBehindIn(world), causesIn(world), nameIn(world)];
+  return function* (incident: FoundIncident): Sliced<string> {
+    const behind = [...new Set(incident.hindrances.flatMap((it) => outageBehind(it) ?? []))];
+    const failures = behind.filter(({ planned }) => !planned);
+    if (behind.length > 0) return yield* causesOf(failures.length > 0 ? failures : behind);
+    const { cause } = incident.hindrances[0].interval!;
+    if (cause.kind === 'slow') return `Work was slow because ${cause.pastReason}`;
+    return (cause.kind === 'down' && causeOf(chainOf(world.history, cause.because), nameOf)?.sentence) || '';
+  };
+};
+
+function* describe(world: World, incident: FoundIncident): Sliced<IncidentEnding> {
+  const cause = yield* incidentCausesIn(world)(incident);
+  const { parts, machine } = barOf(world, incident);
+  return { cause: cause && `${cause.replace(/\.$/, '')}.`, parts, machine };
+}
+
+const described = new WeakMap<object, { key: string; ending: IncidentEnding }>();
+
+/** Every frame asks, and finding the causes reads the whole history. So the answer is cached until the next event. */
+export function* endingOf(world: World, incident: FoundIncident): Sliced<IncidentEnding> {
+  const key = [world.nextFact, incident.from, incident.to, affectedMs(incident)].join();
+  const known = described.get(originOf(world));
+  if (known?.key === key) return known.ending;
+  const ending = yield* describe(world, incident);
+  described.set(originOf(world), { key, ending });
+  return ending;
+}

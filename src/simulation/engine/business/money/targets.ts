@@ -1,0 +1,65 @@
+/** The targets of a datacenter, and the action that changes them. Targets do not affect the simulation. */
+import { TARGETS_COMMAND } from '../../../domain/money/figure-commands.ts';
+import type { ActionArgs } from '../../../domain/actions.ts';
+import { workingCost } from '../../../domain/money/cost.ts';
+import { same } from '../../../../lib/same.ts';
+import { forEachTarget, TARGET_LABELS, type PresentTargets } from '../../../domain/targets/stored-targets.ts';
+import {
+  MAX_TARGET_MINUTES,
+  TARGET_NAMES,
+  targetProblem,
+  type Targets,
+} from '../../../domain/targets/targets.ts';
+import { grouped } from '../../../domain/text/ranges.ts';
+import { refuse, type CommandRule } from '../../checks/command-rule.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import type { World } from '../../kernel/world.ts';
+import { totalExposure, hourOriginIn, moneyIn } from './figures.ts';
+
+const isOwned = (world: ReadWorld): boolean => world.alreadyOwned ?? world.datacenter.imported !== undefined;
+
+export const targetsIn = (world: ReadWorld): PresentTargets => {
+  const money = moneyIn(world);
+  // An entered hourly cost also counts for machines that belong to no service.
+  const workingHour = workingCost(totalExposure(world, money), money).total || money.costOfWorkingHour;
+  return {
+    targets: world.targets ?? null,
+    targetsAssumed: world.targets !== undefined && world.targetsAssumed === true,
+    alreadyOwned: isOwned(world),
+    keepsStorage: world.keepsStorage ?? null,
+    keepsPlatform: world.keepsPlatform ?? false,
+    workingHour,
+    hourFrom: workingHour > 0 ? hourOriginIn(world) : 'assumed',
+  };
+};
+
+const changed = (present: Targets | undefined, change: ActionArgs['setTargets']): Targets | undefined =>
+  TARGET_NAMES.every((name) => change[name] === undefined)
+    ? present
+    : forEachTarget((name) => (change[name] === undefined ? (present?.[name] ?? null) : change[name]));
+
+const OPTIONS = ['alreadyOwned', 'keepsStorage', 'keepsPlatform'] as const;
+
+export const setTargets: CommandRule<'setTargets'> = (ctx, change) => {
+  const world = ctx.world as World;
+  const targets = changed(world.targets, change);
+  const field = targets && targetProblem(targets)?.field;
+  if (field)
+    return refuse('bad-figure', field, {
+      what: TARGET_LABELS[field],
+      needed: `from 0 to ${grouped(MAX_TARGET_MINUTES)} minutes`,
+    });
+  const hasOtherTargets = !same(targets, world.targets);
+  const present = targetsIn(world);
+  const options = OPTIONS.filter((name) => change[name] !== undefined && change[name] !== present[name]);
+  if (!hasOtherTargets && options.length === 0)
+    return refuse('nothing-to-change', 'hostMinutes', { what: 'The datacenter' });
+  // Emit before any change, because a dry run of the action ends at the first use of the context.
+  ctx.emit('ordered', {}, { data: { command: TARGETS_COMMAND, subject: 'Datacenter' } });
+  for (const name of options) world[name] = change[name];
+  if (hasOtherTargets) {
+    world.targets = targets;
+    delete world.targetsAssumed;
+  }
+  return { ok: true, value: { at: world.now } };
+};

@@ -1,0 +1,94 @@
+/** Predicts the effects of a backup or a restore of a virtual machine. Times assume idle storage links. */
+import { copyLossText } from '../../../domain/replication/loss.ts';
+import { formatMB, formatQuantity } from '../../../../lib/format/format.ts';
+import {
+  type BackupForecast,
+  DEFAULT_KEPT_BACKUPS,
+  displacedBackups,
+} from '../../../domain/backup/backup.ts';
+import { approximateTimeText, sentences } from '../../../domain/diagnosis/wording.ts';
+import type { HostId } from '../../../domain/ids.ts';
+import { passThroughLuns } from '../../../domain/machines/virtual-disks.ts';
+import { listed } from '../../../domain/text/listed.ts';
+import { refusalText, type Refusal } from '../../../domain/refusals.ts';
+import { SECOND } from '../../../domain/units.ts';
+import { pathRate } from '../../hardware/links.ts';
+import { owningHostOf } from '../../hyperv/vm-files.ts';
+import type { ReadWorld } from '../../kernel/context.ts';
+import { timingOf } from '../../kernel/timing.ts';
+import type { Machine } from '../moving/route.ts';
+import { refuse } from '../../checks/command-rule.ts';
+import { checkBackup, sharedVolumesOf, SNAPSHOT_MS, whySaved, whyUnprepared } from './back-up.ts';
+import { checkRestore, isInPlace, planRestore } from './restore.ts';
+import { backupMB, STREAM_MBS } from './work.ts';
+import { copyName } from '../../../domain/backup/copy-text.ts';
+import { isEncrypted } from '../../../domain/machines/encryption.ts';
+import { copiesOf, datedClockIn, encryptedCopyText } from '../copies.ts';
+import type { QueryArgs } from '../../../protocol/queries.ts';
+
+const copyText = (world: ReadWorld, vm: Machine, host: HostId, direction: 'read' | 'write'): string => {
+  const megabytes = backupMB(world, vm);
+  const rate = Math.min(STREAM_MBS / SECOND, pathRate(world, host, world.luns[vm.luns[0]], direction));
+  const ms = megabytes / rate + (direction === 'read' ? SNAPSHOT_MS : 0);
+  return `${world.hosts[host].name} copies ${formatMB(megabytes / timingOf(world).megabytesPerMiB)} in about ${approximateTimeText(ms)}`;
+};
+
+const retentionText = (world: ReadWorld, vm: Machine, keep: number): string => {
+  const names = displacedBackups(vm, keep).map(({ at }) =>
+    copyName({ kind: 'backup', at }, datedClockIn(world)),
+  );
+  const removes = names.length > 0 ? `, so this one replaces ${listed(names)}` : '';
+  return `${vm.name} keeps ${formatQuantity(keep, 'backup')}${removes}.`;
+};
+
+const backupText = (world: ReadWorld, vm: Machine, keep = vm.keepBackups ?? DEFAULT_KEPT_BACKUPS): string => {
+  const [why, unprepared] = [whySaved(world, vm), whyUnprepared(vm)];
+  const volumes = sharedVolumesOf(world, vm).map((lun) => world.luns[lun].name);
+  return sentences(
+    `${copyText(world, vm, owningHostOf(world, vm.id)!, 'read')}.`,
+    why !== null && `${vm.name} is saved, and unavailable until the snapshot is taken, because ${why}.`,
+    why === null && vm.phase.kind === 'running' && `${vm.name} keeps running.`,
+    why === null &&
+      unprepared !== null &&
+      `Its applications are not prepared for the snapshot, because ${unprepared}.`,
+    ...passThroughLuns(vm).map(
+      (lun) =>
+        `The backup leaves out the pass-through disk ${world.luns[lun].name}, which only a backup inside the guest can protect.`,
+    ),
+    volumes.length > 0 &&
+      `Meanwhile the other nodes redirect their I/O to ${listed(volumes)} and log event 5121.`,
+    isEncrypted(vm) && 'The backup will contain the encrypted data.',
+    vm.lastBackup !== null && retentionText(world, vm, keep),
+  );
+};
+
+const restoreText = (world: ReadWorld, vm: Machine, number: number | undefined): string => {
+  const choice = { vm: vm.id, lun: null, newLunMB: null };
+  const backup = copiesOf(world, vm, ['backup']).find((it) => number === undefined || it.backup === number)!;
+  if (!backup.isClean) return encryptedCopyText(world, vm, backup);
+  return sentences(
+    isInPlace(world, choice) && `The files of ${vm.name} are not lost, and the backup will replace them.`,
+    `A restore loses ${copyLossText(backup)}${vm.phase.kind === 'saved' ? ', and the saved state' : ''}.`,
+    ...passThroughLuns(vm).map(
+      (lun) =>
+        `The backup does not contain the pass-through disk ${world.luns[lun].name}, which stays as it is now.`,
+    ),
+    `${copyText(world, vm, planRestore(world, choice).to, 'write')}; then ${vm.name} boots.`,
+  );
+};
+
+const reasonOf = (refusal: Refusal | null): string | null => refusal && refusalText(refusal).reason;
+
+export const backupForecast = (
+  world: ReadWorld,
+  { vm: id, backup, keep }: QueryArgs<'backupOutlook'>,
+): BackupForecast | Refusal => {
+  if (!Object.hasOwn(world.vms, id)) return refuse('unknown-vm', 'vm', { id });
+  const vm = world.vms[id];
+  return {
+    backup: reasonOf(checkBackup(world, id)) ?? backupText(world, vm, keep),
+    restore:
+      reasonOf(checkRestore(world, { vm: id, lun: null, newLunMB: null, backup })) ??
+      restoreText(world, vm, backup),
+  };
+};

@@ -1,0 +1,103 @@
+/** Builds a further site, and the replicas on a host. Both the fix "replica site" and the new designs of Cost use this. */
+import { FREQUENCIES, DEFAULT_REPLICA } from '../../domain/replica/replica.ts';
+import type {
+  Scenario,
+  ScenarioArray,
+  ScenarioHost,
+  ScenarioLun,
+  ScenarioVm,
+} from '../../domain/scenario.ts';
+import { DEFAULT_SITE } from '../../domain/sites/new-site.ts';
+import { allocatedMB } from '../../domain/storage/array-capacity.ts';
+import { LOCAL_DISKS } from '../../domain/storage/local-disks.ts';
+import { inVolumes, LUN_SIZES } from '../../domain/storage/volume-limits.ts';
+import { ELSEWHERE } from '../../engine/build/servers.ts';
+import { sumOf } from '../../../lib/format/numbers.ts';
+import { freeName } from './edit.ts';
+
+/**
+ * Adds a site with a domain controller and links to the sites of the hosts `from`, and returns its name. A datacenter
+ * without sites becomes the first site.
+ */
+export const addScenarioSite = (
+  scenario: Scenario,
+  from: readonly ScenarioHost[],
+  names: { site: string; directory: string },
+): string => {
+  const { firstSite, mbits, km } = DEFAULT_SITE;
+  const outside = (scenario.servers ??= [{ ...ELSEWHERE }]).filter(({ vm }) => vm === null);
+  if (!scenario.sites?.length) {
+    scenario.sites = [{ name: firstSite, fileServers: [] }];
+    for (const it of [...scenario.hosts, ...scenario.arrays, ...outside]) it.site = firstSite;
+  }
+  const site = freeName(names.site, scenario.sites);
+  scenario.sites.push({ name: site, fileServers: [] });
+  const links = (scenario.siteLinks ??= []);
+  // The rate of disk changes peaks well above its average, so the link needs headroom.
+  const peakMbits = (3 * 8 * sumOf(scenario.vms, ({ changesMBPerHour = 0 }) => changesMBPerHour)) / 3_600;
+  for (const other of new Set(from.map((host) => host.site!)))
+    links.push({
+      name: freeName('WAN', links),
+      between: [other, site],
+      mbits: peakMbits > mbits ? 10 * mbits : mbits,
+      km,
+    });
+  // A domain controller without a site survives the loss of any site.
+  if (outside.every((it) => it.site !== undefined)) {
+    const name = freeName(names.directory, [...scenario.hosts, ...scenario.servers]);
+    scenario.servers.push({ name, roles: ['directory', 'dns'], site, vm: null, reachableAtMs: 0 });
+  }
+  return site;
+};
+
+/** The primary side accepts replicas too, because failback needs that (R-1800). */
+const prepareSenders = ({ clusters, hosts }: Scenario, vms: readonly ScenarioVm[]): void => {
+  for (const name of new Set(vms.map(({ on }) => on))) {
+    const cluster = clusters.find(({ nodes }) => nodes.includes(name));
+    (cluster ?? hosts.find((it) => it.name === name)!).replicaServer ??= { authentication: 'kerberos' };
+    const brokers = clusters.map(({ replicaBroker = '' }) => ({ name: replicaBroker }));
+    if (cluster) cluster.replicaBroker ??= freeName('HVBROKER01', brokers);
+  }
+};
+
+type ReplicaDisks = {
+  array: Pick<ScenarioArray, 'disks' | 'writeMBs' | 'readMBs' | 'iops'>;
+  spaceOf: (vms: readonly ScenarioVm[]) => number;
+};
+
+/** Gives a host local disks, in as many volumes as the machines need, and replicates the machines to it. */
+export const addReplicaHost = (
+  scenario: Scenario,
+  host: ScenarioHost,
+  vms: readonly ScenarioVm[],
+  { array, spaceOf }: ReplicaDisks,
+): void => {
+  const luns: ScenarioLun[] = [];
+  for (const own of inVolumes(vms, spaceOf)) {
+    const lun = freeName('Replicas1', [...luns, ...scenario.arrays.flatMap((it) => it.luns)]);
+    luns.push({ name: lun, sizeMB: Math.min(LUN_SIZES.max, spaceOf(own)), letter: null });
+    for (const vm of own)
+      vm.replica = {
+        ...DEFAULT_REPLICA,
+        // The shortest interval costs the same, and a longer one would let a costlier design win on a strict RPO.
+        frequencySeconds: FREQUENCIES[0],
+        to: host.name,
+        lun,
+        connected: true,
+        excludedDisks: [],
+        state: 'Replicating',
+        lastCopyAgeMinutes: 0,
+      };
+  }
+  scenario.arrays.push({
+    ...array,
+    name: freeName(`${host.name}-DISKS`, scenario.arrays),
+    model: LOCAL_DISKS,
+    site: host.site,
+    raid: 'RAID-10',
+    luns,
+    capacityMB: allocatedMB(luns),
+  });
+  host.replicaServer = { lun: luns[0].name, authentication: 'kerberos' };
+  prepareSenders(scenario, vms);
+};

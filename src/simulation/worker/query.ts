@@ -1,0 +1,85 @@
+/** Answers queries. A long query runs in slices, between which the simulation runs and other requests come in. */
+import type { Sliced } from '../../lib/slices.ts';
+import type { PlaybackState } from '../protocol/frames.ts';
+import { gestureIn } from '../protocol/gesture.ts';
+import type { LinkError, QueryMessage } from '../protocol/messages.ts';
+import type { Answer, HistoryQueryName, QueryArgs, QueryName } from '../protocol/queries.ts';
+import { timedActionIndexIn } from '../replay/timeline/timed-action-key.ts';
+import type { Clock, EngineParts } from './environment.ts';
+import type { SessionState } from './session/session.ts';
+
+type Reply = { ok: true; value: Answer<QueryName> } | LinkError;
+type Query = Exclude<QueryMessage, { name: HistoryQueryName }>;
+
+const SLICE_MS = 15;
+
+const no = (error: LinkError['error'], message: string): Reply => ({ ok: false, error, message });
+
+/** The first slice runs before this returns, so the answer is about the instant of the call. */
+export const inSlices = async <T>(clock: Clock, work: Sliced<T>): Promise<T> => {
+  let until = clock.now() + SLICE_MS;
+  for (let step = work.next(); ; step = work.next()) {
+    if (step.done) return step.value;
+    if (clock.now() < until) continue;
+    await new Promise<void>((resume) => clock.schedule(resume, 0));
+    until = clock.now() + SLICE_MS;
+  }
+};
+
+/** Returns the start of the last gesture, which can have several actions, and the steps that its plan has yet to take. */
+const gestureOf = ({ entries, planned, record, engine }: SessionState): QueryArgs<'film'> => {
+  const gesture = gestureIn(entries.at(-1)?.key ?? null);
+  const first = gesture === null ? undefined : entries.find(({ key }) => gestureIn(key) === gesture);
+  // In the past, the plan may not have been started yet.
+  const isPlanned = (record.plannedBy?.at ?? 0) <= engine!.world.now;
+  return { since: first?.entry.at, planned: isPlanned ? planned : [] };
+};
+
+/** What a file does in its first instant, such as the faults that an import has found, is its state and has no film. */
+const isAtStart = ({ entries }: SessionState): boolean =>
+  entries.every(({ entry, key }) => entry.at === 0 && timedActionIndexIn(key) !== null);
+
+/** Queries change nothing, so read-only windows can send them too. */
+export const answerQuery = async (
+  { parts, clock }: { parts: EngineParts; clock: Clock },
+  state: SessionState | null,
+  transport: PlaybackState,
+  { name, args }: Query,
+): Promise<Reply> => {
+  if (!state) return no('no-datacenter', 'No datacenter is open.');
+  const { engine, info, entries, crash } = state;
+  if (!engine) return no('crashed', crash?.message ?? 'The simulation stopped.');
+  const [datacenter, at] = [info, engine.world.now];
+  if (name === 'summary') return { ok: true, value: { datacenter, at, transport } };
+  try {
+    if (name === 'film' && isAtStart(state)) return { ok: true, value: null };
+    if (name === 'film')
+      return { ok: true, value: await inSlices(clock, parts.answer(engine, name, gestureOf(state))) };
+    if (name !== 'state') return { ok: true, value: await inSlices(clock, parts.answer(engine, name, args)) };
+    const commands = entries.map(({ entry }) => entry);
+    const hash = await inSlices(clock, parts.stateHash(engine.world));
+    return { ok: true, value: { datacenter, at, hash, transport, commands } };
+  } catch (cause) {
+    return no('crashed', cause instanceof Error ? cause.message : String(cause));
+  }
+};
+
+/**
+ * Returns a function that serializes equal queries: those that arrive while one runs share the next answer. A view that
+ * queries after each event would otherwise start them faster than they finish.
+ */
+export const takingTurns = () => {
+  const turns = new Map<string, { running: Promise<Reply>; next?: Promise<Reply> }>();
+  const start = (key: string, answer: () => Promise<Reply>): Promise<Reply> => {
+    const running = answer().finally(() => {
+      if (!turns.get(key)!.next) turns.delete(key);
+    });
+    turns.set(key, { running });
+    return running;
+  };
+  return ({ name, args }: Query, answer: () => Promise<Reply>): Promise<Reply> => {
+    const key = JSON.stringify([name, args]);
+    const turn = turns.get(key);
+    return turn ? (turn.next ??= turn.running.then(() => start(key, answer))) : start(key, answer);
+  };
+};

@@ -1,0 +1,72 @@
+import type { SimMs } from '../../domain/units.ts';
+import type { Engine } from '../../engine/wiring/core.ts';
+import type { RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
+import { FIRST_TREE, type Tree } from '../../replay/timeline/tree.ts';
+import type * as Drills from '../../../learn/worker/drill/controller.ts';
+import type { EngineParts } from '../environment.ts';
+import type { Stored } from '../persistence/journal.ts';
+
+export type Running = {
+  kind: 'running';
+  record: RunRecord;
+  engine: Engine;
+  entries: StoredEntry[];
+  tree: Tree;
+  notice: string | null;
+};
+
+/** The lazily loaded code for drills; undefined until a datacenter needs it. */
+export let drills: typeof Drills | undefined;
+
+export const loadDrills = async ({ exercise }: Pick<RunRecord, 'exercise'>): Promise<void> => {
+  if (exercise?.kind === 'drill') drills = await import('../../../learn/worker/drill/controller.ts');
+};
+
+/** Returns a datacenter at the first position of its timeline. */
+export const initialRun = (parts: EngineParts, record: RunRecord): Running => ({
+  kind: 'running',
+  record,
+  engine: parts.createEngine(record.scenario),
+  entries: [],
+  tree: FIRST_TREE,
+  notice: null,
+});
+
+export type Resumed =
+  /** `isChanged`: the opened datacenter differs from the stored one, so it must be stored again. */
+  | (Running & { isChanged: boolean })
+  /** `isMissing`: its code did not arrive. */
+  | {
+      kind: 'failed';
+      isMissing: boolean;
+      record: RunRecord;
+      entries: StoredEntry[];
+      at: SimMs;
+      message: string;
+    };
+
+export const loadResume = async (parts: EngineParts, record: RunRecord) =>
+  (await Promise.all([import('./resume.ts'), loadDrills(record), parts.ready(record.scenario)]))[0];
+
+/**
+ * Opens the stored datacenter. The code for that is loaded only when it is needed, because a first visit has nothing to
+ * open. If it cannot be loaded, the stored data stay unchanged.
+ */
+export const loadAndResume = async (parts: EngineParts, stored: Stored, build: string): Promise<Resumed> => {
+  let isMissing = true;
+  try {
+    const { resumeStored: resume } = await loadResume(parts, stored.record);
+    isMissing = false;
+    return await resume(parts, stored, build);
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    return {
+      kind: 'failed',
+      isMissing,
+      record: stored.record,
+      entries: [...stored.entries],
+      at: stored.mark?.at ?? 0,
+      message: `The stored datacenter could not be opened: ${why} Reload the page.`,
+    };
+  }
+};

@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Inquiries from '../src/plan/facts/worker/inquire.ts';
+import type * as Inquiries from '../src/plan/inventory-facts/worker/inquire.ts';
 import type * as Designs from '../src/plan/cost/worker/table.ts';
 import type * as Exports from '../src/plan/cost/worker/testing/exports.ts';
 import type * as Jobs from '../src/plan/risks/worker/job.ts';
@@ -131,7 +131,7 @@ const plan = async (): Promise<Row[]> => {
 const designs = async (): Promise<Row[]> => {
   const { savedAtStart } = await moduleAt<typeof Jobs>('src/plan/risks/worker/job.ts');
   const { DesignComparison } = await moduleAt<typeof Designs>('src/plan/cost/worker/table.ts');
-  const { inquire } = await moduleAt<typeof Inquiries>('src/plan/facts/worker/inquire.ts');
+  const { inquire } = await moduleAt<typeof Inquiries>('src/plan/inventory-facts/worker/inquire.ts');
   const { designOf } = await moduleAt<typeof Inventories>('src/plan/risks/worker/testing/inventories.ts');
   const { sheetOf, hostRows, machineRows } = await moduleAt<typeof Exports>(
     'src/plan/cost/worker/testing/exports.ts',

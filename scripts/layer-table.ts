@@ -106,7 +106,7 @@ export const LAYERS: Record<string, Layer> = {
   years: { paths: ['plan/years/worker'], imports: ['pool', 'play', 'engine', 'domain'] },
   risks: { paths: ['plan/risks/worker'], imports: ['pool', 'what-if', 'years', ...PLAYING] },
   cost: {
-    paths: ['plan/cost/worker', 'plan/facts/worker'],
+    paths: ['plan/cost/worker', 'plan/inventory-facts/worker'],
     imports: ['pool', 'risks', 'what-if', 'years', 'inventory', 'scenario', 'engine', 'domain'],
   },
   assessment: {

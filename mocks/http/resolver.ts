@@ -7,7 +7,7 @@ import type {
   QueryOf,
 } from '../../src/api/contract/operations.ts';
 import type { View } from '../../src/api/contract/query.ts';
-import type { CostAnswer } from '../../src/simulation/domain/money/planning.ts';
+import type { CostAnswer } from '../../src/simulation/domain/business-figures/planning.ts';
 import type { CauseProof, OutageSelection } from '../../src/simulation/domain/outages/contributors.ts';
 import type { Scenario } from '../../src/simulation/domain/scenario.ts';
 import type { Link } from '../../src/simulation/worker/client/link.ts';

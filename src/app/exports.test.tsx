@@ -10,7 +10,7 @@ import { AGENDA_FORMAT } from '../learn/model/agenda.ts';
 import { NEW_DRAFT } from '../learn/model/draft.ts';
 import { resultsIn, type HandIn, type DrillResult } from '../learn/model/result.ts';
 import { isPrivate } from '../simulation/domain/import/real-names.ts';
-import { basisOf } from '../simulation/domain/money/figures.ts';
+import { basisOf } from '../simulation/domain/business-figures/figures.ts';
 import { earlierMoney, loadMoney, saveMoney } from '../present/views/saved-amounts.ts';
 import { datacentersOf, fileOf } from '../present/story/testing/files.ts';
 import { DATACENTERS } from '../console/datacenters/datacenters.ts';

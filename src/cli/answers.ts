@@ -1,6 +1,6 @@
 /** Reads the options `--answer KEY=VALUE`. */
-import { FACTS } from '../plan/facts/model/catalog.ts';
-import { type Answer, answerIn, type Answers, type OpenFact } from '../plan/facts/model/fact.ts';
+import { FACTS } from '../plan/inventory-facts/model/catalog.ts';
+import { type Answer, answerIn, type Answers, type OpenFact } from '../plan/inventory-facts/model/fact.ts';
 import { BadInput } from './input.ts';
 
 /**

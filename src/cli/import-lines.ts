@@ -1,5 +1,5 @@
 /** Formats the output of the command `import`. */
-import { valueText } from '../plan/facts/model/fact.ts';
+import { valueText } from '../plan/inventory-facts/model/fact.ts';
 import { formatCount } from '../lib/format/format.ts';
 import { totalsOf, type Inventory, type InventoryTable } from '../plan/import/inventory/inventory.ts';
 import {

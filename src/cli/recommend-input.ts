@@ -1,8 +1,8 @@
 /** The datacenter of the command `recommend`: from a datacenter file or from inventory files, with the answers. */
-import { AnsweredImport, type ImportOrigin } from '../plan/facts/worker/answered.ts';
+import { AnsweredImport, type ImportOrigin } from '../plan/inventory-facts/worker/answered.ts';
 import { savedAtStart, savedOf } from '../plan/risks/worker/job.ts';
 import { openForAnalysis } from '../plan/risks/worker/open.ts';
-import { type Answers, renewalFact } from '../plan/facts/model/fact.ts';
+import { type Answers, renewalFact } from '../plan/inventory-facts/model/fact.ts';
 import type { RisksJob } from '../plan/risks/model/analysis.ts';
 import { convert } from '../plan/import/inventory/convert/convert.ts';
 import { NOTHING_TO_IMPORT } from '../plan/import/inventory/review-text.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Analysis, FixCandidate } from '../plan/risks/model/analysis.ts';
 import { footnotesOf } from '../plan/risks/model/footnotes.ts';
 import { originText } from '../plan/risks/model/origins.ts';
-import { questionsOf } from '../plan/facts/model/in-risks.ts';
+import { questionsOf } from '../plan/inventory-facts/model/in-risks.ts';
 import { clusterSummaries } from '../plan/risks/model/summary.ts';
 import { fixFor, otherWeaknesses, groupedRisks } from '../plan/risks/model/risk-text.ts';
 import { savedAtStart } from '../plan/risks/worker/job.ts';

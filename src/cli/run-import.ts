@@ -1,7 +1,7 @@
 /** The command `import`: turns inventory files into a datacenter file. Unanswered questions get their suggested answer. */
 import { statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import type { Answers } from '../plan/facts/model/fact.ts';
+import type { Answers } from '../plan/inventory-facts/model/fact.ts';
 import { jsonText } from '../simulation/domain/new-datacenter/json-text.ts';
 import { convert } from '../plan/import/inventory/convert/convert.ts';
 import { readInventory } from '../plan/import/inventory/forms/read-inventory.ts';

@@ -1,13 +1,13 @@
 /** The command `recommend`: the table of Cost, and the cheapest design that meets the targets. */
 
-import { amountText } from '../simulation/domain/money/amount-text.ts';
+import { amountText } from '../simulation/domain/business-figures/amount-text.ts';
 import { outcomeTimeText, noteText, targetText } from '../plan/cost/model/cell-text.ts';
 import type { DesignColumn, Recommendation } from '../plan/cost/model/recommend.ts';
 import { PRESETS, TARGET_ROW_LABELS, TARGET_ROWS } from '../simulation/domain/targets/targets.ts';
 import { decisionOf, columnStatusText, costVerdictOf, type Decision } from '../plan/cost/model/text.ts';
-import { targetsIn } from '../simulation/engine/business/money/targets.ts';
-import { priceRangeText } from '../plan/facts/model/text.ts';
-import { inquire } from '../plan/facts/worker/inquire.ts';
+import { targetsIn } from '../simulation/engine/business/figures/targets.ts';
+import { priceRangeText } from '../plan/inventory-facts/model/text.ts';
+import { inquire } from '../plan/inventory-facts/worker/inquire.ts';
 import { decide, outcomeOf } from '../plan/cost/worker/search.ts';
 import { playFailuresIn } from '../plan/cost/worker/client.ts';
 import { DesignComparison } from '../plan/cost/worker/table.ts';

@@ -1,7 +1,10 @@
 /** Schemas and read operations for array replication, backup and restore. */
 import { REPLICATION_SETTINGS } from '../../simulation/domain/actions/storage.ts';
 import { BACKUP_STAGES, DEFAULT_KEPT_BACKUPS } from '../../simulation/domain/backup/backup.ts';
-import { COPY_STATES, type ReplicationReport } from '../../simulation/domain/replication/replication.ts';
+import {
+  COPY_STATES,
+  type ReplicationReport,
+} from '../../simulation/domain/array-replication/replication.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { arrayId, flowId, hostId, jobId, lunId, simMs, vmId } from './ids.ts';
 import { operation } from './operation.ts';

@@ -5,11 +5,11 @@ import {
   TARGETS,
   keepsPlatform,
 } from '../../simulation/domain/actions/business.ts';
-import { DESIGN_KEYS } from '../../simulation/domain/money/designs.ts';
-import { HOUR_ORIGINS } from '../../simulation/domain/money/money.ts';
-import type { PeriodCost } from '../../simulation/domain/money/period-cost.ts';
-import type { BreakEven, DesignCost } from '../../simulation/domain/money/plan.ts';
-import { RATE_NAMES } from '../../simulation/domain/money/rates.ts';
+import { DESIGN_KEYS } from '../../simulation/domain/business-figures/designs.ts';
+import { HOUR_ORIGINS } from '../../simulation/domain/business-figures/money.ts';
+import type { PeriodCost } from '../../simulation/domain/business-figures/period-cost.ts';
+import type { BreakEven, DesignCost } from '../../simulation/domain/business-figures/plan.ts';
+import { RATE_NAMES } from '../../simulation/domain/business-figures/rates.ts';
 import { DAY } from '../../simulation/domain/units.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { vmId } from './ids.ts';

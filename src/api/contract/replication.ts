@@ -1,5 +1,5 @@
 /** The replication of an array. */
-import { REPLICATION_KINDS } from '../../simulation/domain/replication/replication.ts';
+import { REPLICATION_KINDS } from '../../simulation/domain/array-replication/replication.ts';
 import { arrayId, lunId, simMs } from './ids.ts';
 import { z } from './schema.ts';
 

@@ -1,7 +1,7 @@
 /** The kinds of text in request bodies. Names are checked by the same rules as in datacenter files. */
 import type { FieldLimits, TextRule } from '../../simulation/domain/actions/field.ts';
 import { cleanMac, MAC_PATTERN, MAC_RULE } from '../../simulation/domain/machines/mac-addresses.ts';
-import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../simulation/domain/money/figures.ts';
+import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../simulation/domain/business-figures/figures.ts';
 import {
   cleanLine,
   cleanName,

@@ -1,6 +1,6 @@
 /** A field for a figure that applies its value on Enter or on blur. */
 import { type ComponentProps, useState } from 'react';
-import type { ParsedAmount } from '../../simulation/domain/money/typed-amount.ts';
+import type { ParsedAmount } from '../../simulation/domain/business-figures/typed-amount.ts';
 import { AmountField } from './amount-field.tsx';
 
 type EnteredAmountProps = Omit<ComponentProps<typeof AmountField>, 'onChange' | 'problem'> & {

@@ -2,8 +2,8 @@
  * Copies the user's cost figures and targets to the same datacenter on another version, because they describe the
  * company.
  */
-import { FIGURE_NAMES, FIGURES } from '../../simulation/domain/money/figures.ts';
-import type { EnteredMoney, OwnFigures } from '../../simulation/domain/money/money.ts';
+import { FIGURE_NAMES, FIGURES } from '../../simulation/domain/business-figures/figures.ts';
+import type { EnteredMoney, OwnFigures } from '../../simulation/domain/business-figures/money.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import type { DatacenterStore } from '../store/datacenter-store.ts';

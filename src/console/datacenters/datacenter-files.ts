@@ -14,7 +14,7 @@ import type { AppliedChange } from '../../plan/risks/model/analysis.ts';
 import type { Leg } from '../../simulation/domain/replay/leg.ts';
 import type { NoLink, ReportPeriod } from '../../simulation/domain/outages/report.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
-import { currenciesIn, hasEnteredMoney } from '../../simulation/domain/money/entered-money.ts';
+import { currenciesIn, hasEnteredMoney } from '../../simulation/domain/business-figures/entered-money.ts';
 import type { ImportInput } from '../../plan/import/inventory/review.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { askFiles, askNeutralNames } from '../../simulation/replay/files/client.ts';

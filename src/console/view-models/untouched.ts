@@ -1,5 +1,8 @@
 import { isActionEvent } from '../../simulation/domain/film/film.ts';
-import { FIGURES_COMMAND, TARGETS_COMMAND } from '../../simulation/domain/money/figure-commands.ts';
+import {
+  FIGURES_COMMAND,
+  TARGETS_COMMAND,
+} from '../../simulation/domain/business-figures/figure-commands.ts';
 import type { DatacenterState } from '../store/datacenter-store.ts';
 
 /**

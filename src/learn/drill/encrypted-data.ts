@@ -2,7 +2,7 @@
 import { copyName } from '../../simulation/domain/backup/copy-text.ts';
 import { sentences } from '../../simulation/domain/diagnosis/wording.ts';
 import type { Drill } from '../../simulation/domain/exercise/drill.ts';
-import { copyLossText } from '../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../simulation/domain/array-replication/loss.ts';
 import { encryptedIn } from '../../simulation/engine/answers/diagnosis/copy-threat.ts';
 import { copiesToKeep, datedClockIn } from '../../simulation/engine/manage/copies.ts';
 import { drillRunOf, type PlayedAttempt } from './play.ts';

@@ -9,7 +9,7 @@ import {
 import { inOriginalFormat } from '../model/earlier-formats.ts';
 import { openRepairIn, requestFor } from '../../simulation/domain/exercise/repairs.ts';
 import type { DrillResult } from '../model/result.ts';
-import { withoutEnteredMoney } from '../../simulation/domain/money/entered-money.ts';
+import { withoutEnteredMoney } from '../../simulation/domain/business-figures/entered-money.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { renamer, type Rename, type Replacement } from '../../lib/format/renamer.ts';
 import { formatFileDuration } from '../../simulation/scenario/schema/duration.ts';

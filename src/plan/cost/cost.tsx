@@ -14,7 +14,7 @@ import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
-import { answeringToolsOf } from '../facts/answering-tools.ts';
+import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
 
 const DesignFailure = lazyComponent(async () => (await import('./design-failure.tsx')).DesignFailure);
 

@@ -3,7 +3,7 @@ import { useDesigns } from './views/use-designs.ts';
 import { Paper } from './views/paper/paper.tsx';
 import { jobOfDesign, playDesigns } from './worker/client.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
-import { answeringToolsOf } from '../facts/answering-tools.ts';
+import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
 
 export function DecisionView({ files, onReady }: { files: LazyFiles; onReady: (isReady: boolean) => void }) {
   return (

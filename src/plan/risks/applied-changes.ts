@@ -2,7 +2,7 @@
  * Applies a fix from Risks to the open datacenter, and reverts it. No action can change hardware, so the changed design
  * is opened with the same history, in the same entry of My datacenters. Undo reopens the earlier design.
  */
-import type { Answers } from '../facts/model/fact.ts';
+import type { Answers } from '../inventory-facts/model/fact.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { isTried, type FixCandidate } from './model/analysis.ts';

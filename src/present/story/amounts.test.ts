@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { moneyOf } from '../../simulation/domain/money/figures.ts';
+import { moneyOf } from '../../simulation/domain/business-figures/figures.ts';
 import { HOUR } from '../../simulation/domain/units.ts';
 import { assumedText } from './amounts.ts';
 

@@ -2,15 +2,31 @@
  * Puts the amounts of a story or its presenter into the datacenter's figures, so that stage, console and report
  * calculate alike.
  */
-import { amountText } from '../../simulation/domain/money/amount-text.ts';
-import { averageCost, combineExposures, workingCost, workLost } from '../../simulation/domain/money/cost.ts';
-import { basisOf, FIGURES, figureNamesOf, moneyOf, ratesOf } from '../../simulation/domain/money/figures.ts';
-import type { EnteredMoney, Money, OwnMoney, PriceBasis } from '../../simulation/domain/money/money.ts';
+import { amountText } from '../../simulation/domain/business-figures/amount-text.ts';
+import {
+  averageCost,
+  combineExposures,
+  workingCost,
+  workLost,
+} from '../../simulation/domain/business-figures/cost.ts';
+import {
+  basisOf,
+  FIGURES,
+  figureNamesOf,
+  moneyOf,
+  ratesOf,
+} from '../../simulation/domain/business-figures/figures.ts';
+import type {
+  EnteredMoney,
+  Money,
+  OwnMoney,
+  PriceBasis,
+} from '../../simulation/domain/business-figures/money.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { StoryAmounts } from '../../simulation/domain/replay/story.ts';
 import { buildWorld } from '../../simulation/engine/build.ts';
-import { moneyIn, versionIn } from '../../simulation/engine/business/money/figures.ts';
-import { exposuresIn } from '../../simulation/engine/business/money/if-down.ts';
+import { moneyIn, versionIn } from '../../simulation/engine/business/figures/figures.ts';
+import { exposuresIn } from '../../simulation/engine/business/figures/if-down.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import { formatDuration, formatQuantity } from '../../lib/format/format.ts';
 import { figureNamesIn, readFigure, sceneTextsOf } from './figures.ts';

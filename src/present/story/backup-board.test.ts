@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { amountText, rough, roughText } from '../../simulation/domain/money/amount-text.ts';
+import { amountText, rough, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
 import { openStory } from './open.ts';
 import { fileOf, played } from './testing/files.ts';
 

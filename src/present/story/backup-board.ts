@@ -2,10 +2,10 @@
  * The board that compares a story's failover to replicas with Cost's assumptions for a destroyed site that has only a
  * backup.
  */
-import { amountText, rough, roughText } from '../../simulation/domain/money/amount-text.ts';
-import { ratesOf } from '../../simulation/domain/money/figures.ts';
+import { amountText, rough, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
+import { ratesOf } from '../../simulation/domain/business-figures/figures.ts';
 import { HOUR } from '../../simulation/domain/units.ts';
-import { moneyIn } from '../../simulation/engine/business/money/figures.ts';
+import { moneyIn } from '../../simulation/engine/business/figures/figures.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
 import { formatDuration } from '../../lib/format/format.ts';

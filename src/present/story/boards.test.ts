@@ -1,8 +1,8 @@
 /** The boards of the stories beside the plan of Cost, and beside the arithmetic that a reader would do. */
 import { describe, expect, it } from 'vitest';
-import { amountText, roughText } from '../../simulation/domain/money/amount-text.ts';
-import type { DesignKey } from '../../simulation/domain/money/designs.ts';
-import { designIn } from '../../simulation/domain/money/plan.ts';
+import { amountText, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
+import type { DesignKey } from '../../simulation/domain/business-figures/designs.ts';
+import { designIn } from '../../simulation/domain/business-figures/plan.ts';
 import type { Beat, Board } from '../../simulation/domain/replay/story.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';

@@ -3,16 +3,16 @@
  * Every amount is a yearly figure from Cost's plan, and all compare with one rival design. These are averages, so they
  * recommend nothing.
  */
-import { amountText, roughText } from '../../simulation/domain/money/amount-text.ts';
-import type { DesignKey } from '../../simulation/domain/money/designs.ts';
-import { HOUR_ORIGIN_LABELS } from '../../simulation/domain/money/hour-text.ts';
+import { amountText, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
+import type { DesignKey } from '../../simulation/domain/business-figures/designs.ts';
+import { HOUR_ORIGIN_LABELS } from '../../simulation/domain/business-figures/hour-text.ts';
 import {
   hasVerdict,
   minutesText,
   rivalsIn,
   termText,
   type PlanText,
-} from '../../simulation/domain/money/plan-text.ts';
+} from '../../simulation/domain/business-figures/plan-text.ts';
 import {
   breakEvenAtRate,
   breakEvenBetween,
@@ -20,8 +20,8 @@ import {
   type BreakEven,
   type CostPlan,
   type DesignCost,
-} from '../../simulation/domain/money/plan.ts';
-import { RATES, type RateName } from '../../simulation/domain/money/rates.ts';
+} from '../../simulation/domain/business-figures/plan.ts';
+import { RATES, type RateName } from '../../simulation/domain/business-figures/rates.ts';
 import type { Board, BoardCell, BoardName } from '../../simulation/domain/replay/story.ts';
 import { formatCount, formatQuantity } from '../../lib/format/format.ts';
 import { sumOf } from '../../lib/format/numbers.ts';

@@ -1,28 +1,28 @@
 /** The figures that texts take from the run, such as `{longest}` or `{cost of SERVER01}`. */
 import { pingGapsOf } from '../../simulation/domain/connect/pings.ts';
 import { unbroken } from '../../simulation/domain/outages/freezes.ts';
-import { disksText, joinedLoss, type CopyLoss } from '../../simulation/domain/replication/loss.ts';
+import { disksText, joinedLoss, type CopyLoss } from '../../simulation/domain/array-replication/loss.ts';
 import { listed } from '../../simulation/domain/text/listed.ts';
 import { runToCompletion } from '../../lib/slices.ts';
 import { workIn } from '../../simulation/engine/answers/work.ts';
 import { frozenIn } from '../../simulation/engine/checks/stalls.ts';
 import { clusterReadings } from '../../simulation/replay/conditions/readings.ts';
 import { lastOutageMs, sumsOf, type Service } from '../../simulation/replay/conditions/tally.ts';
-import { amountText, roughText } from '../../simulation/domain/money/amount-text.ts';
-import { basisOf } from '../../simulation/domain/money/figures.ts';
+import { amountText, roughText } from '../../simulation/domain/business-figures/amount-text.ts';
+import { basisOf } from '../../simulation/domain/business-figures/figures.ts';
 import { grouped } from '../../simulation/domain/text/ranges.ts';
 import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
 import type { StoryFigure } from '../../simulation/domain/replay/story.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../../simulation/domain/units.ts';
 import { isServing } from '../../simulation/domain/machines/vm-status.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
-import { costIn, rateIn } from '../../simulation/engine/business/money/cost.ts';
-import { costIfDown } from '../../simulation/engine/business/money/if-down.ts';
+import { costIn, rateIn } from '../../simulation/engine/business/figures/cost.ts';
+import { costIfDown } from '../../simulation/engine/business/figures/if-down.ts';
 import {
   figuresIn as enteredIn,
   moneyIn,
   versionIn,
-} from '../../simulation/engine/business/money/figures.ts';
+} from '../../simulation/engine/business/figures/figures.ts';
 import { named } from '../../simulation/engine/checks/names.ts';
 import type { FieldPath } from '../../simulation/scenario/problems.ts';
 import { storyPartOf } from './parts.ts';

@@ -1,5 +1,5 @@
 import { isPrivate } from '../../simulation/domain/import/real-names.ts';
-import type { PriceBasis } from '../../simulation/domain/money/money.ts';
+import type { PriceBasis } from '../../simulation/domain/business-figures/money.ts';
 import type { PlayedStory, PresenterMoney } from '../../simulation/domain/replay/story.ts';
 import { amountsOf, basisIn, showsPrices, withEntered } from './amounts.ts';
 import { playStory } from './play.ts';

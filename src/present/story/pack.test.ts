@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { basisOf } from '../../simulation/domain/money/figures.ts';
+import { basisOf } from '../../simulation/domain/business-figures/figures.ts';
 import { eachNth } from '../../testing/sample-size.ts';
 import { STORIES } from './catalog.ts';
 import { openStory } from './open.ts';

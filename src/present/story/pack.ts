@@ -5,7 +5,7 @@ import {
   hasEnteredMoney,
   withoutEnteredMoney,
   withoutPresenterMoney,
-} from '../../simulation/domain/money/entered-money.ts';
+} from '../../simulation/domain/business-figures/entered-money.ts';
 import type { PresenterMoney } from '../../simulation/domain/replay/story.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { amountMask } from '../../lib/format/amount-mask.ts';

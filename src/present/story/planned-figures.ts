@@ -4,11 +4,11 @@
  */
 import { billIn, planIn, yearlyPriceIn } from '../../plan/cost/worker/averages/plan.ts';
 import { hoursLostIn } from '../../plan/cost/worker/hours-lost.ts';
-import { rough } from '../../simulation/domain/money/amount-text.ts';
+import { rough } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { Vm } from '../../simulation/domain/records/virtual-machines.ts';
-import { targetsIn } from '../../simulation/engine/business/money/targets.ts';
-import type { DesignKey, DesignName } from '../../simulation/domain/money/designs.ts';
-import { shortVerdict } from '../../simulation/domain/money/plan-text.ts';
+import { targetsIn } from '../../simulation/engine/business/figures/targets.ts';
+import type { DesignKey, DesignName } from '../../simulation/domain/business-figures/designs.ts';
+import { shortVerdict } from '../../simulation/domain/business-figures/plan-text.ts';
 import { isPlannedFigure, type PlannedFigure, type StorySide } from '../../simulation/domain/replay/story.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';

@@ -1,8 +1,8 @@
 /** The board that a scene of a story file shows in place of its datacenter. */
-import { NO_CLUSTER } from '../../simulation/domain/money/plan-text.ts';
+import { NO_CLUSTER } from '../../simulation/domain/business-figures/plan-text.ts';
 import { averageAt } from '../../simulation/domain/replay/insurance.ts';
 import type { Camera, StoryFigure, Scene, StorySide } from '../../simulation/domain/replay/story.ts';
-import { listedAmounts, moneyIn } from '../../simulation/engine/business/money/figures.ts';
+import { listedAmounts, moneyIn } from '../../simulation/engine/business/figures/figures.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
 import type { ReportProblem } from '../../simulation/scenario/checks/check.ts';
 import { assumedText } from './amounts.ts';

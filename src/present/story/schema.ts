@@ -1,6 +1,6 @@
 /** Schema of a story file. Actions and conditions are those of datacenter files. */
 import { z } from 'zod';
-import { DESIGN_KEYS } from '../../simulation/domain/money/designs.ts';
+import { DESIGN_KEYS } from '../../simulation/domain/business-figures/designs.ts';
 import { BOARD_NAMES, DETAILS } from '../../simulation/domain/replay/story.ts';
 import { condition, expectation } from '../../simulation/scenario/schema/condition-schema.ts';
 import {

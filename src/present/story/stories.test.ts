@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { basisOf } from '../../simulation/domain/money/figures.ts';
+import { basisOf } from '../../simulation/domain/business-figures/figures.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { HOUR } from '../../simulation/domain/units.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';

@@ -3,7 +3,7 @@ import { newTally, type Tally } from '../../simulation/replay/conditions/tally.t
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
 import type { StoryAmounts } from '../../simulation/domain/replay/story.ts';
 import { MINUTE, type SimMs } from '../../simulation/domain/units.ts';
-import { moneyIn } from '../../simulation/engine/business/money/figures.ts';
+import { moneyIn } from '../../simulation/engine/business/figures/figures.ts';
 import { createEngine, fork, type Engine } from '../../simulation/engine/engine.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
 

@@ -1,6 +1,6 @@
 /** The timeline of a story's outages and repairs so far. After a failover to a copy, it also shows the lost work. */
 import { unbrokenOutagesOf } from '../../simulation/domain/outages/freezes.ts';
-import { joinedFlaws, losesAnything } from '../../simulation/domain/replication/loss.ts';
+import { joinedFlaws, losesAnything } from '../../simulation/domain/array-replication/loss.ts';
 import type { StorySide, TimeLine } from '../../simulation/domain/replay/story.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { timeText } from '../../simulation/domain/text/clock-text.ts';

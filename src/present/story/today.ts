@@ -1,21 +1,21 @@
 /** Shows a story on an earlier version as it would be on the newest: a live migration, and the licenses of its hosts. */
 import { lastOutageMs } from '../../simulation/replay/conditions/tally.ts';
-import { amountText } from '../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../simulation/domain/business-figures/amount-text.ts';
 import {
   BILLED_CORES,
   coresOf,
   MIN_VMWARE_CORES,
   PACK_CORES,
   type PLATFORMS,
-} from '../../simulation/domain/money/core-licenses.ts';
-import type { Design, HostPool } from '../../simulation/domain/money/designs.ts';
-import { termText } from '../../simulation/domain/money/plan-text.ts';
-import { platformCostsOf } from '../../simulation/domain/money/plan.ts';
+} from '../../simulation/domain/business-figures/core-licenses.ts';
+import type { Design, HostPool } from '../../simulation/domain/business-figures/designs.ts';
+import { termText } from '../../simulation/domain/business-figures/plan-text.ts';
+import { platformCostsOf } from '../../simulation/domain/business-figures/plan.ts';
 import type { StorySide } from '../../simulation/domain/replay/story.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { HOUR, type SimMs } from '../../simulation/domain/units.ts';
-import { moneyIn } from '../../simulation/engine/business/money/figures.ts';
-import { openDesign } from '../../simulation/engine/business/money/open-design.ts';
+import { moneyIn } from '../../simulation/engine/business/figures/figures.ts';
+import { openDesign } from '../../simulation/engine/business/figures/open-design.ts';
 import { named } from '../../simulation/engine/checks/names.ts';
 import { createEngine, type Engine } from '../../simulation/engine/engine.ts';
 import { runTimedAction } from '../../simulation/engine/wiring/by-name.ts';

@@ -1,7 +1,15 @@
 /** Lets presenters enter their audience's amounts into a story. */
 import { useId, useState } from 'react';
-import { CURRENCY_PATTERN, CURRENCY_RULE, VM_AMOUNT } from '../../simulation/domain/money/figures.ts';
-import { readAmount, typedText, type ParsedAmount } from '../../simulation/domain/money/typed-amount.ts';
+import {
+  CURRENCY_PATTERN,
+  CURRENCY_RULE,
+  VM_AMOUNT,
+} from '../../simulation/domain/business-figures/figures.ts';
+import {
+  readAmount,
+  typedText,
+  type ParsedAmount,
+} from '../../simulation/domain/business-figures/typed-amount.ts';
 import type { PlayedStory, StoryAmounts } from '../../simulation/domain/replay/story.ts';
 import { MINUTE } from '../../simulation/domain/units.ts';
 import { AmountField, focusProblem } from '../../console/components/amount-field.tsx';

@@ -6,7 +6,7 @@ import type { RunAction } from '../../console/api-hooks/run-action.tsx';
 import { sentences } from '../../simulation/domain/diagnosis/wording.ts';
 import { failoverArgs, replicaFailoverActions } from '../../simulation/domain/outages/failover-actions.ts';
 import type { DescribedPlan } from '../../simulation/domain/outages/recovery-plan.ts';
-import { losesAnything, copyLossText } from '../../simulation/domain/replication/loss.ts';
+import { losesAnything, copyLossText } from '../../simulation/domain/array-replication/loss.ts';
 import { hasPlan } from '../../console/view-models/outages/down.ts';
 import { runPlanOffer, TRYING } from '../../console/view-models/problems/plan-offer.ts';
 import { nextStepText } from '../../console/view-models/problems/to-do.ts';

@@ -2,8 +2,13 @@
  * Saves the amounts or figures that a presenter entered for a story in this browser. One story is told to many
  * customers, so they apply only in the tab in which they were entered. In any other, the presenter must ask for them.
  */
-import { CURRENCY_PATTERN, FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../simulation/domain/money/figures.ts';
-import type { EnteredMoney } from '../../simulation/domain/money/money.ts';
+import {
+  CURRENCY_PATTERN,
+  FIGURE_NAMES,
+  FIGURES,
+  VM_AMOUNT,
+} from '../../simulation/domain/business-figures/figures.ts';
+import type { EnteredMoney } from '../../simulation/domain/business-figures/money.ts';
 import type { PlayedStory, PresenterMoney, StoryAmounts } from '../../simulation/domain/replay/story.ts';
 import { readStored, writeStored } from '../../console/ui/stored.ts';
 

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState, type ComponentType } from 'react';
 import { create } from 'zustand';
 import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
-import type { EnteredMoney, PriceBasis } from '../../simulation/domain/money/money.ts';
+import type { EnteredMoney, PriceBasis } from '../../simulation/domain/business-figures/money.ts';
 import type { Replacement } from '../../lib/format/renamer.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { PlayedStory, PresenterMoney, StoryCard } from '../../simulation/domain/replay/story.ts';

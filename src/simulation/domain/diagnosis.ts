@@ -17,7 +17,7 @@ import type {
   VmId,
 } from './ids.ts';
 import type { QuorumModel } from './records/failover-cluster.ts';
-import type { CopyFlaws } from './replication/loss.ts';
+import type { CopyFlaws } from './array-replication/loss.ts';
 import type { RoleBlocker } from './roles/diagnosis-text.ts';
 import type { SimMs } from './units.ts';
 import type { EsxBlocker } from './vmware/diagnosis-text.ts';

@@ -21,7 +21,7 @@ import type { FailbackWindow } from './clusters/failback.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './clusters/guest-clusters.ts';
 import type { ScenarioHostGroup } from './hosts/host-groups.ts';
 import type { IntegrationInput } from './machines/integration.ts';
-import type { ScenarioReplication } from './replication/replication.ts';
+import type { ScenarioReplication } from './array-replication/replication.ts';
 import type { Edition } from './versions/limits.ts';
 import type { LoadSettings } from './load/profiles.ts';
 import type { AppKey, GuestKey } from './machines/guests.ts';
@@ -39,7 +39,7 @@ import type {
 import type { ScenarioLibraryItem } from './records/library.ts';
 import type { ScenarioSite, ScenarioSiteLink } from './records/sites.ts';
 import type { OfflineAction } from './records/virtual-machines.ts';
-import type { OwnMoney } from './money/money.ts';
+import type { OwnMoney } from './business-figures/money.ts';
 import type { MpioPolicy } from './storage/mpio.ts';
 import type { PowerPlan } from './hosts/power.ts';
 import type { ResourcePolicies } from './clusters/policies.ts';

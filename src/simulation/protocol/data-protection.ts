@@ -2,7 +2,7 @@
 import type { BackupForecast } from '../domain/backup/backup.ts';
 import type { ArrayId, VmId } from '../domain/ids.ts';
 import type { Refusal } from '../domain/refusals.ts';
-import type { ReplicationReport, ReplicationSettings } from '../domain/replication/replication.ts';
+import type { ReplicationReport, ReplicationSettings } from '../domain/array-replication/replication.ts';
 import type { CopyList } from '../domain/backup/copies.ts';
 import type { Args, CommandName } from './commands.ts';
 

@@ -1,7 +1,7 @@
 /** The queries of money and targets. */
 import type { VmId } from '../domain/ids.ts';
-import type { EnteredMoney, Money } from '../domain/money/money.ts';
-import type { PeriodCost } from '../domain/money/period-cost.ts';
+import type { EnteredMoney, Money } from '../domain/business-figures/money.ts';
+import type { PeriodCost } from '../domain/business-figures/period-cost.ts';
 import type { SimMs } from '../domain/units.ts';
 import type { PresentTargets } from '../domain/targets/stored-targets.ts';
 

@@ -18,7 +18,7 @@ import { memoryState } from '../engine/hyperv/memory.ts';
 import { contentionIn } from '../engine/load/contention.ts';
 import { nameIn } from '../engine/checks/names.ts';
 import { sumOf } from '../../lib/format/numbers.ts';
-import { moneyIn } from '../engine/business/money/figures.ts';
+import { moneyIn } from '../engine/business/figures/figures.ts';
 import { widestGapAt } from './widest-gap.ts';
 import { comparedFiguresOf, measuredRun, type MeasuredRun } from './measured-run.ts';
 import { comparisonVerdictOf } from './verdict.ts';

@@ -9,7 +9,7 @@ import type { SimMs } from '../domain/units.ts';
 import { serviceDowntime } from '../engine/answers/recent.ts';
 import { buildWorld } from '../engine/build.ts';
 import { applicationOutages, memberOfOutage } from '../engine/business/downtime.ts';
-import { machineOutages } from '../engine/business/money/losses.ts';
+import { machineOutages } from '../engine/business/figures/losses.ts';
 import type { Engine } from '../engine/wiring/core.ts';
 import { eventOf } from '../engine/kernel/history.ts';
 import { shownChecksum } from '../engine/kernel/shown-checksum.ts';

@@ -1,5 +1,5 @@
 /** Says which side of a comparison did better, by the gravest difference between them. */
-import { amountText } from '../domain/money/amount-text.ts';
+import { amountText } from '../domain/business-figures/amount-text.ts';
 import type { Comparison, Pair, Verdict } from '../domain/replay/comparison.ts';
 import { isRealGap, NOISE, savedMsOf } from '../domain/replay/real-gap.ts';
 import { stillDownOf } from '../domain/replay/still-down.ts';

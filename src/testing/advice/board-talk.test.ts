@@ -1,7 +1,7 @@
 /** The talk for a board beside Plan: it proposes what Plan recommends, at the same price. */
 import { expect, it } from 'vitest';
-import { basisOf, FIGURE_NAMES, FIGURES } from '../../simulation/domain/money/figures.ts';
-import { rivalsIn } from '../../simulation/domain/money/plan-text.ts';
+import { basisOf, FIGURE_NAMES, FIGURES } from '../../simulation/domain/business-figures/figures.ts';
+import { rivalsIn } from '../../simulation/domain/business-figures/plan-text.ts';
 import { averageAt, closingAt } from '../../simulation/domain/replay/insurance.ts';
 import { PRESETS } from '../../simulation/domain/targets/targets.ts';
 import { buildWorld } from '../../simulation/engine/build.ts';

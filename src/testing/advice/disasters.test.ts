@@ -17,7 +17,7 @@ import {
   type Opened,
 } from '../../console/view-models/testing/datacenter.ts';
 import { sampleSize } from '../sample-size.ts';
-import { copyLossText } from '../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../simulation/domain/array-replication/loss.ts';
 
 const CUT: Fault = { kind: 'siteLinkLoss', siteLink: 'siteLink:1' };
 const WITNESS_IN_A = { sites: [{ name: 'Site A', fileServers: ['FS1'] }, { name: 'Site B' }] };

@@ -1,6 +1,6 @@
 /** Risks and the paper tell the recommendation of Cost, whatever the targets. */
 import { expect, it } from 'vitest';
-import { amountText } from '../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { recommend } from '../../plan/cost/model/recommend.ts';
 import { acceptedRisks, alsoTestedLines, untargetedRisks } from '../../plan/cost/model/remaining.ts';

@@ -17,7 +17,7 @@ import { answer } from '../../simulation/engine/answers/queries.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import { eventsSince } from '../../simulation/engine/kernel/history.ts';
 import { clockIn, logNow } from '../../simulation/engine/manage/replica/record.ts';
-import { copyStateOf } from '../../simulation/engine/manage/replication/copy.ts';
+import { copyStateOf } from '../../simulation/engine/manage/array-replication/copy.ts';
 import { diceOf, type Dice } from '../../simulation/engine/testing/dice.ts';
 import { vmNamed } from '../../simulation/engine/testing/run.ts';
 import type { Args, CommandName } from '../../simulation/protocol/commands.ts';

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { hasEnteredMoney } from '../../simulation/domain/money/entered-money.ts';
-import { FIGURES_COMMAND } from '../../simulation/domain/money/figure-commands.ts';
+import { hasEnteredMoney } from '../../simulation/domain/business-figures/entered-money.ts';
+import { FIGURES_COMMAND } from '../../simulation/domain/business-figures/figure-commands.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { MINUTE } from '../../simulation/domain/units.ts';
 import { createEngine, reopenEngine, type Engine } from '../../simulation/engine/engine.ts';

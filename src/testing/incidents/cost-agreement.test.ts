@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { amountText } from '../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { Scenario, TimedAction } from '../../simulation/domain/scenario.ts';
 import { MINUTE, SECOND } from '../../simulation/domain/units.ts';
 import { answer } from '../../simulation/engine/answers/queries.ts';

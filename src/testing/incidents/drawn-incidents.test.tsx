@@ -3,7 +3,7 @@ import { cleanup } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { call } from '../../api/client/call.ts';
 import type { VmId } from '../../simulation/domain/ids.ts';
-import { countedText } from '../../simulation/domain/money/amount-text.ts';
+import { countedText } from '../../simulation/domain/business-figures/amount-text.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { incidentCostText, incidentLengthText } from '../../simulation/domain/services/impact-text.ts';
 import { timeText } from '../../simulation/domain/text/clock-text.ts';

@@ -5,7 +5,7 @@ import { isFreeze, stopsAmong } from '../../simulation/domain/outages/freezes.ts
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { SimSpan } from '../../simulation/domain/services/intervals.ts';
 import { HOUR } from '../../simulation/domain/units.ts';
-import { machineOutages } from '../../simulation/engine/business/money/losses.ts';
+import { machineOutages } from '../../simulation/engine/business/figures/losses.ts';
 import { createEngine } from '../../simulation/engine/engine.ts';
 import type { World } from '../../simulation/engine/kernel/world.ts';
 import { formatDuration } from '../../lib/format/format.ts';

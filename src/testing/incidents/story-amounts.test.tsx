@@ -1,8 +1,8 @@
 /** The stories of the app have no money of their own: their amounts and verdicts are those of the console. */
 import { expect, it } from 'vitest';
 import { call } from '../../api/client/call.ts';
-import type { OwnMoney } from '../../simulation/domain/money/money.ts';
-import { roughText } from '../../simulation/domain/money/amount-text.ts';
+import type { OwnMoney } from '../../simulation/domain/business-figures/money.ts';
+import { roughText } from '../../simulation/domain/business-figures/amount-text.ts';
 import { closingAt } from '../../simulation/domain/replay/insurance.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { HOUR } from '../../simulation/domain/units.ts';

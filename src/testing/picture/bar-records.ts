@@ -11,7 +11,7 @@ import type { SimSpan } from '../../simulation/domain/services/intervals.ts';
 import { SECOND } from '../../simulation/domain/units.ts';
 import type { AnyOutage } from '../../simulation/engine/business/downtime.ts';
 import { incidentsSince, type Disruption } from '../../simulation/engine/business/incident-period.ts';
-import { machineOutages } from '../../simulation/engine/business/money/losses.ts';
+import { machineOutages } from '../../simulation/engine/business/figures/losses.ts';
 import { servicesIn } from '../../simulation/engine/business/services/defined.ts';
 import { nameIn } from '../../simulation/engine/checks/names.ts';
 import { fork, type Engine } from '../../simulation/engine/engine.ts';

@@ -1,5 +1,5 @@
 /** Warns which data the resynchronization of an array overwrites, before the user submits the form. */
-import { overwriteText } from '../../../simulation/domain/replication/text.ts';
+import { overwriteText } from '../../../simulation/domain/array-replication/text.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 
 /** `array` may be the source or the target of the replication. */

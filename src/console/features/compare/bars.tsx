@@ -1,7 +1,7 @@
 /** The bars of both sides on one scale, with their figures. They are also the time slider. */
 import { Fragment, type CSSProperties, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { SIDES, type ComparedBar, type Pair } from '../../../simulation/domain/replay/comparison.ts';
 import { isRealGap, NOISE, savedMsOf } from '../../../simulation/domain/replay/real-gap.ts';
 import type { SimSpan } from '../../../simulation/domain/services/intervals.ts';

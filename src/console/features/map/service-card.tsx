@@ -4,7 +4,7 @@ import { Card } from '../../components/picture/card-view.tsx';
 import { useServiceTiles } from '../../components/work-flow/service-row.tsx';
 import type { VmId } from '../../../simulation/domain/ids.ts';
 import type { UsedService } from '../../../simulation/domain/services/work.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { useNameOf } from '../../store/hooks.tsx';
 import type { Action } from '../../ui/menus/action.ts';

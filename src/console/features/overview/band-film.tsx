@@ -3,7 +3,7 @@ import { useStore as useValue } from 'zustand';
 import { usePlaybackControl } from '../../api-hooks/commands.ts';
 import { useFilm } from '../../api-hooks/film.ts';
 import { useBusinessImpact } from '../../api-hooks/impact.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { useDatacenter, useNow } from '../../store/hooks.tsx';
 import { film as filmState } from '../../store/window/film.ts';
 import { Button } from '../../ui/controls/button.tsx';

@@ -1,5 +1,5 @@
 /** The value of the cost figure: what the incident has cost in its time, and what an hour costs now. */
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { isWaiting, type BusinessImpact } from '../../../simulation/domain/services/business-impact.ts';
 import { incidentLengthText } from '../../../simulation/domain/services/impact-text.ts';
 import { useClockText } from '../../store/clock.ts';

@@ -2,8 +2,8 @@
 import { useStore as useValueOf } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { useAnswer } from '../../api-hooks/use-current.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
-import { basisOf, moneyOn } from '../../../simulation/domain/money/figures.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { basisOf, moneyOn } from '../../../simulation/domain/business-figures/figures.ts';
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
 import type { Fault } from '../../../simulation/domain/faults.ts';
 import { shortVersionName } from '../../../simulation/domain/versions/other-versions.ts';

@@ -1,7 +1,7 @@
 /** The problem that the first step solves, the way back, and one line on what that does. Further problems are folded. */
 import { useState } from 'react';
 import { useBusinessImpact } from '../../api-hooks/impact.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { useDatacenter } from '../../store/hooks.tsx';

@@ -1,6 +1,6 @@
 /** The backlog of a replication over the last day, and over the next one if nothing changes. */
 import { Area, AreaChart, ReferenceLine, ResponsiveContainer, XAxis, YAxis } from 'recharts';
-import type { ReplicationReport } from '../../../simulation/domain/replication/replication.ts';
+import type { ReplicationReport } from '../../../simulation/domain/array-replication/replication.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import { formatMB } from '../../../lib/format/format.ts';
 import { useClockText } from '../../store/clock.ts';

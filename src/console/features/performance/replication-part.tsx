@@ -1,8 +1,8 @@
 /** Shows an array's replication: what a failover would lose, its settings, and its backlog. */
 import { useAnswer } from '../../api-hooks/use-current.ts';
 import type { ArrayId } from '../../../simulation/domain/ids.ts';
-import type { ReplicationReport } from '../../../simulation/domain/replication/replication.ts';
-import { KIND_LABELS } from '../../../simulation/domain/replication/text.ts';
+import type { ReplicationReport } from '../../../simulation/domain/array-replication/replication.ts';
+import { KIND_LABELS } from '../../../simulation/domain/array-replication/text.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
 import { formatCount, formatDuration, formatMB, formatRate } from '../../../lib/format/format.ts';
 import { useClockText } from '../../store/clock.ts';

@@ -1,5 +1,5 @@
 /** The input of the service dialog, and its conversion to settings. */
-import { readAmount, typedText } from '../../../simulation/domain/money/typed-amount.ts';
+import { readAmount, typedText } from '../../../simulation/domain/business-figures/typed-amount.ts';
 import type { MemberId, Service } from '../../../simulation/domain/services/service.ts';
 import {
   listsOf,

@@ -1,5 +1,5 @@
 /** The columns of the Services grid. */
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import type { DownSpan } from '../../../simulation/domain/outages/recent.ts';
 import { hasOwnCost, isUnpriced } from '../../../simulation/domain/services/counted-under.ts';
 import { SERVICE_STATES } from '../../../simulation/domain/services/service.ts';

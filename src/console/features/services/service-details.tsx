@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { useAnswer } from '../../api-hooks/use-current.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
-import { amountText, countedText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText, countedText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { dependenciesOf } from '../../../simulation/domain/services/dependency-order.ts';
 import type { MemberId, ServiceDependency } from '../../../simulation/domain/services/service.ts';
 import { serviceSentence, type ServiceStatus } from '../../../simulation/domain/services/status.ts';

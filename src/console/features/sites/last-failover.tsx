@@ -1,6 +1,6 @@
 /** The current or last site failover: lost work (RPO), recovery time (RTO) and its steps. */
 import type { Site } from '../../../simulation/domain/records/sites.ts';
-import { disksText } from '../../../simulation/domain/replication/loss.ts';
+import { disksText } from '../../../simulation/domain/array-replication/loss.ts';
 import type { SiteFailover } from '../../../simulation/domain/sites/failover.ts';
 import {
   outcomeText,

@@ -8,7 +8,7 @@ import {
   losesAnything,
   copyLossText,
   type CopyLoss,
-} from '../../../simulation/domain/replication/loss.ts';
+} from '../../../simulation/domain/array-replication/loss.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { recordsWhere } from '../../store/memo/records-where.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MINUTE } from '../../../simulation/domain/units.ts';
-import { copyLossText } from '../../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../../simulation/domain/array-replication/loss.ts';
 import { fileOf, openDatacenter, type DatacenterName } from '../testing/datacenter.ts';
 import { underWayIn } from '../advice/under-way.ts';
 

@@ -15,14 +15,14 @@ import type { ClusterId } from '../../../simulation/domain/ids.ts';
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { needsFailback } from '../../../simulation/domain/replica/replica.ts';
-import { joinedFlaws } from '../../../simulation/domain/replication/loss.ts';
+import { joinedFlaws } from '../../../simulation/domain/array-replication/loss.ts';
 import { blockedIn } from '../../store/selectors/blocked.ts';
 import type { DatacenterState } from '../../store/datacenter-store.ts';
 import { numberOf } from '../../store/memo/incremental.ts';
 import { recordsWhere } from '../../store/memo/records-where.ts';
 import { hasReplicasIn } from '../../store/selectors/vms/vm-rows.ts';
 import { textContextOf } from '../text-context.ts';
-import { isAwayFromHome } from '../../../simulation/domain/replication/replication.ts';
+import { isAwayFromHome } from '../../../simulation/domain/array-replication/replication.ts';
 import { obstacleKey, mergeObstacles } from '../../../simulation/domain/diagnosis/merged-obstacles.ts';
 
 const failedVms = recordsWhere('vms', (vm) => stopOf(vm)?.planned === false);

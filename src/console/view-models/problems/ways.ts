@@ -10,7 +10,11 @@ import type { NameOf } from '../../../simulation/domain/outages/event-text.ts';
 import { isMigration } from '../../../simulation/domain/outages/recovery-plan.ts';
 import type { PricedWait, WayBack } from '../../../simulation/domain/outages/way-back.ts';
 import { otherCopiesName } from '../../../simulation/domain/replica/diagnosis-text.ts';
-import { losesAnything, copyLossText, type CopyLoss } from '../../../simulation/domain/replication/loss.ts';
+import {
+  losesAnything,
+  copyLossText,
+  type CopyLoss,
+} from '../../../simulation/domain/array-replication/loss.ts';
 import type { RequestedForm } from '../../store/window/requested-form.ts';
 import { runPlanOffer } from './plan-offer.ts';
 

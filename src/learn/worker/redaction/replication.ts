@@ -1,6 +1,6 @@
 /** The site of a copy cannot see whether its source is gone or still being written to. */
 import { HIDDEN } from '../../../simulation/domain/terms/hidden.ts';
-import type { ReplicationReport } from '../../../simulation/domain/replication/replication.ts';
+import type { ReplicationReport } from '../../../simulation/domain/array-replication/replication.ts';
 import { emptyLog, type Replica, type ReplicaReport } from '../../../simulation/domain/replica/replica.ts';
 import type { CopyList } from '../../../simulation/domain/backup/copies.ts';
 

@@ -3,7 +3,7 @@ import { CORE_GROUP_NAMES, FreeNames } from '../../../simulation/domain/text/fre
 import { CURVES } from '../../../simulation/domain/load/curves.ts';
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
 import { can, VERSIONS } from '../../../simulation/domain/versions/versions.ts';
-import { companyFor } from '../../../simulation/domain/money/company-size.ts';
+import { companyFor } from '../../../simulation/domain/business-figures/company-size.ts';
 import {
   hostEntriesOf,
   lunMB,

@@ -1,7 +1,7 @@
 /** The price of keeping the candidates, of buying them again, and of the hosts that replace them; and its sentence. */
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
-import type { FigureName, PriceYear } from '../../../simulation/domain/money/money.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import type { FigureName, PriceYear } from '../../../simulation/domain/business-figures/money.ts';
 import type { ConsolidationPlan } from './assessment.ts';
 
 export const PRICE_ROWS = {

@@ -2,10 +2,10 @@
 import { EnteredAmount } from '../../../console/components/entered-amount.tsx';
 import type { ConsolidationPlan } from '../model/assessment.ts';
 import { PRICE_ROWS, type ConsolidationPrice, type PriceAmounts } from '../model/price.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
-import { FIGURES } from '../../../simulation/domain/money/figures.ts';
-import type { Figures } from '../../../simulation/domain/money/money.ts';
-import { figureText, readAmount } from '../../../simulation/domain/money/typed-amount.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
+import type { Figures } from '../../../simulation/domain/business-figures/money.ts';
+import { figureText, readAmount } from '../../../simulation/domain/business-figures/typed-amount.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { PlainTable, type TableColumn } from '../../../console/ui/controls/plain-table.tsx';

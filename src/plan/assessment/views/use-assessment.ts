@@ -4,7 +4,7 @@
  */
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { DEFAULT_HOSTS } from '../model/clusters.ts';
-import { hasEnteredMoney } from '../../../simulation/domain/money/entered-money.ts';
+import { hasEnteredMoney } from '../../../simulation/domain/business-figures/entered-money.ts';
 import { saveQuestion, loadQuestion, onHandedOver } from '../worker/saved-question.ts';
 import type { AssessmentAnswer, AssessmentFindings, AssessmentQuestion } from '../worker/question.ts';
 import { problemText } from '../../import/tables/sheet.ts';

@@ -2,7 +2,7 @@
 import type { Assessment } from '../model/assessment.ts';
 import type { HostsInput } from '../model/clusters.ts';
 import type { ConsolidationPrice } from '../model/price.ts';
-import type { Figures } from '../../../simulation/domain/money/money.ts';
+import type { Figures } from '../../../simulation/domain/business-figures/money.ts';
 import type { TableChoices } from '../../import/tables/fields.ts';
 import type { TableReading } from '../../import/tables/records.ts';
 import type { OtherRow } from '../../import/tables/rows.ts';

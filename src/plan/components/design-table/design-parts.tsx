@@ -1,6 +1,6 @@
 /** The name, a result and the price of a design, for its column and for its card on a phone. */
 import type { ComponentProps, ReactNode } from 'react';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { outcomeTimeText, noteText } from '../../cost/model/cell-text.ts';
 import type { JudgedOutcome } from '../../cost/model/judge.ts';
 import type { DesignColumn, Recommendation } from '../../cost/model/recommend.ts';

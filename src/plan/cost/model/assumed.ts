@@ -1,5 +1,5 @@
 /** The assumptions behind the table of designs, for the Cost screen and the decision paper. */
-import type { FigureName } from '../../../simulation/domain/money/money.ts';
+import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { DesignColumn, Recommendation } from './recommend.ts';
 import { formatPercent } from '../../../lib/format/format.ts';

@@ -1,7 +1,7 @@
 /** The quantities and list prices behind the lines of a bill, so that a reader can redo its sums. */
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import type { Money } from '../../../simulation/domain/money/money.ts';
+import type { Money } from '../../../simulation/domain/business-figures/money.ts';
 import type { BillItem, BillLine } from './table.ts';
 
 export const item = (label: string, unitPrice: number, quantity = 1): BillItem => ({

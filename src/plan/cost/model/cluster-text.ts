@@ -1,7 +1,7 @@
 /** The clusters of an import as table rows, for the Cost screen and the decision paper. */
 import { formatCount, formatPercent, formatQuantity } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { type DesignColumn, type Recommendation, referenceIn } from './recommend.ts';
 import type { ClusterRow, Fullness } from './table.ts';
 

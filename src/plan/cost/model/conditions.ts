@@ -4,7 +4,7 @@
  */
 import { OS_NAMES } from '../../../simulation/domain/versions/cluster-os.ts';
 
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 
 import { can } from '../../../simulation/domain/versions/versions.ts';
 import { ourName } from './alternatives.ts';

@@ -6,11 +6,19 @@ import {
   licensesOf,
   coreLicenses,
   type CoreLicense,
-} from '../../../simulation/domain/money/core-licenses.ts';
-import { asLicensed, type Design, type HostPool } from '../../../simulation/domain/money/designs.ts';
-import type { Money } from '../../../simulation/domain/money/money.ts';
-import type { Pricing } from '../../../simulation/domain/money/design-price.ts';
-import { earlyLicensesOf, earlyPrice, PRICE_LISTS } from '../../../simulation/domain/money/price-lists.ts';
+} from '../../../simulation/domain/business-figures/core-licenses.ts';
+import {
+  asLicensed,
+  type Design,
+  type HostPool,
+} from '../../../simulation/domain/business-figures/designs.ts';
+import type { Money } from '../../../simulation/domain/business-figures/money.ts';
+import type { Pricing } from '../../../simulation/domain/business-figures/design-price.ts';
+import {
+  earlyLicensesOf,
+  earlyPrice,
+  PRICE_LISTS,
+} from '../../../simulation/domain/business-figures/price-lists.ts';
 import { item } from './bill-items.ts';
 import type { BillItem } from './table.ts';
 

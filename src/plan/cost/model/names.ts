@@ -2,7 +2,11 @@
 
 import { formatCount } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { type Design, designShapeOf, hasSecondCopy } from '../../../simulation/domain/money/designs.ts';
+import {
+  type Design,
+  designShapeOf,
+  hasSecondCopy,
+} from '../../../simulation/domain/business-figures/designs.ts';
 import type { ChangeKind, Change } from '../../../simulation/domain/replay/changes.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { Fix, FixCandidate } from '../../risks/model/analysis.ts';

@@ -2,7 +2,7 @@
 
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { amountOf } from './bill-items.ts';

@@ -4,7 +4,7 @@
  */
 import { formatPercent } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { amountOf } from './bill-items.ts';
 import { bestOf, type DesignColumn, type Recommendation } from './recommend.ts';
 import type { BillLine } from './table.ts';

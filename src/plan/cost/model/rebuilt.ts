@@ -2,7 +2,11 @@
 
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
-import { type Design, devicesOf, designShapeOf } from '../../../simulation/domain/money/designs.ts';
+import {
+  type Design,
+  devicesOf,
+  designShapeOf,
+} from '../../../simulation/domain/business-figures/designs.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { DesignCandidate, ReusedHardware } from './table.ts';
 

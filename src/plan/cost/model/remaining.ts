@@ -1,8 +1,8 @@
 /** The risks that remain with a design, for those who sign the paper or watch the story. */
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import { amountText, roughText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 
-import { termText } from '../../../simulation/domain/money/plan-text.ts';
+import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 
 import { capitalizeFirst } from '../../risks/model/page/wording.ts';
 import { designPhraseOf, rivalOf, saferIn } from './alternatives.ts';

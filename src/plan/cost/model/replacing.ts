@@ -1,7 +1,7 @@
 /** What the signer must know before working hardware is retired: why, what gets worse, and when it pays off. */
 
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { capitalizeFirst } from '../../risks/model/page/wording.ts';

@@ -2,8 +2,8 @@
 
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
-import type { DesignName, DesignShape } from '../../../simulation/domain/money/designs.ts';
-import type { FigureName } from '../../../simulation/domain/money/money.ts';
+import type { DesignName, DesignShape } from '../../../simulation/domain/business-figures/designs.ts';
+import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { Watch } from '../../../lib/watch.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';

@@ -2,8 +2,8 @@
 
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { amountText, roughText } from '../../../simulation/domain/money/amount-text.ts';
-import { termText } from '../../../simulation/domain/money/plan-text.ts';
+import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { designPhraseOf, rivalOf, worstMissedCell } from './alternatives.ts';
 import { outcomeTimeText, FAILURE_PHRASES, targetText, roundedTimeText } from './cell-text.ts';

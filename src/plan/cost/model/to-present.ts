@@ -1,4 +1,4 @@
-import type { Money } from '../../../simulation/domain/money/money.ts';
+import type { Money } from '../../../simulation/domain/business-figures/money.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import type { Recommendation } from './recommend.ts';
 import type { PresentTargets } from '../../../simulation/domain/targets/stored-targets.ts';

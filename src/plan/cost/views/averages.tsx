@@ -1,8 +1,12 @@
 /** The collapsible section Averages, which weighs downtime against price for a cluster and for unclustered hosts. */
-import { amountText, roughText } from '../../../simulation/domain/money/amount-text.ts';
-import { workingHourText } from '../../../simulation/domain/money/hour-text.ts';
-import { minutesText, type PlanText } from '../../../simulation/domain/money/plan-text.ts';
-import { breakEvenBetween, type CostPlan, type DesignCost } from '../../../simulation/domain/money/plan.ts';
+import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { workingHourText } from '../../../simulation/domain/business-figures/hour-text.ts';
+import { minutesText, type PlanText } from '../../../simulation/domain/business-figures/plan-text.ts';
+import {
+  breakEvenBetween,
+  type CostPlan,
+  type DesignCost,
+} from '../../../simulation/domain/business-figures/plan.ts';
 import { referenceIn } from '../model/recommend.ts';
 import type { DesignCandidate } from '../model/table.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';

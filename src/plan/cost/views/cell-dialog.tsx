@@ -3,7 +3,7 @@
  * to show.
  */
 import type { ReactNode } from 'react';
-import { FIGURES } from '../../../simulation/domain/money/figures.ts';
+import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
 import { outcomeTimeText, roundedTimeText } from '../model/cell-text.ts';
 import type { DesignColumn } from '../model/recommend.ts';
 import { targetRowOf, type DesignCandidate, type FailureOutcome } from '../model/table.ts';

@@ -1,5 +1,5 @@
 import type { Designs } from './use-designs.ts';
-import type { Money } from '../../../simulation/domain/money/money.ts';
+import type { Money } from '../../../simulation/domain/business-figures/money.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 
 type Needed = 'decision' | 'money' | 'job' | 'workingHour' | 'hourFrom';

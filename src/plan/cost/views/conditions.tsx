@@ -4,13 +4,13 @@
  */
 import { useState } from 'react';
 import { importedCostsText, type CostedFile } from '../../../simulation/domain/import/imported-costs.ts';
-import { FIGURE_NAMES } from '../../../simulation/domain/money/figures.ts';
-import type { FigureName } from '../../../simulation/domain/money/money.ts';
+import { FIGURE_NAMES } from '../../../simulation/domain/business-figures/figures.ts';
+import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import { assumedIn, conditionsOf } from '../model/assumed.ts';
 import type { Recommendation } from '../model/recommend.ts';
-import type { Fact } from '../../facts/model/fact.ts';
+import type { Fact } from '../../inventory-facts/model/fact.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { AnswerForm } from '../../facts/views/answer-form.tsx';
+import { AnswerForm } from '../../inventory-facts/views/answer-form.tsx';
 import type { ComparedDesigns } from './compared.ts';
 import { FigureInputs } from './figure-inputs.tsx';
 import type { Asking } from './use-asking.ts';

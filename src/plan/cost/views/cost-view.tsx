@@ -4,9 +4,9 @@
  */
 import { useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
-import type { AnsweringTools } from '../../facts/views/use-answering.ts';
+import type { AnsweringTools } from '../../inventory-facts/views/use-answering.ts';
 import { useDesigns } from './use-designs.ts';
-import type { FigureName } from '../../../simulation/domain/money/money.ts';
+import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import { clusterTable } from '../model/cluster-text.ts';
 import type { PlayDesigns } from '../model/table.ts';
 import type { DecisionToPresent } from '../model/to-present.ts';

@@ -1,9 +1,13 @@
 /** Helpers for the input field of a cost figure: its unit, formatting, parsing and hint. */
-import { FIGURES } from '../../../simulation/domain/money/figures.ts';
-import type { FigureName } from '../../../simulation/domain/money/money.ts';
-import { isOptional, figureOriginOf } from '../../../simulation/domain/money/origins.ts';
-import { RATE_NAMES, RATES } from '../../../simulation/domain/money/rates.ts';
-import { figureText, readAmount, type ParsedAmount } from '../../../simulation/domain/money/typed-amount.ts';
+import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
+import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
+import { isOptional, figureOriginOf } from '../../../simulation/domain/business-figures/origins.ts';
+import { RATE_NAMES, RATES } from '../../../simulation/domain/business-figures/rates.ts';
+import {
+  figureText,
+  readAmount,
+  type ParsedAmount,
+} from '../../../simulation/domain/business-figures/typed-amount.ts';
 
 export const figureUnitOf = (name: FigureName, currency: string): string | undefined => {
   const { unit } = FIGURES[name];

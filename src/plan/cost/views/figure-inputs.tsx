@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { useRunAction } from '../../../console/api-hooks/run-action.tsx';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
-import { FIGURES } from '../../../simulation/domain/money/figures.ts';
-import type { FigureName, Money } from '../../../simulation/domain/money/money.ts';
-import { figureOriginOf } from '../../../simulation/domain/money/origins.ts';
+import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
+import type { FigureName, Money } from '../../../simulation/domain/business-figures/money.ts';
+import { figureOriginOf } from '../../../simulation/domain/business-figures/origins.ts';
 import { EnteredAmount } from '../../../console/components/entered-amount.tsx';
 import { useReadOnly } from '../../../console/store/selectors/rows.ts';
 import { figureInputText, readField, figureUnitOf } from './figure-field.ts';

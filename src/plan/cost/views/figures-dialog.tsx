@@ -3,9 +3,19 @@ import { useId, useState } from 'react';
 import { useOneTimeAnswer } from '../../../console/api-hooks/one-time-answers.ts';
 import { runInSequence } from '../../../console/api-hooks/action-sequence.ts';
 import { useRunAction } from '../../../console/api-hooks/run-action.tsx';
-import { FIGURE_GROUPS, FIGURES, figureNamesOf, moneyOn } from '../../../simulation/domain/money/figures.ts';
-import type { EnteredMoney, FigureName, Money, VmAmount } from '../../../simulation/domain/money/money.ts';
-import type { ParsedAmount } from '../../../simulation/domain/money/typed-amount.ts';
+import {
+  FIGURE_GROUPS,
+  FIGURES,
+  figureNamesOf,
+  moneyOn,
+} from '../../../simulation/domain/business-figures/figures.ts';
+import type {
+  EnteredMoney,
+  FigureName,
+  Money,
+  VmAmount,
+} from '../../../simulation/domain/business-figures/money.ts';
+import type { ParsedAmount } from '../../../simulation/domain/business-figures/typed-amount.ts';
 import { AmountField, focusProblem } from '../../../console/components/amount-field.tsx';
 import { useAll } from '../../../console/store/hooks.tsx';
 import { Button } from '../../../console/ui/controls/button.tsx';

@@ -8,15 +8,19 @@ import {
   FIGURES,
   defaultFigureOf,
   VM_AMOUNT,
-} from '../../../simulation/domain/money/figures.ts';
+} from '../../../simulation/domain/business-figures/figures.ts';
 import type {
   EnteredMoney,
   PriceBasis,
   FigureName,
   Money,
   VmAmount,
-} from '../../../simulation/domain/money/money.ts';
-import { readAmount, typedText, type ParsedAmount } from '../../../simulation/domain/money/typed-amount.ts';
+} from '../../../simulation/domain/business-figures/money.ts';
+import {
+  readAmount,
+  typedText,
+  type ParsedAmount,
+} from '../../../simulation/domain/business-figures/typed-amount.ts';
 import { figureInputText, readField } from './figure-field.ts';
 
 export type FigureField = FigureName | 'currency' | VmId;

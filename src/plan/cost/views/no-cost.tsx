@@ -1,7 +1,7 @@
 /** The progress bar and the placeholders that Cost shows while it has no comparison. */
 import type { Designs } from './use-designs.ts';
 import { HIDDEN } from '../../../simulation/domain/terms/hidden.ts';
-import { planningProgressText } from '../../../simulation/domain/money/plan-text.ts';
+import { planningProgressText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { EmptyState } from '../../../console/ui/controls/empty-state.tsx';
 import { ProgressBar } from '../../../console/ui/controls/progress-bar.tsx';

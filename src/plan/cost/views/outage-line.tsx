@@ -1,7 +1,7 @@
 /** The line below the table, which prices the worst outage that remains. */
 import type { ReactNode } from 'react';
-import { roughText } from '../../../simulation/domain/money/amount-text.ts';
-import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/money/hour-text.ts';
+import { roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/business-figures/hour-text.ts';
 import { referenceIn } from '../model/recommend.ts';
 import { worstOutage } from '../model/text.ts';
 import { formatCount } from '../../../lib/format/format.ts';

@@ -1,6 +1,6 @@
 /** The collapsible section Prices: what each design costs up front and per year. */
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import type { Recommendation } from '../model/recommend.ts';
 import { BILL_LINE_LABELS } from '../model/bill-items.ts';
 import type { Bill } from '../model/table.ts';

@@ -1,9 +1,9 @@
 /** The questions above the table, each answer with its effect. */
 import { useEffect, useId, useRef, useState, type FormEvent } from 'react';
-import { readTypedFigure } from '../../facts/views/read-figure.ts';
-import { RENEWAL, type Answer } from '../../facts/model/fact.ts';
-import type { FigureQuestion, OptionQuestion } from '../../facts/model/inquiry.ts';
-import { answeredFigureText } from '../../facts/model/text.ts';
+import { readTypedFigure } from '../../inventory-facts/views/read-figure.ts';
+import { RENEWAL, type Answer } from '../../inventory-facts/model/fact.ts';
+import type { FigureQuestion, OptionQuestion } from '../../inventory-facts/model/inquiry.ts';
+import { answeredFigureText } from '../../inventory-facts/model/text.ts';
 import { formatCount } from '../../../lib/format/format.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';

@@ -3,14 +3,14 @@
  * run of the designs, which pauses while none of them is shown. Targets and the hourly cost are applied afterward, and start no
  * run.
  */
-import { TARGETS_COMMAND } from '../../../simulation/domain/money/figure-commands.ts';
+import { TARGETS_COMMAND } from '../../../simulation/domain/business-figures/figure-commands.ts';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { View } from '../../../api/contract/query.ts';
-import type { OwnMoney } from '../../../simulation/domain/money/money.ts';
+import type { OwnMoney } from '../../../simulation/domain/business-figures/money.ts';
 import { recommend, type Requirements } from '../model/recommend.ts';
 import type { DesignTable, PlayDesigns } from '../model/table.ts';
-import type { FindQuestions } from '../../facts/model/inquiry.ts';
+import type { FindQuestions } from '../../inventory-facts/model/inquiry.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import { Audience } from '../../../lib/browser/audience.ts';
 import type { DatacenterState, DatacenterStore } from '../../../console/store/datacenter-store.ts';
@@ -18,7 +18,7 @@ import { useDatacenter, useStoreToSubscribe } from '../../../console/store/hooks
 import { call, type ApiFetch } from '../../../api/client/call.ts';
 import { useClient } from '../../../console/api-hooks/client.tsx';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
-import { useInquiry } from '../../facts/views/use-inquiry.ts';
+import { useInquiry } from '../../inventory-facts/views/use-inquiry.ts';
 
 type RequestContext = { apiFetch: ApiFetch; view: View };
 

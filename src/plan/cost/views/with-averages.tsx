@@ -6,9 +6,16 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState, type ReactNode } from 'react';
 import { useClient } from '../../../console/api-hooks/client.tsx';
 import { fetchJob, designKeyOf } from './use-designs.ts';
-import { planningProgressText, type PlanText } from '../../../simulation/domain/money/plan-text.ts';
-import type { CostPlan } from '../../../simulation/domain/money/plan.ts';
-import type { CostAnswer, PlanProgress, PlanWatch } from '../../../simulation/domain/money/planning.ts';
+import {
+  planningProgressText,
+  type PlanText,
+} from '../../../simulation/domain/business-figures/plan-text.ts';
+import type { CostPlan } from '../../../simulation/domain/business-figures/plan.ts';
+import type {
+  CostAnswer,
+  PlanProgress,
+  PlanWatch,
+} from '../../../simulation/domain/business-figures/planning.ts';
 import type { DesignSource } from '../model/table.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';

@@ -3,14 +3,14 @@
  * does not count as owned.
  */
 
-import { listPriceOf, type Pricing } from '../../../simulation/domain/money/design-price.ts';
-import { type Design, devicesOf } from '../../../simulation/domain/money/designs.ts';
-import { basisOf } from '../../../simulation/domain/money/figures.ts';
+import { listPriceOf, type Pricing } from '../../../simulation/domain/business-figures/design-price.ts';
+import { type Design, devicesOf } from '../../../simulation/domain/business-figures/designs.ts';
+import { basisOf } from '../../../simulation/domain/business-figures/figures.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { endsInTerm, supportEndOf } from '../model/upgrade.ts';
 import type { ImportFindings, FixCandidate } from '../../risks/model/analysis.ts';
-import { figuresIn, versionIn } from '../../../simulation/engine/business/money/figures.ts';
-import { openDesign } from '../../../simulation/engine/business/money/open-design.ts';
+import { figuresIn, versionIn } from '../../../simulation/engine/business/figures/figures.ts';
+import { openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { machinesIn, machinesOffOnPurpose, disksMB, plannedIn } from './machines.ts';

@@ -3,7 +3,11 @@
  * on VMware.
  */
 
-import { type Design, devicesOf, designShapeOf } from '../../../simulation/domain/money/designs.ts';
+import {
+  type Design,
+  devicesOf,
+  designShapeOf,
+} from '../../../simulation/domain/business-figures/designs.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import {
   additionsText,
@@ -26,7 +30,7 @@ import {
   type DesignSource,
 } from '../model/table.ts';
 import type { FixCandidate } from '../../risks/model/analysis.ts';
-import { openDesign } from '../../../simulation/engine/business/money/open-design.ts';
+import { openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { importedIn } from '../../risks/worker/imported.ts';

@@ -3,7 +3,7 @@
 import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
 import type { FailureKind } from '../model/table.ts';
 import type { FailureCase, CaseKind } from '../../risks/model/analysis.ts';
-import { localDisksIn } from '../../../simulation/engine/business/money/open-design.ts';
+import { localDisksIn } from '../../../simulation/engine/business/figures/open-design.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { poolOfHost } from '../../../simulation/engine/hardware/pools.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';

@@ -6,7 +6,7 @@
 import type { AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
 import { OS_NAMES } from '../../../simulation/domain/versions/cluster-os.ts';
 import { type EvidenceTopic, PRODUCTS } from '../../../simulation/domain/import/evidence.ts';
-import { designShapeOf } from '../../../simulation/domain/money/designs.ts';
+import { designShapeOf } from '../../../simulation/domain/business-figures/designs.ts';
 import type { ChangeKind } from '../../../simulation/domain/replay/changes.ts';
 import { roundedTimeText } from '../model/cell-text.ts';
 import { VSPHERE_REPLICATION_MS } from '../model/platforms.ts';
@@ -15,7 +15,7 @@ import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { ImportFindings, FixCandidate } from '../../risks/model/analysis.ts';
 import { someText } from '../../risks/model/evidence-text.ts';
 import { supportFor } from '../../risks/model/support.ts';
-import { versionIn } from '../../../simulation/engine/business/money/figures.ts';
+import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { type Baseline } from './baseline.ts';

@@ -1,14 +1,14 @@
 /** Runs the tasks of Cost in the pool. */
 import type { DesignTable, FailureOutcome, PlayDesigns, DesignSource } from '../model/table.ts';
-import type { FindQuestions } from '../../facts/model/inquiry.ts';
-import type { PlanCost } from '../../../simulation/domain/money/planning.ts';
+import type { FindQuestions } from '../../inventory-facts/model/inquiry.ts';
+import type { PlanCost } from '../../../simulation/domain/business-figures/planning.ts';
 import type { RisksJob } from '../../risks/model/analysis.ts';
 import type { PriceRequest } from '../../risks/model/prices.ts';
 import type { Pool } from '../../../lib/workers/pool.ts';
 import { forEachIn } from '../../../lib/workers/share-out.ts';
 import { asking } from '../../../lib/workers/shared-pool.ts';
 import type { averageTasks } from './averages/tasks.ts';
-import type { factTasks } from '../../facts/worker/tasks.ts';
+import type { factTasks } from '../../inventory-facts/worker/tasks.ts';
 import type { FailureRun } from './search.ts';
 import type { costTasks, DesignTableUpdate } from './tasks.ts';
 

@@ -1,6 +1,6 @@
 /** Names the sites that a new design leaves. An import is simulated in one site, so no failure would reveal the loss. */
 
-import { devicesOf } from '../../../simulation/domain/money/designs.ts';
+import { devicesOf } from '../../../simulation/domain/business-figures/designs.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ProposalContext } from './caveats.ts';

@@ -2,8 +2,8 @@
 
 import type { AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
 import { isActive } from '../../../simulation/domain/machines/vm-status.ts';
-import { coresOf } from '../../../simulation/domain/money/core-licenses.ts';
-import type { Design, HostPool } from '../../../simulation/domain/money/designs.ts';
+import { coresOf } from '../../../simulation/domain/business-figures/core-licenses.ts';
+import type { Design, HostPool } from '../../../simulation/domain/business-figures/designs.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { type ClusterRow, replacesHosts, type DesignSource } from '../model/table.ts';
 import { appliesToCluster } from '../../risks/model/origins.ts';

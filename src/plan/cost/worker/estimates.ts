@@ -2,14 +2,14 @@
 
 import { type AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
 import type { GuestKey } from '../../../simulation/domain/machines/guests.ts';
-import { type Design } from '../../../simulation/domain/money/designs.ts';
+import { type Design } from '../../../simulation/domain/business-figures/designs.ts';
 import type { ImportFindings } from '../../risks/model/analysis.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { type Baseline } from './baseline.ts';
-import { PLATFORMS } from '../../../simulation/domain/money/core-licenses.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { PLATFORMS } from '../../../simulation/domain/business-figures/core-licenses.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 
 const assumedAs = (wanted: AssumptionTopic, { imported }: Pick<Baseline, 'imported'>) =>
   imported?.assumptions.filter(({ topic }) => topic === wanted) ?? [];

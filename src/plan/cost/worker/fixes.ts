@@ -22,7 +22,7 @@ import { playing, singleLinksIn } from './outcomes.ts';
 import { exceededIn, loadsIn, usageOf } from './limits.ts';
 import { moreNodes } from '../../risks/model/risk-text.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import { versionIn } from '../../../simulation/engine/business/money/figures.ts';
+import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { LIMITS } from '../../../simulation/scenario/limits.ts';
 
 /** Merges candidates, keeping each change's highest count. A replica site copies the hosts, so it comes last. */

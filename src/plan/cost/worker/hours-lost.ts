@@ -7,10 +7,14 @@ import {
   type Exposure,
   workingCost,
   workingHoursIn,
-} from '../../../simulation/domain/money/cost.ts';
+} from '../../../simulation/domain/business-figures/cost.ts';
 import { HOUR, type SimMs } from '../../../simulation/domain/units.ts';
-import { totalExposure, limitedFigures, moneyIn } from '../../../simulation/engine/business/money/figures.ts';
-import { exposuresIn } from '../../../simulation/engine/business/money/if-down.ts';
+import {
+  totalExposure,
+  limitedFigures,
+  moneyIn,
+} from '../../../simulation/engine/business/figures/figures.ts';
+import { exposuresIn } from '../../../simulation/engine/business/figures/if-down.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { printedMs } from '../model/cell-text.ts';

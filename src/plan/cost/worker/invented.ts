@@ -5,7 +5,7 @@ import type { Assumption, AssumptionTopic } from '../../../simulation/domain/imp
 import type { ImportFindings } from '../../risks/model/analysis.ts';
 import { appliesToCluster } from '../../risks/model/origins.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import { versionIn } from '../../../simulation/engine/business/money/figures.ts';
+import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 
 type Imported = ImportFindings | undefined;

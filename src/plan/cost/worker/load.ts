@@ -5,7 +5,7 @@ import { isActive } from '../../../simulation/domain/machines/vm-status.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import type { FailureCase } from '../../risks/model/analysis.ts';
-import { openDesign } from '../../../simulation/engine/business/money/open-design.ts';
+import { openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { Testbed } from '../../risks/worker/testbed.ts';

@@ -5,7 +5,7 @@ import {
   devicesOf,
   DRIVE_MB,
   type DesignWorkload,
-} from '../../../simulation/domain/money/designs.ts';
+} from '../../../simulation/domain/business-figures/designs.ts';
 import type { Scenario, ScenarioCluster } from '../../../simulation/domain/scenario.ts';
 import { needsSharedStorage } from '../model/names.ts';
 import type { Regrouping } from '../model/table.ts';

@@ -1,12 +1,12 @@
 /** Builds the standard designs that a datacenter's Windows version allows for its machines, each as a datacenter file. */
 
-import { basisOf } from '../../../simulation/domain/money/figures.ts';
+import { basisOf } from '../../../simulation/domain/business-figures/figures.ts';
 
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { can, type Capability } from '../../../simulation/domain/versions/versions.ts';
 import type { ImportFindings } from '../../risks/model/analysis.ts';
 import { buildWorld } from '../../../simulation/engine/build.ts';
-import { figuresIn, versionIn } from '../../../simulation/engine/business/money/figures.ts';
+import { figuresIn, versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { numberOf } from '../../../simulation/engine/kernel/world.ts';

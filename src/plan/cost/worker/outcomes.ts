@@ -3,7 +3,7 @@
 import { vmsLackingCapacity } from '../../../simulation/domain/import/evidence.ts';
 import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import type { FigureName, Money } from '../../../simulation/domain/money/money.ts';
+import type { FigureName, Money } from '../../../simulation/domain/business-figures/money.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import { worstOutcomeOf } from '../model/judge.ts';
@@ -11,7 +11,7 @@ import { type FailureKind, FAILURES, type FailureOutcome, type FailureOutcomes }
 import { HOUR, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import { staysDown, type CaseKind, type CaseCell, type ImportFindings } from '../../risks/model/analysis.ts';
 import { blindSpots, gapsOfHa, type InventoryGap, verdictScopeOf } from '../../risks/model/gaps.ts';
-import { figuresIn } from '../../../simulation/engine/business/money/figures.ts';
+import { figuresIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { replicatedLuns } from '../../../simulation/engine/hardware/array-pair.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';

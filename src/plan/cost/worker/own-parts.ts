@@ -1,7 +1,7 @@
 /** Builds a recipe (a standard design) from owned hosts, arrays and drives, and buys the rest. */
 
 import { sizeHosts } from '../../../simulation/domain/hosts/size-hosts.ts';
-import { type Design, devicesOf } from '../../../simulation/domain/money/designs.ts';
+import { type Design, devicesOf } from '../../../simulation/domain/business-figures/designs.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';

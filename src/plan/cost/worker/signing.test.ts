@@ -19,7 +19,7 @@ import { runToCompletion } from '../../../lib/slices.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { savedAtStart } from '../../risks/worker/job.ts';
 import { openForAnalysis } from '../../risks/worker/open.ts';
-import { answerableWithoutFiles } from '../../facts/worker/without-files.ts';
+import { answerableWithoutFiles } from '../../inventory-facts/worker/without-files.ts';
 import { exceededIn, usageOf } from './limits.ts';
 import { machinesIn } from './machines.ts';
 import { jobOf } from './open.ts';

@@ -2,14 +2,14 @@
 
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
 import { divided, type SizedHosts, sizeHosts } from '../../../simulation/domain/hosts/size-hosts.ts';
-import { listPriceOf, type Pricing } from '../../../simulation/domain/money/design-price.ts';
+import { listPriceOf, type Pricing } from '../../../simulation/domain/business-figures/design-price.ts';
 import {
   type Design,
   DRIVE_GB,
   DRIVE_MB,
   type HostSize,
   type DesignPort,
-} from '../../../simulation/domain/money/designs.ts';
+} from '../../../simulation/domain/business-figures/designs.ts';
 import { POOL_SERVERS, usablePoolMB, defaultResiliency } from '../../../simulation/domain/pools/layouts.ts';
 import { inVolumes } from '../../../simulation/domain/storage/volume-limits.ts';
 import { VERSIONS } from '../../../simulation/domain/versions/versions.ts';

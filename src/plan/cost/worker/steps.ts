@@ -2,7 +2,11 @@
 
 import { countedItems } from '../model/bill-items.ts';
 import { type DesignSteps, regroupingsOf } from '../model/table.ts';
-import { type Design, devicesOf, designShapeOf } from '../../../simulation/domain/money/designs.ts';
+import {
+  type Design,
+  devicesOf,
+  designShapeOf,
+} from '../../../simulation/domain/business-figures/designs.ts';
 import { evidenceFixText } from '../../risks/model/evidence-text.ts';
 import { fixCandidateTexts } from '../../risks/model/risk-text.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';

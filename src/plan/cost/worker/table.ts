@@ -4,7 +4,7 @@
  */
 
 import { isActive } from '../../../simulation/domain/machines/vm-status.ts';
-import { DRIVE_MB } from '../../../simulation/domain/money/designs.ts';
+import { DRIVE_MB } from '../../../simulation/domain/business-figures/designs.ts';
 import { same } from '../../../lib/same.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
@@ -21,8 +21,8 @@ import {
   type Regrouping,
 } from '../model/table.ts';
 import type { FixCandidate, RisksJob } from '../../risks/model/analysis.ts';
-import { versionIn } from '../../../simulation/engine/business/money/figures.ts';
-import { localDisksIn, openDesign } from '../../../simulation/engine/business/money/open-design.ts';
+import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
+import { localDisksIn, openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { appliedWorld } from '../../risks/worker/applied/answer.ts';
 import { importedIn } from '../../risks/worker/imported.ts';

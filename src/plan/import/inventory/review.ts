@@ -1,5 +1,5 @@
 /** The user's choices for an import, and the review that the conversion returns. */
-import type { Answers, OpenFact, ReadFact } from '../../facts/model/fact.ts';
+import type { Answers, OpenFact, ReadFact } from '../../inventory-facts/model/fact.ts';
 import type { InventoryFinding, InventorySource } from './inventory.ts';
 
 export type ImportChoices = {

@@ -1,7 +1,7 @@
 /** The facts that the files leave open, each with a suggested answer that the user can change. */
 import { useState } from 'react';
-import { AnswerFields } from '../../facts/views/answer-fields.tsx';
-import type { Answers, Fact } from '../../facts/model/fact.ts';
+import { AnswerFields } from '../../inventory-facts/views/answer-fields.tsx';
+import type { Answers, Fact } from '../../inventory-facts/model/fact.ts';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 
 type AssumedSectionProps = { facts: readonly Fact[]; answers: Answers; onChange: (answers: Answers) => void };

@@ -1,7 +1,7 @@
 /** The File > Import dialog, which turns inventory files into a datacenter after one review page. */
 import { useRef } from 'react';
 import { useOpening, type OpenOther } from '../../../console/api-hooks/opening.ts';
-import { focusBadFigure } from '../../facts/views/answer-fields.tsx';
+import { focusBadFigure } from '../../inventory-facts/views/answer-fields.tsx';
 import type { ImportAnswer } from '../inventory/tasks.ts';
 import type { ImportInput } from '../inventory/review.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';

@@ -11,7 +11,7 @@ import type { Fault, FaultKind } from '../../../simulation/domain/faults.ts';
 import type { HostId, SiteId, VmId } from '../../../simulation/domain/ids.ts';
 import type { NamedFaultFields, TimedAction } from '../../../simulation/domain/scenario.ts';
 import type { Watch } from '../../../lib/watch.ts';
-import type { CopyLoss } from '../../../simulation/domain/replication/loss.ts';
+import type { CopyLoss } from '../../../simulation/domain/array-replication/loss.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 
 /** In the order in which they are played and listed. */

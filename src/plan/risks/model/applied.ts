@@ -1,6 +1,6 @@
 /** The texts for the changes and answers that were applied to a datacenter. */
 import { isTried, type AppliedChange, type Survey } from './analysis.ts';
-import { questionText } from '../../facts/model/in-risks.ts';
+import { questionText } from '../../inventory-facts/model/in-risks.ts';
 import { fixCandidateText } from './risk-text.ts';
 
 export const triedText = ({ fixes = [], edited, ...rest }: AppliedChange): string =>

@@ -1,7 +1,7 @@
 /** The prices of the fixes of an analysis, and their texts. The amounts are those of Cost. */
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
-import { termText } from '../../../simulation/domain/money/plan-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import type { Analysis, FixCandidate, RisksJob } from './analysis.ts';
 import { fixFor, otherWeaknesses } from './risk-text.ts';
 

@@ -13,7 +13,7 @@ import type { Analysis, FailureCase, CaseKind, Fix, Remedy, FixCandidate, Risk }
 import { isSingle } from './analysis.ts';
 import { evidenceFixText } from './evidence-text.ts';
 import { footnoteOf } from './footnotes.ts';
-import { isMadeUp, questionText } from '../../facts/model/in-risks.ts';
+import { isMadeUp, questionText } from '../../inventory-facts/model/in-risks.ts';
 import {
   anyOf,
   downedApplicationText,

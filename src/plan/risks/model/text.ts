@@ -1,7 +1,7 @@
 /** Cases, cells and progress in words, for the page, the CSV file and the command line. */
 import { formatCount, formatDuration, formatMB, formatQuantity } from '../../../lib/format/format.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import { disksText, copyLossText } from '../../../simulation/domain/replication/loss.ts';
+import { disksText, copyLossText } from '../../../simulation/domain/array-replication/loss.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { SECOND } from '../../../simulation/domain/units.ts';
 import {

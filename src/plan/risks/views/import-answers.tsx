@@ -1,10 +1,10 @@
 /** The facts of the open datacenter as a form. */
 import { useQuery } from '@tanstack/react-query';
 import { useClient } from '../../../console/api-hooks/client.tsx';
-import { useAnswering, type AnsweringTools } from '../../facts/views/use-answering.ts';
+import { useAnswering, type AnsweringTools } from '../../inventory-facts/views/use-answering.ts';
 import { fetchJob } from '../../cost/views/use-designs.ts';
 import { useNotify } from '../../../console/ui/layout/notices.tsx';
-import { AnswerForm } from '../../facts/views/answer-form.tsx';
+import { AnswerForm } from '../../inventory-facts/views/answer-form.tsx';
 
 export function ImportAnswers({ findQuestions, giveAnswers }: AnsweringTools) {
   const { apiFetch, view, scope } = useClient();

@@ -3,7 +3,7 @@ import { createContext, use, useEffect } from 'react';
 import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
-import { notPricedIn } from '../../../simulation/domain/money/not-priced.ts';
+import { notPricedIn } from '../../../simulation/domain/business-figures/not-priced.ts';
 import type { Recommendation } from '../../cost/model/recommend.ts';
 import type { FixCandidate, RisksJob } from '../model/analysis.ts';
 import { priceLabels, fixCandidatesIn } from '../model/prices.ts';

@@ -2,7 +2,10 @@
  * Runs the analysis of the window's datacenter, and caches it per store, so that it survives a visit to
  * another view. It pauses meanwhile.
  */
-import { FIGURES_COMMAND, TARGETS_COMMAND } from '../../../simulation/domain/money/figure-commands.ts';
+import {
+  FIGURES_COMMAND,
+  TARGETS_COMMAND,
+} from '../../../simulation/domain/business-figures/figure-commands.ts';
 import { useEffect, useEffectEvent } from 'react';
 import { useStore as useValueOf } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
@@ -10,8 +13,8 @@ import { call } from '../../../api/client/call.ts';
 import { useClient } from '../../../console/api-hooks/client.tsx';
 import { useAnswer } from '../../../console/api-hooks/use-current.ts';
 import type { SimEvent } from '../../../simulation/domain/events.ts';
-import { figuresOfRisks } from '../../../simulation/domain/money/figures.ts';
-import type { OwnMoney } from '../../../simulation/domain/money/money.ts';
+import { figuresOfRisks } from '../../../simulation/domain/business-figures/figures.ts';
+import type { OwnMoney } from '../../../simulation/domain/business-figures/money.ts';
 import type { Analysis, FindRisks, RisksJob } from '../model/analysis.ts';
 import type { ClusterMembers } from '../model/page/rows.ts';
 import { Audience } from '../../../lib/browser/audience.ts';

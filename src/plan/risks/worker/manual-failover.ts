@@ -1,7 +1,7 @@
 /** Plays the administrator's failover in a case, by the same rule as Cost and Years ahead (`years/decision.ts`). */
 import type { SiteId, VmId } from '../../../simulation/domain/ids.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import { joinedLoss, type CopyLoss } from '../../../simulation/domain/replication/loss.ts';
+import { joinedLoss, type CopyLoss } from '../../../simulation/domain/array-replication/loss.ts';
 import { DAY, MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import type { FailureCase, ManualFailover } from '../model/analysis.ts';
 import { blockerOf } from '../../../simulation/engine/answers/diagnosis/machines.ts';
@@ -10,7 +10,7 @@ import { replicationOf, sourcesIn } from '../../../simulation/engine/hardware/ar
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { arrayFlaws, replicaFlaws } from '../../../simulation/engine/manage/copy-loss.ts';
 import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
-import { nextMultiple } from '../../../simulation/engine/manage/replication/copy.ts';
+import { nextMultiple } from '../../../simulation/engine/manage/array-replication/copy.ts';
 import {
   copiedIn,
   decisionAfter,

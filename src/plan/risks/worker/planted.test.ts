@@ -2,12 +2,12 @@ import { expect, it } from 'vitest';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { Analysis, FixCandidate } from '../model/analysis.ts';
 import { risksHeadlineOf } from '../model/headline.ts';
-import { questionsOf } from '../../facts/model/in-risks.ts';
+import { questionsOf } from '../../inventory-facts/model/in-risks.ts';
 import { verdictsOf } from '../model/verdicts.ts';
 import { fixFor, otherWeaknesses, groupedRisks } from '../model/risk-text.ts';
 import { diceOf, type Dice } from '../../../simulation/engine/testing/dice.ts';
 import { ATTRIBUTES } from '../../import/inventory/forms/testing/whole-sheets.ts';
-import type { OpenFact } from '../../facts/model/fact.ts';
+import type { OpenFact } from '../../inventory-facts/model/fact.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { singlesOf } from './testing/analyze.ts';
 import {

@@ -1,7 +1,7 @@
 /** Hyper-V Replica in Risks, Cost and the years. The sample sends its changes every 5 min. */
 import { expect, it } from 'vitest';
-import { RATE_NAMES, type RateName } from '../../../simulation/domain/money/rates.ts';
-import { designIn } from '../../../simulation/domain/money/plan.ts';
+import { RATE_NAMES, type RateName } from '../../../simulation/domain/business-figures/rates.ts';
+import { designIn } from '../../../simulation/domain/business-figures/plan.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';
 import { caseLossOf } from '../model/analysis.ts';

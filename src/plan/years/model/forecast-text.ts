@@ -1,9 +1,9 @@
 /** The texts of a forecast over many years, for the page and the command line. */
 import { formatCount, formatPercent, formatQuantity } from '../../../lib/format/format.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
-import { amountText, roughText } from '../../../simulation/domain/money/amount-text.ts';
-import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/money/hour-text.ts';
-import { RATES } from '../../../simulation/domain/money/rates.ts';
+import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/business-figures/hour-text.ts';
+import { RATES } from '../../../simulation/domain/business-figures/rates.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { YEAR_MS, type CauseName, type Estimate, type YearsForecast } from './forecast.ts';
 

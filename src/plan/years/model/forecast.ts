@@ -1,6 +1,6 @@
 /** What many years of ordinary failures do to a datacenter, per year. See docs/years.md. */
-import type { HourOrigin } from '../../../simulation/domain/money/money.ts';
-import { RATE_NAMES } from '../../../simulation/domain/money/rates.ts';
+import type { HourOrigin } from '../../../simulation/domain/business-figures/money.ts';
+import { RATE_NAMES } from '../../../simulation/domain/business-figures/rates.ts';
 import type { Watch } from '../../../lib/watch.ts';
 import { DAY } from '../../../simulation/domain/units.ts';
 

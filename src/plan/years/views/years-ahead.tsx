@@ -1,5 +1,5 @@
 /** Years ahead: what a thousand years of ordinary failures do to the open datacenter. A part of Averages in Cost. */
-import { TARGETS_COMMAND } from '../../../simulation/domain/money/figure-commands.ts';
+import { TARGETS_COMMAND } from '../../../simulation/domain/business-figures/figure-commands.ts';
 import { HIDDEN } from '../../../simulation/domain/terms/hidden.ts';
 import { DEFAULT_YEARS, type YearsForecast, type PlayYears } from '../model/forecast.ts';
 import { failuresText, largestCauses, yearsNotesOf, SERVICE_COLUMNS } from '../model/forecast-text.ts';

@@ -8,7 +8,7 @@ import { storedForm } from '../../../simulation/engine/stored/form.ts';
 import { historyOf } from '../../../simulation/engine/kernel/history.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { repairsIn } from '../../../simulation/engine/answers/recovery/moves.ts';
-import { limitedFigures } from '../../../simulation/engine/business/money/figures.ts';
+import { limitedFigures } from '../../../simulation/engine/business/figures/figures.ts';
 import { Administrator } from './administrator.ts';
 
 const WEEK = 7 * DAY;

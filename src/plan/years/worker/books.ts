@@ -1,12 +1,12 @@
 /** Adds up the downtime and the cost of one year, by service and by cause. */
-import { costByName, costOf } from '../../../simulation/domain/money/cost.ts';
-import { lateMsOf, churnCost } from '../../../simulation/domain/money/customer-churn.ts';
+import { costByName, costOf } from '../../../simulation/domain/business-figures/cost.ts';
+import { lateMsOf, churnCost } from '../../../simulation/domain/business-figures/customer-churn.ts';
 import { isUnavailable } from '../../../simulation/domain/services/intervals.ts';
 import { HOUR, type SimMs } from '../../../simulation/domain/units.ts';
 import type { CauseName } from '../model/forecast.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { moneyIn } from '../../../simulation/engine/business/money/figures.ts';
-import { lossesIn, machineOutages } from '../../../simulation/engine/business/money/losses.ts';
+import { moneyIn } from '../../../simulation/engine/business/figures/figures.ts';
+import { lossesIn, machineOutages } from '../../../simulation/engine/business/figures/losses.ts';
 import { intervalsIn } from '../../../simulation/engine/business/services/states.ts';
 import type { DrawnFailure } from './failures.ts';
 import { dataCost, type LostData } from './lost-data.ts';

@@ -7,7 +7,7 @@ import type { ArrayId, HostId, LunId, SiteId, VmId } from '../../../simulation/d
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import { isLocalDisks } from '../../../simulation/domain/storage/local-disks.ts';
 import { MINUTE, type SimMs } from '../../../simulation/domain/units.ts';
-import { figuresIn } from '../../../simulation/engine/business/money/figures.ts';
+import { figuresIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { replicationOf, sourcesIn } from '../../../simulation/engine/hardware/array-pair.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { lunsOf, sourceArraysOf } from '../../../simulation/engine/manage/sites/scope.ts';

@@ -10,11 +10,11 @@ import {
   type Rate,
   type RateName,
   type Rates,
-} from '../../../simulation/domain/money/rates.ts';
+} from '../../../simulation/domain/business-figures/rates.ts';
 import type { Media, ReadPool } from '../../../simulation/domain/pools/pool.ts';
 import { SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import { YEAR_MS } from '../model/forecast.ts';
-import { localDisksIn } from '../../../simulation/engine/business/money/open-design.ts';
+import { localDisksIn } from '../../../simulation/engine/business/figures/open-design.ts';
 import { teamOf } from '../../../simulation/engine/hardware/network.ts';
 import { keyedRandomSequence } from '../../../simulation/engine/kernel/random.ts';
 import { timingOf } from '../../../simulation/engine/kernel/timing.ts';

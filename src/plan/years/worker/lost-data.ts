@@ -1,11 +1,11 @@
 /** The data that a failure destroys: all that was written since the last copy in another site, or else the last backup. */
 import type { ArrayId, VmId } from '../../../simulation/domain/ids.ts';
-import type { LossInterval } from '../../../simulation/domain/money/cost.ts';
-import type { Money } from '../../../simulation/domain/money/money.ts';
+import type { LossInterval } from '../../../simulation/domain/business-figures/cost.ts';
+import type { Money } from '../../../simulation/domain/business-figures/money.ts';
 import { DAY, HOUR, type SimMs } from '../../../simulation/domain/units.ts';
-import { exposuresIn } from '../../../simulation/engine/business/money/if-down.ts';
+import { exposuresIn } from '../../../simulation/engine/business/figures/if-down.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { backlogAt } from '../../../simulation/engine/manage/replication/copy.ts';
+import { backlogAt } from '../../../simulation/engine/manage/array-replication/copy.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ScheduledFailure, DrawnFailure } from './failures.ts';
 import { meanWorkLostMs } from './replicas.ts';

@@ -1,5 +1,5 @@
 /** Running sums over the years, in constant memory. */
-import { isOfSome } from '../../../simulation/domain/money/rates.ts';
+import { isOfSome } from '../../../simulation/domain/business-figures/rates.ts';
 import {
   CAUSE_NAMES,
   type CauseName,

@@ -1,12 +1,12 @@
 /** Plays years in a worker. A session opens a datacenter once, then plays the years that it is sent. */
-import { workingCost } from '../../../simulation/domain/money/cost.ts';
+import { workingCost } from '../../../simulation/domain/business-figures/cost.ts';
 import { countedUnder } from '../../../simulation/domain/services/counted-under.ts';
 import { isUnavailable } from '../../../simulation/domain/services/intervals.ts';
 import type { YearsJob } from '../model/forecast.ts';
 import { reopenEngine } from '../../../simulation/engine/engine.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { totalExposure, hourOriginIn, moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { totalExposure, hourOriginIn, moneyIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { servicesIn } from '../../../simulation/engine/business/services/defined.ts';
 import { problemsNow } from '../../../simulation/engine/business/services/states.ts';
 import { atRest, availableVmsIn } from './at-rest.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { OwnMoney } from '../../../simulation/domain/money/money.ts';
+import type { OwnMoney } from '../../../simulation/domain/business-figures/money.ts';
 import {
   isOfDrives,
   isOfSome,
   RATE_NAMES,
   RATES,
   type RateName,
-} from '../../../simulation/domain/money/rates.ts';
+} from '../../../simulation/domain/business-figures/rates.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { LOCAL_DISKS } from '../../../simulation/domain/storage/local-disks.ts';
 import { HOUR, MINUTE } from '../../../simulation/domain/units.ts';

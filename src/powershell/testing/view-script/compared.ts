@@ -6,7 +6,7 @@ import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { pointsNow } from '../../../simulation/engine/manage/copy-loss.ts';
 import { isReplicated } from '../../../simulation/engine/manage/replica/ends.ts';
 import { logNow } from '../../../simulation/engine/manage/replica/record.ts';
-import { backlogAt } from '../../../simulation/engine/manage/replication/copy.ts';
+import { backlogAt } from '../../../simulation/engine/manage/array-replication/copy.ts';
 import { storedTargets } from '../../../simulation/domain/targets/stored-targets.ts';
 
 /** Tables that only log what was done. A script may use several jobs, or a different one, for the same result. */

@@ -13,7 +13,7 @@ import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import type { RisksJob } from '../../../plan/risks/model/analysis.ts';
 import type { Scenario, TimedAction } from '../../../simulation/domain/scenario.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
-import { listedAmounts } from '../../../simulation/engine/business/money/figures.ts';
+import { listedAmounts } from '../../../simulation/engine/business/figures/figures.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import { createEngine, fork, type Engine } from '../../../simulation/engine/engine.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';

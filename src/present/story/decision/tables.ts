@@ -14,8 +14,8 @@ import {
 } from '../../../simulation/domain/targets/targets.ts';
 import { beyondTodayText, type Decision } from '../../../plan/cost/model/text.ts';
 import { upgradeIn } from '../../../plan/cost/model/upgrade.ts';
-import { amountText, roughText } from '../../../simulation/domain/money/amount-text.ts';
-import { termText } from '../../../simulation/domain/money/plan-text.ts';
+import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { capitalizeFirst } from '../../../plan/risks/model/page/wording.ts';
 import { formatCount, formatMB } from '../../../lib/format/format.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';

@@ -3,7 +3,7 @@ import { outcomeTimeText, FAILURE_PHRASES, roundedTimeText } from '../../../plan
 import type { JudgedOutcome } from '../../../plan/cost/model/judge.ts';
 import { waitsForRepair } from '../../../plan/cost/model/remaining.ts';
 import type { DesignCandidate, FailureOutcome } from '../../../plan/cost/model/table.ts';
-import { roughText } from '../../../simulation/domain/money/amount-text.ts';
+import { roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import type { Outline } from './outline.ts';
 

@@ -7,8 +7,8 @@ import { targetRowOf, type FailureKind } from '../../../plan/cost/model/table.ts
 import { TARGET_ROWS } from '../../../simulation/domain/targets/targets.ts';
 import { decisionOf, easingText, costVerdictOf, type Decision } from '../../../plan/cost/model/text.ts';
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
-import { amountText, roughText } from '../../../simulation/domain/money/amount-text.ts';
-import { termText } from '../../../simulation/domain/money/plan-text.ts';
+import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
+import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
 import { capitalizeFirst } from '../../../plan/risks/model/page/wording.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
 import { STORY_FORMAT } from '../../../simulation/scenario/file-kind.ts';

@@ -2,7 +2,7 @@
  * The closing board. It shows the same failure on two designs, each as a day that fills with red, beside its price and
  * its loss.
  */
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { closingAt, HOUR_RANGE, type Insurance } from '../../../simulation/domain/replay/insurance.ts';
 import { outageDayOf } from './day.ts';
 import './board.css';

@@ -1,8 +1,8 @@
 /** Draws replication: an arrow from an array to its copy and, after a failover, the work that was lost. */
-import { copyLossText } from '../../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../../simulation/domain/array-replication/loss.ts';
 import { TONES, type PicturePart, type PartState } from '../../../console/view-models/picture/part-state.ts';
 import { timeText } from '../../../simulation/domain/text/clock-text.ts';
-import type { Replication } from '../../../simulation/domain/replication/replication.ts';
+import type { Replication } from '../../../simulation/domain/array-replication/replication.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { formatDuration, formatQuantity } from '../../../lib/format/format.ts';
 import { centerOf, rightOf } from '../../../console/view-models/layout/geometry.ts';

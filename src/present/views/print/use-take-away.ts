@@ -1,6 +1,6 @@
 /** Prints the story on the stage, or saves it as a file or an HTML file. One with real names or entered money asks first. */
 import { useEffect, useState } from 'react';
-import { hasPresenterMoney } from '../../../simulation/domain/money/entered-money.ts';
+import { hasPresenterMoney } from '../../../simulation/domain/business-figures/entered-money.ts';
 import type { PlayedStory } from '../../../simulation/domain/replay/story.ts';
 import { exportData } from '../../../console/ui/export/export-data.ts';
 import { Talk, type TalkPosition } from '../talk.ts';

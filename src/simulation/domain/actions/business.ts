@@ -1,7 +1,7 @@
 /** The actions on services, cost figures, targets and the number of customers. */
 import { MAX_CUSTOMERS } from '../customers/customers.ts';
 import { CURVE_KEYS } from '../load/curves.ts';
-import { FIGURES, VM_AMOUNT, type FigureInfo } from '../money/figures.ts';
+import { FIGURES, VM_AMOUNT, type FigureInfo } from '../business-figures/figures.ts';
 import { CLIENT_LABELS, CURVE_LABELS } from '../services/setting-labels.ts';
 import { SERVICE_LIMITS } from '../services/settings.ts';
 import { TARGET_LABELS } from '../targets/stored-targets.ts';

@@ -1,7 +1,7 @@
 /** The actions on volumes, LUNs and the drives of a pool, the move of a virtual machine with its files, replication between arrays, and backup. */
 import { RESILIENCIES } from '../pools/layouts.ts';
-import { INTERVAL_MINUTES, LINK_MBITS } from '../replication/replication.ts';
-import { KIND_LABELS } from '../replication/text.ts';
+import { INTERVAL_MINUTES, LINK_MBITS } from '../array-replication/replication.ts';
+import { KIND_LABELS } from '../array-replication/text.ts';
 import { LETTERS } from '../storage/drive-letters.ts';
 import { LUN_SIZES } from '../storage/volume-limits.ts';
 import { allOptional, choice, flag, FORECAST, id, labeled, text, whole, type Actions } from './field.ts';

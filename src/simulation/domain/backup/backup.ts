@@ -2,7 +2,7 @@
 import type { FlowId, HostId, JobId, LunId } from '../ids.ts';
 import { stopOf } from '../outages/freezes.ts';
 import type { Outage } from '../records/virtual-machines.ts';
-import type { CopyLoss } from '../replication/loss.ts';
+import type { CopyLoss } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
 export type Backup = {

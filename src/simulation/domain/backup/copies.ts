@@ -1,6 +1,6 @@
 /** The copies of a virtual machine's data: backups, checkpoints, and what its replications keep (R-1962). */
 import type { PlanAction } from '../outages/recovery-plan.ts';
-import type { CopyLoss } from '../replication/loss.ts';
+import type { CopyLoss } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
 export const COPY_KINDS = ['backup', 'checkpoint', 'recoveryPoint', 'formerPrimary', 'arrayCopy'] as const;

@@ -1,6 +1,6 @@
 /** What a backup can do for virtual machines whose LUN is gone (R-1125). */
 import type { BlockedVms } from '../diagnosis.ts';
-import { copyLossText } from '../replication/loss.ts';
+import { copyLossText } from '../array-replication/loss.ts';
 import { lowered, machinesText, sentences, verbsFor, type TextContext } from './wording.ts';
 
 /** `repair`: the next step that brings the LUN itself back. */

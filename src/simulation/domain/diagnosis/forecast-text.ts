@@ -2,7 +2,7 @@
 import { isProblem, type BlockedVms } from '../diagnosis.ts';
 import type { Fault } from '../faults.ts';
 import type { VmId } from '../ids.ts';
-import { copyLossText, losesAnything } from '../replication/loss.ts';
+import { copyLossText, losesAnything } from '../array-replication/loss.ts';
 import type {
   RecoveryStep,
   RecoveryPlan,

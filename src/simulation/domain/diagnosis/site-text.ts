@@ -1,6 +1,6 @@
 /** Explains what keeps virtual machines down in a datacenter with several sites. */
 import type { BlockedVms, Blocker } from '../diagnosis.ts';
-import { copyLossText } from '../replication/loss.ts';
+import { copyLossText } from '../array-replication/loss.ts';
 import { lowered, machinesText, type Explanation, type Verbs, type TextContext } from './wording.ts';
 import type { VmId } from '../ids.ts';
 import { explainPromise } from './promises.ts';

@@ -1,6 +1,6 @@
 /** Says what the way back to normal does, what it costs, and what it leaves. */
 import { formatDuration, formatQuantity } from '../../../lib/format/format.ts';
-import { amountText } from '../money/amount-text.ts';
+import { amountText } from '../business-figures/amount-text.ts';
 import { isMigration, type RecoveryStep, type RecoveryStage } from '../outages/recovery-plan.ts';
 import type { PricedWait, LeftUnrepaired, WayBack } from '../outages/way-back.ts';
 import { listed } from '../text/listed.ts';

@@ -1,7 +1,7 @@
 /** What a move means for people. It is longer than the downtime of a machine, because they must reconnect. */
 import { formatDuration } from '../../../lib/format/format.ts';
 import { aboutText } from '../diagnosis/way-back-text.ts';
-import { amountText } from '../money/amount-text.ts';
+import { amountText } from '../business-figures/amount-text.ts';
 import type { SimMs } from '../units.ts';
 
 export type MovePrice = {

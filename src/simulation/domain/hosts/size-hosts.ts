@@ -1,7 +1,7 @@
 /** Sizes hosts for machines, within the limits of memory and processors. Cost and the import both use it. */
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { MAX_BUSY_SHARE } from '../load/profiles.ts';
-import { distributeWorkloads } from '../money/designs.ts';
+import { distributeWorkloads } from '../business-figures/designs.ts';
 import { hardwareOffersFor } from '../new-datacenter/offers.ts';
 import type { ScenarioHost } from '../scenario.ts';
 import type { ClusterOs } from '../versions/cluster-os.ts';

@@ -1,5 +1,5 @@
 /** The one rule for what is private. Exports ask before they send it, and the one file before it stores it. */
-import { hasEnteredMoney } from '../money/entered-money.ts';
+import { hasEnteredMoney } from '../business-figures/entered-money.ts';
 import type { Scenario } from '../scenario.ts';
 
 /** Matches the name of an assessed datacenter, the only mark that earlier versions of the assessment left. */

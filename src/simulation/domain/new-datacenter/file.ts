@@ -1,6 +1,6 @@
 /** Builds a datacenter file from the values of the form. Omitted fields get the format's defaults. */
 import { witnessKind } from '../clusters/quorum.ts';
-import { companyFor } from '../money/company-size.ts';
+import { companyFor } from '../business-figures/company-size.ts';
 import { THIRD_PLACE_SHARE, DEFAULT_SITE } from '../sites/new-site.ts';
 import { allocatedMB, defaultCapacityMB } from '../storage/array-capacity.ts';
 import { can, VERSIONS } from '../versions/versions.ts';

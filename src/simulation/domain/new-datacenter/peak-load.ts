@@ -1,7 +1,7 @@
 /** The load of the form's virtual machines at their busiest, and the storage and link that carry it. */
 import { addLoad, loadMomentsOf, NO_LOAD, workingLoad, type Load } from '../load/utilization.ts';
 import { DRIVE_RATES } from '../pools/layouts.ts';
-import { payloadMBs, writesMBs } from '../replication/backlog.ts';
+import { payloadMBs, writesMBs } from '../array-replication/backlog.ts';
 import { DEFAULT_SITE } from '../sites/new-site.ts';
 import { planned, type PlacedMachine } from './machines.ts';
 import type { PoolValues } from './pool.ts';

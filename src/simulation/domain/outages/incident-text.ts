@@ -1,7 +1,7 @@
 /** An incident in one line, for the command line. */
 import { formatCount, formatDuration, formatElapsed, formatQuantity } from '../../../lib/format/format.ts';
 import { sentences } from '../diagnosis/wording.ts';
-import { countedText, NOT_PRICED } from '../money/amount-text.ts';
+import { countedText, NOT_PRICED } from '../business-figures/amount-text.ts';
 import type { SimMs } from '../units.ts';
 import type { NameOf } from './event-text.ts';
 import type { DescribedIncident, InterruptedApplication } from './incidents.ts';

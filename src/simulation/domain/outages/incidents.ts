@@ -1,6 +1,6 @@
 /** An incident as the API and the command line give it. `engine/business/incident-period.ts` defines its period. */
 import type { GuestClusterId, VmId } from '../ids.ts';
-import type { PeriodCost } from '../money/period-cost.ts';
+import type { PeriodCost } from '../business-figures/period-cost.ts';
 import type { SimMs } from '../units.ts';
 
 /** `waitMs`: how long it has been unavailable, or else its whole downtime in the incident. */

@@ -15,7 +15,7 @@ import type {
   VmId,
   JobId,
 } from '../ids.ts';
-import type { CopyLoss } from '../replication/loss.ts';
+import type { CopyLoss } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
 
 export type PlanAction =

@@ -2,7 +2,7 @@
 import type { Blocker, ClusterDiagnosis } from '../diagnosis.ts';
 import type { Severity } from '../diagnosis/warning-text.ts';
 import type { VmId } from '../ids.ts';
-import type { CopyLoss } from '../replication/loss.ts';
+import type { CopyLoss } from '../array-replication/loss.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
 import type { OutageChartData, OutageLane, ChartMoment, OutageRow } from './outage-chart.ts';

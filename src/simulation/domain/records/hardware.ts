@@ -19,7 +19,7 @@ import type { Edition } from '../versions/limits.ts';
 import type { MpioPolicy } from '../storage/mpio.ts';
 import type { HostReserves } from '../load/placement.ts';
 import type { PowerPlan } from '../hosts/power.ts';
-import type { Replication } from '../replication/replication.ts';
+import type { Replication } from '../array-replication/replication.ts';
 import type { SimMs } from '../units.ts';
 import type { EsxHost } from '../vmware/esx.ts';
 import type { ClusterCreation } from './failover-cluster.ts';

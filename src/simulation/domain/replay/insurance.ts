@@ -3,9 +3,9 @@
  * stored in working hours, so that an audience can choose the cost of an hour without a replay.
  */
 import { formatQuantity } from '../../../lib/format/format.ts';
-import { amountText, rough, roughText } from '../money/amount-text.ts';
-import { HOUR_ORIGIN_LABELS } from '../money/hour-text.ts';
-import type { HourOrigin } from '../money/money.ts';
+import { amountText, rough, roughText } from '../business-figures/amount-text.ts';
+import { HOUR_ORIGIN_LABELS } from '../business-figures/hour-text.ts';
+import type { HourOrigin } from '../business-figures/money.ts';
 import { DAY, HOUR, type SimMs } from '../units.ts';
 import type { Board } from './story.ts';
 

@@ -1,7 +1,7 @@
 /** A story after it was played on the engine: plain data that says what to show from when to when. */
-import type { EnteredMoney } from '../money/money.ts';
-import type { PlanText } from '../money/plan-text.ts';
-import type { CostPlan } from '../money/plan.ts';
+import type { EnteredMoney } from '../business-figures/money.ts';
+import type { PlanText } from '../business-figures/plan-text.ts';
+import type { CostPlan } from '../business-figures/plan.ts';
 import type { Scenario } from '../scenario.ts';
 import type { SimMs } from '../units.ts';
 import type { Insurance } from './insurance.ts';

@@ -11,7 +11,7 @@ import {
   namesOf,
 } from '../diagnosis/wording.ts';
 import type { VmId, HostId } from '../ids.ts';
-import { cutOffText, disksText, copyLossText } from '../replication/loss.ts';
+import { cutOffText, disksText, copyLossText } from '../array-replication/loss.ts';
 import type { SimMs } from '../units.ts';
 import type { ReplicaProblem, FirstCopyStep } from './replica.ts';
 

@@ -3,7 +3,7 @@ import { approximateTimeText, machinesText, sentences, type TextContext } from '
 import { remainingWaitText, type WithWait } from '../forecasts/move-price.ts';
 import { refusalText } from '../refusals.ts';
 import { reasonAndNext } from '../refusals/refusal-info.ts';
-import { joinedLoss, copyLossText } from '../replication/loss.ts';
+import { joinedLoss, copyLossText } from '../array-replication/loss.ts';
 import type { ReplicaFailoverChoice, ReplicaVmForecast } from './replica.ts';
 
 type Names = Pick<TextContext, 'nameOf'>;

@@ -5,7 +5,7 @@
 import { timeOfDay } from '../clusters/failback.ts';
 import { CURVE_KEYS, CURVES } from '../load/curves.ts';
 import { loadMomentsOf, workingLoad, type LoadMoment } from '../load/utilization.ts';
-import { advanceBacklog, backlogMB, writesMBs, type BacklogQueue } from '../replication/backlog.ts';
+import { advanceBacklog, backlogMB, writesMBs, type BacklogQueue } from '../array-replication/backlog.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import {
   MAX_RECOVERY_POINTS,

@@ -1,5 +1,5 @@
 /** The state and health of a replication (R-1807), and when they change next without an event. */
-import { backlogMB } from '../replication/backlog.ts';
+import { backlogMB } from '../array-replication/backlog.ts';
 import { DAY, HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import { cyclesOf, keepsUp, logAt, NOTHING_MB, peakMBs, type Clock, type LoggedReplica } from './log.ts';
 import {

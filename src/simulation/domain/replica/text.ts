@@ -1,7 +1,7 @@
 /** The texts that describe a replication of Hyper-V Replica. */
 import { formatDuration, formatMB, formatMinute } from '../../../lib/format/format.ts';
 import { sentences, capitalized } from '../diagnosis/wording.ts';
-import { cutOffText, leftBehindText, copyLossText } from '../replication/loss.ts';
+import { cutOffText, leftBehindText, copyLossText } from '../array-replication/loss.ts';
 import { listed } from '../text/listed.ts';
 import type { SimMs } from '../units.ts';
 import { isUnawareOfFailover, type Replica, type ReplicaObstacle, type ReplicaReport } from './replica.ts';

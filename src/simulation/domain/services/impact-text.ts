@@ -1,6 +1,6 @@
 /** The figures of the business impact as text, so that every view rounds and words them alike. */
 import { formatDuration, formatElapsed, formatPercent } from '../../../lib/format/format.ts';
-import { countedText } from '../money/amount-text.ts';
+import { countedText } from '../business-figures/amount-text.ts';
 import type { IncidentPeriod } from './business-impact.ts';
 
 /** Any loss reads at least 1 %, and only a total outage reads 100 %. */

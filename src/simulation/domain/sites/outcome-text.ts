@@ -7,7 +7,7 @@ import {
   verbsFor,
   type TextContext,
 } from '../diagnosis/wording.ts';
-import { copyLossText, type CopyLoss } from '../replication/loss.ts';
+import { copyLossText, type CopyLoss } from '../array-replication/loss.ts';
 import { SECOND, type SimMs } from '../units.ts';
 import { isHandOver, type FailoverOutcome, type SplitBrain } from './failover.ts';
 

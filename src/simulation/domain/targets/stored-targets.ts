@@ -1,4 +1,4 @@
-import type { HourOrigin } from '../money/money.ts';
+import type { HourOrigin } from '../business-figures/money.ts';
 import type { TargetName, Targets } from './targets.ts';
 
 export type StoredTargets = {

@@ -1,6 +1,6 @@
 /** Answers what outages and slowness cost now, whom they hold up and until when, and describes the current incident. */
-import { rateAt } from '../../domain/money/cost.ts';
-import { fixedExposure } from '../../domain/money/exposure.ts';
+import { rateAt } from '../../domain/business-figures/cost.ts';
+import { fixedExposure } from '../../domain/business-figures/exposure.ts';
 import {
   isWaiting,
   type BusinessImpact,
@@ -13,8 +13,8 @@ import type { MemberId, Service, ServiceInterval } from '../../domain/services/s
 import type { SimMs } from '../../domain/units.ts';
 import type { Sliced } from '../../../lib/slices.ts';
 import { affectedMs, costOfIncident, lastIncidentIn, isComplete } from '../business/incident-period.ts';
-import { amountsIn, moneyIn } from '../business/money/figures.ts';
-import { lossesIn, ofServices } from '../business/money/losses.ts';
+import { amountsIn, moneyIn } from '../business/figures/figures.ts';
+import { lossesIn, ofServices } from '../business/figures/losses.ts';
 import { lifeIn, presentServices, servicesIn } from '../business/services/defined.ts';
 import { isPlanned } from '../business/services/outages.ts';
 import { presentIntervals } from '../business/services/states.ts';

@@ -6,7 +6,7 @@ import type { IncidentEnding, IncidentPart } from '../../domain/services/busines
 import type { Sliced } from '../../../lib/slices.ts';
 import { outageLengthOf, type AnyOutage } from '../business/downtime.ts';
 import { affectedMs, type FoundIncident, type Disruption } from '../business/incident-period.ts';
-import { machineOutages } from '../business/money/losses.ts';
+import { machineOutages } from '../business/figures/losses.ts';
 import { nameIn } from '../checks/names.ts';
 import { chainOf } from '../kernel/history.ts';
 import { originOf } from '../kernel/origin.ts';

@@ -23,8 +23,8 @@ import {
   type Disruption,
   type FoundIncident,
 } from '../business/incident-period.ts';
-import { incidentCost } from '../business/money/cost.ts';
-import { machineOutages } from '../business/money/losses.ts';
+import { incidentCost } from '../business/figures/cost.ts';
+import { machineOutages } from '../business/figures/losses.ts';
 import { servicesIn } from '../business/services/defined.ts';
 import { numberOf, type World } from '../kernel/world.ts';
 import { incidentCausesIn } from './incident-ending.ts';

@@ -1,6 +1,6 @@
 /** Calculates the share of work that has stopped, which services' users wait for what, and until when. */
 import type { VmId } from '../../domain/ids.ts';
-import { combineExposures } from '../../domain/money/cost.ts';
+import { combineExposures } from '../../domain/business-figures/cost.ts';
 import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
 import { sessionsAt } from '../../domain/services/sessions.ts';
 import type { ServiceProblems } from '../../domain/services/status.ts';
@@ -10,7 +10,7 @@ import { mapInSlices, type Sliced } from '../../../lib/slices.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { BusinessImpact } from '../../domain/services/business-impact.ts';
 import { lastIncidentIn } from '../business/incident-period.ts';
-import { ofServices } from '../business/money/losses.ts';
+import { ofServices } from '../business/figures/losses.ts';
 import { presentServices, servicesIn } from '../business/services/defined.ts';
 import { serviceProblems } from '../business/services/outages.ts';
 import { costliestFirst, usedByPeople } from '../business/services/users.ts';

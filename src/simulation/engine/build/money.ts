@@ -1,4 +1,4 @@
-import type { OwnMoney } from '../../domain/money/money.ts';
+import type { OwnMoney } from '../../domain/business-figures/money.ts';
 import type { IdsByName } from './names.ts';
 
 /**

@@ -2,7 +2,7 @@
  * Defines an incident: the time from the first person who waits to the last who works at full speed again. The
  * console, the API and the command line all take their period from here.
  */
-import { costByName, costOf } from '../../domain/money/cost.ts';
+import { costByName, costOf } from '../../domain/business-figures/cost.ts';
 import { isUnavailable, type SimSpan } from '../../domain/services/intervals.ts';
 import type { Service, ServiceInterval } from '../../domain/services/service.ts';
 import type { SimEventId } from '../../domain/ids.ts';
@@ -12,8 +12,8 @@ import type { Sliced } from '../../../lib/slices.ts';
 import { chainOf } from '../kernel/history.ts';
 import type { World } from '../kernel/world.ts';
 import { isCounted, pausesIn, type AnyOutage } from './downtime.ts';
-import { amountsIn, moneyIn } from './money/figures.ts';
-import { lossesIn, machineOutages } from './money/losses.ts';
+import { amountsIn, moneyIn } from './figures/figures.ts';
+import { lossesIn, machineOutages } from './figures/losses.ts';
 import { byServicesAt } from './services/defined.ts';
 import { NOTICED_MS } from './services/slowness.ts';
 import { expectedIntervals, type KnownIntervals } from './services/states.ts';

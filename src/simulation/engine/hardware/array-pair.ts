@@ -1,6 +1,6 @@
 /** The two arrays of a replication: which LUNs it covers, and the link between them. */
 import type { ArrayId, LunId } from '../../domain/ids.ts';
-import { payloadMBs } from '../../domain/replication/backlog.ts';
+import { payloadMBs } from '../../domain/array-replication/backlog.ts';
 import { serves } from './lun-access.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import { allOf } from '../kernel/small-tables.ts';

@@ -1,6 +1,6 @@
 import type { CauseId, ClusterId, SimEventId, Ids } from '../../domain/ids.ts';
 import type { Customers } from '../../domain/customers/customers.ts';
-import type { OwnMoney } from '../../domain/money/money.ts';
+import type { OwnMoney } from '../../domain/business-figures/money.ts';
 import type { PlacementSettings } from '../../domain/load/placement.ts';
 import type { Entities, IdOf, Kind } from '../../domain/records.ts';
 import type { OutageLog } from '../../domain/records/outages.ts';

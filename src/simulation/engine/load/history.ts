@@ -24,7 +24,7 @@ import { momentsIn } from './present.ts';
 import { speedHistory } from './capacity.ts';
 import { contentionSince } from './contention.ts';
 import { FULL_SPEED } from '../../domain/load/speed.ts';
-import { LOCAL_WRITE_MS } from '../../domain/replication/backlog.ts';
+import { LOCAL_WRITE_MS } from '../../domain/array-replication/backlog.ts';
 
 /** A part of the time that one chart point covers, with its sum of load × time. */
 type Slice = { from: SimMs; to: SimMs; moment: LoadMoment; sum: Load };

@@ -6,7 +6,7 @@ import {
   synchronousWriteMs,
   WRITE_SHARE,
   writesMBs,
-} from '../../domain/replication/backlog.ts';
+} from '../../domain/array-replication/backlog.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { loggedAt, noteUntilNow } from '../kernel/activity-log.ts';
 import type { ReadWorld } from '../kernel/context.ts';

@@ -5,7 +5,7 @@
 import { backupLoss, type Backup } from '../../domain/backup/backup.ts';
 import type { SimEvent, SimEventName } from '../../domain/events.ts';
 import type { SimEventId } from '../../domain/ids.ts';
-import type { CopyLoss } from '../../domain/replication/loss.ts';
+import type { CopyLoss } from '../../domain/array-replication/loss.ts';
 import { SECOND, type SimMs } from '../../domain/units.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ReadWorld } from '../kernel/context.ts';

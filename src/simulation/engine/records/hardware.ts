@@ -15,7 +15,7 @@ import type {
 } from '../../domain/records/hardware.ts';
 import { NONE } from '../kernel/list.ts';
 import type { RecordInput } from '../../domain/records/record-input.ts';
-import type { Replication } from '../../domain/replication/replication.ts';
+import type { Replication } from '../../domain/array-replication/replication.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Pool, PoolHardware, PoolServer } from '../../domain/pools/pool.ts';
 import type { HostId } from '../../domain/ids.ts';

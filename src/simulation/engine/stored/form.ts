@@ -5,7 +5,7 @@
 import type { SimEvent } from '../../domain/events.ts';
 import type { ClusterId, SimEventId, FlowId, JobId, MigrationId } from '../../domain/ids.ts';
 import type { Customers } from '../../domain/customers/customers.ts';
-import type { OwnMoney } from '../../domain/money/money.ts';
+import type { OwnMoney } from '../../domain/business-figures/money.ts';
 import type { PlacementSettings } from '../../domain/load/placement.ts';
 import type { Service } from '../../domain/services/service.ts';
 import { KINDS, type Entities, type Kind } from '../../domain/records.ts';

@@ -4,7 +4,7 @@ import { afterFreeze, isFreeze, pastStopsOf, stopOf, stopsAmong } from '../../do
 import type { Outage, Vm } from '../../domain/records/virtual-machines.ts';
 import { HOUR, SECOND } from '../../domain/units.ts';
 import { parseScenarioText } from '../../scenario/parse.ts';
-import { machineOutages } from '../business/money/losses.ts';
+import { machineOutages } from '../business/figures/losses.ts';
 import { createEngine, reopenEngine, type Engine } from '../engine.ts';
 import { stateHash } from '../kernel/hash.ts';
 import type { World } from '../kernel/world.ts';

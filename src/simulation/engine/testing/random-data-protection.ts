@@ -1,6 +1,6 @@
 /** Random actions of replication, backup and restore. */
 import type { DATA_PROTECTION_ACTIONS } from '../../domain/actions/storage.ts';
-import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
+import { REPLICATION_KINDS } from '../../domain/array-replication/replication.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';
 import type { Args } from '../../protocol/commands.ts';
 import { hasLostFiles } from '../manage/backup/lost.ts';

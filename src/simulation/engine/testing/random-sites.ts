@@ -1,7 +1,7 @@
 /** Random datacenters with two sites, and random actions on sites. */
 import type { ActionArgs } from '../../domain/actions.ts';
 import type { SiteJob } from '../../domain/actions/sites.ts';
-import { REPLICATION_KINDS } from '../../domain/replication/replication.ts';
+import { REPLICATION_KINDS } from '../../domain/array-replication/replication.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { Engine } from '../engine.ts';

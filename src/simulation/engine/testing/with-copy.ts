@@ -1,4 +1,4 @@
-import type { ReplicationKind } from '../../domain/replication/replication.ts';
+import type { ReplicationKind } from '../../domain/array-replication/replication.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 
 /** Puts a datacenter with one array into site A, and a copy of that array into site B. Snapshots are hourly. */

@@ -18,7 +18,7 @@ import { commandRules } from './commands.ts';
 import type { LazyEngineParts } from './core.ts';
 import type { Rules } from '../kernel/context.ts';
 import { backupRules } from '../manage/backup/rules.ts';
-import { replicationRules } from '../manage/replication/update.ts';
+import { replicationRules } from '../manage/array-replication/update.ts';
 import { moveRules } from '../manage/moving/progress.ts';
 import { creationBreaks, continueCreation } from '../manage/clusters/create-cluster.ts';
 import { provisioningRules } from '../manage/provisioning/rules.ts';

@@ -93,7 +93,7 @@ import { PRIORITY } from '../kernel/priority.ts';
 import { freezeWatch } from './freezes.ts';
 import { balances, comesBack } from './resiliency-subscribers.ts';
 import { backups } from '../manage/backup/subscribers.ts';
-import { replication, settles } from '../manage/replication/subscribers.ts';
+import { replication, settles } from '../manage/array-replication/subscribers.ts';
 import { awaitsCopies } from '../manage/sites/due.ts';
 import { withRoles } from '../manage/roles/subscribers.ts';
 import { esxBoots, esxNetwork } from '../manage/vmware/subscribers.ts';

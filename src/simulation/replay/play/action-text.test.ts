@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { FIGURES } from '../../domain/money/figures.ts';
+import { FIGURES } from '../../domain/business-figures/figures.ts';
 import type { JournalEntry } from '../../protocol/commands.ts';
 import { journalEntryText } from './action-text.ts';
 

@@ -8,7 +8,7 @@ import type {
   TextRule,
 } from '../../domain/actions/field.ts';
 import { cleanMac, MAC_PATTERN, MAC_RULE } from '../../domain/machines/mac-addresses.ts';
-import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../domain/money/figures.ts';
+import { CURRENCY_PATTERN, CURRENCY_RULE } from '../../domain/business-figures/figures.ts';
 import { ADDRESS_PATTERN, ADDRESS_RULE } from '../../domain/replica/address.ts';
 import { formatFileDuration } from './duration.ts';
 import {

@@ -1,7 +1,11 @@
 /** Schemas of the figures of money in a datacenter file. */
 import { z } from 'zod';
-import { FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../domain/money/figures.ts';
-import { COMPANY_FIGURES, type AssumedFigures, type FigureName } from '../../domain/money/money.ts';
+import { FIGURE_NAMES, FIGURES, VM_AMOUNT } from '../../domain/business-figures/figures.ts';
+import {
+  COMPANY_FIGURES,
+  type AssumedFigures,
+  type FigureName,
+} from '../../domain/business-figures/money.ts';
 import { TEXTS } from './action-fields.ts';
 import { measureSchema, name, wholeSchema } from './fields.ts';
 

@@ -1,6 +1,6 @@
 /** Schema of the replication of an array, and of the age of a backup. */
 import { z } from 'zod';
-import { INTERVAL_MINUTES, REPLICATION_KINDS } from '../../domain/replication/replication.ts';
+import { INTERVAL_MINUTES, REPLICATION_KINDS } from '../../domain/array-replication/replication.ts';
 import { listSchema, name, oneOf, wholeSchema } from './fields.ts';
 import { LIMITS } from '../limits.ts';
 import { DEFAULT_KEPT_BACKUPS, KEPT_BACKUPS } from '../../domain/backup/backup.ts';

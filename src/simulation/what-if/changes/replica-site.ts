@@ -4,7 +4,7 @@ import { HOST_RESERVE_MB, vmMemoryMB } from '../../domain/hosts/memory.ts';
 import { threadsFor, TYPICAL_THREADS } from '../../domain/hosts/proposed-processors.ts';
 import { vmsLackingCapacity } from '../../domain/import/evidence.ts';
 import { MAX_BUSY_SHARE, PROFILES } from '../../domain/load/profiles.ts';
-import { distributeWorkloads } from '../../domain/money/designs.ts';
+import { distributeWorkloads } from '../../domain/business-figures/designs.ts';
 import { STORAGE } from '../../domain/new-datacenter/values.ts';
 import type { Scenario, ScenarioHost, ScenarioVm } from '../../domain/scenario.ts';
 import { can } from '../../domain/versions/versions.ts';

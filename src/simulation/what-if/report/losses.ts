@@ -6,7 +6,12 @@ import { stopOf } from '../../domain/outages/freezes.ts';
 import type { Report, WorkLoss } from '../../domain/outages/report.ts';
 import { twinOf } from '../../domain/replica/disks.ts';
 import { warningsIn } from '../../engine/answers/diagnosis/warnings/warnings.ts';
-import { joinedFlaws, losesAnything, copyLossText, type CopyLoss } from '../../domain/replication/loss.ts';
+import {
+  joinedFlaws,
+  losesAnything,
+  copyLossText,
+  type CopyLoss,
+} from '../../domain/array-replication/loss.ts';
 import type { SimMs } from '../../domain/units.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import { allEvents } from '../../engine/kernel/history.ts';

@@ -1,7 +1,7 @@
 /** The open datacenter, and the messages and stored records that are made from it. */
 import { namesInFilesOf } from '../../domain/import/names-in-files.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
-import { hasEnteredMoney } from '../../domain/money/entered-money.ts';
+import { hasEnteredMoney } from '../../domain/business-figures/entered-money.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { DatacenterInfo, PlaybackState } from '../../protocol/frames.ts';
 import type { Crash } from '../../protocol/messages.ts';

@@ -16,7 +16,7 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
     'R-1105',
     'it stays suspended',
     FIRST,
-    ['manage/replication/update.ts', 'resumeArrayReplication'],
+    ['manage/array-replication/update.ts', 'resumeArrayReplication'],
     idle,
   ),
   off(
@@ -79,7 +79,7 @@ export const DATA_PROTECTION_SWITCHES: readonly SwitchedOff[] = [
   ),
 ];
 
-const REPLICATED = 'src/simulation/engine/manage/replication/replication.test.ts';
+const REPLICATED = 'src/simulation/engine/manage/array-replication/replication.test.ts';
 
 const replicated = (lab: Lab, kind: 'synchronous' | 'scheduled') => {
   const plain = lab.datacenter({ nodes: 3, vmsPerNode: 1, quorumModel: 'NM' });

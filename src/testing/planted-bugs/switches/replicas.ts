@@ -165,7 +165,7 @@ export const REPLICA_CHECKS: readonly Checked[] = [
       'R-1820',
       'every copy is whole',
       ENDS,
-      ['../domain/replication/loss.ts', 'joinedFlaws'],
+      ['../domain/array-replication/loss.ts', 'joinedFlaws'],
       always({}),
     ),
     check: (lab) => {

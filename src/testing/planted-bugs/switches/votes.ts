@@ -93,7 +93,7 @@ export const VOTE_SWITCHES: readonly SwitchedOff[] = [
     'R-1331',
     'every copy is in sync',
     'a-stale-copy-is-not-brought-online',
-    ['manage/replication/copy.ts', 'copyStateOf'],
+    ['manage/array-replication/copy.ts', 'copyStateOf'],
     (real) =>
       (...args) => ({ ...(real(...args) as object), workLostMs: 0 }),
   ),

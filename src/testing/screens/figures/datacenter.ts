@@ -1,6 +1,6 @@
 /** The expected figures of the Overview, and of the views of services, outages and storage. */
 import { timeLeftText } from '../../../simulation/domain/diagnosis/wording.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import {
   incidentCostText,
   incidentLengthText,

@@ -4,7 +4,7 @@ import { incidentLengthText } from '../../../simulation/domain/services/impact-t
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { answer } from '../../../simulation/engine/answers/queries.ts';
-import { amountsIn, moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { amountsIn, moneyIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { servicesIn } from '../../../simulation/engine/business/services/defined.ts';
 import { frozenIn } from '../../../simulation/engine/checks/stalls.ts';
 import { fork, type Engine } from '../../../simulation/engine/engine.ts';

@@ -4,7 +4,7 @@
  */
 import type { VmId } from '../../../simulation/domain/ids.ts';
 import type { ListedOutage } from '../../../simulation/domain/records/outages.ts';
-import { NOT_PRICED } from '../../../simulation/domain/money/amount-text.ts';
+import { NOT_PRICED } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { causeOf } from '../../../simulation/domain/outages/causes.ts';
 import { causesOf } from '../../../simulation/domain/services/causes-text.ts';
 import { outageLengthText } from '../../../simulation/domain/services/length-text.ts';
@@ -13,7 +13,7 @@ import type { ServiceOutage } from '../../../simulation/domain/services/status.t
 import { MINUTE, SECOND, type SimMs } from '../../../simulation/domain/units.ts';
 import { answer } from '../../../simulation/engine/answers/queries.ts';
 import { servicesIn } from '../../../simulation/engine/business/services/defined.ts';
-import { moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { moneyIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { expectedIntervals } from '../../../simulation/engine/business/services/states.ts';
 import { runToCompletion } from '../../../lib/slices.ts';
 import type { Engine } from '../../../simulation/engine/engine.ts';

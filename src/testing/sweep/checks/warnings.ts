@@ -14,7 +14,7 @@ import { fork, type Engine } from '../../../simulation/engine/engine.ts';
 import { stateHash } from '../../../simulation/engine/kernel/hash.ts';
 import { allEvents } from '../../../simulation/engine/kernel/history.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
-import { copyStateOf } from '../../../simulation/engine/manage/replication/copy.ts';
+import { copyStateOf } from '../../../simulation/engine/manage/array-replication/copy.ts';
 import { runTimedAction } from '../../../simulation/engine/wiring/by-name.ts';
 import { diceOf } from '../../../simulation/engine/testing/dice.ts';
 import { randomHistory } from '../../../simulation/engine/testing/random-history.ts';

@@ -1,10 +1,10 @@
 /** Checks the share of stopped work, the time until it resumes, and the picture's tiles and piles against the services. */
-import { FIGURES } from '../../../simulation/domain/money/figures.ts';
+import { FIGURES } from '../../../simulation/domain/business-figures/figures.ts';
 import type { ServiceStatus } from '../../../simulation/domain/services/status.ts';
 import type { WorkStatus } from '../../../simulation/domain/services/work.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
 import { answer } from '../../../simulation/engine/answers/queries.ts';
-import { moneyIn } from '../../../simulation/engine/business/money/figures.ts';
+import { moneyIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { intervalsIn } from '../../../simulation/engine/business/services/states.ts';
 import { fork, type Engine } from '../../../simulation/engine/engine.ts';
 import { eventsSince } from '../../../simulation/engine/kernel/history.ts';

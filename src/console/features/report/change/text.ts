@@ -11,7 +11,7 @@ import {
   type RollingStage,
   type RollingTask,
 } from '../../../../simulation/domain/hosts/rolling-stages.ts';
-import { countedText } from '../../../../simulation/domain/money/amount-text.ts';
+import { countedText } from '../../../../simulation/domain/business-figures/amount-text.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { MINUTE, type SimMs } from '../../../../simulation/domain/units.ts';
 import { OS_NAMES, OS_YEARS } from '../../../../simulation/domain/versions/cluster-os.ts';

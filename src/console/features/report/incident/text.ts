@@ -2,8 +2,8 @@
  * Formats the values of a report, for both the page and the Markdown file. The headline is the only sentence composed
  * here. Fix a wrong text at its source, and add no special case for an awkward one.
  */
-import { amountText, countedText } from '../../../../simulation/domain/money/amount-text.ts';
-import type { PeriodCost } from '../../../../simulation/domain/money/period-cost.ts';
+import { amountText, countedText } from '../../../../simulation/domain/business-figures/amount-text.ts';
+import type { PeriodCost } from '../../../../simulation/domain/business-figures/period-cost.ts';
 import { ALSO_A_CAUSE } from '../../../../simulation/domain/outages/contributors.ts';
 import { machinesOfRow, type OutageRow } from '../../../../simulation/domain/outages/outage-chart.ts';
 import type {

@@ -5,7 +5,7 @@ import type { CopyList, ListedCopy } from '../../../../simulation/domain/backup/
 import { COPY_LABELS, copyName } from '../../../../simulation/domain/backup/copy-text.ts';
 import { isFrozen } from '../../../../simulation/domain/outages/freezes.ts';
 import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
-import { copyLossText } from '../../../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../../../simulation/domain/array-replication/loss.ts';
 import type { SimMs } from '../../../../simulation/domain/units.ts';
 import { useClockText, type ClockText } from '../../../store/clock.ts';
 import { Button } from '../../../ui/controls/button.tsx';

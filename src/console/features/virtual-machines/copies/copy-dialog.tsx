@@ -3,7 +3,7 @@ import type { ListedCopy } from '../../../../simulation/domain/backup/copies.ts'
 import { copyName } from '../../../../simulation/domain/backup/copy-text.ts';
 import { stagesOf } from '../../../../simulation/domain/diagnosis/plan-text.ts';
 import type { VmId } from '../../../../simulation/domain/ids.ts';
-import { cutOffText, copyLossText } from '../../../../simulation/domain/replication/loss.ts';
+import { cutOffText, copyLossText } from '../../../../simulation/domain/array-replication/loss.ts';
 import { useClockText, type ClockText } from '../../../store/clock.ts';
 import { useNameOf } from '../../../store/hooks.tsx';
 import { ForecastSentence } from '../../../ui/controls/forecast-sentence.tsx';

@@ -8,7 +8,7 @@ import {
 import { timeLeftText } from '../../../../simulation/domain/diagnosis/wording.ts';
 import { isEncrypted } from '../../../../simulation/domain/machines/encryption.ts';
 import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
-import { copyLossText } from '../../../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../../../simulation/domain/array-replication/loss.ts';
 import { timeLeftMs } from '../../../../simulation/domain/machines/countdown.ts';
 import { flowFraction } from '../../../../simulation/domain/machines/vm-status.ts';
 import { passThroughLuns } from '../../../../simulation/domain/machines/virtual-disks.ts';

@@ -3,7 +3,7 @@ import { useRunAction } from '../../../api-hooks/run-action.tsx';
 import { useAnswer } from '../../../api-hooks/use-current.ts';
 import type { Vm } from '../../../../simulation/domain/records/virtual-machines.ts';
 import type { Replica, ReplicaReport } from '../../../../simulation/domain/replica/replica.ts';
-import { copyLossText } from '../../../../simulation/domain/replication/loss.ts';
+import { copyLossText } from '../../../../simulation/domain/array-replication/loss.ts';
 import { formatDuration, formatMB } from '../../../../lib/format/format.ts';
 import { useClockText } from '../../../store/clock.ts';
 import { useNameOf } from '../../../store/hooks.tsx';

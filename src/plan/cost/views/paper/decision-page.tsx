@@ -2,9 +2,9 @@
 import type { ReactNode } from 'react';
 import { useAnswer } from '../../../../console/api-hooks/use-current.ts';
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
-import { amountText } from '../../../../simulation/domain/money/amount-text.ts';
-import type { Money } from '../../../../simulation/domain/money/money.ts';
-import { termText } from '../../../../simulation/domain/money/plan-text.ts';
+import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
+import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
+import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
 import { outcomeTimeText, targetText, roundedTimeText } from '../../model/cell-text.ts';
 
 import { pricedConditions } from '../../model/conditions.ts';

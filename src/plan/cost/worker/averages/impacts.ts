@@ -8,13 +8,18 @@ import {
   averageCostOf,
   combineExposures,
   type LossInterval,
-} from '../../../../simulation/domain/money/cost.ts';
-import type { FailureImpact } from '../../../../simulation/domain/money/design-downtime.ts';
-import type { Design } from '../../../../simulation/domain/money/designs.ts';
-import { ratesOf } from '../../../../simulation/domain/money/figures.ts';
-import type { Money } from '../../../../simulation/domain/money/money.ts';
-import { isOfDrives, RATE_NAMES, RATES, type RateName } from '../../../../simulation/domain/money/rates.ts';
-import { fixedExposure } from '../../../../simulation/domain/money/exposure.ts';
+} from '../../../../simulation/domain/business-figures/cost.ts';
+import type { FailureImpact } from '../../../../simulation/domain/business-figures/design-downtime.ts';
+import type { Design } from '../../../../simulation/domain/business-figures/designs.ts';
+import { ratesOf } from '../../../../simulation/domain/business-figures/figures.ts';
+import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
+import {
+  isOfDrives,
+  RATE_NAMES,
+  RATES,
+  type RateName,
+} from '../../../../simulation/domain/business-figures/rates.ts';
+import { fixedExposure } from '../../../../simulation/domain/business-figures/exposure.ts';
 import type { MemberId, ServiceInterval } from '../../../../simulation/domain/services/service.ts';
 import {
   isUnavailable,
@@ -22,8 +27,8 @@ import {
   type SimSpan,
 } from '../../../../simulation/domain/services/intervals.ts';
 import { MINUTE, type SimMs } from '../../../../simulation/domain/units.ts';
-import { amountsIn } from '../../../../simulation/engine/business/money/figures.ts';
-import { ofServices } from '../../../../simulation/engine/business/money/losses.ts';
+import { amountsIn } from '../../../../simulation/engine/business/figures/figures.ts';
+import { ofServices } from '../../../../simulation/engine/business/figures/losses.ts';
 import { presentServices } from '../../../../simulation/engine/business/services/defined.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { lazyCopy } from '../../../../simulation/engine/kernel/lazy-copy.ts';

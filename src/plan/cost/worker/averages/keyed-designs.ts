@@ -3,12 +3,16 @@
  * `recipesFor`.
  */
 import type { HostId } from '../../../../simulation/domain/ids.ts';
-import { listPriceOf } from '../../../../simulation/domain/money/design-price.ts';
-import type { Design, DesignKey, DesignName } from '../../../../simulation/domain/money/designs.ts';
-import type { Money } from '../../../../simulation/domain/money/money.ts';
+import { listPriceOf } from '../../../../simulation/domain/business-figures/design-price.ts';
+import type {
+  Design,
+  DesignKey,
+  DesignName,
+} from '../../../../simulation/domain/business-figures/designs.ts';
+import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
 import { FREQUENCIES } from '../../../../simulation/domain/replica/replica.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import { openDesign, sharedArrays } from '../../../../simulation/engine/business/money/open-design.ts';
+import { openDesign, sharedArrays } from '../../../../simulation/engine/business/figures/open-design.ts';
 import { createEngine } from '../../../../simulation/engine/engine.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { moneyOf } from '../../../../simulation/domain/money/figures.ts';
-import type { OwnMoney } from '../../../../simulation/domain/money/money.ts';
-import { shortVerdict } from '../../../../simulation/domain/money/plan-text.ts';
-import { breakEvenAtRate, designIn } from '../../../../simulation/domain/money/plan.ts';
-import { cheapestEarly, earlyPrice } from '../../../../simulation/domain/money/price-lists.ts';
-import { RATE_NAMES, type RateName } from '../../../../simulation/domain/money/rates.ts';
-import type { PlanProgress } from '../../../../simulation/domain/money/planning.ts';
+import { moneyOf } from '../../../../simulation/domain/business-figures/figures.ts';
+import type { OwnMoney } from '../../../../simulation/domain/business-figures/money.ts';
+import { shortVerdict } from '../../../../simulation/domain/business-figures/plan-text.ts';
+import { breakEvenAtRate, designIn } from '../../../../simulation/domain/business-figures/plan.ts';
+import { cheapestEarly, earlyPrice } from '../../../../simulation/domain/business-figures/price-lists.ts';
+import { RATE_NAMES, type RateName } from '../../../../simulation/domain/business-figures/rates.ts';
+import type { PlanProgress } from '../../../../simulation/domain/business-figures/planning.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { createEngine } from '../../../../simulation/engine/engine.ts';

@@ -1,5 +1,5 @@
 /** Compares the design of a datacenter, or part of it, with standard designs for the same workloads. */
-import { assumptionLinesOf } from '../../../../simulation/domain/money/assumptions-text.ts';
+import { assumptionLinesOf } from '../../../../simulation/domain/business-figures/assumptions-text.ts';
 import type { Bill } from '../../model/table.ts';
 import type { HostId } from '../../../../simulation/domain/ids.ts';
 import {
@@ -7,13 +7,21 @@ import {
   forAverageHour,
   WORKING_DAY_HOURS,
   workingCost,
-} from '../../../../simulation/domain/money/cost.ts';
-import type { FailureImpact } from '../../../../simulation/domain/money/design-downtime.ts';
-import type { DesignKey, DesignName, DesignWorkload } from '../../../../simulation/domain/money/designs.ts';
-import { hourText } from '../../../../simulation/domain/money/hour-text.ts';
-import { planText } from '../../../../simulation/domain/money/plan-text.ts';
-import { costPlanOf, type Company, type PlayedDesign } from '../../../../simulation/domain/money/plan.ts';
-import type { CostAnswer, PlanProgress } from '../../../../simulation/domain/money/planning.ts';
+} from '../../../../simulation/domain/business-figures/cost.ts';
+import type { FailureImpact } from '../../../../simulation/domain/business-figures/design-downtime.ts';
+import type {
+  DesignKey,
+  DesignName,
+  DesignWorkload,
+} from '../../../../simulation/domain/business-figures/designs.ts';
+import { hourText } from '../../../../simulation/domain/business-figures/hour-text.ts';
+import { planText } from '../../../../simulation/domain/business-figures/plan-text.ts';
+import {
+  costPlanOf,
+  type Company,
+  type PlayedDesign,
+} from '../../../../simulation/domain/business-figures/plan.ts';
+import type { CostAnswer, PlanProgress } from '../../../../simulation/domain/business-figures/planning.ts';
 import type { MemberId } from '../../../../simulation/domain/services/service.ts';
 import { DEFAULT_SERVICE } from '../../../../simulation/domain/services/settings.ts';
 import { HOUR } from '../../../../simulation/domain/units.ts';
@@ -23,9 +31,9 @@ import {
   figuresIn,
   hourOriginIn,
   moneyIn,
-} from '../../../../simulation/engine/business/money/figures.ts';
-import { exposuresIn } from '../../../../simulation/engine/business/money/if-down.ts';
-import { openDesign } from '../../../../simulation/engine/business/money/open-design.ts';
+} from '../../../../simulation/engine/business/figures/figures.ts';
+import { exposuresIn } from '../../../../simulation/engine/business/figures/if-down.ts';
+import { openDesign } from '../../../../simulation/engine/business/figures/open-design.ts';
 import { presentServices } from '../../../../simulation/engine/business/services/defined.ts';
 import { restoreEngine } from '../../../../simulation/engine/engine.ts';
 import { copy } from '../../../../simulation/engine/kernel/copy.ts';

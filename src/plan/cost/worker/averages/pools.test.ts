@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { designPriceOf } from '../../../../simulation/domain/money/design-price.ts';
-import { PRICE_LISTS } from '../../../../simulation/domain/money/price-lists.ts';
-import { isOfDrives } from '../../../../simulation/domain/money/rates.ts';
-import { figuresIn, moneyIn } from '../../../../simulation/engine/business/money/figures.ts';
-import { openDesign } from '../../../../simulation/engine/business/money/open-design.ts';
+import { designPriceOf } from '../../../../simulation/domain/business-figures/design-price.ts';
+import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
+import { isOfDrives } from '../../../../simulation/domain/business-figures/rates.ts';
+import { figuresIn, moneyIn } from '../../../../simulation/engine/business/figures/figures.ts';
+import { openDesign } from '../../../../simulation/engine/business/figures/open-design.ts';
 import { createEngine } from '../../../../simulation/engine/engine.ts';
 import { poolScenario } from '../../../../testing/datacenters/pool-files.ts';
 import { availableVmsIn } from '../../../years/worker/at-rest.ts';

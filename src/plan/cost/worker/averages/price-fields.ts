@@ -1,15 +1,15 @@
 /** The bill of a design in the fields of `/cost/plan`. */
-import { designPriceOf } from '../../../../simulation/domain/money/design-price.ts';
+import { designPriceOf } from '../../../../simulation/domain/business-figures/design-price.ts';
 import {
   type Design,
   devicesOf,
   hasLocalDisks,
   designShapeOf,
-} from '../../../../simulation/domain/money/designs.ts';
-import { figureNamesOf, isOfPrices } from '../../../../simulation/domain/money/figures.ts';
-import type { Money } from '../../../../simulation/domain/money/money.ts';
-import { type DesignPrice, platformCostsOf } from '../../../../simulation/domain/money/plan.ts';
-import { PRICE_LISTS } from '../../../../simulation/domain/money/price-lists.ts';
+} from '../../../../simulation/domain/business-figures/designs.ts';
+import { figureNamesOf, isOfPrices } from '../../../../simulation/domain/business-figures/figures.ts';
+import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
+import { type DesignPrice, platformCostsOf } from '../../../../simulation/domain/business-figures/plan.ts';
+import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
 import type { Bill, BillLine } from '../../model/table.ts';
 import { formatCount, formatQuantity } from '../../../../lib/format/format.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';

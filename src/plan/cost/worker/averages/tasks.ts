@@ -1,6 +1,6 @@
 /** Calculates the yearly averages of designs in a worker. */
-import type { CostAnswer, PlanProgress } from '../../../../simulation/domain/money/planning.ts';
-import { listedAmounts } from '../../../../simulation/engine/business/money/figures.ts';
+import type { CostAnswer, PlanProgress } from '../../../../simulation/domain/business-figures/planning.ts';
+import { listedAmounts } from '../../../../simulation/engine/business/figures/figures.ts';
 import { reopenEngine } from '../../../../simulation/engine/engine.ts';
 import { copy } from '../../../../simulation/engine/kernel/copy.ts';
 import { planning } from './plan.ts';

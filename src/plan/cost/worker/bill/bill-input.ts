@@ -1,6 +1,6 @@
 /** A design and what its buyer owns. Each bill line is what the design needs, less what is already owned. */
-import type { Price, Pricing } from '../../../../simulation/domain/money/design-price.ts';
-import type { Design, HostSize, HostPool } from '../../../../simulation/domain/money/designs.ts';
+import type { Price, Pricing } from '../../../../simulation/domain/business-figures/design-price.ts';
+import type { Design, HostSize, HostPool } from '../../../../simulation/domain/business-figures/designs.ts';
 import { amountOf } from '../../model/bill-items.ts';
 import type { BillItem, BillLine, ReusedHardware } from '../../model/table.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';

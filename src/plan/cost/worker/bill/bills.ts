@@ -1,12 +1,12 @@
 /** Calculates a design's two bills: one for buying everything, and one for the owner of the open datacenter. */
-import { designPriceOf } from '../../../../simulation/domain/money/design-price.ts';
+import { designPriceOf } from '../../../../simulation/domain/business-figures/design-price.ts';
 import {
   type Design,
   devicesOf,
   type HostPool,
   singlesOf,
-} from '../../../../simulation/domain/money/designs.ts';
-import { PRICE_LISTS } from '../../../../simulation/domain/money/price-lists.ts';
+} from '../../../../simulation/domain/business-figures/designs.ts';
+import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
 import { workItem } from '../../model/bill-items.ts';
 import { licensesToOrder, withAssumedEditions } from '../../model/licenses.ts';
 import { atShare, purchaseTotalOf } from '../../model/quote.ts';

@@ -2,12 +2,12 @@
 import type { ConsolidationPrice, PriceAmounts } from '../../../assessment/model/price.ts';
 import { amountOf } from '../../model/bill-items.ts';
 import { type BillLine, staffTimeIn } from '../../model/table.ts';
-import { designPriceOf } from '../../../../simulation/domain/money/design-price.ts';
-import type { Design } from '../../../../simulation/domain/money/designs.ts';
-import { figureNamesOf, isOfPrices } from '../../../../simulation/domain/money/figures.ts';
-import type { Money } from '../../../../simulation/domain/money/money.ts';
-import { figureOriginOf } from '../../../../simulation/domain/money/origins.ts';
-import { PRICE_LISTS } from '../../../../simulation/domain/money/price-lists.ts';
+import { designPriceOf } from '../../../../simulation/domain/business-figures/design-price.ts';
+import type { Design } from '../../../../simulation/domain/business-figures/designs.ts';
+import { figureNamesOf, isOfPrices } from '../../../../simulation/domain/business-figures/figures.ts';
+import type { Money } from '../../../../simulation/domain/business-figures/money.ts';
+import { figureOriginOf } from '../../../../simulation/domain/business-figures/origins.ts';
+import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { buildWorld } from '../../../../simulation/engine/build.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';

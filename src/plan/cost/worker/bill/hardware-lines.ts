@@ -1,6 +1,6 @@
 /** The hosts, storage and network that a design buys. An owned part counts only toward one of its kind. */
-import { coresOf } from '../../../../simulation/domain/money/core-licenses.ts';
-import { arrayPrice, PORTS_ON_BOARD } from '../../../../simulation/domain/money/design-price.ts';
+import { coresOf } from '../../../../simulation/domain/business-figures/core-licenses.ts';
+import { arrayPrice, PORTS_ON_BOARD } from '../../../../simulation/domain/business-figures/design-price.ts';
 import {
   type Design,
   devicesOf,
@@ -9,8 +9,8 @@ import {
   type HostSize,
   type HostPool,
   singlesOf,
-} from '../../../../simulation/domain/money/designs.ts';
-import { PRICE_LISTS } from '../../../../simulation/domain/money/price-lists.ts';
+} from '../../../../simulation/domain/business-figures/designs.ts';
+import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
 import { countedItems, item, subtractItems } from '../../model/bill-items.ts';
 import type { BillItem, BillLine } from '../../model/table.ts';
 import { formatCount, formatMB, formatQuantity } from '../../../../lib/format/format.ts';

@@ -1,5 +1,5 @@
 /** Keeps a storage switch out of the bill for a second path of imported hosts. */
-import type { HostSize } from '../../../../simulation/domain/money/designs.ts';
+import type { HostSize } from '../../../../simulation/domain/business-figures/designs.ts';
 import { type BillInput, hostSizesOf } from './bill-input.ts';
 
 /**

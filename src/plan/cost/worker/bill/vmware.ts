@@ -1,11 +1,11 @@
 /** The cost of staying on VMware for an import, whose hosts are all simulated with Hyper-V. */
-import { BILLED_CORES } from '../../../../simulation/domain/money/core-licenses.ts';
+import { BILLED_CORES } from '../../../../simulation/domain/business-figures/core-licenses.ts';
 import {
   type Design,
   DRIVE_GB,
   DRIVE_MB,
   type HostPool,
-} from '../../../../simulation/domain/money/designs.ts';
+} from '../../../../simulation/domain/business-figures/designs.ts';
 import { item } from '../../model/bill-items.ts';
 import type { BillLine, DesignSource } from '../../model/table.ts';
 import { formatCount } from '../../../../lib/format/format.ts';

@@ -1,5 +1,9 @@
 /** Calculates the drives to buy when a vSAN, which usually keeps two copies, becomes a storage pool with three. */
-import { type Design, DRIVE_MB, type HostPool } from '../../../../simulation/domain/money/designs.ts';
+import {
+  type Design,
+  DRIVE_MB,
+  type HostPool,
+} from '../../../../simulation/domain/business-figures/designs.ts';
 import { item } from '../../model/bill-items.ts';
 import type { BillLine } from '../../model/table.ts';
 import { formatMB, formatQuantity } from '../../../../lib/format/format.ts';

@@ -6,9 +6,13 @@ import {
   onCallPay,
   designPriceOf,
   type Pricing,
-} from '../../../../simulation/domain/money/design-price.ts';
-import { type Design, devicesOf, type HostPool } from '../../../../simulation/domain/money/designs.ts';
-import { PRICE_LISTS } from '../../../../simulation/domain/money/price-lists.ts';
+} from '../../../../simulation/domain/business-figures/design-price.ts';
+import {
+  type Design,
+  devicesOf,
+  type HostPool,
+} from '../../../../simulation/domain/business-figures/designs.ts';
+import { PRICE_LISTS } from '../../../../simulation/domain/business-figures/price-lists.ts';
 import { amountOf, countedItems, item, workItem } from '../../model/bill-items.ts';
 import type { BillItem, BillLine } from '../../model/table.ts';
 import { formatPercent } from '../../../../lib/format/format.ts';

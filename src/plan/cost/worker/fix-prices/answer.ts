@@ -1,5 +1,5 @@
 /** Prices the fixes of the Risks page: the bill of the fixed datacenter, less that of the unchanged one. */
-import { notPricedIn } from '../../../../simulation/domain/money/not-priced.ts';
+import { notPricedIn } from '../../../../simulation/domain/business-figures/not-priced.ts';
 import type { Prices, PriceRequest } from '../../../risks/model/prices.ts';
 import { appliedWorld } from '../../../risks/worker/applied/answer.ts';
 import { importedIn } from '../../../risks/worker/imported.ts';

@@ -2,7 +2,7 @@
  * Passes review findings to the verdict as evidence, where they may make the real cluster weaker than the simulated
  * one.
  */
-import { FACTS } from '../../../facts/model/catalog.ts';
+import { FACTS } from '../../../inventory-facts/model/catalog.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import type { EvidenceTopic } from '../../../../simulation/domain/import/evidence.ts';
 import { HOST_RESERVE_MB, vmMemoryMB } from '../../../../simulation/domain/hosts/memory.ts';

@@ -3,7 +3,7 @@ import { ROOT_GROUP } from '../../../../simulation/domain/hosts/host-groups.ts';
 import { FreeNames } from '../../../../simulation/domain/text/free-names.ts';
 import { witnessKind } from '../../../../simulation/domain/clusters/quorum.ts';
 import { SHARE_PATTERN } from '../../../../simulation/domain/clusters/witness-share.ts';
-import { companyFor } from '../../../../simulation/domain/money/company-size.ts';
+import { companyFor } from '../../../../simulation/domain/business-figures/company-size.ts';
 import { newestVersionOf, VERSIONS } from '../../../../simulation/domain/versions/versions.ts';
 import { LIMITS } from '../../../../simulation/scenario/limits.ts';
 import type { Inventory } from '../inventory.ts';

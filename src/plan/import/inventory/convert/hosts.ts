@@ -1,6 +1,6 @@
 /** Converts a group's hosts to sizes that Hyper-V allows, or proposes hosts if the files list none. */
 import type { FreeNames } from '../../../../simulation/domain/text/free-names.ts';
-import { FACTS } from '../../../facts/model/catalog.ts';
+import { FACTS } from '../../../inventory-facts/model/catalog.ts';
 import { HOST_RESERVE_MB } from '../../../../simulation/domain/hosts/memory.ts';
 import { hostName } from '../../../../simulation/domain/new-datacenter/file.ts';
 import { VERSIONS } from '../../../../simulation/domain/versions/versions.ts';

@@ -7,8 +7,8 @@ import type {
   Assumption,
   AssumptionTopic,
 } from '../../../../simulation/domain/import/assumptions.ts';
-import { type FactKind, type FactRow, FACTS, rowOf } from '../../../facts/model/catalog.ts';
-import type { FigureFact, OpenFact, OptionFact, ReadFact } from '../../../facts/model/fact.ts';
+import { type FactKind, type FactRow, FACTS, rowOf } from '../../../inventory-facts/model/catalog.ts';
+import type { FigureFact, OpenFact, OptionFact, ReadFact } from '../../../inventory-facts/model/fact.ts';
 import type { ImportEvidence } from '../../../../simulation/domain/import/evidence.ts';
 import { cleanLine, LINE_PATTERN } from '../../../../simulation/domain/names.ts';
 import { LIMITS } from '../../../../simulation/scenario/limits.ts';

@@ -1,6 +1,6 @@
 /** Asks about values whose meaning the files leave open, or that only VMware needs: states, threads, peaks, sockets, memory. */
-import { memoryUseFor } from '../../../facts/model/catalog.ts';
-import { MIN_VMWARE_CORES } from '../../../../simulation/domain/money/core-licenses.ts';
+import { memoryUseFor } from '../../../inventory-facts/model/catalog.ts';
+import { MIN_VMWARE_CORES } from '../../../../simulation/domain/business-figures/core-licenses.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import type { InventoryHost, InventoryMachine } from '../inventory.ts';

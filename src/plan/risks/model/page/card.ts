@@ -16,7 +16,7 @@ import { checksOf } from '../checks.ts';
 import { evidenceText, evidenceFixText } from '../evidence-text.ts';
 import { overloadOf } from '../margin.ts';
 import { appliesToCluster, decidingIn, originText } from '../origins.ts';
-import { questionsOf, type OpenQuestion } from '../../../facts/model/in-risks.ts';
+import { questionsOf, type OpenQuestion } from '../../../inventory-facts/model/in-risks.ts';
 import { fixScriptOf } from '../script.ts';
 import { lostDisksText, caseCellText, caseDowntimeText, lostWorkText } from '../text.ts';
 import { fixFor } from '../risk-text.ts';

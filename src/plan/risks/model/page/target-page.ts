@@ -4,8 +4,8 @@
  */
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import { sentences } from '../../../../simulation/domain/diagnosis/wording.ts';
-import { amountText } from '../../../../simulation/domain/money/amount-text.ts';
-import { termText } from '../../../../simulation/domain/money/plan-text.ts';
+import { amountText } from '../../../../simulation/domain/business-figures/amount-text.ts';
+import { termText } from '../../../../simulation/domain/business-figures/plan-text.ts';
 import { outcomeTimeText, targetText, roundedTimeText } from '../../../cost/model/cell-text.ts';
 import { judgeOutcome, type JudgedOutcome, type TargetStatus } from '../../../cost/model/judge.ts';
 import type { Recommendation } from '../../../cost/model/recommend.ts';

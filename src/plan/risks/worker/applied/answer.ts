@@ -5,7 +5,7 @@ import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/o
 import { isTried, type FixCandidate } from '../../model/analysis.ts';
 import type { SimMs } from '../../../../simulation/domain/units.ts';
 import { buildWorld } from '../../../../simulation/engine/build.ts';
-import { targetsIn } from '../../../../simulation/engine/business/money/targets.ts';
+import { targetsIn } from '../../../../simulation/engine/business/figures/targets.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';
 import { timedActionsOf } from '../../../../simulation/engine/random-faults.ts';
 import { engineOn, type Engine } from '../../../../simulation/engine/wiring/core.ts';

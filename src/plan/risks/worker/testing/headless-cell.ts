@@ -7,7 +7,7 @@ import { HOUR } from '../../../../simulation/domain/units.ts';
 import { isServing } from '../../../../simulation/domain/machines/vm-status.ts';
 import type { CaseCell } from '../../model/analysis.ts';
 import { diagnose } from '../../../../simulation/engine/answers/diagnosis/diagnose.ts';
-import { machineOutages } from '../../../../simulation/engine/business/money/losses.ts';
+import { machineOutages } from '../../../../simulation/engine/business/figures/losses.ts';
 import { runCase } from '../../../../simulation/replay/conditions/run-case.ts';
 import { outagesInTrace } from '../../../../simulation/what-if/testing/trace-downtime.ts';
 

@@ -7,7 +7,7 @@ import type { VmCopy } from '../../../domain/backup/copies.ts';
 import { copyName } from '../../../domain/backup/copy-text.ts';
 import type { JobId, VmId } from '../../../domain/ids.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
-import { copyLossText } from '../../../domain/replication/loss.ts';
+import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { Args, CommandName } from '../../../protocol/commands.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

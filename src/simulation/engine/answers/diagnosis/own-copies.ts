@@ -1,7 +1,7 @@
 /** What the diagnosis says about the copies of virtual machines whose data is lost or encrypted (R-1125, R-1960). */
 import type { BlockedVms, Blocker } from '../../../domain/diagnosis.ts';
 import type { VmCopy } from '../../../domain/backup/copies.ts';
-import { joinedLoss } from '../../../domain/replication/loss.ts';
+import { joinedLoss } from '../../../domain/array-replication/loss.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { isLoss, lostPassThrough } from '../../manage/backup/lost.ts';
 import { bestBackupOf, copiesToKeep } from '../../manage/copies.ts';

@@ -3,7 +3,7 @@ import { isDataLost, type BlockedVms } from '../../../domain/diagnosis.ts';
 import type { ArrayId, SiteId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
-import { backlogAt, copyStateOf } from '../../manage/replication/copy.ts';
+import { backlogAt, copyStateOf } from '../../manage/array-replication/copy.ts';
 import { copySite } from '../../manage/sites/blockers.ts';
 import { sourceArraysOf, forcedFailoverOf, isDark } from '../../manage/sites/scope.ts';
 import { accepts } from '../offers/refusal.ts';

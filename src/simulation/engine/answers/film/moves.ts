@@ -5,7 +5,7 @@ import { MOVE_EVENTS } from '../../../domain/film/stages.ts';
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { can } from '../../../domain/versions/versions.ts';
-import { machineOutages } from '../../business/money/losses.ts';
+import { machineOutages } from '../../business/figures/losses.ts';
 import { predictLive } from '../../hyperv/live-migration.ts';
 import { predictMigrations } from '../../hyperv/migration-forecast.ts';
 import type { World } from '../../kernel/world.ts';

@@ -15,7 +15,7 @@ import type { Job } from '../../../domain/records/management.ts';
 import type { SimSpan } from '../../../domain/services/intervals.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { AnyOutage } from '../../business/downtime.ts';
-import { machineOutages } from '../../business/money/losses.ts';
+import { machineOutages } from '../../business/figures/losses.ts';
 import { nameIn } from '../../checks/names.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';

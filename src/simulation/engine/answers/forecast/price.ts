@@ -3,15 +3,15 @@
  * Overview measures the real ones, and leaves out what would happen without the move.
  */
 import type { MovePrice } from '../../../domain/forecasts/move-price.ts';
-import { rateAt } from '../../../domain/money/cost.ts';
+import { rateAt } from '../../../domain/business-figures/cost.ts';
 import { memoryMs } from '../../../domain/services/intervals.ts';
 import { MINUTE, type SimMs } from '../../../domain/units.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import { openOutages } from '../../business/downtime.ts';
 import { affectedMs, costOfIncident, incidentsIn, type Disruption } from '../../business/incident-period.ts';
-import { moneyIn } from '../../business/money/figures.ts';
-import { lossesIn } from '../../business/money/losses.ts';
+import { moneyIn } from '../../business/figures/figures.ts';
+import { lossesIn } from '../../business/figures/losses.ts';
 import { servicesIn } from '../../business/services/defined.ts';
 import type { World } from '../../kernel/world.ts';
 import { MAX_WORK, playTypical, type ForecastAction } from './play.ts';

@@ -1,5 +1,5 @@
 /** Predicts the three failovers of Hyper-V Replica by playing them on a copy of the datacenter (R-1818). */
-import { joinedFlaws } from '../../../domain/replication/loss.ts';
+import { joinedFlaws } from '../../../domain/array-replication/loss.ts';
 import { formatMB } from '../../../../lib/format/format.ts';
 import { explainMachines } from '../../../domain/diagnosis/machine-text.ts';
 import { sentences } from '../../../domain/diagnosis/wording.ts';

@@ -9,7 +9,7 @@ import {
   type ReplicaProblem,
   type ReplicaVmForecast,
 } from '../../../domain/replica/replica.ts';
-import { disksText, copyLossText, type CopyFlaws } from '../../../domain/replication/loss.ts';
+import { disksText, copyLossText, type CopyFlaws } from '../../../domain/array-replication/loss.ts';
 import {
   worstFigures,
   byCopyTrouble,
@@ -26,7 +26,7 @@ import type { World } from '../../kernel/world.ts';
 import { machinesOnLuns } from '../../manage/copy-loss.ts';
 import type { Replicated } from '../../manage/replica/ends.ts';
 import { logNow, replicatedIn } from '../../manage/replica/record.ts';
-import { copyStateOf } from '../../manage/replication/copy.ts';
+import { copyStateOf } from '../../manage/array-replication/copy.ts';
 import { copySiteOf, forcedFailoverOf } from '../../manage/sites/scope.ts';
 import { HORIZON_MS, MAX_WORK, playTypical, type PlayFunction } from './play.ts';
 import { forecastReplicas } from './replica.ts';

@@ -1,7 +1,7 @@
 /** Predicts a site failover by playing it on a copy of the datacenter. */
 import type { ActionArgs } from '../../../domain/actions.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
-import { joinedFlaws } from '../../../domain/replication/loss.ts';
+import { joinedFlaws } from '../../../domain/array-replication/loss.ts';
 import type { FailoverForecast } from '../../../domain/sites/failover.ts';
 import { DAY } from '../../../domain/units.ts';
 import type { Sliced } from '../../../../lib/slices.ts';

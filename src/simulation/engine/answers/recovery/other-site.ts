@@ -17,7 +17,7 @@ import {
   type CopyLoss,
   losesAnything,
   copyLossText,
-} from '../../../domain/replication/loss.ts';
+} from '../../../domain/array-replication/loss.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import { type SimMs, MINUTE } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';

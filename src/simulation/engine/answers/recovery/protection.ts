@@ -32,7 +32,7 @@ import { givesWayToBackup } from './from-backup.ts';
 import { MOMENT_MS, SLACK_MS } from './plan.ts';
 import { isOfSite, nextPollAt } from './plays.ts';
 import { CALM_MS, TIMEOUT_MS, Rehearsal } from './rehearsal.ts';
-import { isAwayFromHome } from '../../../domain/replication/replication.ts';
+import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
 
 /** The budget of queue entries for one play. */
 const MAX_WORK = 50_000;

@@ -8,7 +8,7 @@ import { approximateTimeText } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';
 import type { PlanStep, QuickerCopy, RecoveryPlan } from '../../../domain/outages/recovery-plan.ts';
-import { joinedFlaws, copyLossText } from '../../../domain/replication/loss.ts';
+import { joinedFlaws, copyLossText } from '../../../domain/array-replication/loss.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import type { World } from '../../kernel/world.ts';

@@ -3,7 +3,12 @@ import { machinesText, sentences } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { stopOf } from '../../../domain/outages/freezes.ts';
 import type { RecoveryStep } from '../../../domain/outages/recovery-plan.ts';
-import { joinedFlaws, joinedLoss, losesAnything, copyLossText } from '../../../domain/replication/loss.ts';
+import {
+  joinedFlaws,
+  joinedLoss,
+  losesAnything,
+  copyLossText,
+} from '../../../domain/array-replication/loss.ts';
 import type { World } from '../../kernel/world.ts';
 import { arrayFlaws, givenUpLoss } from '../../manage/copy-loss.ts';
 import { replicatedIn } from '../../manage/replica/record.ts';
@@ -15,7 +20,7 @@ import { sourcesIn } from '../../hardware/array-pair.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import { returnsFromBackup } from '../../manage/backup/lost.ts';
 import { ENDS_REPLICATION } from '../../../domain/replica/diagnosis-text.ts';
-import { overwriteText } from '../../../domain/replication/text.ts';
+import { overwriteText } from '../../../domain/array-replication/text.ts';
 import { bestBackupOf } from '../../manage/copies.ts';
 import { copyRestoredBy } from './to-copy.ts';
 

@@ -26,7 +26,7 @@ import type {
 import type { PricedWait, WayBack } from '../../../domain/outages/way-back.ts';
 import { SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
-import { moneyIn } from '../../business/money/figures.ts';
+import { moneyIn } from '../../business/figures/figures.ts';
 import { copy } from '../../kernel/copy.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import type { World } from '../../kernel/world.ts';

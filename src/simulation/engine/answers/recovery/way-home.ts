@@ -14,7 +14,7 @@ import { pastStopsOf } from '../../../domain/outages/freezes.ts';
 import { type PlanAction, type PlanStep, type RecoveryStep } from '../../../domain/outages/recovery-plan.ts';
 import type { Vm } from '../../../domain/records/virtual-machines.ts';
 import { needsFailback } from '../../../domain/replica/replica.ts';
-import { leftBehindText } from '../../../domain/replication/loss.ts';
+import { leftBehindText } from '../../../domain/array-replication/loss.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import { DAY, MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
@@ -24,7 +24,7 @@ import { replicatedIn } from '../../manage/replica/record.ts';
 import { disksLeft } from '../../manage/replica/losses.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { standInsIn } from './stand-ins.ts';
-import { isAwayFromHome } from '../../../domain/replication/replication.ts';
+import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
 import { copySiteOf, sourceArraysOf } from '../../manage/sites/scope.ts';
 import { siteWitnessWarnings } from '../diagnosis/warnings/sites.ts';
 

@@ -1,6 +1,6 @@
 /** Answers the queries about services. */
-import { costByName, rateAt } from '../../../domain/money/cost.ts';
-import { exposureOf } from '../../../domain/money/exposure.ts';
+import { costByName, rateAt } from '../../../domain/business-figures/cost.ts';
+import { exposureOf } from '../../../domain/business-figures/exposure.ts';
 import { countedUnder } from '../../../domain/services/counted-under.ts';
 import type { Service, ServiceInterval } from '../../../domain/services/service.ts';
 import { sessionsAt } from '../../../domain/services/sessions.ts';
@@ -16,8 +16,8 @@ import { mapInSlices, type Sliced } from '../../../../lib/slices.ts';
 import type { ServiceQueries } from '../../../protocol/services.ts';
 import type { World } from '../../kernel/world.ts';
 import { lastIncidentIn, sharesOfIncident } from '../incident-period.ts';
-import { moneyIn } from '../money/figures.ts';
-import { lossesIn } from '../money/losses.ts';
+import { moneyIn } from '../figures/figures.ts';
+import { lossesIn } from '../figures/losses.ts';
 import { presentServices, servicesIn } from './defined.ts';
 import {
   intervalsLengthOf,

@@ -1,10 +1,10 @@
 /** Tells the services that people use from those that only support others. */
-import { workingCost } from '../../../domain/money/cost.ts';
-import { exposureOf } from '../../../domain/money/exposure.ts';
+import { workingCost } from '../../../domain/business-figures/cost.ts';
+import { exposureOf } from '../../../domain/business-figures/exposure.ts';
 import { countedUnder } from '../../../domain/services/counted-under.ts';
 import type { Service, ServiceInterval } from '../../../domain/services/service.ts';
 import type { World } from '../../kernel/world.ts';
-import { moneyIn } from '../money/figures.ts';
+import { moneyIn } from '../figures/figures.ts';
 import { byServicesAt, presentServices, servicesIn } from './defined.ts';
 import { isPlanned } from './outages.ts';
 

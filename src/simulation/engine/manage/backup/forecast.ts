@@ -1,5 +1,5 @@
 /** Predicts the effects of a backup or a restore of a virtual machine. Times assume idle storage links. */
-import { copyLossText } from '../../../domain/replication/loss.ts';
+import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { formatMB, formatQuantity } from '../../../../lib/format/format.ts';
 import {
   type BackupForecast,

@@ -1,7 +1,7 @@
 /** Restores a virtual machine over its own files (R-1126), or to another LUN of its host or cluster (R-1124). */
 import type { ActionArgs } from '../../../domain/actions.ts';
 import { isFreeze, pastStopsOf } from '../../../domain/outages/freezes.ts';
-import { copyLossText } from '../../../domain/replication/loss.ts';
+import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { formatDuration } from '../../../../lib/format/format.ts';
 import {
   type BackupWork,

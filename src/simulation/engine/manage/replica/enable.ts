@@ -12,7 +12,7 @@ import {
   DEFAULT_REPLICA,
   type ReplicaSettings,
 } from '../../../domain/replica/replica.ts';
-import { backlogMB } from '../../../domain/replication/backlog.ts';
+import { backlogMB } from '../../../domain/array-replication/backlog.ts';
 import { same } from '../../../../lib/same.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import type { Args } from '../../../protocol/commands.ts';

@@ -14,8 +14,8 @@ import {
   waitsForStorage,
 } from '../../../domain/machines/vm-status.ts';
 import { isLocked, isRemovedAt } from '../../../domain/replica/replica.ts';
-import { writesMBs } from '../../../domain/replication/backlog.ts';
-import { copyLossText } from '../../../domain/replication/loss.ts';
+import { writesMBs } from '../../../domain/array-replication/backlog.ts';
+import { copyLossText } from '../../../domain/array-replication/loss.ts';
 import { SECOND } from '../../../domain/units.ts';
 import { checkMayLeave } from '../../checks/lun-checks.ts';
 import { checkInOrder, refuse, type CheckResult } from '../../checks/command-rule.ts';

@@ -8,7 +8,7 @@ import {
   losesAnything,
   copyLossText,
   type CopyLoss,
-} from '../../../domain/replication/loss.ts';
+} from '../../../domain/array-replication/loss.ts';
 import type { LossAction } from '../../../domain/replica/replica.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { formerLoss, givenUpLoss } from '../copy-loss.ts';

@@ -6,7 +6,7 @@ import { sumOf } from '../../../../lib/format/numbers.ts';
 import { managementPorts } from '../../../domain/hosts/adapters.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { peakMBs } from '../../../domain/replica/log.ts';
-import { payloadMBs, writesMBs } from '../../../domain/replication/backlog.ts';
+import { payloadMBs, writesMBs } from '../../../domain/array-replication/backlog.ts';
 import { linkOf } from '../../../domain/sites/reach.ts';
 import { replicationOf, sendsMBs, sourcesIn } from '../../hardware/array-pair.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

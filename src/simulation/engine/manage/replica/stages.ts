@@ -4,7 +4,7 @@ import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { NOTHING_MB, withClosedLog } from '../../../domain/replica/log.ts';
 import type { ReplicaLog } from '../../../domain/replica/replica.ts';
 import { isOverflowing, obstacleNoticedAt, resyncOpensAt } from '../../../domain/replica/status.ts';
-import { backlogMB } from '../../../domain/replication/backlog.ts';
+import { backlogMB } from '../../../domain/array-replication/backlog.ts';
 import type { Ctx, ReadWorld, Rule } from '../../kernel/context.ts';
 import { unwant } from '../machines/stop.ts';
 import { replicatedDisksMB, replicaObstacleText, type Replicated } from './ends.ts';

@@ -1,7 +1,7 @@
 /** The action that extends a cluster to a second site (R-1150). It adds the hardware; other rules join the nodes and send the copy. */
 import { witnessKind } from '../../../domain/clusters/quorum.ts';
 import type { ArrayId, CauseId, ClusterId, SiteId } from '../../../domain/ids.ts';
-import { INTERVAL_MINUTES } from '../../../domain/replication/replication.ts';
+import { INTERVAL_MINUTES } from '../../../domain/array-replication/replication.ts';
 import { newSiteNamesOf, THIRD_PLACE_SHARE } from '../../../domain/sites/new-site.ts';
 import type { Args } from '../../../protocol/commands.ts';
 import { serveRoles } from '../listed-services.ts';
@@ -17,7 +17,7 @@ import { newSite, newSiteLink } from '../../records/sites.ts';
 import { completeStep } from '../../vmm/job.ts';
 import { beginToAdd } from '../clusters/add-node.ts';
 import { newHostHardware, installHost, emitAdded } from '../hosts/add-host.ts';
-import { resumeArrayReplication } from '../replication/update.ts';
+import { resumeArrayReplication } from '../array-replication/update.ts';
 import { arraysToCopy, checkNewSite, hostCount, hostsIn } from './new-site-checks.ts';
 
 type Plan = Args<'addSite'>;

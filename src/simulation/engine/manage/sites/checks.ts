@@ -5,7 +5,7 @@ import { answers, needsDirectory } from '../../hardware/directory.ts';
 import { serves } from '../../hardware/lun-access.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { checkInOrder, refuse, type CheckResult } from '../../checks/command-rule.ts';
-import { copyStateOf } from '../replication/copy.ts';
+import { copyStateOf } from '../array-replication/copy.ts';
 import { mayFallBack, replicationOf, whyApart } from '../../hardware/array-pair.ts';
 import { clustersOfGroups, groupsOn, lunsOf, nodesIn, rulesIn, runsInSite } from './scope.ts';
 import { isEncrypted } from '../../../domain/machines/encryption.ts';

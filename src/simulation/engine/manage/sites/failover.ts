@@ -1,6 +1,6 @@
 /** Drives a site failover from step to step, and reports its outcome (R-1145, R-1146). */
 import type { CauseId, SiteId, VmId } from '../../../domain/ids.ts';
-import { lostClause } from '../../../domain/replication/loss.ts';
+import { lostClause } from '../../../domain/array-replication/loss.ts';
 import type { SiteFailover } from '../../../domain/sites/failover.ts';
 import { failoverRecoveryMs, wholeSeconds } from '../../../domain/sites/outcome-text.ts';
 import { SECOND } from '../../../domain/units.ts';

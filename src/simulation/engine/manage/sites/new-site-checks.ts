@@ -1,7 +1,7 @@
 /** Preconditions for extending a cluster to a second site (R-1150). */
 import type { ArrayId, ClusterId } from '../../../domain/ids.ts';
 import { nameKey } from '../../../domain/names.ts';
-import { LINK_MBITS } from '../../../domain/replication/replication.ts';
+import { LINK_MBITS } from '../../../domain/array-replication/replication.ts';
 import { LINK_KM, newSiteNamesOf, worksInSites } from '../../../domain/sites/new-site.ts';
 import { VERSIONS } from '../../../domain/versions/versions.ts';
 import type { Args } from '../../../protocol/commands.ts';

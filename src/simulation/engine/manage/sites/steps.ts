@@ -1,6 +1,6 @@
 /** The steps of a site failover (R-1145 to R-1148). Each is polled, since anything may fail meanwhile. */
 import type { CauseId, ClusterId, GroupId, NodeId, SiteId } from '../../../domain/ids.ts';
-import { joinedFlaws } from '../../../domain/replication/loss.ts';
+import { joinedFlaws } from '../../../domain/array-replication/loss.ts';
 import {
   isHandOver,
   type FailoverStep,
@@ -14,10 +14,10 @@ import { forceStart } from '../../cluster/quorum/force.ts';
 import { isActiveNode, vmsOf } from '../../cluster/resources/resource.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { checkForce } from '../clusters/quorum.ts';
-import { copyStateOf } from '../replication/copy.ts';
-import { updateReplicationStates, updateReplicationState } from '../replication/update.ts';
+import { copyStateOf } from '../array-replication/copy.ts';
+import { updateReplicationStates, updateReplicationState } from '../array-replication/update.ts';
 import { replicationOf } from '../../hardware/array-pair.ts';
-import { makeWritable, sendNow } from '../replication/take-over.ts';
+import { makeWritable, sendNow } from '../array-replication/take-over.ts';
 import { refusalClause } from '../refusal-clause.ts';
 import { CACHED_NAME_MS, misaddressedIn, readdress } from './addresses.ts';
 import { checkCanRunIn, localMachineOn, whyNotPlanned, whyUnusable } from './checks.ts';

@@ -10,7 +10,7 @@ import { parseScenario } from '../../../scenario/parse.ts';
 import { toFile } from '../../../scenario/to-file.ts';
 import { createEngine, type Engine } from '../../engine.ts';
 import { allEvents } from '../../kernel/history.ts';
-import { openDesign } from '../../business/money/open-design.ts';
+import { openDesign } from '../../business/figures/open-design.ts';
 import { nameIn } from '../../checks/names.ts';
 import { ratings } from '../placement/ratings.ts';
 import { accepted, hostNamed, kill, vmNamed } from '../../testing/run.ts';

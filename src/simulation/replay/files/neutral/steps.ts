@@ -1,4 +1,4 @@
-import { journalWithoutMoney, withoutEnteredMoney } from '../../../domain/money/entered-money.ts';
+import { journalWithoutMoney, withoutEnteredMoney } from '../../../domain/business-figures/entered-money.ts';
 import type { Replacement } from '../../../../lib/format/renamer.ts';
 import { parseScenario } from '../../../scenario/parse.ts';
 import { savedFile, type SavedFile } from '../to-saved-file.ts';

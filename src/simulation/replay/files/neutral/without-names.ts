@@ -2,7 +2,7 @@
  * Copies a saved datacenter with neutral names and without entered money. Its state is not copied, because the texts of events and jobs contain
  * names. Instead, the actions are replayed on the renamed datacenter, and the engine regenerates the state.
  */
-import { journalWithoutMoney, withoutEnteredMoney } from '../../../domain/money/entered-money.ts';
+import { journalWithoutMoney, withoutEnteredMoney } from '../../../domain/business-figures/entered-money.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { createEngine, reopenEngine } from '../../../engine/engine.ts';
 import { checkInvariants } from '../../../engine/invariants.ts';

@@ -9,7 +9,7 @@ import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnin
 import type { VmId } from '../../../../domain/ids.ts';
 import { isUnawareOfFailover, type ReplicaProblem, FREQUENCIES } from '../../../../domain/replica/replica.ts';
 import { stepEndsAt } from '../../../../domain/replica/status.ts';
-import { joinedLoss } from '../../../../domain/replication/loss.ts';
+import { joinedLoss } from '../../../../domain/array-replication/loss.ts';
 import { type SimMs, SECOND } from '../../../../domain/units.ts';
 import type { ReadWorld } from '../../../kernel/context.ts';
 import { replicaFlaws } from '../../../manage/copy-loss.ts';

@@ -1,6 +1,6 @@
 /** Reads the figure of a fact as people type it. */
 import { RENEWAL, type FigureFact } from '../model/fact.ts';
-import { readAmount, type ParsedAmount } from '../../../simulation/domain/money/typed-amount.ts';
+import { readAmount, type ParsedAmount } from '../../../simulation/domain/business-figures/typed-amount.ts';
 
 /** The unit may be typed, too. That of the renewal quote is the currency. */
 export const readTypedFigure = (typed: string, { key, unit, min, max }: FigureFact): ParsedAmount => {

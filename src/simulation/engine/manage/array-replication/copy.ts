@@ -9,8 +9,8 @@ import {
   backlogMB,
   payloadMBs,
   type BacklogQueue,
-} from '../../../domain/replication/backlog.ts';
-import type { Backlog, CopyState } from '../../../domain/replication/replication.ts';
+} from '../../../domain/array-replication/backlog.ts';
+import type { Backlog, CopyState } from '../../../domain/array-replication/replication.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { replicationLinkOf, replicationOf, sendsMBs } from '../../hardware/array-pair.ts';

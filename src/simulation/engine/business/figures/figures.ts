@@ -1,5 +1,5 @@
 /** The financial figures of a datacenter, and the action that changes them. */
-import { FIGURES_COMMAND } from '../../../domain/money/figure-commands.ts';
+import { FIGURES_COMMAND } from '../../../domain/business-figures/figure-commands.ts';
 import type { ActionArgs } from '../../../domain/actions.ts';
 import type { ClusterOs } from '../../../domain/versions/cluster-os.ts';
 import type { VmId } from '../../../domain/ids.ts';
@@ -13,11 +13,16 @@ import {
   defaultFigureOf,
   VM_AMOUNT,
   type FigureInfo,
-} from '../../../domain/money/figures.ts';
-import { averageCost, combineExposures, workingCost, type Exposure } from '../../../domain/money/cost.ts';
-import { fixedExposure, exposuresOfAll } from '../../../domain/money/exposure.ts';
+} from '../../../domain/business-figures/figures.ts';
+import {
+  averageCost,
+  combineExposures,
+  workingCost,
+  type Exposure,
+} from '../../../domain/business-figures/cost.ts';
+import { fixedExposure, exposuresOfAll } from '../../../domain/business-figures/exposure.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
-import type { HourOrigin, Money, OwnMoney, VmAmount } from '../../../domain/money/money.ts';
+import type { HourOrigin, Money, OwnMoney, VmAmount } from '../../../domain/business-figures/money.ts';
 import { newestVersionOf } from '../../../domain/versions/versions.ts';
 import { rangeText } from '../../../domain/text/ranges.ts';
 import { same } from '../../../../lib/same.ts';

@@ -76,7 +76,7 @@ export type KeptImport = {
 
 /**
  * The key of VMware's yearly renewal quote. It is the figure `renewalQuote` and no fact of the import, so the page
- * enters it with `configureMoney`. Every other answer goes to `withAnswers` in `plan/facts/worker/answered.ts`.
+ * enters it with `configureMoney`. Every other answer goes to `withAnswers` in `plan/inventory-facts/worker/answered.ts`.
  */
 export const RENEWAL = 'renewal';
 

@@ -4,7 +4,7 @@ import type { Recommendation } from '../../cost/model/recommend.ts';
 import { type FigureFact, renewalFact } from '../model/fact.ts';
 import type { Condition, CostQuestion } from '../model/inquiry.ts';
 import { effectOf } from '../model/text.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 
 /** Null unless staying on VMware is priced. */
 export const renewalIn = ({ all, excluded, currency }: Recommendation): FigureFact | null => {

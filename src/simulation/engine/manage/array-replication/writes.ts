@@ -1,7 +1,7 @@
 /** The write rate of virtual machines to the replicated LUNs of an array, as a function of time (R-1102). */
 import type { ArrayId, VmId } from '../../../domain/ids.ts';
 import { calendarAt, localMs } from '../../../domain/load/curves.ts';
-import { writesMBs } from '../../../domain/replication/backlog.ts';
+import { writesMBs } from '../../../domain/array-replication/backlog.ts';
 import type { SimMs } from '../../../domain/units.ts';
 import { loadDuring, loadMomentsOf } from '../../../domain/load/utilization.ts';
 import { serves } from '../../hardware/lun-access.ts';

@@ -5,7 +5,7 @@
 import { type FactKind, type FactRow, FACTS, memoryUseFor, rowOf, SETTLED_BY } from '../model/catalog.ts';
 import type { Answers, FigureFact, OpenFact, OptionFact } from '../model/fact.ts';
 import type { Assumption } from '../../../simulation/domain/import/assumptions.ts';
-import { coresOf, MIN_VMWARE_CORES } from '../../../simulation/domain/money/core-licenses.ts';
+import { coresOf, MIN_VMWARE_CORES } from '../../../simulation/domain/business-figures/core-licenses.ts';
 import type { NotApplicable } from '../../../simulation/domain/replay/comparison.ts';
 import type { Fix } from '../../risks/model/analysis.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';

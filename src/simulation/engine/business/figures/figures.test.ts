@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { averageCost, rateAt } from '../../../domain/money/cost.ts';
+import { averageCost, rateAt } from '../../../domain/business-figures/cost.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
 import { HOUR } from '../../../domain/units.ts';

@@ -1,7 +1,7 @@
 /** Calculates the losses if some virtual machines were down and all others available. */
 import type { VmId } from '../../../domain/ids.ts';
-import { costOf, type Exposure } from '../../../domain/money/cost.ts';
-import { fixedExposure, exposureOf } from '../../../domain/money/exposure.ts';
+import { costOf, type Exposure } from '../../../domain/business-figures/cost.ts';
+import { fixedExposure, exposureOf } from '../../../domain/business-figures/exposure.ts';
 import type { ReportPeriod } from '../../../domain/outages/report.ts';
 import type { MemberId, Service, ServiceInterval } from '../../../domain/services/service.ts';
 import { intervalsWithout } from '../../../domain/services/intervals.ts';

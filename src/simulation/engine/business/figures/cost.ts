@@ -1,6 +1,6 @@
 /** The cost of downtime in a datacenter. Console, stage, stories and reports all get their amounts here. */
-import { costOf, rateAt, type Cost } from '../../../domain/money/cost.ts';
-import type { PeriodCost } from '../../../domain/money/period-cost.ts';
+import { costOf, rateAt, type Cost } from '../../../domain/business-figures/cost.ts';
+import type { PeriodCost } from '../../../domain/business-figures/period-cost.ts';
 import type { ReportPeriod } from '../../../domain/outages/report.ts';
 import { DAY, MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import { runToCompletion, type Sliced } from '../../../../lib/slices.ts';

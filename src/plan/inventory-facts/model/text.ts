@@ -1,6 +1,6 @@
 /** The words for what an answer does, for ranges of prices, and for conditions. */
 import type { DesignColumn, Recommendation } from '../../cost/model/recommend.ts';
-import { amountText } from '../../../simulation/domain/money/amount-text.ts';
+import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { rowOf } from './catalog.ts';
 import { type Answer, type FigureFact, type OpenFact, type OptionFact, valueText } from './fact.ts';
 import type { Effect, PriceRange } from './inquiry.ts';

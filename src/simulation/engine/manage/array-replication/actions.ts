@@ -1,7 +1,7 @@
 /** The actions on an array replication (R-1105, R-1106). Each accepts the array at either end. */
 import { formatDuration } from '../../../../lib/format/format.ts';
 import type { ArrayId } from '../../../domain/ids.ts';
-import { INTERVAL_MINUTES, LINK_MBITS } from '../../../domain/replication/replication.ts';
+import { INTERVAL_MINUTES, LINK_MBITS } from '../../../domain/array-replication/replication.ts';
 import { MINUTE } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld } from '../../kernel/context.ts';
 import { checkRange, refuse, type CheckResult, type CommandRule } from '../../checks/command-rule.ts';

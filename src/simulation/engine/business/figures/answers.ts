@@ -1,6 +1,6 @@
 /** The answers to the queries for the entered figures, and for the cost of a predicted outage. */
-import { basisOf } from '../../../domain/money/figures.ts';
-import type { EnteredMoney } from '../../../domain/money/money.ts';
+import { basisOf } from '../../../domain/business-figures/figures.ts';
+import type { EnteredMoney } from '../../../domain/business-figures/money.ts';
 import type { MoneyQueries } from '../../../protocol/money.ts';
 import type { World } from '../../kernel/world.ts';
 import { listedAmounts, moneyIn, versionIn } from './figures.ts';

@@ -3,7 +3,12 @@ import { guaranteedMB } from '../../../domain/hosts/memory.ts';
 import type { ArrayId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
 import { isNeverStarted } from '../../../domain/machines/vm-status.ts';
-import type { Design, HostPool, DesignPort, DesignWorkload } from '../../../domain/money/designs.ts';
+import type {
+  Design,
+  HostPool,
+  DesignPort,
+  DesignWorkload,
+} from '../../../domain/business-figures/designs.ts';
 import type { ReadPool } from '../../../domain/pools/pool.ts';
 import { hasQuickMoveType } from '../../../domain/roles/settings.ts';
 import { pathsOf } from '../../../domain/storage/fabrics.ts';

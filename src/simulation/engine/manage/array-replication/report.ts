@@ -5,9 +5,12 @@ import {
   LOCAL_WRITE_MS,
   payloadMBs,
   synchronousWriteMs,
-} from '../../../domain/replication/backlog.ts';
-import type { ReplicationReport, ReplicationSettings } from '../../../domain/replication/replication.ts';
-import { narrowLinkText, replicationSummaryText } from '../../../domain/replication/text.ts';
+} from '../../../domain/array-replication/backlog.ts';
+import type {
+  ReplicationReport,
+  ReplicationSettings,
+} from '../../../domain/array-replication/replication.ts';
+import { narrowLinkText, replicationSummaryText } from '../../../domain/array-replication/text.ts';
 import { DAY, HOUR, MINUTE, type SimMs } from '../../../domain/units.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
 import type { ReadWorld } from '../../kernel/context.ts';

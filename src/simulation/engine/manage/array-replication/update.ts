@@ -1,8 +1,8 @@
 /** Updates the record of each array replication when actions and faults change what it depends on (R-1104, R-1105). */
 import { formatDuration } from '../../../../lib/format/format.ts';
 import type { ArrayId, CauseId } from '../../../domain/ids.ts';
-import { backlogMB, lagOf } from '../../../domain/replication/backlog.ts';
-import type { Replication } from '../../../domain/replication/replication.ts';
+import { backlogMB, lagOf } from '../../../domain/array-replication/backlog.ts';
+import type { Replication } from '../../../domain/array-replication/replication.ts';
 import { DAY, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Ctx, ReadWorld, Rule, Rules } from '../../kernel/context.ts';
 import type { World } from '../../kernel/world.ts';

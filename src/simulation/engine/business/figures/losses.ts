@@ -1,6 +1,6 @@
 /** Derives a company's losses from the states of its services and the fixed hourly amounts of its machines. */
-import type { LossInterval, Exposure } from '../../../domain/money/cost.ts';
-import { fixedExposure, exposureOf } from '../../../domain/money/exposure.ts';
+import type { LossInterval, Exposure } from '../../../domain/business-figures/cost.ts';
+import { fixedExposure, exposureOf } from '../../../domain/business-figures/exposure.ts';
 import type { ReportPeriod } from '../../../domain/outages/report.ts';
 import type { MemberId, Service, ServiceInterval } from '../../../domain/services/service.ts';
 import type { SimMs } from '../../../domain/units.ts';

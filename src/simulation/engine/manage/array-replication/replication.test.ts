@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { CURVES } from '../../../domain/load/curves.ts';
 import { PROFILES } from '../../../domain/load/profiles.ts';
-import type { ReplicationKind, ReplicationReport } from '../../../domain/replication/replication.ts';
+import type { ReplicationKind, ReplicationReport } from '../../../domain/array-replication/replication.ts';
 import type { Scenario } from '../../../domain/scenario.ts';
 import { DAY, HOUR, MINUTE, SECOND } from '../../../domain/units.ts';
 import { PRODUCT_DATACENTERS } from '../../../../testing/datacenters/product-datacenters.ts';

@@ -1,5 +1,5 @@
 /** Makes the array copy writable, which reverses the direction of replication (R-1105). */
-import { joinedFlaws, copyLossText, type CopyLoss } from '../../../domain/replication/loss.ts';
+import { joinedFlaws, copyLossText, type CopyLoss } from '../../../domain/array-replication/loss.ts';
 import { CONTROLLERS, otherController } from '../../../domain/storage/controllers.ts';
 import type { ArrayId, CauseId, LunId } from '../../../domain/ids.ts';
 import { listed } from '../../../domain/text/listed.ts';
@@ -15,7 +15,7 @@ import { numberOf, type World } from '../../kernel/world.ts';
 import { formerLag, arrayFlaws, arrayLag } from '../copy-loss.ts';
 import { chartKey, settleReplication, updateReplicationState } from './update.ts';
 import { fullCopyMB, replicatedLuns, replicationOf } from '../../hardware/array-pair.ts';
-import { isAwayFromHome } from '../../../domain/replication/replication.ts';
+import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
 
 /** Makes a scheduled replication take a snapshot now, as it does before a planned failover. */
 export const sendNow = (ctx: Ctx, source: ArrayId): void => {

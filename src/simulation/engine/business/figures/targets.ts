@@ -1,7 +1,7 @@
 /** The targets of a datacenter, and the action that changes them. Targets do not affect the simulation. */
-import { TARGETS_COMMAND } from '../../../domain/money/figure-commands.ts';
+import { TARGETS_COMMAND } from '../../../domain/business-figures/figure-commands.ts';
 import type { ActionArgs } from '../../../domain/actions.ts';
-import { workingCost } from '../../../domain/money/cost.ts';
+import { workingCost } from '../../../domain/business-figures/cost.ts';
 import { same } from '../../../../lib/same.ts';
 import { forEachTarget, TARGET_LABELS, type PresentTargets } from '../../../domain/targets/stored-targets.ts';
 import {

@@ -1,5 +1,5 @@
 /** The read operation and the entity fields of Hyper-V Replica. */
-import { REPLICA_SERVER, REPLICA_SETTINGS } from '../../simulation/domain/actions/replicas.ts';
+import { REPLICA_SERVER, REPLICA_SETTINGS } from '../../simulation/domain/replica/action-rows.ts';
 import { VM_VERSIONS } from '../../simulation/domain/machines/vm-versions.ts';
 import {
   COPY_STATES,

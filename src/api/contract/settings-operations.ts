@@ -9,7 +9,7 @@ import type { ActionFields } from '../../simulation/domain/actions/field.ts';
 import { HEARTBEAT } from '../../simulation/domain/actions/infrastructure.ts';
 import { MEMORY_SETTINGS, VM_PROPERTIES } from '../../simulation/domain/actions/lifecycle.ts';
 import { HOST_RESERVES, PLACEMENT_SETTINGS } from '../../simulation/domain/actions/placement.ts';
-import { REPLICA_SETTINGS } from '../../simulation/domain/actions/replicas.ts';
+import { REPLICA_SETTINGS } from '../../simulation/domain/replica/action-rows.ts';
 import { commandOperations } from './command-operations.ts';
 import { currentReplication } from './data-protection.ts';
 import { fieldSchemasOf } from './fields.ts';

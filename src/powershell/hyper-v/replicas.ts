@@ -2,7 +2,7 @@
  * The cmdlets of Hyper-V Replica. As in Hyper-V, each acts on the copy on the queried host, and most require either the
  * primary or the replica.
  */
-import { failoverJob } from '../../simulation/domain/replica/actions.ts';
+import { failoverJob } from '../../simulation/domain/replica/job-names.ts';
 import { ownEnd } from '../../simulation/domain/replica/replica.ts';
 import { cmdletAction, type CmdletAction } from '../vmm/change.ts';
 import { FIRST } from '../vmm/define.ts';

@@ -1,5 +1,5 @@
 /** Scripts for Hyper-V Replica. Each line names the host of the copy that it acts on. */
-import type { ReplicaSettingsInput, ReplicaJob } from '../../simulation/domain/actions/replicas.ts';
+import type { ReplicaSettingsInput, ReplicaJob } from '../../simulation/domain/replica/action-rows.ts';
 import type { HostId, VmId } from '../../simulation/domain/ids.ts';
 import { diskName, diskNamed, diskSlotOf } from '../../simulation/domain/machines/disk-slots.ts';
 import type { Cluster } from '../../simulation/domain/records/failover-cluster.ts';

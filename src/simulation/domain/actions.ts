@@ -12,7 +12,7 @@ import { NODE_ACTIONS } from './actions/nodes.ts';
 import { NOTE_ACTIONS } from './actions/notes.ts';
 import { PLACEMENT_ACTIONS } from './actions/placement.ts';
 import { PROVISIONING_ACTIONS } from './actions/provisioning.ts';
-import { REPLICA_ACTIONS } from './actions/replicas.ts';
+import { REPLICA_ACTIONS } from './replica/action-rows.ts';
 import { SETUP_ACTIONS } from './actions/setup.ts';
 import { SITE_ACTIONS } from './actions/sites.ts';
 import { DATA_PROTECTION_ACTIONS, LUN_ACTIONS, POOL_ACTIONS, VOLUME_ACTIONS } from './actions/storage.ts';

@@ -8,7 +8,7 @@ import { groupEvents } from './events/group-events.ts';
 import { sharedVolumeEvents } from './events/shared-volume-events.ts';
 import { resiliencyEvents } from './events/resiliency-events.ts';
 import { guestClusterEvents } from './events/guest-cluster-events.ts';
-import { backupEvents } from './events/backup-events.ts';
+import { backupEvents } from './backup/events.ts';
 import { replicationEvents } from './events/replication-events.ts';
 import { lunEvents } from './events/lun-events.ts';
 import { managementEvents } from './events/management-events.ts';
@@ -26,7 +26,7 @@ import { vmwareEvents } from './events/vmware-events.ts';
 import type { SimMs } from './units.ts';
 import { isOnEsx } from './vmware/wording.ts';
 import { poolEvents } from './events/pool-events.ts';
-import { replicaEvents } from './events/replica-events.ts';
+import { replicaEvents } from './replica/events.ts';
 
 /** Something that happened in the simulation. `cause` is the event that led to it, or 0 for the scenario's start. */
 export type SimEvent = {

@@ -22,7 +22,7 @@ import { vmFileRefusals } from './refusals/vm-files.ts';
 import { provisioningRefusals } from './refusals/provisioning.ts';
 import { fillRefusal, type RefusalInfo } from './refusals/refusal-info.ts';
 import { NEXT_IN_POOL, poolRefusals } from './refusals/pools.ts';
-import { replicaRefusals } from './refusals/replicas.ts';
+import { replicaRefusals } from './replica/refusals.ts';
 
 const refusals = {
   ...clusterRefusals,

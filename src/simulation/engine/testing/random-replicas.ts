@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { isDirect, type DirectAction } from '../../domain/actions.ts';
 import { JOB_KINDS } from '../../domain/actions/job-labels.ts';
-import { REPLICA_ACTIONS, type ReplicaJob } from '../../domain/actions/replicas.ts';
+import { REPLICA_ACTIONS, type ReplicaJob } from '../../domain/replica/action-rows.ts';
 import { newDatacenterFileOf } from '../../domain/new-datacenter/file.ts';
 import { defaultPool } from '../../domain/new-datacenter/pool.ts';
 import { withChange, FIRST_VALUES, type FormValues } from '../../domain/new-datacenter/values.ts';

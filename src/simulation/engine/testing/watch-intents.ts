@@ -1,5 +1,5 @@
 /** Tracks which virtual machines the user wants running, from the accepted actions rather than the engine's results. */
-import { REPLICA_ACTIONS } from '../../domain/actions/replicas.ts';
+import { REPLICA_ACTIONS } from '../../domain/replica/action-rows.ts';
 import type { SimEvent } from '../../domain/events.ts';
 import type { ResourceId } from '../../domain/ids.ts';
 import { isActive } from '../../domain/machines/vm-status.ts';

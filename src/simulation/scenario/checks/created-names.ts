@@ -6,7 +6,7 @@ import { volumeName } from '../../domain/storage/lun-sharing.ts';
 import { namesInInventory, type NewVirtualCenter } from '../../domain/vmware/inventory.ts';
 import type { FileIndex } from './check.ts';
 import { LunNames } from './default-luns.ts';
-import { testName } from '../../domain/replica/actions.ts';
+import { testName } from '../../domain/replica/job-names.ts';
 
 /** The action that first gives a name. Actions at the same time run in the order of the file. */
 export class Creation {

@@ -1,5 +1,5 @@
 /** Refused actions of Hyper-V Replica. */
-import { REPLICA_ACTIONS } from '../../../simulation/domain/actions/replicas.ts';
+import { REPLICA_ACTIONS } from '../../../simulation/domain/replica/action-rows.ts';
 import type { Change } from '../../../simulation/scenario/testing/small-file.ts';
 import { fault, refused, type FileAction, type RefusedActionCase } from './row.ts';
 

@@ -112,7 +112,7 @@ export const REPLICA_SWITCHES: readonly SwitchedOff[] = [
     'R-1811',
     'a test has no machine',
     'a-replica-is-tested',
-    ['../domain/replica/actions.ts', 'testName'],
+    ['../domain/replica/job-names.ts', 'testName'],
     always('Other'),
   ),
   off(

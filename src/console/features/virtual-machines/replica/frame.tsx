@@ -2,7 +2,7 @@
 import { useState, type ComponentProps } from 'react';
 import { useRunSimultaneously } from '../../../api-hooks/simultaneous-actions.ts';
 import { ViewScript, type ScriptAction } from '../../../api-hooks/view-script.tsx';
-import type { ReplicaJob } from '../../../../simulation/domain/actions/replicas.ts';
+import type { ReplicaJob } from '../../../../simulation/domain/replica/action-rows.ts';
 import type { VmId } from '../../../../simulation/domain/ids.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import { useNameOf } from '../../../store/hooks.tsx';

@@ -4,7 +4,7 @@
  */
 import type { VmId } from '../../../../simulation/domain/ids.ts';
 import type { Host } from '../../../../simulation/domain/records/hardware.ts';
-import { brokerName } from '../../../../simulation/domain/replica/actions.ts';
+import { brokerName } from '../../../../simulation/domain/replica/job-names.ts';
 import type { Tables } from '../../../store/datacenter-store.ts';
 import type { ReplicaAction } from './frame.tsx';
 

@@ -4,7 +4,7 @@
  */
 import type { HostId, VmId } from '../../../domain/ids.ts';
 import type { Refusal } from '../../../domain/refusals.ts';
-import { brokerName } from '../../../domain/replica/actions.ts';
+import { brokerName } from '../../../domain/replica/job-names.ts';
 import type { ReplicaSetup } from '../../../domain/replica/replica.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
 import { checkKnownHost, refuse } from '../../checks/command-rule.ts';

@@ -1,9 +1,9 @@
 /** The actions of Hyper-V Replica. */
 import type { PlainAction } from '../../../domain/actions.ts';
-import type { ReplicaJob } from '../../../domain/actions/replicas.ts';
+import type { ReplicaJob } from '../../../domain/replica/action-rows.ts';
 import type { CauseId, VmId } from '../../../domain/ids.ts';
 import { vmStatus } from '../../../domain/machines/vm-status.ts';
-import { failoverJob } from '../../../domain/replica/actions.ts';
+import { failoverJob } from '../../../domain/replica/job-names.ts';
 import { isRemovedAt, isUnawareOfFailover, defaultEnd } from '../../../domain/replica/replica.ts';
 import { accept, refuse, type CheckResult, type CommandRule } from '../../checks/command-rule.ts';
 import { checkAtRest } from '../../checks/vm-at-rest.ts';

@@ -1,6 +1,6 @@
 /** Helpers for the replication actions: common checks, and a job that ends immediately. */
 import { jobLabel } from '../../../domain/actions/job-labels.ts';
-import type { ReplicaJob } from '../../../domain/actions/replicas.ts';
+import type { ReplicaJob } from '../../../domain/replica/action-rows.ts';
 import type { CauseId, ClusterId, HostId, LunId, VmId } from '../../../domain/ids.ts';
 import {
   ownEnd,

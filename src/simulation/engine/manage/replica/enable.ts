@@ -1,5 +1,5 @@
 /** The actions that begin and change the replication of a virtual machine (R-1800, R-1802, R-1804, R-1810). */
-import type { ReplicaSettingsInput } from '../../../domain/actions/replicas.ts';
+import type { ReplicaSettingsInput } from '../../../domain/replica/action-rows.ts';
 import { outgrownDisks, twinOf } from '../../../domain/replica/disks.ts';
 import type { CauseId, ClusterId, HostId, VmId } from '../../../domain/ids.ts';
 import { diskName, diskNamed } from '../../../domain/machines/disk-slots.ts';

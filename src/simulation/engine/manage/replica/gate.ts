@@ -4,7 +4,7 @@
  */
 import { namingFields, type ActionName } from '../../../domain/actions.ts';
 import { isNoteAction } from '../../../domain/actions/notes.ts';
-import { REPLICA_ACTIONS } from '../../../domain/actions/replicas.ts';
+import { REPLICA_ACTIONS } from '../../../domain/replica/action-rows.ts';
 import { isDetached, isLocked } from '../../../domain/replica/replica.ts';
 import { listed } from '../../../domain/text/listed.ts';
 import { refuse, type CheckResult, type CommandRule, type CommandRules } from '../../checks/command-rule.ts';

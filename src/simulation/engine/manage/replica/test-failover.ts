@@ -5,7 +5,7 @@ import { adaptersOf } from '../../../domain/machines/mac-addresses.ts';
 import { isActive } from '../../../domain/machines/vm-status.ts';
 import { versionToStore } from '../../../domain/machines/vm-versions.ts';
 import { nameKey } from '../../../domain/names.ts';
-import { testName } from '../../../domain/replica/actions.ts';
+import { testName } from '../../../domain/replica/job-names.ts';
 import { isRemovedAt } from '../../../domain/replica/replica.ts';
 import { refuse, type CheckResult, type CommandRule } from '../../checks/command-rule.ts';
 import { checkAtRest } from '../../checks/vm-at-rest.ts';

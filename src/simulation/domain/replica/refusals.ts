@@ -1,5 +1,5 @@
 /** Refusals of Hyper-V Replica. Where the next step depends on the state, the engine gives it as `nextStep`. */
-import type { RefusalInfo } from './refusal-info.ts';
+import type { RefusalInfo } from '../refusals/refusal-info.ts';
 
 export const replicaRefusals = {
   'broker-exists': {

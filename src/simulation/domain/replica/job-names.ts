@@ -1,5 +1,5 @@
 /** The names that the actions of Hyper-V Replica give to their jobs and to what they create. */
-import type { ReplicaJob } from '../actions/replicas.ts';
+import type { ReplicaJob } from './action-rows.ts';
 import type { Replica } from './replica.ts';
 
 /**

@@ -1,7 +1,7 @@
 /** The actions of Hyper-V Replica. A file may have a frequency or a number of points that Hyper-V lacks; the action refuses it. */
-import { AUTHENTICATIONS, LONGEST_DELAY_MS, MAX_RECOVERY_POINTS, REPLICA_ENDS } from '../replica/replica.ts';
-import { allOptional, choice, flag, id, list, text, whole, type Actions } from './field.ts';
-import type { FieldValues } from './values.ts';
+import { AUTHENTICATIONS, LONGEST_DELAY_MS, MAX_RECOVERY_POINTS, REPLICA_ENDS } from './replica.ts';
+import { allOptional, choice, flag, id, list, text, whole, type Actions } from '../actions/field.ts';
+import type { FieldValues } from '../actions/values.ts';
 
 const MINUTES_OF_DAY = [0, 1_439] as const;
 const POINTS = [0, MAX_RECOVERY_POINTS] as const;

@@ -14,7 +14,7 @@ import { askTrainer } from '../learn/trainer/client.ts';
 import { readProfile, samplesIn } from '../testing/released.ts';
 import { restoreDatabase } from '../simulation/worker/testing/stored-database.ts';
 import { createProfile } from '../console/datacenters/testing/browser.ts';
-import { createParkedStore } from '../learn/pages/parked-datacenter.ts';
+import { createParkedStore } from '../console/datacenters/parked-datacenter.ts';
 import { savedDrills } from '../learn/pages/trainer/saved-drills.ts';
 import { resultsDesk } from '../learn/pages/trainer/results-desk.ts';
 

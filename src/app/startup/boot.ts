@@ -17,6 +17,7 @@ import { lazyFiles, type LazyFiles } from '../../console/datacenters/lazy-files.
 import { hasCarried } from '../../console/sharing/carried.ts';
 import { createWindowPool } from '../workers/window-pool.ts';
 import { withFirstAnswers } from './first-answers.ts';
+import { FILE_HOOKS } from '../../learn/pages/file-hooks.ts';
 
 declare global {
   /** Lets scripts wait for the API: see docs/api.md. */
@@ -86,7 +87,7 @@ export const boot = (firstPicture: Promise<void>): Lab => {
     openFirst: async () => withFirstAnswers(await loadFirst(), store, queries),
     acted: pace.hurry,
   });
-  const files = lazyFiles(link, store, base);
+  const files = lazyFiles(link, store, base, FILE_HOOKS);
   const { api, load } = lazily(firstPicture, async () => {
     const { startApi } = await import('./start-api.ts');
     return startApi(link, { base, files, store });

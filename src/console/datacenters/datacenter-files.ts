@@ -2,9 +2,8 @@
 import { exportData, type ExportOutcome } from '../ui/export/export-data.ts';
 import type { NameTable } from '../ui/export/export-source.ts';
 import type { ExportRequest } from '../ui/export/export-request.ts';
-import { createExercises, type Exercises } from '../../learn/pages/exercises.ts';
+import { createExercises, type Exercises } from './exercises.ts';
 import { linkStart } from '../sharing/link-reach.ts';
-import type { AppliedChanges } from '../../plan/risks/applied-changes.ts';
 import { fastForward } from './fast-forward.ts';
 import { MyDatacenters, valueOrThrow } from './my-datacenters.ts';
 import { createOtherVersions } from './other-versions.ts';
@@ -15,7 +14,6 @@ import type { Leg } from '../../simulation/domain/replay/leg.ts';
 import type { NoLink, ReportPeriod } from '../../simulation/domain/outages/report.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import { currenciesIn, hasEnteredMoney } from '../../simulation/domain/business-figures/entered-money.ts';
-import type { ImportInput } from '../../plan/import/inventory/review.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { askFiles, askNeutralNames } from '../../simulation/replay/files/client.ts';
 import type { Sendable } from '../../simulation/replay/files/neutral/sendable.ts';
@@ -27,6 +25,9 @@ import type { LinkError } from '../../simulation/protocol/messages.ts';
 import type { QueryArgs } from '../../simulation/protocol/queries.ts';
 import type { Saved } from '../../simulation/protocol/saved.ts';
 import type { DatacenterStore } from '../store/datacenter-store.ts';
+import { createDesignChanges, type DesignChanges } from './design-changes.ts';
+import type { FileHooks } from './file-hooks.ts';
+import type { KeptImport } from './kept-imports.ts';
 
 /** The source of a datacenter: a file that the user chose, or a link. */
 export type IncomingSource = { type: 'read'; bytes: Blob } | { type: 'link'; hash: string };
@@ -68,13 +69,13 @@ export type DatacenterFiles = {
   openFile: (
     bytes: Blob,
     keep: boolean,
-    imported?: ImportInput,
+    imported?: KeptImport,
   ) => Promise<{ ok: true } | { ok: false; message: string }>;
   /** Stores the open datacenter, runs a scenario to its end, and pauses there. */
   openAtEnd: (scenario: Scenario) => Promise<{ ok: true } | LinkError>;
   mine: MyDatacenters;
   versions: OtherVersions;
-  changes: () => Promise<AppliedChanges>;
+  designs: DesignChanges;
   exercises: Exercises;
 };
 
@@ -83,8 +84,13 @@ const EDITED: AppliedChange = { repairs: false, changes: [], edited: true };
 const asPage = async (saved: { title: string; file: Blob }) =>
   (await import('../sharing/write.ts')).asPage({ kind: 'datacenter', ...saved });
 
-export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: URL): DatacenterFiles => {
-  const mine = new MyDatacenters(link, store, base);
+export const createDatacenterFiles = (
+  link: Link,
+  store: DatacenterStore,
+  base: URL,
+  hooks: FileHooks,
+): DatacenterFiles => {
+  const mine = new MyDatacenters(link, store, base, hooks);
   const savedOf = async (args: QueryArgs<'saved'>, view?: View) =>
     valueOrThrow(await link.ask('saved', args, view));
   const write = ({ scenario, past }: { scenario: Scenario; past: Saved }) =>
@@ -191,7 +197,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
         ...edited,
       });
     },
-    isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base),
+    isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base, hooks),
     link: async (replay) => {
       const saved = await savedOf({ withState: false, testsActions: true }, endOf(replay));
       if (!saved.past.exact) return { because: 'not-repeatable' };
@@ -223,8 +229,7 @@ export const createDatacenterFiles = (link: Link, store: DatacenterStore, base: 
     },
     mine,
     versions: createOtherVersions(link, store, mine),
-    changes: async () =>
-      (await import('../../plan/risks/applied-changes.ts')).createAppliedChanges(link, mine, base),
+    designs: createDesignChanges(link, mine, base),
     exercises: createExercises({ link, store, base, mine }),
   };
   return files;

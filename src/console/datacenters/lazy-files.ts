@@ -3,8 +3,8 @@ import type { Link } from '../../simulation/worker/client/link.ts';
 import type { DatacenterStore } from '../store/datacenter-store.ts';
 import { currentExportSource } from '../ui/export/export-source.ts';
 import { readStored } from '../ui/stored.ts';
-import type { AppliedChanges } from '../../plan/risks/applied-changes.ts';
 import type { DatacenterFiles } from './datacenter-files.ts';
+import type { FileHooks } from './file-hooks.ts';
 
 export type LazyFiles = () => Promise<DatacenterFiles>;
 
@@ -22,25 +22,24 @@ export const lastChange = { undo: (): Promise<{ run: number } | null> => Promise
 
 let changing: Promise<unknown> | null = null;
 
-/** Runs a change of design. Undo waits for it and then reverts it; otherwise it would undo the preceding action. */
-export const changeDesign = <T>(
-  files: LazyFiles,
-  change: (changes: AppliedChanges) => Promise<T>,
-): Promise<T> => {
-  const done = files()
-    .then(({ changes }) => changes())
-    .then(change);
+/** Makes Undo wait for a change of design and then revert it; otherwise it would undo the preceding action. */
+export const trackChange = <T>(done: Promise<T>): Promise<T> => {
   changing = done.catch(() => {}).finally(() => (changing = null));
   return done;
 };
 
 /** Creates the lazy loader. It also connects exports and Undo to the open datacenter. */
-export const lazyFiles = (link: Link, store: DatacenterStore, base: URL): LazyFiles => {
+export const lazyFiles = (
+  link: Link,
+  store: DatacenterStore,
+  base: URL,
+  hooks: FileHooks = {},
+): LazyFiles => {
   let files: Promise<DatacenterFiles> | null = null;
   const load = async () => {
     try {
       const { createDatacenterFiles } = await import('./datacenter-files.ts');
-      return createDatacenterFiles(link, store, base);
+      return createDatacenterFiles(link, store, base, hooks);
     } catch (error) {
       // Clears the cached promise, so that the next call retries.
       files = null;
@@ -54,7 +53,7 @@ export const lazyFiles = (link: Link, store: DatacenterStore, base: URL): LazyFi
     // The first frame of the changed datacenter can arrive after the change has ended.
     const isChanged =
       Boolean(await changing) || readApplied(base)?.run === (store.getState().datacenter?.run ?? -1);
-    return isChanged ? (await (await getFiles()).changes()).undo() : null;
+    return isChanged ? (await getFiles()).designs.undo() : null;
   };
   return getFiles;
 };

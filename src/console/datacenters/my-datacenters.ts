@@ -12,7 +12,6 @@ import { cleanLine, isReadable, LINE_PATTERN, LINE_RULE } from '../../simulation
 import { versionAtStart } from '../../simulation/domain/versions/other-versions.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { isPrivate } from '../../simulation/domain/import/real-names.ts';
-import type { ImportInput } from '../../plan/import/inventory/review.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import type { LinkError, OpenResult } from '../../simulation/protocol/messages.ts';
 import type { Answer } from '../../simulation/protocol/queries.ts';
@@ -30,13 +29,14 @@ import type { DatacenterStore } from '../store/datacenter-store.ts';
 import { availableCountIn } from '../store/selectors/vms/never-started.ts';
 import { availableText } from '../store/selectors/vms/vm-rows.ts';
 import { readStored } from '../ui/stored.ts';
-import { KeptImports } from '../../plan/import/kept-imports.ts';
+import { KeptImports, type KeptImport } from './kept-imports.ts';
 import { catchUpTo, exerciseIn, unfinishedEntry } from './unfinished-exercise.ts';
 import { changedName } from './version-name.ts';
+import type { FileHooks } from './file-hooks.ts';
 
 export type ListedDatacenter = DatacenterEntry & { isOpen: boolean };
 /** The datacenter to open. `seed` overrides its seed, and `keptAs` is the id of its entry. */
-type Next = {
+export type Next = {
   scenario: Scenario;
   past: Saved | null;
   seed?: string | null;
@@ -123,6 +123,7 @@ export class MyDatacenters {
   readonly #link: Link;
   readonly #store: DatacenterStore;
   readonly #base: URL;
+  readonly #hooks: FileHooks;
   readonly #shelf;
   readonly #earlier;
   readonly #imports;
@@ -133,8 +134,9 @@ export class MyDatacenters {
   /** Called with the entry id of the open datacenter, before a lesson or a drill replaces it. */
   setAside: (keptAs: number | null) => Promise<void> = async () => {};
 
-  constructor(link: Link, store: DatacenterStore, base: URL) {
+  constructor(link: Link, store: DatacenterStore, base: URL, hooks: FileHooks) {
     this.#link = link;
+    this.#hooks = hooks;
     this.#store = store;
     this.#base = base;
     this.#shelf = myDatacentersStore(base.pathname);
@@ -146,6 +148,12 @@ export class MyDatacenters {
     await this.#keeping;
     const [all, open] = await Promise.all([this.#shelf.list(), this.#open()]);
     return all.map((one) => ({ ...one, isOpen: one.id === open?.id }));
+  }
+
+  /** The entries that the person at this computer may open. */
+  async listOwn(): Promise<ListedDatacenter[]> {
+    const all = await this.list();
+    return this.#hooks.ownEntries?.(all) ?? all;
   }
 
   /** Opens another datacenter. With `keep`, stores the open one first, and rejects if the browser cannot store it. */
@@ -199,7 +207,7 @@ export class MyDatacenters {
    * Opens a changed version of the open datacenter in the same entry. The earlier version stays in a hidden store until
    * it is reopened or the entry is deleted. `imported`: the files and choices that the new version was made from.
    */
-  openChanged(next: Next & { past: Saved }, imported?: ImportInput): Promise<OpenResult> {
+  openChanged(next: Next & { past: Saved }, imported?: KeptImport): Promise<OpenResult> {
     return this.#change(async (safe) => {
       if (!safe || safe.id === null) return this.#replace(next, safe);
       const { entry, bytes } = await this.#entry(safe.id);
@@ -259,7 +267,7 @@ export class MyDatacenters {
   }
 
   /** Like `keepOpen`, for a datacenter that was just made from `imported`. */
-  keepImported(imported: ImportInput): void {
+  keepImported(imported: KeptImport): void {
     const keepFiles = async (safe?: Safe) => {
       if (safe?.id) await this.#imports.add(safe.id, imported);
       return { ok: true } as const;
@@ -268,7 +276,7 @@ export class MyDatacenters {
   }
 
   /** Returns the files and choices of the open datacenter, or null unless this browser imported it. */
-  async imported(): Promise<ImportInput | null> {
+  async imported(): Promise<KeptImport | null> {
     await Promise.all([this.#changing, this.#keeping]);
     return this.#imports.read((await this.#open())?.id ?? null);
   }
@@ -380,7 +388,8 @@ export class MyDatacenters {
     safe?: Safe,
   ): Promise<OpenResult> {
     if (safe && exercise) await this.setAside(safe.id);
-    const unfinished = safe?.isExercise && !this.#isLeaving && (await unfinishedEntry(this.#link, exercise));
+    const unfinished =
+      safe?.isExercise && !this.#isLeaving && (await unfinishedEntry(this.#link, exercise, this.#hooks));
     const id = unfinished ? await this.#shelf.add(unfinished.about, unfinished.bytes) : null;
     const options = { keptAs, exercise, notice, replaces: safe?.revision };
     const opened = await this.#link.open(scenario, seed, past, options);
@@ -456,7 +465,9 @@ export class MyDatacenters {
    */
   async #isExpendable(scenario: Scenario, past: Saved): Promise<boolean> {
     if (!isUntouched(past)) return false;
-    return import('./bundled.ts').then(({ isBundled }) => isBundled(scenario, this.#base)).catch(() => false);
+    return import('./bundled.ts')
+      .then(({ isBundled }) => isBundled(scenario, this.#base, this.#hooks))
+      .catch(() => false);
   }
 
   #stateLine(): string {

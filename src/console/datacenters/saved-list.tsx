@@ -4,7 +4,6 @@ import { useReplacement } from '../api-hooks/commands.ts';
 import { Button } from '../ui/controls/button.tsx';
 import { StatusBadge } from '../ui/controls/status-badge.tsx';
 import { exportData } from '../ui/export/export-data.ts';
-import { isOfAnotherLearner, useAgenda, useAgendas } from '../../learn/pages/agenda/agenda-store.ts';
 import type { ListedDatacenter, MyDatacenters } from './my-datacenters.ts';
 
 type Props = { mine: MyDatacenters; onOpened: () => void };
@@ -24,26 +23,14 @@ const stateOf = ({ isOpen, unopened, state }: ListedDatacenter, isDeleting: bool
   return unopened ? <StatusBadge status="warning" text={UNOPENED} /> : state;
 };
 
-/** Leaves out the unfinished drills of other learners at this computer, because opening one removes its entry. */
-const useOwnEntries = (entries: ListedDatacenter[] | null): ListedDatacenter[] | undefined => {
-  useAgenda();
-  const agendas = useAgendas();
-  return entries?.filter(({ unfinished }) => {
-    if (unfinished?.exercise.kind !== 'drill') return true;
-    const { id, drill, turn } = unfinished.exercise;
-    return agendas.isLoaded && !isOfAnotherLearner(agendas, { item: id ?? drill.identity, turn });
-  });
-};
-
 export function SavedList({ mine, onOpened }: Props) {
-  const [entries, setAll] = useState<ListedDatacenter[] | null>(null);
-  const all = useOwnEntries(entries);
+  const [all, setAll] = useState<ListedDatacenter[] | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const [naming, setNaming] = useState<number | null>(null);
   const [deleting, setDeleting] = useState<number | null>(null);
   const opening = useReplacement((id: number) => mine.openKept(id));
-  const reload = () => mine.list().then(setAll, (error: unknown) => setProblem(reason(error)));
-  useEffect(() => void mine.list().then(setAll, (error: unknown) => setProblem(reason(error))), [mine]);
+  const reload = () => mine.listOwn().then(setAll, (error: unknown) => setProblem(reason(error)));
+  useEffect(() => void mine.listOwn().then(setAll, (error: unknown) => setProblem(reason(error))), [mine]);
 
   /** Waits for an action, shows its error if it fails, and updates the list. */
   const act = async (what: Promise<unknown>) => {

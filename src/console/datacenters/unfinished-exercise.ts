@@ -1,14 +1,13 @@
 /** Turns a lesson or a drill that is under way into an entry of My datacenters, and back. */
-import { COURSE } from '../../learn/model/course.ts';
 import { attemptScenarioOf } from '../../simulation/domain/exercise/drill.ts';
 import type { DrillSession, Exercise, OpenLesson } from '../../simulation/domain/exercise/exercise.ts';
-import { RIGHT_ANSWER } from '../../learn/model/lesson.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import type { Saved } from '../../simulation/protocol/saved.ts';
 import type { DatacenterEntry } from '../../simulation/replay/files/file-store.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
+import type { FileHooks } from './file-hooks.ts';
 
 type Kept = { name: string; state: string; bytes: Blob };
 
@@ -17,21 +16,22 @@ const keptDrill = ({ drill, isStarted, showsSolution }: DrillSession, at: SimMs)
     ? { name: drill.title, state: 'An unfinished drill', bytes: new Blob() }
     : null;
 
-const keptLesson = async (link: Link, { id, place }: OpenLesson): Promise<Kept | null> => {
-  const lesson = COURSE.find((one) => one.id === id);
-  if (!lesson || place.answers.includes(RIGHT_ANSWER)) return null;
+const keptLesson = async (link: Link, lesson: OpenLesson, hooks: FileHooks): Promise<Kept | null> => {
+  const name = await hooks.unfinishedTitleOf?.(lesson);
+  if (!name) return null;
   const saved = await link.ask('saved', { withState: true });
   if (!saved.ok) throw new Error(saved.message);
   const { scenario, past } = saved.value;
-  if (place.step === 0 && past.actions.every(({ order }) => order !== undefined)) return null;
+  if (lesson.place.step === 0 && past.actions.every(({ order }) => order !== undefined)) return null;
   const bytes = await askFiles('write', [scenario, past]);
-  return { name: lesson.title, state: 'An unfinished lesson', bytes };
+  return { name, state: 'An unfinished lesson', bytes };
 };
 
 /** Returns the entry of the open lesson or drill, or null if it has not begun, has ended, or starts again as `next`. */
 export const unfinishedEntry = async (
   link: Link,
   next: Exercise | undefined,
+  hooks: FileHooks,
 ): Promise<{ about: Omit<DatacenterEntry, 'id'>; bytes: Blob } | null> => {
   const progress = await link.timeline('progress', {});
   // After an internal error, there is no state to continue from.
@@ -39,7 +39,7 @@ export const unfinishedEntry = async (
   const { exercise, at } = progress.ok ? progress.value : { exercise: null, at: 0 };
   if (!exercise || (next?.kind === 'lesson' && exercise.kind === 'lesson' && next.id === exercise.id))
     return null;
-  const kept = exercise.kind === 'drill' ? keptDrill(exercise, at) : await keptLesson(link, exercise);
+  const kept = exercise.kind === 'drill' ? keptDrill(exercise, at) : await keptLesson(link, exercise, hooks);
   if (!kept) return null;
   const { bytes, ...about } = kept;
   return { about: { ...about, keptAt: new Date().toISOString(), unfinished: { exercise, at } }, bytes };

@@ -7,6 +7,7 @@ import { datacenterOf } from '../../learn/lesson/testing/learner.ts';
 import type { MemoryDisk } from '../../simulation/worker/testing/memory-journal.ts';
 import { parts } from '../../simulation/worker/testing/parts.ts';
 import { createProfile, openTab, sample, type Tab } from './testing/browser.ts';
+import { createAppliedChanges } from '../../plan/risks/applied-changes.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -123,7 +124,7 @@ it('given a damaged entry, when it is opened, then the refusal says where it sta
 
 it('given a damaged datacenter before a change, when the change is undone, then that one gets an entry, which outlasts the changed one', async () => {
   const { tab } = await withWork();
-  const changes = await tab.files.changes();
+  const changes = createAppliedChanges(tab.files);
   await tab.files.openFile(sample('reference.json'), false);
   const { name } = (await tab.saved()).scenario.clusters[0];
   await tab.until(changes.apply({ repairs: false, changes: [{ kind: 'oneMoreNode', name }] }));

@@ -19,7 +19,7 @@ import { fileOn, type LessonFile } from '../lesson/versions.ts';
 import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
 import { fastForward } from '../../console/datacenters/fast-forward.ts';
 import { valueOrThrow } from '../../console/datacenters/my-datacenters.ts';
-import type { Exercises } from './exercises.ts';
+import type { Exercises } from '../../console/datacenters/exercises.ts';
 import { lessonDatacenter } from './items.ts';
 
 /** A longer wait is played at 100×, so that none takes more than half a minute. */

@@ -13,7 +13,7 @@ import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';
 import { readStored, writeStored } from '../../console/ui/stored.ts';
 import type { DatacenterFiles } from '../../console/datacenters/datacenter-files.ts';
 import { fetchSample } from '../../console/datacenters/datacenters.ts';
-import type { StartResult, ExerciseStart } from './exercises.ts';
+import type { StartResult, ExerciseStart } from '../../console/datacenters/exercises.ts';
 
 const fetched = async (path: string): Promise<unknown> => {
   const response = await fetch(path);
@@ -80,7 +80,7 @@ const openerOf = async (
   }
   if (kind === 'question') {
     const question = QUESTIONS.find((one) => one.id === id)!;
-    const { loadQuestionScenario: scenarioOf } = await import('../../console/datacenters/bundled.ts');
+    const { loadQuestionScenario: scenarioOf } = await import('../questions/question-scenario.ts');
     const scenario = await scenarioOf(question);
     return (keep) => files.playLegs(scenario, legsOf(question), keep);
   }

@@ -6,7 +6,7 @@ import type { DrawnNight } from '../drill/on-call/night.ts';
 import { askTrainer } from '../trainer/client.ts';
 import { parseScenarioText } from '../../simulation/scenario/parse.ts';
 import { DATACENTERS, fetchSample } from '../../console/datacenters/datacenters.ts';
-import type { StartResult, Exercises } from './exercises.ts';
+import type { StartResult, Exercises } from '../../console/datacenters/exercises.ts';
 import { beginDrill } from './trainer/begin-drill.ts';
 
 /** The id of the user's own datacenter. A sample's id is its file name. */

@@ -5,7 +5,7 @@ import { OnCallDialog } from '../views/on-call/on-call-dialog.tsx';
 import type { DrawnNight } from '../drill/on-call/night.ts';
 import { FormProblem } from '../../console/ui/controls/form-row.tsx';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
-import type { Exercises } from './exercises.ts';
+import type { Exercises } from '../../console/datacenters/exercises.ts';
 import { beginNight, drawNight, NIGHT_DATACENTERS } from './nights.ts';
 import { SendDrill } from './trainer/send.tsx';
 

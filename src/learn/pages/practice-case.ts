@@ -5,7 +5,7 @@
 import { idOfCase, type CaseKey, type GeneratedCase } from '../model/practice.ts';
 import { scenarioOfCase } from '../practice/case-file.ts';
 import { drawCase } from '../practice/draw-case.ts';
-import type { ExerciseStart } from './exercises.ts';
+import type { ExerciseStart } from '../../console/datacenters/exercises.ts';
 
 export const caseToBegin = (
   key: CaseKey,

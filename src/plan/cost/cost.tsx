@@ -13,8 +13,9 @@ import { playYears } from '../years/worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
-import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
+import { changeDesign } from '../risks/change-design.ts';
 
 const DesignFailure = lazyComponent(async () => (await import('./design-failure.tsx')).DesignFailure);
 

@@ -20,7 +20,9 @@ import type { InventorySource } from './inventory/inventory.ts';
 import { SUGGESTED, type ImportInput } from './inventory/review.ts';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import { chooseFile } from '../../console/datacenters/choose-file.ts';
-import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { changeDesign } from '../risks/change-design.ts';
+import { importOf } from './kept-import.ts';
 
 const chooseFiles = (take: (...files: File[]) => void) =>
   chooseFile(take, true, '.xlsx,.xlsm,.csv,.tsv,.txt,.json');
@@ -108,7 +110,7 @@ const withAnswersOfRisks = async (kept: ImportInput, job: RisksJob): Promise<Imp
 export function Import({ isAgain = false, ...props }: ImportProps & { isAgain?: boolean }) {
   const client = useClient();
   const readKept = async () => {
-    const kept = await (await props.files()).mine.imported();
+    const kept = await importOf(await props.files());
     return kept && withAnswersOfRisks(kept, await fetchJob(client)).catch(() => kept);
   };
   const [again] = useState(() => (isAgain ? readKept().catch(() => null) : undefined));

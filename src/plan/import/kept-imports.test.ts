@@ -6,6 +6,8 @@ import { answer } from './inventory/tasks.ts';
 import type { ImportChoices, ImportInput } from './inventory/review.ts';
 import { createFileStore } from '../../simulation/replay/files/file-store.ts';
 import { createProfile, openTab, sample, type Tab } from '../../console/datacenters/testing/browser.ts';
+import { createAppliedChanges } from '../risks/applied-changes.ts';
+import { importOf } from './kept-import.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -35,13 +37,13 @@ const openImport = async () => {
   const profile = createProfile();
   const tab = await openTab(await profile.start());
   await tab.until(tab.files.openFile((await converted(inputOf())).file!, true, inputOf()));
-  return { profile, tab, changes: await tab.files.changes() };
+  return { profile, tab, changes: createAppliedChanges(tab.files) };
 };
 
 const reimport = async (tab: Tab, input: ImportInput) =>
-  tab.until((await tab.files.changes()).reimport((await converted(input)).file!, input));
+  tab.until(createAppliedChanges(tab.files).reimport((await converted(input)).file!, input));
 
-const keptIn = (tab: Tab) => tab.until(tab.files.mine.imported());
+const keptIn = (tab: Tab) => tab.until(importOf(tab.files));
 const moreIn = (name: string): FixCandidate => ({ repairs: false, changes: [{ kind: 'oneMoreNode', name }] });
 
 it('given an import, then its files stay with its entry and its copy, until both are deleted, and are in no saved file', async () => {

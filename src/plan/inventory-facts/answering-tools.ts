@@ -1,10 +1,12 @@
 /** Connects the facts of an import to its stored files, for Risks, Cost and the decision paper. */
 import { findQuestions } from '../cost/worker/client.ts';
 import type { AnsweringTools } from './views/use-answering.ts';
-import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { changeDesign } from '../risks/change-design.ts';
+import { importOf } from '../import/kept-import.ts';
 
 export const answeringToolsOf = (files: LazyFiles): AnsweringTools => {
-  const readKept = async () => (await (await files()).mine.imported().catch(() => null)) ?? undefined;
+  const readKept = async () => (await importOf(await files()).catch(() => null)) ?? undefined;
   return {
     findQuestions: async (asked, watch) => findQuestions({ ...asked, kept: await readKept() }, watch),
     giveAnswers: (answers) => changeDesign(files, ({ answer }) => answer(answers)),

@@ -4,7 +4,7 @@ import type { FixCandidate } from './model/analysis.ts';
 import { createFileStore } from '../../simulation/replay/files/file-store.ts';
 import { collected, designOf } from './worker/testing/inventories.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';
-import { changeDesign, lazyFiles, lastChange } from '../../console/datacenters/lazy-files.ts';
+import { lazyFiles, lastChange } from '../../console/datacenters/lazy-files.ts';
 import {
   createProfile,
   found,
@@ -12,6 +12,8 @@ import {
   sample,
   type Tab,
 } from '../../console/datacenters/testing/browser.ts';
+import { createAppliedChanges } from './applied-changes.ts';
+import { changeDesign } from './change-design.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -43,7 +45,7 @@ const openImport = async () => {
     changes: [],
     fixes: [{ kind: 'mend', evidence: scenario.evidence![0] }],
   };
-  return { profile, tab, fix, changes: await tab.files.changes() };
+  return { profile, tab, fix, changes: createAppliedChanges(tab.files) };
 };
 
 const entriesOf = async (tab: Tab) =>
@@ -65,7 +67,7 @@ it('given an import with an action, when an answer and two changes are applied, 
 
   const tab = await openTab(await profile.start());
   expect(await appliedIn(tab)).toEqual([ONE_SITE, fix, MORE]);
-  const undo = async () => tab.until((await tab.files.changes()).undo());
+  const undo = async () => tab.until(tab.files.designs.undo());
   await undo();
   expect(await summaryOf(tab)).toEqual(['Main (changed)', 2, ['pauseVm']]);
   await undo();

@@ -12,8 +12,9 @@ import { findRisks } from './worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
-import { changeDesign, type LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
+import { changeDesign } from './change-design.ts';
 
 const WatchedFailure = lazyComponent(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 
@@ -36,7 +37,7 @@ type RisksProps = Pick<ViewProps, 'goTo'> & {
 
 export function Risks({ files, goTo, onPrint, onImportAgain, onCompare }: RisksProps) {
   const designs = useDesigns(playDesigns, { onlyWithTargets: true });
-  const opened = async () => (await files()).changes();
+  const opened = async () => (await files()).designs;
   const changes: FixCallbacks = {
     apply: (trial) => changeDesign(files, ({ apply }) => apply(trial)),
     takeBack: async () => (await opened()).takeBack(),

@@ -9,6 +9,7 @@ import { createQueryClient } from '../../console/api-hooks/client.tsx';
 import { savedFile } from '../../simulation/replay/files/to-saved-file.ts';
 import { stubDatabases } from '../../simulation/replay/files/testing/databases.ts';
 import { writeStored } from '../../console/ui/stored.ts';
+import { FILE_HOOKS } from '../../learn/pages/file-hooks.ts';
 
 const BASE = new URL('http://lab.test/');
 const unused = () => Promise.reject(new Error('not part of these tests'));
@@ -59,7 +60,7 @@ export const labOf = ({ link, store, until }: Tab) => {
     store,
     queries: createQueryClient(),
     api: { fetch, mode: () => 'page' as const },
-    files: lazyFiles(link, store, BASE),
+    files: lazyFiles(link, store, BASE, FILE_HOOKS),
   };
 };
 

@@ -15,6 +15,7 @@ import { createLab } from '../../../simulation/worker/testing/lab.ts';
 import { createMemoryDisk } from '../../../simulation/worker/testing/memory-journal.ts';
 import { createDatacenterFiles, type DatacenterFiles, type IncomingSource } from '../datacenter-files.ts';
 import { valueOrThrow } from '../my-datacenters.ts';
+import { FILE_HOOKS } from '../../../learn/pages/file-hooks.ts';
 
 const BASE = new URL('http://lab.test/');
 
@@ -47,7 +48,7 @@ export const openTab = async ({ clock, host }: Worker, options: Partial<LinkOpti
     link,
     store,
     until,
-    files: createDatacenterFiles(link, store, BASE),
+    files: createDatacenterFiles(link, store, BASE, FILE_HOOKS),
     advance: async (ms: number) => {
       await until(link.transport({ kind: 'advance', ms }));
       // Let the next frame arrive.

@@ -14,6 +14,7 @@ import { CircumstancesProvider } from '../../ui/loading/report.ts';
 import { createLab } from '../../../simulation/worker/testing/lab.ts';
 import { lazyFiles } from '../lazy-files.ts';
 import { openTab } from './browser.ts';
+import { FILE_HOOKS } from '../../../learn/pages/file-hooks.ts';
 
 export const MARK = /zqx|172\.29\./i;
 
@@ -36,7 +37,7 @@ const markedFile = (more: object): string => {
 export const openMarkedConsole = async (more: object = { realNames: true }) => {
   const tab = await openTab(await createLab());
   const { link, store } = tab;
-  const files = lazyFiles(link, store, BASE);
+  const files = lazyFiles(link, store, BASE, FILE_HOOKS);
   const opened = await (await files()).openFile(new Blob([markedFile(more)]), false);
   if (!opened.ok) throw new Error(opened.message);
   const environment = {

@@ -1,6 +1,6 @@
 import { newDrillSession } from '../../model/drill-session.ts';
 import { askTrainer } from '../../trainer/client.ts';
-import type { StartResult, Exercises } from '../exercises.ts';
+import type { StartResult, Exercises } from '../../../console/datacenters/exercises.ts';
 import { nextTurn } from '../items.ts';
 import { jsonBlob } from './saved-drills.ts';
 

@@ -8,7 +8,7 @@ import { SendStep } from '../../views/trainer/try-step.tsx';
 import type { DrillEditorService } from '../../views/trainer/editor-service.ts';
 import { drillFrom, drillJson } from '../../drill/testing/drills.ts';
 import { stubDatabases } from '../../../simulation/replay/files/testing/databases.ts';
-import type { Exercises } from '../exercises.ts';
+import type { Exercises } from '../../../console/datacenters/exercises.ts';
 import { IncomingDrill } from './incoming-drill.tsx';
 import { jsonBlob, saveDrill, savedDrills } from './saved-drills.ts';
 import { createStoredList } from './stored-list.ts';

@@ -10,7 +10,7 @@ import { Dialog } from '../../../console/ui/layout/dialog.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
 import type { IncomingSource } from '../../../console/datacenters/datacenter-files.ts';
 import { ReadingDialog, RefusedDialog, useRead } from '../../../console/datacenters/reading.tsx';
-import type { Exercises } from '../exercises.ts';
+import type { Exercises } from '../../../console/datacenters/exercises.ts';
 import { beginDrill } from './begin-drill.ts';
 import { saveDrill } from './saved-drills.ts';
 

@@ -1,5 +1,5 @@
 import { OwnDrillList } from '../../views/trainer/own-drill-list.tsx';
-import type { Exercises } from '../exercises.ts';
+import type { Exercises } from '../../../console/datacenters/exercises.ts';
 import { beginDrill } from './begin-drill.ts';
 import { savedDrills } from './saved-drills.ts';
 import { isUnstored } from './stored-list.ts';

@@ -11,7 +11,7 @@ import { fixedDrill, drillFrom, drillJson, fixedDrillJson } from '../../drill/te
 import { writeResult } from '../../trainer/result-file.ts';
 import { textTableOf } from '../../../console/ui/grid/grid-table.ts';
 import { createProfile } from '../../../console/datacenters/testing/browser.ts';
-import type { Exercises } from '../exercises.ts';
+import type { Exercises } from '../../../console/datacenters/exercises.ts';
 import { openResult, resultsDesk } from './results-desk.ts';
 
 const ID = 'sql-is-unreachable';

@@ -20,7 +20,7 @@ import type { CheckProgress, ResultsService } from '../../views/trainer/use-resu
 import { askTrainer } from '../../trainer/client.ts';
 import type { FileEntry } from '../../../simulation/replay/files/file-store.ts';
 import { compareTexts } from '../../../console/ui/text/natural-order.ts';
-import type { StartResult, Exercises } from '../exercises.ts';
+import type { StartResult, Exercises } from '../../../console/datacenters/exercises.ts';
 import { saveDrill, savedDrills } from './saved-drills.ts';
 import { createStoredList, isUnstored } from './stored-list.ts';
 

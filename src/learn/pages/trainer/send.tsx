@@ -12,8 +12,9 @@ import { Button } from '../../../console/ui/controls/button.tsx';
 import { CopyExportButton } from '../../../console/ui/export/copy-export-button.tsx';
 import { useExportData } from '../../../console/ui/export/use-export-data.ts';
 import { isLocalAddress, linkStart, LOCAL_LINK } from '../../../console/sharing/link-reach.ts';
-import { asPackage, asPage } from '../../../console/sharing/write.ts';
+import { asPage } from '../../../console/sharing/write.ts';
 import { jsonBlob } from './saved-drills.ts';
+import { asPackage } from '../../scorm/write.ts';
 import '../../views/trainer/trainer.css';
 
 const KINDS = {

@@ -4,7 +4,7 @@ import { openDraft, useDrillDraft } from '../../views/trainer/draft-store.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { chooseFile } from '../../../console/datacenters/choose-file.ts';
 import type { OpenedDialog } from '../../../app/dialogs/dialogs.tsx';
-import type { Exercises } from '../exercises.ts';
+import type { Exercises } from '../../../console/datacenters/exercises.ts';
 
 /**
  * The actions of the For trainers menu. `showEditor` closes Learn and leaves any lesson or drill, whose panel occupies

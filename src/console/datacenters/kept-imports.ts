@@ -3,9 +3,10 @@
  * not to its datacenter, because an export holds far more than was imported, and must not travel with a saved file or
  * a link.
  */
-import type { InventorySource } from './inventory/inventory.ts';
-import type { ImportInput } from './inventory/review.ts';
 import { createFileStore, type FileEntry } from '../../simulation/replay/files/file-store.ts';
+
+/** What an import was made from. Its choices, and the other fields of a source, are stored without being read here. */
+export type KeptImport = { sources: readonly { content: Blob }[]; choices: object };
 
 /**
  * One import of the entry `of`. Its file is the content of all sources, one after the other. `change` is the id of the
@@ -16,21 +17,21 @@ type StoredImport = FileEntry & {
   of: number;
   change: number | null;
   filesIn: number | null;
-  choices: ImportInput['choices'];
-  sources: (Omit<InventorySource, 'content'> & { size: number })[];
+  choices: KeptImport['choices'];
+  sources: { size: number }[];
 };
 
 export class KeptImports {
   readonly #store;
   /** The import whose file has the sources that were read. */
-  readonly #origins = new WeakMap<ImportInput['sources'], number>();
+  readonly #origins = new WeakMap<KeptImport['sources'], number>();
 
   constructor(basePath: string) {
     this.#store = createFileStore<StoredImport>(`failover-lab imports ${basePath}`, () => true);
   }
 
   /** Returns the latest import of an entry, or null if it has none. */
-  async read(of: number | null): Promise<ImportInput | null> {
+  async read(of: number | null): Promise<KeptImport | null> {
     const stored = (await this.#allOf(of)).at(0);
     const file = stored && (await this.#store.fileOf(stored.filesIn ?? stored.id));
     if (!file) return null;
@@ -44,7 +45,7 @@ export class KeptImports {
   }
 
   /** Without `change`, replaces the latest import of the entry. */
-  async add(of: number, { sources, choices }: ImportInput, change?: number): Promise<void> {
+  async add(of: number, { sources, choices }: KeptImport, change?: number): Promise<void> {
     const before = await this.#allOf(of);
     const replaced = change === undefined ? before.at(0) : undefined;
     const shared = before.find((it) => it !== replaced && it.id === this.#origins.get(sources));

@@ -8,8 +8,8 @@ import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
 import type { FileEntry } from '../../simulation/replay/files/file-store.ts';
-import type { DatacenterStore } from '../../console/store/datacenter-store.ts';
-import { unopenedText, valueOrThrow, type MyDatacenters } from '../../console/datacenters/my-datacenters.ts';
+import type { DatacenterStore } from '../store/datacenter-store.ts';
+import { unopenedText, valueOrThrow, type MyDatacenters } from './my-datacenters.ts';
 import { createParkedStore, type ParkedDatacenter } from './parked-datacenter.ts';
 
 export type ExerciseStart = { scenario: Scenario; exercise: Exercise };

@@ -1,0 +1,79 @@
+/**
+ * Replaces the design of the open datacenter, and takes that back. No action can change hardware, so a changed design
+ * is opened in the same entry of My datacenters, and Undo reopens the earlier one.
+ */
+import type { Scenario } from '../../simulation/domain/scenario.ts';
+import type { LinkError } from '../../simulation/protocol/messages.ts';
+import type { Answer } from '../../simulation/protocol/queries.ts';
+import type { Saved } from '../../simulation/protocol/saved.ts';
+import type { Link } from '../../simulation/worker/client/link.ts';
+import { writeStored } from '../ui/stored.ts';
+import type { KeptImport } from './kept-imports.ts';
+import { appliedKey, readApplied } from './lazy-files.ts';
+import { ownActions, valueOrThrow, type MyDatacenters, type Next } from './my-datacenters.ts';
+
+type Changed = Next & { past: Saved };
+
+export type DesignChanges = {
+  /** Opens what `make` returns for the open datacenter, and returns the new run. Rejects if nothing was changed. */
+  change: (make: (open: Answer<'saved'>) => Promise<Changed>, input?: KeptImport) => Promise<{ run: number }>;
+  /** Opens a design as a separate datacenter. */
+  open: (design: Scenario) => Promise<{ run: number }>;
+  /** Reverts the last change, even if the user has acted since. */
+  takeBack: () => Promise<{ run: number }>;
+  canTakeBack: () => Promise<boolean>;
+  /** Reverts the last change for Undo. Returns null unless that change is the last thing the user did. */
+  undo: () => Promise<{ run: number } | null>;
+};
+
+const IN_EXERCISE = 'A lesson or a drill cannot be changed. Leave it first.';
+const NOT_SAVED_MESSAGE =
+  'This browser cannot store the open datacenter, so the change could not be undone. Use File, Change this datacenter.';
+
+export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL): DesignChanges => {
+  const present = async () => valueOrThrow(await link.ask('saved', { withState: false }));
+  const changeable = async () => {
+    const saved = await present();
+    if (saved.open.isExercise) throw new Error(IN_EXERCISE);
+    return saved;
+  };
+  const stepsOf = (run: number) => {
+    const noted = readApplied(base);
+    return noted?.run === run ? noted.steps : [];
+  };
+  const note = async (steps: ReturnType<typeof stepsOf>) => {
+    const { run } = (await present()).open;
+    writeStored(appliedKey(base), { run, steps });
+    return { run };
+  };
+  const back = (steps: ReturnType<typeof stepsOf>, opened: { ok: true } | LinkError) => {
+    if (!opened.ok) throw new Error(opened.message);
+    return note(steps.slice(0, -1));
+  };
+
+  return {
+    change: async (make, input) => {
+      const saved = await changeable();
+      const next = await make(saved);
+      const opened = await mine
+        .openChanged(next, input)
+        .catch(() => ({ ok: false, message: NOT_SAVED_MESSAGE }) as const);
+      if (!opened.ok) throw new Error(opened.message);
+      return note([...stepsOf(saved.open.run), { actions: ownActions(next.past) }]);
+    },
+    open: async (design) => {
+      const { open } = await changeable();
+      return note([...stepsOf(open.run), { actions: 0, before: await mine.openBeside(design) }]);
+    },
+    takeBack: async () => back(stepsOf((await present()).open.run), await mine.openEarlier()),
+    canTakeBack: () => mine.hasEarlier(),
+    undo: async () => {
+      const { past, open } = await present();
+      const steps = stepsOf(open.run);
+      const last = steps.at(-1);
+      if (last?.actions !== ownActions(past)) return null;
+      if (last.before !== undefined) return back(steps, await mine.openKept(last.before));
+      return (await mine.hasEarlier()) ? back(steps, await mine.openEarlier()) : null;
+    },
+  };
+};

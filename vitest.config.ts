@@ -9,7 +9,7 @@ import app from './vite.config.ts';
 const LOADED_BY_NODE = [
   /\/src\/(lib|simulation\/(domain|protocol|engine)|(plan\/[\w-]+|learn)\/model)\/.*(?<!\.test)\.ts$/,
   /\/src\/(simulation|api|powershell)\/(?!(worker\/)?client\/|views\/|view-script\/|(.*\/)?testing\/).*(?<!\.test)\.ts$/,
-  /\/src\/(plan\/[\w-]+\/(worker|inventory|tables)|present\/story|learn\/(drill|lesson|practice|trainer|worker))\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
+  /\/src\/(plan\/[\w-]+\/(worker|inventory)|present\/story|learn\/(drill|lesson|practice|trainer|worker))\/(?!(.*\/)?testing\/).*(?<!\.test)\.ts$/,
   // What the prompt imports of the client. A second copy of `ApiProblem` would fail `instanceof`.
   /\/src\/api\/client\/(problem|fetch-route|job-action)\.ts$/,
   /\/src\/(testing|learn\/testing)\/(?!sweep\/|screens\/).*(?<!\.test)\.ts$/,
@@ -35,7 +35,8 @@ const inNode = { ...sharedProcess, setupFiles: ['scripts/unit/each-file.ts'] };
 /** The tests of `npm test`: traces, compatibility, structure, documents, API and rules, without their slowest files. */
 const QUICK = [
   '{scripts,mocks}/**/!(generated-requests|bad-input|contract|functions).test.ts',
-  'src/{lib,api,simulation/{domain,protocol,worker/client},console/api-hooks,plan/*/model,learn/model}/**/*.test.ts',
+  'src/{lib/!(tables),api,simulation/{domain,protocol,worker/client},console/api-hooks,plan/*/model,learn/model}/**/*.test.ts',
+  'src/lib/*.test.ts',
   'src/powershell/testing/view-script/every-sample.test.ts',
   'src/app/workers/start-worker.test.ts',
   'src/simulation/engine/{,!(answers|testing)/**/}!(replay|witness-ways|replica|ends).test.ts',

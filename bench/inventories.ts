@@ -1,8 +1,8 @@
 /** Times the reading of inventories with 25,000 machines, without a browser: node bench/inventories.ts */
 import { readInventory } from '../src/plan/import/inventory/forms/read-inventory.ts';
 import { totalsOf } from '../src/plan/import/inventory/inventory.ts';
-import type { Cell } from '../src/plan/import/tables/sheet.ts';
-import { workbookOf } from '../src/plan/import/tables/testing/written.ts';
+import type { Cell } from '../src/lib/tables/sheet.ts';
+import { workbookOf } from '../src/lib/tables/testing/written.ts';
 
 const MACHINES = 25_000;
 const numbers = Array.from({ length: MACHINES }, (_, i) => i);

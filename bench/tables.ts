@@ -1,8 +1,8 @@
 /** Times tables from their drop to the shown result or refusal, in the built app: node bench/tables.ts */
 import type { Page } from '@playwright/test';
 import { SAMPLE_TABLE } from '../src/plan/assessment/worker/sample.ts';
-import { TABLE_LIMITS } from '../src/plan/import/tables/sheet.ts';
-import { workbookOf } from '../src/plan/import/tables/testing/written.ts';
+import { TABLE_LIMITS } from '../src/lib/tables/sheet.ts';
+import { workbookOf } from '../src/lib/tables/testing/written.ts';
 import { withPage } from './chromium.ts';
 import { labOn, withBuiltApp } from './history.ts';
 

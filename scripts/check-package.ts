@@ -21,7 +21,7 @@ import { delimiter, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Lab } from '../e2e/console.ts';
 import playwright from '../playwright.config.ts';
-import { workbookOf } from '../src/plan/import/tables/testing/written.ts';
+import { workbookOf } from '../src/lib/tables/testing/written.ts';
 import { root } from './toolchain.mjs';
 
 const windows = process.platform === 'win32';

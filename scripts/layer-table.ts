@@ -94,7 +94,7 @@ export const LAYERS: Record<string, Layer> = {
   },
 
   tables: {
-    paths: ['plan/import/tables'],
+    paths: ['lib/tables'],
     imports: ['parsing'],
     packages: ['papaparse', '@zip.js/zip.js', 'fflate', 'saxen'],
   },

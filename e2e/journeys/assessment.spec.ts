@@ -1,7 +1,7 @@
 /** From a table of physical servers to a running datacenter, and a company that grows. */
 import { expect, test } from '@playwright/test';
 import { SAMPLE_TABLE } from '../../src/plan/assessment/worker/sample.ts';
-import { workbookOf } from '../../src/plan/import/tables/testing/written.ts';
+import { workbookOf } from '../../src/lib/tables/testing/written.ts';
 import { Lab } from '../console.ts';
 import { send } from '../inventories.ts';
 import { weeklyStep } from '../weekly.ts';

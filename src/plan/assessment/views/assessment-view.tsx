@@ -7,7 +7,7 @@ import { formatQuantity } from '../../../lib/format/format.ts';
 import type { AssessmentQuestion } from '../worker/question.ts';
 import { SAMPLE_TABLE } from '../worker/sample.ts';
 import { SERVER_FIELDS } from '../worker/server-fields.ts';
-import { LIMITS_TEXT } from '../../import/tables/sheet.ts';
+import { LIMITS_TEXT } from '../../../lib/tables/sheet.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { download } from '../../../console/ui/export/download.ts';

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { formatQuantity } from '../../../lib/format/format.ts';
-import type { AmountFormat, TableChoices } from '../../import/tables/fields.ts';
-import type { DecimalMark } from '../../import/tables/numbers.ts';
-import type { TableReading } from '../../import/tables/records.ts';
+import type { AmountFormat, TableChoices } from '../../../lib/tables/fields.ts';
+import type { DecimalMark } from '../../../lib/tables/numbers.ts';
+import type { TableReading } from '../../../lib/tables/records.ts';
 import { LinkButton } from '../../../console/ui/controls/link-button.tsx';
 import { AssessmentChoice, type ChoiceOption } from './choice.tsx';
 import './assessment.css';

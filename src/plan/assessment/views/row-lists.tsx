@@ -2,8 +2,8 @@
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
 import type { AssessmentFindings, TruncatedList } from '../worker/question.ts';
-import type { OtherRow } from '../../import/tables/rows.ts';
-import { problemText } from '../../import/tables/sheet.ts';
+import type { OtherRow } from '../../../lib/tables/rows.ts';
+import { problemText } from '../../../lib/tables/sheet.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { FormProblem } from '../../../console/ui/controls/form-row.tsx';
 

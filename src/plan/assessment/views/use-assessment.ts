@@ -7,7 +7,7 @@ import { DEFAULT_HOSTS } from '../model/clusters.ts';
 import { hasEnteredMoney } from '../../../simulation/domain/business-figures/entered-money.ts';
 import { saveQuestion, loadQuestion, onHandedOver } from '../worker/saved-question.ts';
 import type { AssessmentAnswer, AssessmentFindings, AssessmentQuestion } from '../worker/question.ts';
-import { problemText } from '../../import/tables/sheet.ts';
+import { problemText } from '../../../lib/tables/sheet.ts';
 
 export type RequestAssessment = (
   question: AssessmentQuestion,

@@ -1,5 +1,5 @@
 /** The columns of a table of physical servers, and what is assumed where one is missing. */
-import { PERCENT, SIZE_UNITS, type AmountFormat, type TableField } from '../../import/tables/fields.ts';
+import { PERCENT, SIZE_UNITS, type AmountFormat, type TableField } from '../../../lib/tables/fields.ts';
 
 const TB = 1_024 * 1_024;
 const AVERAGE = '(avg|average|mean)';

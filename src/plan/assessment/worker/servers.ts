@@ -4,9 +4,9 @@ import { CURVE_KEYS, CURVES } from '../../../simulation/domain/load/curves.ts';
 import { PROFILES } from '../../../simulation/domain/load/profiles.ts';
 import { nameKey } from '../../../simulation/domain/names.ts';
 import { formatCount, formatMB } from '../../../lib/format/format.ts';
-import { compact, type TableRecord } from '../../import/tables/fields.ts';
-import type { TableRecords } from '../../import/tables/records.ts';
-import { shortenedCell, type TableProblem } from '../../import/tables/sheet.ts';
+import { compact, type TableRecord } from '../../../lib/tables/fields.ts';
+import type { TableRecords } from '../../../lib/tables/records.ts';
+import { shortenedCell, type TableProblem } from '../../../lib/tables/sheet.ts';
 import type { SERVER_FIELDS, ServerField } from './server-fields.ts';
 
 type ServerRecord = TableRecord<typeof SERVER_FIELDS>;

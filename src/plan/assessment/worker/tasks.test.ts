@@ -10,7 +10,7 @@ import { createEngine } from '../../../simulation/engine/engine.ts';
 import { reportOf, testIn } from '../../../testing/datacenters/validated.ts';
 import { kill } from '../../../simulation/engine/testing/run.ts';
 import { parseScenarioText } from '../../../simulation/scenario/parse.ts';
-import { problemText } from '../../import/tables/sheet.ts';
+import { problemText } from '../../../lib/tables/sheet.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { answer } from './tasks.ts';
 import type { AssessmentFindings, AssessmentQuestion } from './question.ts';

@@ -4,9 +4,9 @@
  */
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
 import type { Product } from '../../../simulation/domain/import/evidence.ts';
-import type { TableChoices, Unit } from '../tables/fields.ts';
-import type { TableReading } from '../tables/records.ts';
-import type { TableProblem } from '../tables/sheet.ts';
+import type { TableChoices, Unit } from '../../../lib/tables/fields.ts';
+import type { TableReading } from '../../../lib/tables/records.ts';
+import type { TableProblem } from '../../../lib/tables/sheet.ts';
 
 export const ROW_KINDS = ['machines', 'hosts', 'none'] as const;
 

@@ -1,6 +1,6 @@
 /** The sentences about an import that the review page and the command line share. */
 import { formatCount, formatMB, formatPercent, formatQuantity } from '../../../lib/format/format.ts';
-import { problemText } from '../tables/sheet.ts';
+import { problemText } from '../../../lib/tables/sheet.ts';
 import type { ConversionFindingCode as ChangeCode } from './convert/finding-texts.ts';
 import type { ReadFindingCode } from './forms/findings.ts';
 import { totalsOf, type Inventory, type InventoryFile, type InventoryTable } from './inventory.ts';

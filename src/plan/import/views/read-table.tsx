@@ -2,8 +2,8 @@
 import { useState, type ComponentType } from 'react';
 import { ROW_KINDS, type InventoryTable, type InventoryTableChoices } from '../inventory/inventory.ts';
 import { offeredColumnsIn, tableText } from '../inventory/review-text.ts';
-import type { TableChoices } from '../tables/fields.ts';
-import type { TableReading } from '../tables/records.ts';
+import type { TableChoices } from '../../../lib/tables/fields.ts';
+import type { TableReading } from '../../../lib/tables/records.ts';
 import { FormRow } from '../../../console/ui/controls/form-row.tsx';
 
 export type ColumnsComponent = ComponentType<{

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { keyedRandomSequence } from '../../../simulation/engine/kernel/random.ts';
 import { csv, designOf } from './testing/inventories.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
-import type { Cell } from '../../import/tables/sheet.ts';
+import type { Cell } from '../../../lib/tables/sheet.ts';
 import { wholeSheet, type Values } from '../../import/inventory/forms/testing/whole-sheets.ts';
 
 const HOSTS = ['a', 'b', 'c'];

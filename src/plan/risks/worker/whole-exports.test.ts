@@ -13,8 +13,8 @@ import {
   type KnownSheet,
 } from '../../import/inventory/forms/columns.ts';
 import { ATTRIBUTES, type Values } from '../../import/inventory/forms/testing/whole-sheets.ts';
-import type { Cell } from '../../import/tables/sheet.ts';
-import { workbookOf } from '../../import/tables/testing/written.ts';
+import type { Cell } from '../../../lib/tables/sheet.ts';
+import { workbookOf } from '../../../lib/tables/testing/written.ts';
 import { sampleSize } from '../../../testing/sample-size.ts';
 import { cellOf } from './testing/analyze.ts';
 import {

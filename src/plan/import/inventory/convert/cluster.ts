@@ -2,7 +2,7 @@
 import { STORAGE } from '../../../../simulation/domain/new-datacenter/values.ts';
 import { RESILIENCY_RANGES } from '../../../../simulation/domain/clusters/resiliency-settings.ts';
 import { can, VERSIONS } from '../../../../simulation/domain/versions/versions.ts';
-import { shortenedCell } from '../../tables/sheet.ts';
+import { shortenedCell } from '../../../../lib/tables/sheet.ts';
 import type { InventoryCluster } from '../inventory.ts';
 import { limiter, type ConversionContext } from './machines.ts';
 import type { DatacenterPart } from './parts.ts';

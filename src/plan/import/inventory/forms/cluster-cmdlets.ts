@@ -1,7 +1,7 @@
 /** Table forms for the cmdlets of the FailoverClusters module, and for the failures that the collector records. */
 import type { ClusterOs } from '../../../../simulation/domain/versions/cluster-os.ts';
 import type { Product } from '../../../../simulation/domain/import/evidence.ts';
-import { compact } from '../../tables/fields.ts';
+import { compact } from '../../../../lib/tables/fields.ts';
 import type { InventoryCluster } from '../inventory.ts';
 import {
   HEALTH,

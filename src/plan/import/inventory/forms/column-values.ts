@@ -1,8 +1,8 @@
 /** Recognizes the columns of a list by their values, where the vocabulary does not know their headings. */
-import { compact } from '../../tables/fields.ts';
-import type { TableLayout } from '../../tables/layout.ts';
-import { NO_VALUE } from '../../tables/records.ts';
-import type { Cell } from '../../tables/sheet.ts';
+import { compact } from '../../../../lib/tables/fields.ts';
+import type { TableLayout } from '../../../../lib/tables/layout.ts';
+import { NO_VALUE } from '../../../../lib/tables/records.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
 import { headingWordsOf } from './contradictions.ts';
 import type { Table } from './table.ts';
 import { lookUpWord, powerStates } from './values.ts';

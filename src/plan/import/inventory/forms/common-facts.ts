@@ -1,5 +1,5 @@
 /** Reads the columns of the vocabulary, so that a column means the same in every form. */
-import { compact, type TableRecord } from '../../tables/fields.ts';
+import { compact, type TableRecord } from '../../../../lib/tables/fields.ts';
 import type { HostFact, MachineFact } from './facts.ts';
 import type { RowContext } from './form.ts';
 import type { HOST_FIELDS, MACHINE_FIELDS } from './headings.ts';

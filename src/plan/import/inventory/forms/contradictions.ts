@@ -1,6 +1,6 @@
 /** Decides from the words of a heading that its column cannot hold a fact, however well its values would fit. */
-import type { TableField } from '../../tables/fields.ts';
-import type { Cell } from '../../tables/sheet.ts';
+import type { TableField } from '../../../../lib/tables/fields.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
 
 /** The units that a heading can name. */
 const UNITS = /\b([kmg]hz|[kmgt]i?b|(kilo|mega|giga|tera)?bytes?|percent(age)?|pct)\b/g;

@@ -1,7 +1,7 @@
 /** Finds sheets and columns by the exact headings of `columns.ts`, before similar headings are tried. */
-import { compact, type TableChoices, type TableFields } from '../../tables/fields.ts';
-import { tableLayoutOf } from '../../tables/layout.ts';
-import type { Cell } from '../../tables/sheet.ts';
+import { compact, type TableChoices, type TableFields } from '../../../../lib/tables/fields.ts';
+import { tableLayoutOf } from '../../../../lib/tables/layout.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
 import { headingsIn, OF_OTHER_SHEETS, unreadIn, type KnownSheet } from './columns.ts';
 import type { TableForm } from './form.ts';
 

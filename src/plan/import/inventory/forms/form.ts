@@ -1,5 +1,5 @@
 /** A form describes one kind of table: how its headings identify it, which columns it has, and how each row is read. */
-import type { TableFields, TableRecord } from '../../tables/fields.ts';
+import type { TableFields, TableRecord } from '../../../../lib/tables/fields.ts';
 import type { Platform } from '../inventory.ts';
 import type { KnownSheet } from './columns.ts';
 import type { Facts, FactOrigin } from './facts.ts';

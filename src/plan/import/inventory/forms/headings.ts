@@ -2,8 +2,13 @@
  * The one vocabulary of headings for all tables of machines and hosts. A heading is matched by its words, in any order
  * and with any unit. A form adds only the headings that are special to its program.
  */
-import { compact, headingPatterns, type TableField, type TableFields } from '../../tables/fields.ts';
-import type { Cell } from '../../tables/sheet.ts';
+import {
+  compact,
+  headingPatterns,
+  type TableField,
+  type TableFields,
+} from '../../../../lib/tables/fields.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
 import { CLOCK_RATE, COUNT, DISK, HOST_MEMORY, MEMORY, WHOLE_PERCENT } from './values.ts';
 
 /** Returns the pattern of a heading that has one word of each `needed` group, and otherwise only `optional` words. */

@@ -1,6 +1,6 @@
 /** Size limits of one import. Rows, columns and cells have the limits of every table. */
 import { formatCount } from '../../../../lib/format/format.ts';
-import { TABLE_LIMITS } from '../../tables/sheet.ts';
+import { TABLE_LIMITS } from '../../../../lib/tables/sheet.ts';
 
 const MB = 1_024 * 1_024;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { problemText } from '../../tables/sheet.ts';
-import { workbookOf } from '../../tables/testing/written.ts';
+import { problemText } from '../../../../lib/tables/sheet.ts';
+import { workbookOf } from '../../../../lib/tables/testing/written.ts';
 import { totalsOf } from '../inventory.ts';
 import { INVENTORY_LIMITS } from './limits.ts';
 import { readInventory } from './read-inventory.ts';

@@ -1,5 +1,5 @@
 /** Forms for lists of servers that are filled in by hand: the Azure Migrate template, and plain lists of machines or hosts. */
-import { compact, type TableField } from '../../tables/fields.ts';
+import { compact, type TableField } from '../../../../lib/tables/fields.ts';
 import { form } from './form.ts';
 import { hostFactIn, machineIn } from './common-facts.ts';
 import {

@@ -1,5 +1,5 @@
 /** Forms for Get-VM and Get-VMHost of Hyper-V, VMM and PowerCLI, with any selection of properties. */
-import type { TableRecord } from '../../tables/fields.ts';
+import type { TableRecord } from '../../../../lib/tables/fields.ts';
 import type { Platform } from '../inventory.ts';
 import { hostFactIn, machineIn } from './common-facts.ts';
 import { form, type TableForm } from './form.ts';

@@ -1,6 +1,6 @@
 /** Decides what the rows of each table are, and by which form it is read. The user's choices come before any guess. */
-import { compact, type TableFields } from '../../tables/fields.ts';
-import type { TableRecords } from '../../tables/records.ts';
+import { compact, type TableFields } from '../../../../lib/tables/fields.ts';
+import type { TableRecords } from '../../../../lib/tables/records.ts';
 import type { InventoryTableChoices } from '../inventory.ts';
 import type { TableForm } from './form.ts';
 import { CORES_EACH, headingTest, HOST_FIELDS, MACHINE_COUNT } from './headings.ts';

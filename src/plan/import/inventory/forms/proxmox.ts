@@ -1,5 +1,5 @@
 /** The resources of a Proxmox VE cluster, from `pvesh get /cluster/resources`. Nodes and guests are rows of one table. */
-import type { TableProblem } from '../../tables/sheet.ts';
+import type { TableProblem } from '../../../../lib/tables/sheet.ts';
 import { form } from './form.ts';
 import { isLeftOut } from './rvtools.ts';
 import type { Table } from './table.ts';

@@ -1,8 +1,8 @@
 /** Reads the planned tables of one file into facts, and reports those that are not read. */
 import { listed } from '../../../../simulation/domain/text/listed.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
-import { filledIn } from '../../tables/layout.ts';
-import { cleanCell, shortenedCell, type TableProblem } from '../../tables/sheet.ts';
+import { filledIn } from '../../../../lib/tables/layout.ts';
+import { cleanCell, shortenedCell, type TableProblem } from '../../../../lib/tables/sheet.ts';
 import type { Inventory, InventoryFile } from '../inventory.ts';
 import { offeredColumnsIn } from '../review-text.ts';
 import { noFacts, type RepeatedSheet } from './facts.ts';

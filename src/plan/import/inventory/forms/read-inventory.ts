@@ -1,6 +1,6 @@
 /** Reads files of any form into one inventory. Bad input never throws: it is a problem of its file, or a finding. */
-import { readBlobBytes } from '../../tables/read-book.ts';
-import { shortenedCell, UnreadableTableError } from '../../tables/sheet.ts';
+import { readBlobBytes } from '../../../../lib/tables/read-book.ts';
+import { shortenedCell, UnreadableTableError } from '../../../../lib/tables/sheet.ts';
 import type { Inventory, InventoryFile, InventorySource } from '../inventory.ts';
 import { noFacts } from './facts.ts';
 import { FindingCollector } from './findings.ts';

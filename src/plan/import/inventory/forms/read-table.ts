@@ -1,9 +1,14 @@
 /** Reads the rows of one table by its form. Every row becomes a fact or a finding. */
 import { formatCount } from '../../../../lib/format/format.ts';
-import { compact, type TableChoices, type TableFields, type TableRecord } from '../../tables/fields.ts';
-import { tableLayoutOf, type TableLayout } from '../../tables/layout.ts';
-import { readRecords, type TableReading, type TableRecords } from '../../tables/records.ts';
-import { shortenedCell } from '../../tables/sheet.ts';
+import {
+  compact,
+  type TableChoices,
+  type TableFields,
+  type TableRecord,
+} from '../../../../lib/tables/fields.ts';
+import { tableLayoutOf, type TableLayout } from '../../../../lib/tables/layout.ts';
+import { readRecords, type TableReading, type TableRecords } from '../../../../lib/tables/records.ts';
+import { shortenedCell } from '../../../../lib/tables/sheet.ts';
 import { columnsByValues } from './column-values.ts';
 import { contradictionIn } from './contradictions.ts';
 import { columnsOf } from './exact-columns.ts';

@@ -1,7 +1,7 @@
 /** Finds the form of a table by its headings, never by the name of its file or sheet. */
-import { compact } from '../../tables/fields.ts';
-import { filledIn, SEARCHED_ROWS } from '../../tables/layout.ts';
-import { UnreadableTableError, type Cell } from '../../tables/sheet.ts';
+import { compact } from '../../../../lib/tables/fields.ts';
+import { filledIn, SEARCHED_ROWS } from '../../../../lib/tables/layout.ts';
+import { UnreadableTableError, type Cell } from '../../../../lib/tables/sheet.ts';
 import { CLUSTER_CMDLETS } from './cluster-cmdlets.ts';
 import { COLLECTED } from './collected.ts';
 import { wholeSheetOf } from './exact-columns.ts';

@@ -5,8 +5,8 @@
 import { nameKey } from '../../../../simulation/domain/names.ts';
 import { MINUTE } from '../../../../simulation/domain/units.ts';
 import { formatMB } from '../../../../lib/format/format.ts';
-import type { TableRecord } from '../../tables/fields.ts';
-import { shortenedCell } from '../../tables/sheet.ts';
+import type { TableRecord } from '../../../../lib/tables/fields.ts';
+import { shortenedCell } from '../../../../lib/tables/sheet.ts';
 import type { InventoryReplica } from '../inventory.ts';
 import type { MachineFact, ReplicationFact } from './facts.ts';
 import type { FindingCollector } from './findings.ts';

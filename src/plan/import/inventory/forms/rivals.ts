@@ -1,5 +1,5 @@
 /** Finds the amounts of a list that two columns could hold. Taking either without asking would be a guess. */
-import { compact, headingPatterns } from '../../tables/fields.ts';
+import { compact, headingPatterns } from '../../../../lib/tables/fields.ts';
 import { contradictionIn } from './contradictions.ts';
 import type { PlannedTable } from './plan-tables.ts';
 import { COUNT } from './values.ts';

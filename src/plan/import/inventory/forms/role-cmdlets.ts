@@ -1,5 +1,5 @@
 /** The cmdlets that list clustered roles and their owners. */
-import { compact } from '../../tables/fields.ts';
+import { compact } from '../../../../lib/tables/fields.ts';
 import { CLUSTER, factOf, NAME, nullIfUnset, settingColumn, STATE } from './cluster-columns.ts';
 import { form } from './form.ts';
 import { itemsIn, LIST_TYPE, RESTART_PRIORITIES, SHORTENED, TRUTH, vocabulary } from './values.ts';

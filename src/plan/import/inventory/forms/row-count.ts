@@ -1,6 +1,6 @@
 /** Decides how many servers a row of a hand-written list stands for: none if it is gone or not delivered, or several. */
-import type { TableRecord } from '../../tables/fields.ts';
-import { TABLE_LIMITS } from '../../tables/sheet.ts';
+import type { TableRecord } from '../../../../lib/tables/fields.ts';
+import { TABLE_LIMITS } from '../../../../lib/tables/sheet.ts';
 import type { RowContext } from './form.ts';
 import type { rowCountFields } from './headings.ts';
 import { lookUpWord, vocabulary } from './values.ts';

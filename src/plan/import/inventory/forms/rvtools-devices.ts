@@ -1,5 +1,5 @@
 /** The sheets of RVTools that have a row for each device of a machine or of a host. */
-import type { TableField } from '../../tables/fields.ts';
+import type { TableField } from '../../../../lib/tables/fields.ts';
 import { PATH_NUMBERS, RVTOOLS_SHEETS } from './columns.ts';
 import { form, type RowContext } from './form.ts';
 import { TRUTH, healthVocabulary, datastoreIn } from './values.ts';

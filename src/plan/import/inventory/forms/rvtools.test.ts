@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Cell } from '../../tables/sheet.ts';
-import { workbookOf } from '../../tables/testing/written.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
+import { workbookOf } from '../../../../lib/tables/testing/written.ts';
 import { totalsOf } from '../inventory.ts';
 import { countsOf, read, summaryOf } from './testing/read.ts';
 

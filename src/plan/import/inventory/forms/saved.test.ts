@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Cell } from '../../tables/sheet.ts';
-import { ENCODINGS, textOf, workbookOf } from '../../tables/testing/written.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
+import { ENCODINGS, textOf, workbookOf } from '../../../../lib/tables/testing/written.ts';
 import { sampleSize } from '../../../../testing/sample-size.ts';
 import { read } from './testing/read.ts';
 

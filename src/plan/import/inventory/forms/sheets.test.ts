@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { keyedRandomSequence } from '../../../../simulation/engine/kernel/random.ts';
 import { sampleSize } from '../../../../testing/sample-size.ts';
-import type { Cell } from '../../tables/sheet.ts';
-import { workbookOf } from '../../tables/testing/written.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
+import { workbookOf } from '../../../../lib/tables/testing/written.ts';
 import { convert } from '../convert/convert.ts';
 import type { Inventory } from '../inventory.ts';
 import { SUGGESTED } from '../review.ts';

@@ -3,9 +3,9 @@
  * and a word can say that a server is gone. No vocabulary knows all their headings, so the review shows them.
  */
 import { formatCount } from '../../../../lib/format/format.ts';
-import { compact } from '../../tables/fields.ts';
-import { writtenIn } from '../../tables/numbers.ts';
-import { shortenedCell } from '../../tables/sheet.ts';
+import { compact } from '../../../../lib/tables/fields.ts';
+import { writtenIn } from '../../../../lib/tables/numbers.ts';
+import { shortenedCell } from '../../../../lib/tables/sheet.ts';
 import { unreadIn } from './columns.ts';
 import type { PlannedTable } from './plan-tables.ts';
 

@@ -1,8 +1,8 @@
 /** Splits a sheet with several stacked tables, so that no row is read with the headings of another table. */
-import { compact } from '../../tables/fields.ts';
-import { filledIn } from '../../tables/layout.ts';
-import { writtenIn } from '../../tables/numbers.ts';
-import type { Cell } from '../../tables/sheet.ts';
+import { compact } from '../../../../lib/tables/fields.ts';
+import { filledIn } from '../../../../lib/tables/layout.ts';
+import { writtenIn } from '../../../../lib/tables/numbers.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
 import { isMemoryHeading, isNameHeading } from './headings.ts';
 import { checkTableCount, type Table } from './table.ts';
 

@@ -1,5 +1,5 @@
 /** The table type that every file is converted to before forms are recognized. */
-import { UnreadableTableError, type Sheet } from '../../tables/sheet.ts';
+import { UnreadableTableError, type Sheet } from '../../../../lib/tables/sheet.ts';
 import { INVENTORY_LIMITS } from './limits.ts';
 
 export type Table = Sheet & {

@@ -1,9 +1,9 @@
 /** Turns the bytes of a file into tables, whatever program wrote them. */
-import { decode } from '../../tables/decode.ts';
-import { isArchive } from '../../tables/read-book.ts';
-import { UnreadableTableError } from '../../tables/sheet.ts';
-import { DamagedWorkbookError } from '../../tables/workbook-xml.ts';
-import { readWorkbook } from '../../tables/workbook.ts';
+import { decode } from '../../../../lib/tables/decode.ts';
+import { isArchive } from '../../../../lib/tables/read-book.ts';
+import { UnreadableTableError } from '../../../../lib/tables/sheet.ts';
+import { DamagedWorkbookError } from '../../../../lib/tables/workbook-xml.ts';
+import { readWorkbook } from '../../../../lib/tables/workbook.ts';
 import { INVENTORY_LIMITS } from './limits.ts';
 import { unstacked } from './stacked.ts';
 import { checkTableCount, type Tables } from './table.ts';

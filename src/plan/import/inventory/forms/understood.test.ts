@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { keyedRandomSequence } from '../../../../simulation/engine/kernel/random.ts';
 import { sampleSize } from '../../../../testing/sample-size.ts';
-import { workbookOf } from '../../tables/testing/written.ts';
+import { workbookOf } from '../../../../lib/tables/testing/written.ts';
 import { convert } from '../convert/convert.ts';
 import type { Inventory, InventorySource } from '../inventory.ts';
 import { SUGGESTED } from '../review.ts';

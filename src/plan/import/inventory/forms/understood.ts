@@ -1,6 +1,6 @@
 /** Describes how a table was understood, and offers its unread columns for the facts that would otherwise be assumed. */
-import { compact, type TableField } from '../../tables/fields.ts';
-import { writtenIn } from '../../tables/numbers.ts';
+import { compact, type TableField } from '../../../../lib/tables/fields.ts';
+import { writtenIn } from '../../../../lib/tables/numbers.ts';
 import type { Inventory, InventoryTable } from '../inventory.ts';
 import { isAboutOther, isMostly, isSystem, firstValuesIn } from './column-values.ts';
 import { unreadIn } from './columns.ts';

@@ -1,6 +1,6 @@
 /** The number formats and vocabularies that several forms share. */
 import { PRODUCTS, type Product } from '../../../../simulation/domain/import/evidence.ts';
-import { PERCENT, compact, SIZE_UNITS, type AmountFormat } from '../../tables/fields.ts';
+import { PERCENT, compact, SIZE_UNITS, type AmountFormat } from '../../../../lib/tables/fields.ts';
 import type { InventoryMachine } from '../inventory.ts';
 import type { VolumeName } from './facts.ts';
 

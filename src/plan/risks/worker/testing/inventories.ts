@@ -9,7 +9,7 @@ import {
   type Style,
   type Values,
 } from '../../../import/inventory/forms/testing/whole-sheets.ts';
-import type { Cell } from '../../../import/tables/sheet.ts';
+import type { Cell } from '../../../../lib/tables/sheet.ts';
 import { read } from '../../../import/inventory/forms/testing/read.ts';
 import type { ImportChoices } from '../../../import/inventory/review.ts';
 import { parseNewScenario } from '../../../../simulation/scenario/parse.ts';

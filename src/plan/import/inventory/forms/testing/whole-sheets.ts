@@ -2,7 +2,7 @@
  * Sheets with all columns of a real export, in the real order and with realistic values. They are independent of
  * `columns.ts`, so a test can compare the two.
  */
-import type { Cell } from '../../../tables/sheet.ts';
+import type { Cell } from '../../../../../lib/tables/sheet.ts';
 
 /** `@` is where RVTools puts custom attributes. */
 const OF_MACHINE = 'VM; Powerstate=poweredOn; Template=False; SRM Placeholder=False';

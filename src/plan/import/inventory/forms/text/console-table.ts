@@ -1,5 +1,5 @@
 /** Cuts the lines of Format-Table into cells. Values contain spaces, so the columns follow from the row of dashes. */
-import { checkTableLimit, cleanCell } from '../../../tables/sheet.ts';
+import { checkTableLimit, cleanCell } from '../../../../../lib/tables/sheet.ts';
 import type { Table } from '../table.ts';
 
 /** `number`: counted from 1, in the whole text. */

@@ -1,5 +1,5 @@
 /** Finds the tables and lists in a command's output. Every non-empty line ends up in one of them, or in `stray`. */
-import { cleanCell } from '../../../tables/sheet.ts';
+import { cleanCell } from '../../../../../lib/tables/sheet.ts';
 import { checkTableCount, type Table, type Tables } from '../table.ts';
 import { readConsoleTable, type NumberedLine } from './console-table.ts';
 import { tablesOfObjects, type ObjectEntry } from './objects.ts';

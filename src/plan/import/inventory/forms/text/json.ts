@@ -1,5 +1,10 @@
 /** Reads what ConvertTo-Json and the collector write: one object, a list of them, or an object of such lists. */
-import { cleanCell, shortenedCell, UnreadableTableError, type Cell } from '../../../tables/sheet.ts';
+import {
+  cleanCell,
+  shortenedCell,
+  UnreadableTableError,
+  type Cell,
+} from '../../../../../lib/tables/sheet.ts';
 import { checkTableCount, type Table, type Tables } from '../table.ts';
 import { tablesOfObjects } from './objects.ts';
 

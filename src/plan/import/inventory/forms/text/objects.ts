@@ -1,5 +1,5 @@
 /** Turns objects from JSON and Format-List into tables, with a column for each property. */
-import { checkTableLimit, type Cell } from '../../../tables/sheet.ts';
+import { checkTableLimit, type Cell } from '../../../../../lib/tables/sheet.ts';
 import { isMemoryHeading } from '../headings.ts';
 import { checkTableCount, type Table } from '../table.ts';
 

@@ -1,6 +1,6 @@
 /** Splits a text at its prompts, and reads each output as JSON, console output or CSV. */
-import { readDelimited } from '../../../tables/delimited.ts';
-import { checkTableLimit, TABLE_LIMITS, UnreadableTableError } from '../../../tables/sheet.ts';
+import { readDelimited } from '../../../../../lib/tables/delimited.ts';
+import { checkTableLimit, TABLE_LIMITS, UnreadableTableError } from '../../../../../lib/tables/sheet.ts';
 import { checkTableCount, type Tables } from '../table.ts';
 import { isConsoleOutput, readConsole } from './console.ts';
 import { JSON_START, readJson } from './json.ts';

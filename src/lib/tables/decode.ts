@@ -1,5 +1,5 @@
 /** Reads the bytes of a table as text, and refuses other formats and damaged characters. */
-import { decodeText, type DecodedText } from '../../../lib/parsing/decode-text.ts';
+import { decodeText, type DecodedText } from '../parsing/decode-text.ts';
 import { UnreadableTableError } from './sheet.ts';
 
 const SAVE_AS = 'Save the table as an Excel workbook (.xlsx) or as CSV UTF-8.';

@@ -1,5 +1,5 @@
 /** Reads the records of a table. Each row becomes a record, has a problem, or is listed as something else. */
-import { formatQuantity } from '../../../lib/format/format.ts';
+import { formatQuantity } from '../format/format.ts';
 import {
   amountReader,
   settledNumbers,

@@ -1,5 +1,5 @@
 /** The types that every table is read into, the limits of a table, and its possible problems. */
-import { formatCount } from '../../../lib/format/format.ts';
+import { formatCount } from '../format/format.ts';
 
 /** Only a workbook has numbers. An empty cell is an empty string. */
 export type Cell = string | number;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sampleSize } from '../../../testing/sample-size.ts';
+import { sampleSize } from '../../testing/sample-size.ts';
 import { PERCENT, SIZE_UNITS, type TableChoices, type TableFields } from './fields.ts';
 import { readBook } from './read-book.ts';
 import { readRecords } from './records.ts';

@@ -10,6 +10,7 @@ import { HOUR_ORIGINS } from '../../simulation/domain/business-figures/money.ts'
 import type { PeriodCost } from '../../simulation/domain/business-figures/period-cost.ts';
 import type { BreakEven, DesignCost } from '../../simulation/domain/business-figures/plan.ts';
 import { RATE_NAMES } from '../../simulation/domain/business-figures/rates.ts';
+import { WEEKDAYS } from '../../simulation/domain/business-figures/working-hours.ts';
 import { DAY } from '../../simulation/domain/units.ts';
 import { fieldSchemasOf } from './fields.ts';
 import { vmId } from './ids.ts';
@@ -25,6 +26,10 @@ const figures = z.strictObject(fieldSchemasOf(MONEY_FIGURES));
 
 const amount = z.number();
 const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
+const workingHours = about(
+  z.object({ from: z.string(), to: z.string(), days: z.array(z.enum(WEEKDAYS)) }).optional(),
+  'Those of the company; left out: 08:30 to 17:30 on weekdays',
+);
 const designKey = z.enum(DESIGN_KEYS);
 const time = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 
@@ -140,17 +145,15 @@ const plan = z.object({
   ),
   workloads: z.int(),
   perHour: about(amount, 'Average cost of an hour without any service'),
-  workingHour: about(
-    amount,
-    'Cost of an hour without any virtual machine, on average from 08:30 to 17:30 on a weekday',
-  ),
+  workingHour: about(amount, 'Cost of an hour without any virtual machine, on average over a working day'),
+  workingHours,
   employees: z.number(),
   hourFrom: about(
     z.enum(HOUR_ORIGINS),
     'Where that cost comes from: the user, the company in the datacenter file, or our assumption',
   ),
   dependence: about(z.number(), 'The share of all work that stops without any virtual machine'),
-  lostDay: about(amount, 'Cost of a total outage from 08:30 to 17:30 on a weekday, also of servers outside'),
+  lostDay: about(amount, 'Cost of a total outage for a working day, also of servers outside'),
   designs: z.array(design),
   breakEvens: z.array(breakEven),
 });
@@ -184,7 +187,7 @@ export const moneyOperations = {
     path: '/cost/entered-figures',
     tag,
     summary: 'The cost figures that were entered, and the fixed amounts of virtual machines',
-    answer: { status: 200, schema: z.object({ figures: figures.partial(), amounts, basis }) },
+    answer: { status: 200, schema: z.object({ figures: figures.partial(), amounts, basis, workingHours }) },
   }),
   targets: operation({
     method: 'GET',

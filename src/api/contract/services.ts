@@ -44,7 +44,14 @@ const status = z
   .object({
     name: z.string(),
     machines: about(z.array(member), 'Virtual machines, guest clusters and servers'),
+    parts: about(
+      z.array(z.array(member)).optional(),
+      'It needs every one of these groups of its machines; left out: they form one group',
+    ),
     ...fieldSchemasOf(SERVICE_SETTINGS),
+    costPerHour: about(z.number().optional(), 'The stated cost of a working hour without it'),
+    downtimeMinutes: about(z.number().optional(), 'The downtime that the company can bear; left out: any'),
+    lostWorkMinutes: about(z.number().optional(), 'The lost work that the company can bear; left out: any'),
     state: z.enum(SERVICE_STATES),
     since: about(simMs.nullable(), 'When it reached this state; null if that was at the start'),
     trouble: outageDescription.nullable(),
@@ -120,6 +127,10 @@ const work = z
   .object({
     workStopped: about(share, 'The share of all work that has stopped. Slow responses do not count'),
     salesStopped: about(share, 'The same of all sales'),
+    waiting: about(
+      z.object({ staff: z.int(), customers: z.int() }),
+      'The people who wait, each counted once however many services they use',
+    ),
     wait: about(
       wait,
       'The time in which work or sales stop: the present one, or else the longest of the current incident',

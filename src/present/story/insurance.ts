@@ -52,7 +52,7 @@ export const insuranceOf = (
       waitMs,
       waited,
       // Where no service has a cost, all work counts as stopped.
-      workingHours: workingHour > 0 ? cost / workingHour : workingHoursIn(waitMs),
+      workingHours: workingHour > 0 ? cost / workingHour : workingHoursIn(waitMs, plan),
     })),
     odds: oddsText(plan),
     avoided: { workingHours: workingHour > 0 ? (saved - customers) / workingHour : avoidedHours, customers },

@@ -45,6 +45,7 @@ import type { PowerPlan } from './hosts/power.ts';
 import type { ResourcePolicies } from './clusters/policies.ts';
 import type { ClusterRoles, Role } from './roles/settings.ts';
 import type { ScenarioService } from './services/settings.ts';
+import type { Assumable } from './setup/assumed.ts';
 import type { SimMs } from './units.ts';
 import type { DiskPlan } from './machines/virtual-disks.ts';
 import type { AdapterSettings, DvdSettings } from './machines/vm-devices.ts';
@@ -65,7 +66,7 @@ export type ScenarioNic = {
   team?: string | null;
 };
 
-export type ScenarioHost = {
+export type ScenarioHost = Assumable & {
   name: string;
   site?: string;
   model: string;
@@ -130,80 +131,82 @@ export type ScenarioArray = Omit<
   | 'persistentReservations'
   | 'capacityMB'
   | 'pool'
-> & {
-  site?: string;
-  replication?: ScenarioReplication | undefined;
-  pool?: (PoolHardware & { cluster: string; spare: number }) | undefined;
-  /** Left out: it follows from the disks and the LUNs. */
-  capacityMB?: number;
-  /** Left out: true. */
-  persistentReservations?: boolean;
-  luns: ScenarioLun[];
-  /** Left out: two. */
-  controllers?: 1 | 2;
-  /** Left out: true. */
-  autoFailback?: boolean;
-};
+> &
+  Assumable & {
+    site?: string;
+    replication?: ScenarioReplication | undefined;
+    pool?: (PoolHardware & { cluster: string; spare: number }) | undefined;
+    /** Left out: it follows from the disks and the LUNs. */
+    capacityMB?: number;
+    /** Left out: true. */
+    persistentReservations?: boolean;
+    luns: ScenarioLun[];
+    /** Left out: two. */
+    controllers?: 1 | 2;
+    /** Left out: true. */
+    autoFailback?: boolean;
+  };
 
-export type ScenarioVm = OptionalSettings<GroupResiliency> & {
-  name: string;
-  guest: GuestKey;
-  app: AppKey;
-  ramMB: number;
-  /** 2008 R2 or later; left out: static memory. `demandMB`: the average demand; null: the default. */
-  dynamicMemory?: (MemorySettings & { demandMB: number | null }) | null;
-  /** Left out: typical for its application. */
-  load?: LoadSettings;
-  /** Memory that a save writes; null: the guest's default fraction of `ramMB`. */
-  usedMB: number | null;
-  vcpus: number;
-  diskMB: number;
-  /** One disk for each of its LUNs, then any others; left out: a fixed disk on each LUN. */
-  disks?: DiskPlan[];
-  luns: string[];
-  /** Left out: `DEFAULT_CHANGES_MB`. */
-  changesMBPerHour?: number;
-  /** The host that owns it at the start. */
-  on: string;
-  state: 'running' | 'off' | 'saved';
-  offlineAction: OfflineAction;
-  /** 2008 R2 or later; off if left out. The cluster fails a guest that sends no heartbeat for a minute. */
-  checkHeartbeat?: boolean;
-  /** 2008 R2 or later; off if left out. The guest sees no feature that other processors of the vendor lack. */
-  cpuCompatibility?: boolean;
-  generation?: 1 | 2;
-  /** Left out: the default of its host. */
-  configurationVersion?: VmVersion | undefined;
-  /** Left out: true. */
-  liveMigration?: boolean | undefined;
-  integrationServices: IntegrationInput;
-  /** The age of the last backup; left out: there is none. */
-  backupAgeHours?: number | undefined;
-  keepBackups?: number | undefined;
-  preferredOwners: string[];
-  /** Empty: every node. */
-  possibleOwners: string[];
-  antiAffinity: string[];
-  autoStart: boolean;
-  persistent: boolean;
-  failoverThreshold: number | null;
-  failoverPeriodMs: number;
-  /** Left out: failback is prevented, as in Windows. Without a window, it can happen at any time. */
-  autoFailback?: boolean;
-  failbackWindow?: FailbackWindow | null;
-  /** For all resources of its group. A policy that is left out has the default of 2008. */
-  policies?: Partial<ResourcePolicies>;
-  /** Left out: clustered where its host is a node. */
-  highlyAvailable?: boolean;
-  /** Left out: not started by its host. */
-  startsWithHost?: boolean;
-  startsIfRunning?: boolean;
-  startDelaySeconds?: number;
-  /** Left out: one adapter, with a static MAC address. */
-  adapters?: AdapterSettings[];
-  dvd?: DvdSettings | null;
-  replica?: ScenarioReplica;
-} & OptionalSettings<Role>;
+export type ScenarioVm = Assumable &
+  OptionalSettings<GroupResiliency> & {
+    name: string;
+    guest: GuestKey;
+    app: AppKey;
+    ramMB: number;
+    /** 2008 R2 or later; left out: static memory. `demandMB`: the average demand; null: the default. */
+    dynamicMemory?: (MemorySettings & { demandMB: number | null }) | null;
+    /** Left out: typical for its application. */
+    load?: LoadSettings;
+    /** Memory that a save writes; null: the guest's default fraction of `ramMB`. */
+    usedMB: number | null;
+    vcpus: number;
+    diskMB: number;
+    /** One disk for each of its LUNs, then any others; left out: a fixed disk on each LUN. */
+    disks?: DiskPlan[];
+    luns: string[];
+    /** Left out: `DEFAULT_CHANGES_MB`. */
+    changesMBPerHour?: number;
+    /** The host that owns it at the start. */
+    on: string;
+    state: 'running' | 'off' | 'saved';
+    offlineAction: OfflineAction;
+    /** 2008 R2 or later; off if left out. The cluster fails a guest that sends no heartbeat for a minute. */
+    checkHeartbeat?: boolean;
+    /** 2008 R2 or later; off if left out. The guest sees no feature that other processors of the vendor lack. */
+    cpuCompatibility?: boolean;
+    generation?: 1 | 2;
+    /** Left out: the default of its host. */
+    configurationVersion?: VmVersion | undefined;
+    /** Left out: true. */
+    liveMigration?: boolean | undefined;
+    integrationServices: IntegrationInput;
+    /** The age of the last backup; left out: there is none. */
+    backupAgeHours?: number | undefined;
+    keepBackups?: number | undefined;
+    preferredOwners: string[];
+    /** Empty: every node. */
+    possibleOwners: string[];
+    antiAffinity: string[];
+    autoStart: boolean;
+    persistent: boolean;
+    failoverThreshold: number | null;
+    failoverPeriodMs: number;
+    /** Left out: failback is prevented, as in Windows. Without a window, it can happen at any time. */
+    autoFailback?: boolean;
+    failbackWindow?: FailbackWindow | null;
+    /** For all resources of its group. A policy that is left out has the default of 2008. */
+    policies?: Partial<ResourcePolicies>;
+    /** Left out: clustered where its host is a node. */
+    highlyAvailable?: boolean;
+    /** Left out: not started by its host. */
+    startsWithHost?: boolean;
+    startsIfRunning?: boolean;
+    startDelaySeconds?: number;
+    /** Left out: one adapter, with a static MAC address. */
+    adapters?: AdapterSettings[];
+    dvd?: DvdSettings | null;
+    replica?: ScenarioReplica;
+  } & OptionalSettings<Role>;
 
 /** A failover cluster of guests; its members are virtual machines of the file. */
 export type ScenarioGuestCluster = {
@@ -221,7 +224,7 @@ export type ScenarioGuestCluster = {
 };
 
 /** A domain controller, a DNS server, or both. */
-export type ScenarioServer = {
+export type ScenarioServer = Assumable & {
   name: string;
   roles: ServerRole[];
   site?: string;
@@ -230,7 +233,8 @@ export type ScenarioServer = {
   reachableAtMs: SimMs;
 };
 
-export type ScenarioCluster = OptionalSettings<ClusterResiliency> &
+export type ScenarioCluster = Assumable &
+  OptionalSettings<ClusterResiliency> &
   NamedVotes & {
     name: string;
     replicaBroker?: string;
@@ -297,8 +301,8 @@ export type Scenario = StoredTargets & {
   startsAt: string;
   timing: { profile: TimingProfileName; jitter: boolean };
   networks: { name: string; role: NetworkRole; subnet: string; purpose: Nic['purpose']; gbits?: number }[];
-  sites?: ScenarioSite[];
-  siteLinks?: ScenarioSiteLink[];
+  sites?: (ScenarioSite & Assumable)[];
+  siteLinks?: (ScenarioSiteLink & Assumable)[];
   hosts: ScenarioHost[];
   arrays: ScenarioArray[];
   clusters: ScenarioCluster[];

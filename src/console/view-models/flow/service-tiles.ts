@@ -1,4 +1,5 @@
 /** The service tiles of a picture, each with its users and a short note on what they are waiting for. */
+import { waitingOf } from '../../../simulation/domain/services/people.ts';
 import type { Blocker, Obstacle } from '../../../simulation/domain/diagnosis.ts';
 import { timeLeftText } from '../../../simulation/domain/diagnosis/wording.ts';
 import type { Vm } from '../../../simulation/domain/records/virtual-machines.ts';
@@ -47,8 +48,7 @@ const toneOf = (service: UsedService, at: number): ServiceTile['tone'] => {
   return isBack(service, at) ? 'good' : 'ok';
 };
 
-export const waitingShareOf = ({ sessions, stopped }: UsedService): number =>
-  Math.ceil(sessions * stopped - 1e-9);
+const waitingShareOf = ({ sessions, stopped }: UsedService): number => waitingOf(sessions, stopped);
 
 /**
  * A short word for what a machine lacks, by the kind of its blocker or obstacle. For other kinds, the machine itself

@@ -38,7 +38,7 @@ export const hoursLostIn = (inputWorld: World) => {
   // that a reader can check an amount by multiplying.
   const costBetween = (down: readonly Down[], from: SimMs, to: SimMs) => {
     const exposures = exposureOf(down.map(({ vm }) => vm));
-    const working = workingHoursIn(to) - workingHoursIn(from);
+    const working = workingHoursIn(to, money) - workingHoursIn(from, money);
     const others = (to - from) / HOUR - working;
     return workingCost(exposures, money).total * (working + others * offHourShare(exposures, money));
   };

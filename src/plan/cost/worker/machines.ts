@@ -1,5 +1,6 @@
 /** What every new design takes over from the open datacenter: its machines, servers, services and figures. */
 
+import { withMachines } from '../../../simulation/domain/services/parts.ts';
 import { stopOf } from '../../../simulation/domain/outages/freezes.ts';
 import type { Host } from '../../../simulation/domain/records/hardware.ts';
 import { guaranteedMB } from '../../../simulation/domain/hosts/memory.ts';
@@ -130,15 +131,27 @@ export const designServersOf = ({ servers, hosts, vms }: World): ScenarioServer[
 const servicesOf = (world: World, servers: readonly ScenarioServer[]): Scenario['services'] => {
   const services = presentServices(world)
     .map((original) => {
-      const { machines, from: _from, until: _until, ...service } = original;
+      const isKept = (id: string) =>
+        !Object.hasOwn(world.servers, id) || servers.some((it) => it.name === world.servers[id].name);
+      const nameOf = (id: string) => (world.vms[id] ?? world.guestClusters[id] ?? world.servers[id])?.name;
+      const {
+        machines,
+        parts,
+        from: _from,
+        until: _until,
+        ...service
+      } = withMachines(
+        original,
+        original.machines.filter((id) => isKept(id) && nameOf(id)),
+      );
       const namesIn = (table: Record<string, { name: string }>) =>
         machines.flatMap((id) => (Object.hasOwn(table, id) ? table[id].name : []));
-      const kept = namesIn(world.servers).filter((name) => servers.some((it) => it.name === name));
       return {
         ...service,
         vms: namesIn(world.vms),
         guestClusters: namesIn(world.guestClusters),
-        servers: kept,
+        servers: namesIn(world.servers),
+        ...(parts && { parts: parts.map((part) => part.map(nameOf)) }),
       };
     })
     .filter((it) => it.vms.length + it.guestClusters.length + it.servers.length > 0);

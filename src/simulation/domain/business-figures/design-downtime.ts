@@ -82,8 +82,8 @@ const drawnCost = (impact: FailureImpact, money: Money, draw: () => number): num
   const rest = { total: 0, work: brief('work'), sales: brief('sales'), fixed: brief('fixed') };
   const leaving = churnCost(salesStopped * Math.max(0, ms - money.patienceHours * HOUR), money);
   return (
-    costBetween(lasting, from, from + ms) +
-    (costBetween(rest, from, from + SECOND) * HOUR) / SECOND +
+    costBetween(lasting, from, from + ms, money) +
+    (costBetween(rest, from, from + SECOND, money) * HOUR) / SECOND +
     lostData +
     leaving
   );

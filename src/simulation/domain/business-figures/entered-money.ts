@@ -12,6 +12,9 @@ const ENTERED = new Set<string>([
   'perHour',
 ]);
 
+/** The one amount outside of the figures: what an hour without a service costs. */
+const SERVICE_COST = 'costPerHour';
+
 /** The parts of an action that say nothing without a figure. */
 const FRAME = new Set(['do', 'at', 'vm']);
 
@@ -50,6 +53,7 @@ const isEntryOfMoney = (action: unknown): boolean => {
 export const hasEnteredMoney = (data: unknown): boolean =>
   isObject(data) &&
   (hasFigure(figuresOf(data)) ||
+    isSet(data[SERVICE_COST]) ||
     (isObject(data.money) && hasFigure({ ...data.money, stillDue: 0 })) ||
     Object.values(data).some(hasEnteredMoney));
 
@@ -61,10 +65,12 @@ export const withoutEnteredMoney = <T>(data: T): T => {
   if (figures === data) return withoutFigures(data);
   if (isObject(figures)) return { ...data, args: withoutFigures(figures) };
   return Object.fromEntries(
-    Object.entries(data).map(([key, inner]) => [
-      key,
-      key === 'money' && isObject(inner) ? withoutFigures(inner) : withoutEnteredMoney(inner),
-    ]),
+    Object.entries(data)
+      .filter(([key]) => key !== SERVICE_COST)
+      .map(([key, inner]) => [
+        key,
+        key === 'money' && isObject(inner) ? withoutFigures(inner) : withoutEnteredMoney(inner),
+      ]),
   ) as T;
 };
 

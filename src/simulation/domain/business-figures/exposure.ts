@@ -1,24 +1,41 @@
 /** The shares of all work and all sales that depend on each service. */
 import type { MemberId, Service, ServiceInterval } from '../services/service.ts';
+import { partsOf } from '../services/parts.ts';
 import type { Exposure } from './cost.ts';
 import { FIGURES } from './figures.ts';
 import type { Money } from './money.ts';
 
 /**
- * Returns a function that gives the exposure lost in an interval. A service's users are measured against the default
- * staff or a smaller actual one, but never against fewer than the users of any service. So the cost follows the number
- * of employees.
+ * Returns the staff against which the users of services are measured, never fewer than the users of any service. Unless
+ * users are head counts, it is at most the default staff, so that the cost follows the number of employees.
  */
-export const exposureOf = (services: readonly Service[], { employees }: Money) => {
-  const staff = services
+export const staffOf = (
+  services: readonly Pick<Service, 'users' | 'workLostPercent'>[],
+  { employees, headCounts }: Money,
+): number =>
+  services
     .filter(({ workLostPercent }) => workLostPercent > 0)
     .reduce(
       (max, { users }) => Math.max(max, users),
-      Math.min(employees, FIGURES.employees.defaultValue) || 1,
+      (headCounts ? employees : Math.min(employees, FIGURES.employees.defaultValue)) || 1,
     );
+
+/** A stated cost follows the working hours or the shop. For any other curve, each hour costs the same. */
+const statedExposure = (amount: number, curve: Service['curve']): Exposure => {
+  const on = curve === 'office' || curve === 'shop' ? curve : 'flat';
+  return {
+    ...fixedExposure(0),
+    ...(amount > 0 && { stated: { office: 0, shop: 0, flat: 0, [on]: amount } }),
+  };
+};
+
+/** Returns a function that gives the exposure lost in an interval. */
+export const exposureOf = (services: readonly Service[], money: Money) => {
+  const staff = staffOf(services, money);
   const byName = new Map(services.map((service) => [service.name, service]));
   return ({ service, lost }: Pick<ServiceInterval, 'service' | 'lost'>): Exposure => {
-    const { users, workLostPercent, salesLostPercent } = byName.get(service)!;
+    const { users, workLostPercent, salesLostPercent, costPerHour, curve } = byName.get(service)!;
+    if (costPerHour !== undefined) return statedExposure(lost * costPerHour, curve);
     return {
       work: (lost * (users / staff) * workLostPercent) / 100,
       sales: (lost * salesLostPercent) / 100,
@@ -36,8 +53,11 @@ export const exposuresOfAll = (
   isOutside: (member: MemberId) => boolean,
 ): Exposure[] =>
   services
-    .map(({ name, machines, split }) => {
-      const outside = machines.filter(isOutside).length;
-      return { service: name, lost: outside === 0 ? 1 : Number(split) * (1 - outside / machines.length) };
+    .map((service) => {
+      const lostOf = (part: readonly MemberId[]) => {
+        const outside = part.filter(isOutside).length;
+        return outside === 0 ? 1 : Number(service.split) * (1 - outside / part.length);
+      };
+      return { service: service.name, lost: Math.max(...partsOf(service).map(lostOf)) };
     })
     .map(exposureOf(services, money));

@@ -4,6 +4,7 @@ import { DEFAULT_OS, type ClusterOs } from '../versions/cluster-os.ts';
 import { can } from '../versions/versions.ts';
 import { MINUTE } from '../units.ts';
 import { DEFAULT_MACHINES } from './company-size.ts';
+import { companySettingsOf } from './money.ts';
 import type { AssumedFigures, PriceBasis, FigureName, Figures, Money, OwnMoney, PriceYear } from './money.ts';
 
 export const FIGURE_GROUPS = [
@@ -252,7 +253,11 @@ export const moneyOn = (basis: PriceBasis, own: OwnMoney): Money => {
     name,
     own[name] ?? defaultFigureOf(name, basis, own.exchangeRate),
   ]);
-  return { ...(Object.fromEntries(figures) as Figures), currency: own.currency ?? '$' };
+  return {
+    ...(Object.fromEntries(figures) as Figures),
+    currency: own.currency ?? '$',
+    ...companySettingsOf(own),
+  };
 };
 
 /** Completes the entered figures with the defaults for a version of Windows Server. */

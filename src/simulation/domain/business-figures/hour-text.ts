@@ -1,21 +1,13 @@
 /** The cost of an hour in words, with its calculation, so that a reader can check it. */
 import { formatPercent, formatQuantity } from '../../../lib/format/format.ts';
 import { amountText, inCurrency } from './amount-text.ts';
-import {
-  AVERAGE_HOUR,
-  averageCost,
-  combineExposures,
-  WORKING_HOUR,
-  workingCost,
-  workLost,
-  type Exposure,
-} from './cost.ts';
+import { activityIn, averageCost, combineExposures, workingCost, workLost, type Exposure } from './cost.ts';
 import type { HourOrigin, Money } from './money.ts';
 import { figureText } from './typed-amount.ts';
 
 const HOURS = {
-  average: { ...AVERAGE_HOUR, costOf: averageCost, words: 'an average hour of the week' },
-  working: { ...WORKING_HOUR, costOf: workingCost, words: 'a working hour' },
+  average: { costOf: averageCost, words: 'an average hour of the week' },
+  working: { costOf: workingCost, words: 'a working hour' },
 };
 
 type Kind = keyof typeof HOURS;
@@ -32,9 +24,10 @@ const enteredText = (kind: Kind, fixed: number, money: Money): string => {
 };
 
 export const hourText = (kind: Kind, exposures: readonly Exposure[], money: Money): string => {
-  const { costOf, atWork, ofDailySales, words } = HOURS[kind];
-  const { work, sales, fixed, total } = costOf(exposures, money);
-  const lost = combineExposures(exposures);
+  const [{ costOf, words }, { atWork, ofDailySales }] = [HOURS[kind], activityIn(kind, money)];
+  const { total } = costOf(exposures, money);
+  const { stated, ...lost } = combineExposures(exposures);
+  const { work, sales, fixed, total: calculated } = costOf([lost], money);
   const amount = (value: number) => amountText(value, money.currency);
   if (total === 0)
     return 'No service has users or sales, so downtime has no price until you enter the cost of a working hour.';
@@ -43,13 +36,17 @@ export const hourText = (kind: Kind, exposures: readonly Exposure[], money: Mone
   const stopping = lost.sales < 1 ? ` × ${formatPercent(lost.sales, 1)} that stop` : '';
   const penalties = fixed - lost.perHour;
   return [
+    stated && `Services with a cost of their own: ${amount(total - calculated)} in ${words}.`,
     work > 0 &&
       `Work: ${formatQuantity(money.employees, 'employee')} × ${wage} × ${formatPercent(atWork, 1)} at work in ${words} × ${formatPercent(workLost(lost, money), 1)} of their work that stops = ${amount(work)}.`,
     sales > 0 &&
       `Sales: ${amount(money.salesPerDay * ofDailySales)} in ${words}${stopping} × ${money.customersLostPercent} % who do not come back × ${money.marginPercent} % margin = ${amount(sales)}.`,
     penalties >= 0.5 && `Contract penalties: ${amount(penalties)}.`,
     lost.perHour > 0 && `Fixed amounts: ${amount(lost.perHour)}.`,
-    money.salesPerDay > 0 && lost.sales === 0 && 'No service of this datacenter takes online sales.',
+    money.salesPerDay > 0 &&
+      lost.sales === 0 &&
+      !stated &&
+      'No service of this datacenter takes online sales.',
   ]
     .filter(Boolean)
     .join(' ');

@@ -1,5 +1,6 @@
 /** The figures from which all amounts are calculated. `figures.ts` has their defaults, ranges and sources. */
 import type { VmId } from '../ids.ts';
+import type { WorkingHours } from './working-hours.ts';
 
 /** Amounts are in the currency of the datacenter. */
 export type Figures = {
@@ -132,22 +133,38 @@ export type PriceBasis = { priceYear: PriceYear; assumed: AssumedFigures; sizedF
 /** The figures that differ from the defaults. */
 export type OwnFigures = Partial<Figures> & { currency?: string };
 
+/** How the company's people are counted, and when they work. No action changes these. */
+export type CompanySettings = {
+  /** Left out: work follows the office curve. */
+  workingHours?: WorkingHours | undefined;
+  /** The users of services are real people. Left out: they stand for shares of a company of 200. */
+  headCounts?: boolean | undefined;
+};
+
+export const companySettingsOf = ({ workingHours, headCounts }: CompanySettings): CompanySettings => ({
+  ...(workingHours && { workingHours }),
+  ...(headCounts && { headCounts }),
+});
+
 /**
  * `perHour`: a fixed amount for each hour in which a virtual machine is unavailable, besides lost work and sales. Its keys
  * are names in a file, and ids in a running datacenter. `sizedFor`: the number of virtual machines to which the default
  * company is scaled. It is a part of the file, so that neither a new machine nor a later version changes past amounts.
  */
-export type OwnMoney = OwnFigures & {
-  perHour?: Record<string, number>;
-  assumed?: AssumedFigures;
-  sizedFor?: number;
-};
+export type OwnMoney = OwnFigures &
+  CompanySettings & {
+    perHour?: Record<string, number>;
+    assumed?: AssumedFigures;
+    sizedFor?: number;
+  };
 
 /**
  * `dependence` exists only for calculations, once the user has entered the impact of a total outage. `max` is the share
  * of work that the services lose without any virtual machine, and `factor` scales it to the user's share.
+ * `statedScale` likewise fits the stated costs of services to an entered cost of an hour.
  */
-export type Money = Figures & { currency: string; dependence?: { max: number; factor: number } };
+export type Money = Figures &
+  CompanySettings & { currency: string; dependence?: { max: number; factor: number }; statedScale?: number };
 
 /** The source of the cost of an hour: the user, the author of the datacenter file, or our assumption. */
 export const HOUR_ORIGINS = ['entered', 'company', 'assumed'] as const;
@@ -157,4 +174,9 @@ export type HourOrigin = (typeof HOUR_ORIGINS)[number];
 export type VmAmount = { vm: VmId; name: string; perHour: number };
 
 /** The figures entered for a datacenter, and the basis of the others. */
-export type EnteredMoney = { figures: OwnFigures; amounts: VmAmount[]; basis: PriceBasis };
+export type EnteredMoney = {
+  figures: OwnFigures;
+  amounts: VmAmount[];
+  basis: PriceBasis;
+  workingHours?: WorkingHours | undefined;
+};

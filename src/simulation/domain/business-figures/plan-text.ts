@@ -5,7 +5,8 @@
 import { formatCount, formatDuration } from '../../../lib/format/format.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { amountText, roughText } from './amount-text.ts';
-import { WORKING_DAY_HOURS } from './cost.ts';
+import { workWeekOf } from './work-week.ts';
+import { DEFAULT_WORKING_HOURS } from './working-hours.ts';
 import { HOUR_ORIGIN_LABELS } from './hour-text.ts';
 import { breakEvenAtRate, designIn, type CostPlan, type DesignCost } from './plan.ts';
 
@@ -100,7 +101,8 @@ const riskText = (plan: CostPlan): string => {
   const year = ({ badYear, meanYear }: DesignCost) =>
     `${roughText(badYear, plan.currency)} (on average ${roughText(meanYear, plan.currency)})`;
   const leaving = own.lostCustomers + rival.lostCustomers > 0 ? ', besides customers who leave' : '';
-  return `In one year of twenty, failures cost at least ${year(own)} with the cluster, and ${year(rival)} with its rival. A working day without any virtual machine, 08:30 to 17:30, costs ${roughText(WORKING_DAY_HOURS * plan.workingHour, plan.currency)}${leaving}.`;
+  const { from, to } = plan.workingHours ?? DEFAULT_WORKING_HOURS;
+  return `In one year of twenty, failures cost at least ${year(own)} with the cluster, and ${year(rival)} with its rival. A working day without any virtual machine, ${from} to ${to}, costs ${roughText(workWeekOf(plan).hoursPerDay * plan.workingHour, plan.currency)}${leaving}.`;
 };
 
 const rangeText = (plan: CostPlan): string | null => {

@@ -1,14 +1,14 @@
 /** Compares designs over the term, downtime included, and finds out whether a cluster pays. */
+import type { WorkingHours } from './working-hours.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { HOUR, MINUTE, SECOND, type SimMs } from '../units.ts';
 import { coreLicenses, licensedPlatformOf, PLATFORMS } from './core-licenses.ts';
 import {
   forAverageHour,
-  AVERAGE_HOUR,
+  activityIn,
   averageCost,
   combineExposures,
   quietestCost,
-  WORKING_HOUR,
   workingCost,
   workLost,
   type Exposure,
@@ -110,7 +110,9 @@ export type CostPlan = {
   workingHour: number;
   hourFrom: HourOrigin;
   dependence: number;
-  /** The cost of a total outage from 08:30 to 17:30 on a weekday. */
+  /** The company's own; left out: 08:30 to 17:30 on weekdays. */
+  workingHours?: WorkingHours | undefined;
+  /** The cost of a total outage for a working day. */
   lostDay: number;
   /** The vendor's quote as a share of the list price of the open design; 1 without a quote. */
   quoteShare: number;
@@ -202,7 +204,7 @@ const isSameDesign = (a: DesignPrice, b: DesignPrice): boolean =>
 const cheapestOf = (designs: readonly DesignCost[]): DesignCost =>
   designs.reduce((a, b) => (b.total < a.total ? b : a));
 
-type Compared = Pick<CostPlan, 'designs' | 'perHour' | 'workingHour' | 'years'>;
+type Compared = Pick<CostPlan, 'designs' | 'perHour' | 'workingHour' | 'workingHours' | 'years'>;
 
 /**
  * Returns a design's loss over the term, in working hours of a total outage. Without a price, downtime counts as office
@@ -210,11 +212,12 @@ type Compared = Pick<CostPlan, 'designs' | 'perHour' | 'workingHour' | 'years'>;
  */
 const lostHours = (
   { downtime, lostCustomers, downtimeMs }: DesignCost,
-  { workingHour, years }: Compared,
+  { workingHour, workingHours, years }: Compared,
 ): number =>
   workingHour > 0
     ? (downtime - lostCustomers) / workingHour
-    : (((years * downtimeMs) / HOUR) * AVERAGE_HOUR.atWork) / WORKING_HOUR.atWork;
+    : (((years * downtimeMs) / HOUR) * activityIn('average', { workingHours }).atWork) /
+      activityIn('working', { workingHours }).atWork;
 
 export const breakEvenBetween = (cluster: DesignCost, against: DesignCost, plan: Compared): BreakEven => {
   const { perHour, years } = plan;
@@ -303,6 +306,7 @@ export const costPlanOf = (played: readonly PlayedDesign[], company: Company): C
     designs: played.map((one) => costed(one, company)),
     perHour: averageCost(exposuresOf(open.workloads), forAverageHour(money)).total,
     workingHour: workingCost(all, money).total,
+    ...(money.workingHours && { workingHours: money.workingHours }),
   };
   const [own] = compared.designs;
   const clusters = compared.designs.filter(

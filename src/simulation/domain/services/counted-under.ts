@@ -2,10 +2,13 @@
 import { inDependencyOrder } from './dependency-order.ts';
 import type { Service } from './service.ts';
 
-type ServiceExposure = Pick<Service, 'name' | 'needs' | 'uses' | 'workLostPercent' | 'salesLostPercent'>;
+type ServiceExposure = Pick<
+  Service,
+  'name' | 'needs' | 'uses' | 'workLostPercent' | 'salesLostPercent' | 'costPerHour'
+>;
 
 export const hasOwnCost = (service: ServiceExposure): boolean =>
-  service.workLostPercent + service.salesLostPercent > 0;
+  service.workLostPercent + service.salesLostPercent + (service.costPerHour ?? 0) > 0;
 
 /** Returns the nearest services that need this one and have their own cost; none if it has its own. */
 export const countedUnder = (service: ServiceExposure, all: readonly ServiceExposure[]): string[] => {

@@ -2,6 +2,7 @@
 import { runToCompletion, type Sliced } from '../../../lib/slices.ts';
 import { MINUTE, type SimMs } from '../units.ts';
 import { inDependencyOrder } from './dependency-order.ts';
+import { partsOf } from './parts.ts';
 import type {
   MemberDown,
   MemberId,
@@ -50,15 +51,19 @@ function* segments<S extends SimSpan>(spans: readonly S[]) {
 const OWN = { through: [], recovering: false };
 
 /**
- * Returns the problems that a service's own machines cause. The cause of a total loss is the last machine that went
+ * Returns the problems that the machines of one part of a service cause. The cause of a total loss is the last machine that went
  * down.
  */
-const ownProblems = (service: Service, { lifeOf, downsOf }: MemberHistory): Problem[] => {
+const ownProblems = (
+  service: Service,
+  part: readonly MemberId[],
+  { lifeOf, downsOf }: MemberHistory,
+): Problem[] => {
   const always = { from: 0, to: Infinity };
   const changing: SimSpan[] = [];
   const downs: DownPeriod[] = [];
   let steady = 0;
-  for (const member of service.machines) {
+  for (const member of part) {
     const life = lifeOf(member);
     if (life?.from === 0 && life.to === Infinity) steady += 1;
     else if (life) changing.push(life);
@@ -177,7 +182,7 @@ export function* intervalsFrom(
   const of = (name: string) => passed.get(name) ?? [];
   for (const service of inDependencyOrder(services)) {
     const problems = [
-      ...ownProblems(service, evidence),
+      ...partsOf(service).flatMap((part) => ownProblems(service, part, evidence)),
       ...service.needs.flatMap((need) => dependencyProblems(need, of(need.service))),
       ...service.uses.flatMap((name) => of(name).filter(isUnavailable).map(weakened)),
     ];

@@ -30,7 +30,7 @@ const need = (service: string, holdsMs = 0, recoversMs = 0): ServiceDependency =
 });
 
 /** Open sessions last as long as their Kerberos tickets, and cached names as long as their records, by default. */
-const LOGONS = need('Directory', 10 * HOUR);
+export const LOGONS = need('Directory', 10 * HOUR);
 const NAMES = need('DNS', 20 * MINUTE);
 /** A connection pool keeps returning its last error for a minute (Microsoft KB 913176). */
 const ORDERS = need('Order database', 0, MINUTE);

@@ -22,7 +22,9 @@ export type ServiceDependency = { service: string; holdsMs: SimMs; recoversMs: S
 export type Service = {
   name: string;
   machines: MemberId[];
-  /** True: each machine has its own part of the users. False: any machine can stand in for the others. */
+  /** The service needs every one of these groups of its `machines`. Read it with `partsOf`. */
+  parts?: MemberId[][] | undefined;
+  /** Within a part. True: each machine has its own part of the users. False: any machine can stand in for the others. */
   split: boolean;
   /** For a directory or DNS service: the role that its servers must be running. */
   role?: ServerRole | undefined;
@@ -36,6 +38,11 @@ export type Service = {
   /** The share of its users' work, and of all sales, that is lost while the service is Unavailable. */
   workLostPercent: number;
   salesLostPercent: number;
+  /** The cost of a working hour without the service, in place of what follows from these shares. */
+  costPerHour?: number | undefined;
+  /** The downtime and the lost work that the company can bear; left out: any. */
+  downtimeMinutes?: number | undefined;
+  lostWorkMinutes?: number | undefined;
   /** When the service began and ended; left out if it has existed from the start, or still exists. */
   from?: SimMs;
   until?: SimMs;

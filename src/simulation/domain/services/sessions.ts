@@ -1,20 +1,9 @@
-/** How many people use a service, and what an outage does to their connections. See docs/services.md. */
-import { sumOf } from '../../../lib/format/numbers.ts';
-import { calendarAt, CURVES, localMs, multiplierAt } from '../load/curves.ts';
+/** What an outage does to the connections of a service's users. See docs/services.md. */
+import { sum } from '../../../lib/format/numbers.ts';
 import { MINUTE, SECOND, type SimMs } from '../units.ts';
+import { partsOf } from './parts.ts';
 import type { ClientKind, MemberId, Service, ServiceInterval } from './service.ts';
 import { isUnavailable, runsOf, type DownPeriod } from './intervals.ts';
-
-/** Returns the number of open sessions at an instant. `startsAt`: the local date and time at 0. */
-export const sessionsAt = (
-  { users, curve }: Pick<Service, 'users' | 'curve'>,
-  startsAt: string,
-  at: SimMs,
-): number => {
-  const { time, isWeekend } = calendarAt(localMs(startsAt) + at);
-  const { peak, weekend } = CURVES[curve];
-  return Math.round(((users * multiplierAt(curve, time)) / peak) * (isWeekend ? weekend : 1));
-};
 
 /** Windows Server 2008 retransmits a packet for the last time after this long. */
 const LAST_RETRY_MS = 15_500;
@@ -45,20 +34,26 @@ export const brokenShare = (client: ClientKind, gapMs: SimMs): number =>
 
 /**
  * The downtime of a service's machines during its outage. Machines that went down before `from` had already lost their
- * sessions.
+ * sessions. `members`: the size of each of its parts.
  */
-export type MemberLosses = { downs: readonly DownPeriod[]; members: number; from: SimMs; now: SimMs };
+export type MemberLosses = {
+  downs: readonly DownPeriod[];
+  members: readonly number[];
+  from: SimMs;
+  now: SimMs;
+};
 
 /**
- * Returns the fraction of sessions that an outage breaks, and when the first one broke. Each machine has an equal
+ * Returns the fraction of sessions that an outage breaks, and when the first one broke. Each machine of a part has an equal
  * share, and loses it only once. An interval names only one machine, so the service's own machines are counted from
  * `downs`.
  */
 export const brokenSessionsIn = (
-  { client, role, split, needs }: Service,
+  service: Service,
   intervals: readonly ServiceInterval[],
   { downs, members, from, now }: MemberLosses,
 ): { share: number; since: SimMs } => {
+  const { client, role, split, needs } = service;
   let first = now;
   if (client === 'none' || role) return { share: 0, since: first };
   const shareOf = ({ memory, since }: DownPeriod['cause'], to: SimMs) => {
@@ -72,7 +67,12 @@ export const brokenSessionsIn = (
   for (const { cause, to } of downs)
     if (cause.since >= from) kept.set(cause.member, (kept.get(cause.member) ?? 1) * (1 - shareOf(cause, to)));
   const empty = new Set(downs.map(({ cause }) => cause.member).filter((id) => !split && !kept.has(id)));
-  const own = sumOf([...kept.values()], (share) => 1 - share) / Math.max(1, kept.size, members - empty.size);
+  const brokenIn = (part: readonly MemberId[], i: number): number => {
+    const isIn = (id: MemberId) => !service.parts || part.includes(id);
+    const shares = [...kept].flatMap(([id, share]) => (isIn(id) ? 1 - share : []));
+    return sum(shares) / Math.max(1, shares.length, members[i] - [...empty].filter(isIn).length);
+  };
+  const own = Math.max(...partsOf(service).map(brokenIn));
   let needed = 0;
   // A session survives the outage of a needed service, unless it is a connection to that database.
   for (const { cause, through, lost, to } of client === 'sql' ? intervals : [])

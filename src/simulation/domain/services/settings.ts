@@ -1,9 +1,18 @@
 /** The settings of a service in files and actions, and their limits. */
 import type { GuestClusterId, ServerId, VmId } from '../ids.ts';
+import type { Assumable } from '../setup/assumed.ts';
 import { DAY } from '../units.ts';
 import type { Service } from './service.ts';
 
-export const SERVICE_LIMITS = { services: 100, machines: 10_000, users: 1_000_000, waitMs: 7 * DAY };
+export const SERVICE_LIMITS = {
+  services: 100,
+  machines: 10_000,
+  parts: 100,
+  users: 1_000_000,
+  waitMs: 7 * DAY,
+  costPerHour: 100_000_000,
+  targetMinutes: 525_600,
+};
 
 export type MachineLists<Vm = VmId, Guests = GuestClusterId, Server = ServerId> = {
   vms: Vm[];
@@ -11,10 +20,12 @@ export type MachineLists<Vm = VmId, Guests = GuestClusterId, Server = ServerId> 
   servers: Server[];
 };
 
-type Own = Omit<Service, 'machines' | 'from' | 'until'>;
+type Own = Omit<Service, 'machines' | 'parts' | 'from' | 'until'>;
 
 export type ServiceSettings = Own & MachineLists;
-export type ScenarioService = Own & MachineLists<string, string, string>;
+export type ScenarioService = Own &
+  MachineLists<string, string, string> &
+  Assumable & { parts?: string[][] | undefined };
 
 export const DEFAULT_SERVICE: Omit<Own, 'name'> = {
   split: false,

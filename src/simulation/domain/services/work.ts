@@ -47,10 +47,14 @@ export type UsedService = {
 /** An unbroken period in which some work or sales stop. While it lasts, `to` is null and `expectedTo` is the forecast. */
 export type UserWait = { from: SimMs; to: SimMs | null; expectedTo: SimMs | null };
 
+/** Each person counts once, however many services they wait for. */
+export type PeopleWaiting = { staff: number; customers: number };
+
 export type WorkStatus = {
   /** The shares of all work and of all sales that have stopped. */
   workStopped: number;
   salesStopped: number;
+  waiting: PeopleWaiting;
   /** The current wait, or else the longest one of the last incident. */
   wait: UserWait | null;
   services: UsedService[];

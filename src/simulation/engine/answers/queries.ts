@@ -28,10 +28,9 @@ import { forecastRestarts } from './forecast/restarts.ts';
 import { toleranceOf } from './forecast/tolerance.ts';
 import { serviceAnswers } from '../business/services/answers.ts';
 import { growthForecast } from '../business/customers/forecast.ts';
-import { costForecast, enteredMoney } from '../business/figures/answers.ts';
+import { changeableFigures, costForecast, enteredMoney } from '../business/figures/answers.ts';
 import { targetsIn } from '../business/figures/targets.ts';
 import { periodCost } from '../business/figures/cost.ts';
-import { figuresIn } from '../business/figures/figures.ts';
 import { onSnapshot } from '../kernel/snapshot.ts';
 import { hashOf } from '../kernel/hash.ts';
 import { backupForecast } from '../manage/backup/forecast.ts';
@@ -176,7 +175,7 @@ const quick: Omit<QuickAnswers, keyof typeof slow> = {
       .sort((a, b) => numberOf(a.id) - numberOf(b.id))
       .map(({ id }) => ({ host: id, ...drawOf(world, id) })),
   memory: (world, { vm }) => (Object.hasOwn(world.vms, vm) ? memoryState(world, vm) : null),
-  money: figuresIn,
+  money: changeableFigures,
   enteredMoney,
   targets: targetsIn,
   costForecast,

@@ -22,7 +22,12 @@ describe('the work in the reference datacenter', () => {
     'given %s, then people use eight services, always ranked alike by exposure',
     (time) => {
       const { services, ...figures } = workAt(referenceAt(time));
-      expect(figures).toEqual({ workStopped: 0, salesStopped: 0, wait: null });
+      expect(figures).toEqual({
+        workStopped: 0,
+        salesStopped: 0,
+        waiting: { staff: 0, customers: 0 },
+        wait: null,
+      });
       expect(services.toSorted((a, b) => (a.rank ?? 9) - (b.rank ?? 9)).map(({ name }) => name)).toEqual([
         'Order processing',
         'Files',

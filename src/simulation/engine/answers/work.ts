@@ -1,8 +1,8 @@
 /** Calculates the share of work that has stopped, which services' users wait for what, and until when. */
 import type { VmId } from '../../domain/ids.ts';
-import { combineExposures } from '../../domain/business-figures/cost.ts';
+import { combineExposures, isCostly } from '../../domain/business-figures/cost.ts';
 import type { MemberId, Service, ServiceInterval } from '../../domain/services/service.ts';
-import { sessionsAt } from '../../domain/services/sessions.ts';
+import { peopleWaiting, sessionsOf } from '../../domain/services/people.ts';
 import type { ServiceProblems } from '../../domain/services/status.ts';
 import type { SimSpan } from '../../domain/services/intervals.ts';
 import type { AwaitedMember, UserWait, WorkStatus } from '../../domain/services/work.ts';
@@ -14,6 +14,7 @@ import { ofServices } from '../business/figures/losses.ts';
 import { presentServices, servicesIn } from '../business/services/defined.ts';
 import { serviceProblems } from '../business/services/outages.ts';
 import { costliestFirst, usedByPeople } from '../business/services/users.ts';
+import { workforceIn } from '../business/services/workforce.ts';
 import type { World } from '../kernel/world.ts';
 import { countdownEnds, expectedWaits, isEndUnsure } from './expected-waits.ts';
 
@@ -68,8 +69,8 @@ const awaitedIn = (world: World, { cause, through, recovering, to }: ServiceInte
   };
 };
 
-const isRanked = ({ workLostPercent, salesLostPercent }: Service): boolean =>
-  Math.max(workLostPercent, salesLostPercent) >= RANKED_FROM_PERCENT;
+const isRanked = ({ workLostPercent, salesLostPercent, costPerHour }: Service): boolean =>
+  Boolean(costPerHour) || Math.max(workLostPercent, salesLostPercent) >= RANKED_FROM_PERCENT;
 
 /**
  * A caller that already has the current `problems` and `impact` passes them, because they include the load, which is slow to
@@ -80,18 +81,20 @@ export function* workIn(
   problems?: ServiceProblems,
   impact?: BusinessImpact,
 ): Sliced<WorkStatus> {
-  const { now, datacenter, vms } = world;
+  const { now, vms } = world;
   const { troubled } = problems ?? (yield* serviceProblems(world));
   const all = servicesIn(world);
   const incident = impact ? impact.incident : yield* lastIncidentIn(world, all);
   const { waits, evidence } = yield* expectedWaits(world, all, incident?.from ?? 0, countdownEnds(world));
   const lasts = ({ from, to }: SimSpan) => from <= now && now < to;
-  const losses = ofServices(world, waits, all).filter(({ work, sales }) => work + sales > 0);
+  const losses = ofServices(world, waits, all).filter(isCostly);
+  // A stated cost replaces the shares only in amounts.
+  const byShares = all.map((it) => ({ ...it, costPerHour: undefined }));
   const { work, sales } = combineExposures(
     ofServices(
       world,
       waits.filter(lasts).map((it) => ({ ...it, from: now })),
-      all,
+      byShares,
     ),
   );
   const wait = shownSpanAmong(joined(losses, now), incident, now);
@@ -103,6 +106,7 @@ export function* workIn(
     machinesOf(service)
       .flatMap((id) => vmOf(world, id) ?? [])
       .filter((id) => Object.hasOwn(vms, id));
+  const workforce = workforceIn(world);
   const services = yield* mapInSlices(used, (service) => {
     const { name } = service;
     const own = waits.filter((it) => it.service === name);
@@ -117,7 +121,7 @@ export function* workIn(
       name,
       state: trouble?.state ?? ('Available' as const),
       rank: ranks.indexOf(service) + 1 || null,
-      sessions: sessionsAt(service, datacenter.startsAt, now),
+      sessions: sessionsOf(service, workforce),
       stopped: interval?.lost ?? 0,
       wait: last ? waitOf(last, world) : null,
       awaited: interval ? awaitedIn(world, interval) : null,
@@ -131,5 +135,12 @@ export function* workIn(
       neededVms: needed.flatMap(vmsOf).slice(0, MAX_VMS),
     };
   });
-  return { workStopped: work, salesStopped: sales, wait: wait ? waitOf(wait, world) : null, services };
+  const waiting = peopleWaiting(used, (it) => services[used.indexOf(it)].stopped, workforce);
+  return {
+    workStopped: work,
+    salesStopped: sales,
+    waiting,
+    wait: wait ? waitOf(wait, world) : null,
+    services,
+  };
 }

@@ -1,4 +1,4 @@
-import type { Service } from '../../domain/services/service.ts';
+import type { MemberId, Service } from '../../domain/services/service.ts';
 import type { ScenarioService } from '../../domain/services/settings.ts';
 import type { World } from '../kernel/world.ts';
 
@@ -9,12 +9,16 @@ const idsOf = <Id>(table: Record<string, { id: Id; name: string }>, names: reado
 
 export const serviceByIds = (
   world: World,
-  { vms, guestClusters, servers, ...service }: ScenarioService,
-): Service => ({
-  ...service,
-  machines: [
-    ...idsOf(world.vms, vms),
-    ...idsOf(world.guestClusters, guestClusters),
-    ...idsOf(world.servers, servers),
-  ],
-});
+  { vms, guestClusters, servers, parts, assumed: _assumed, ...service }: ScenarioService,
+): Service => {
+  const membersAmong = (part?: readonly string[]): MemberId[] => {
+    const inPart = new Set(part);
+    const among = (names: readonly string[]) => (part ? names.filter((name) => inPart.has(name)) : names);
+    return [
+      ...idsOf(world.vms, among(vms)),
+      ...idsOf(world.guestClusters, among(guestClusters)),
+      ...idsOf(world.servers, among(servers)),
+    ];
+  };
+  return { ...service, machines: membersAmong(), ...(parts && { parts: parts.map(membersAmong) }) };
+};

@@ -7,13 +7,21 @@ import type { MemberId, Service } from '../../domain/services/service.ts';
 import type { ReadWorld } from '../kernel/context.ts';
 import type { World } from '../kernel/world.ts';
 
-const join = (world: ReadWorld, member: MemberId, isFor: (service: Service) => boolean): void => {
+/** Adds a member beside the machines whose job it does. */
+const join = (
+  world: ReadWorld,
+  member: MemberId,
+  isLike: (id: MemberId, service: Service) => boolean,
+): void => {
   if (!world.services) return;
-  (world as World).services = world.services.map((service) =>
-    service.until === undefined && isFor(service)
-      ? { ...service, machines: [...service.machines, member] }
-      : service,
-  );
+  (world as World).services = world.services.map((service) => {
+    const joined = (machines: MemberId[]) =>
+      machines.some((id) => isLike(id, service)) ? [...machines, member] : machines;
+    const { until, machines, parts } = service;
+    return until === undefined
+      ? { ...service, machines: joined(machines), ...(parts && { parts: parts.map(joined) }) }
+      : service;
+  });
 };
 
 /**
@@ -21,8 +29,8 @@ const join = (world: ReadWorld, member: MemberId, isFor: (service: Service) => b
  * count.
  */
 export const takeOverServices = (world: ReadWorld, id: GuestClusterId): void =>
-  join(world, id, ({ machines }) => world.guestClusters[id].members.some(({ vm }) => machines.includes(vm)));
+  join(world, id, (machine) => world.guestClusters[id].members.some(({ vm }) => vm === machine));
 
 /** A new domain controller joins the services of its roles. */
 export const serveRoles = (world: ReadWorld, id: ServerId): void =>
-  join(world, id, ({ role }) => world.servers[id].roles.some((own) => own === role));
+  join(world, id, (_, { role }) => world.servers[id].roles.some((own) => own === role));

@@ -28,6 +28,20 @@ const checkMachines = (service: Service, path: FieldPath, index: FileIndex, repo
     );
 };
 
+const checkParts = (service: Service, path: FieldPath, report: ReportProblem): void => {
+  if (!service.parts) return;
+  const [own, inParts] = [new Set(LISTS.flatMap((list) => service[list])), new Set(service.parts.flat())];
+  const [stranger, missing] = [[...inParts.difference(own)].at(0), [...own.difference(inParts)].at(0)];
+  if (stranger !== undefined)
+    report(
+      [...path, 'parts'],
+      `${stranger} is in a part of ${service.name}, but is not one of its machines.`,
+      'Add it to "vms", "guestClusters" or "servers", or remove it from "parts".',
+    );
+  else if (missing !== undefined)
+    report([...path, 'parts'], `${missing} is in no part of ${service.name}.`, 'Add it to one of the parts.');
+};
+
 const dependencyPath = ({ needs }: Service, path: FieldPath, n: number): FieldPath =>
   n < needs.length ? [...path, 'needs', n, 'service'] : [...path, 'uses', n - needs.length];
 
@@ -44,6 +58,7 @@ export const checkServices = (file: DatacenterFile, index: FileIndex, report: Re
     const path = ['services', i];
     const dependencies = dependenciesOf(service);
     checkMachines(service, path, index, report);
+    checkParts(service, path, report);
     dependencies.forEach((name, n) => {
       const at = dependencyPath(service, path, n);
       if (checkKnown(name, names, 'service', at, report) && dependencies.indexOf(name) < n)

@@ -22,6 +22,7 @@ import {
   wholeSchema,
 } from './fields.ts';
 import { applied, assumptions, evidence, namesInFiles } from './assumption-schema.ts';
+import { assumed } from './assumed-schema.ts';
 import { libraryItem } from './library-schema.ts';
 import { hostGroup } from './host-group-schema.ts';
 import { LIMITS } from '../limits.ts';
@@ -90,6 +91,7 @@ const port = z.strictObject({
 
 const host = z.strictObject({
   name,
+  assumed,
   site: inSite,
   model: textSchema(80).default('PowerEdge R900'),
   install: oneOf(['Full', 'Core']).default('Core').meta({ description: 'Full installation or Server Core' }),
@@ -187,6 +189,7 @@ const lun = z.strictObject({
 
 const array = z.strictObject({
   name,
+  assumed,
   site: inSite,
   model: textSchema(80),
   disks: wholeSchema(1, 960),
@@ -231,6 +234,7 @@ const threshold = wholeSchema(3, 120).optional().meta({
 
 const cluster = z.strictObject({
   name,
+  assumed,
   os: oneOf(OS_KEYS).default(DEFAULT_OS).meta({
     description: 'The version of Windows Server on its nodes; it decides the rules, limits and defaults',
   }),
@@ -316,6 +320,7 @@ const services = z.strictObject({
 
 const vm = z.strictObject({
   name,
+  assumed,
   guest: oneOf(keysOf<GuestKey>(GUESTS)),
   app: oneOf(keysOf<AppKey>(APPS)).default('none'),
   load,
@@ -446,6 +451,7 @@ const guestCluster = z.strictObject({
 
 const server = z.strictObject({
   name,
+  assumed,
   site: inSite,
   roles: listSchema(oneOf(['directory', 'dns']), 2, 1)
     .default(['directory', 'dns'])

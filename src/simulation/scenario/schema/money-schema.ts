@@ -6,8 +6,9 @@ import {
   type AssumedFigures,
   type FigureName,
 } from '../../domain/business-figures/money.ts';
+import { CLOCK_PATTERN, WEEKDAYS } from '../../domain/business-figures/working-hours.ts';
 import { TEXTS } from './action-fields.ts';
-import { measureSchema, name, wholeSchema } from './fields.ts';
+import { listSchema, measureSchema, name, oneOf, wholeSchema } from './fields.ts';
 
 const figure = (field: FigureName) => {
   const { label, unit, min, max, defaultValue, today } = FIGURES[field];
@@ -43,11 +44,29 @@ const sizedFor = wholeSchema(1, 50_000).meta({
     'The number of virtual machines to which the default employees and sales are scaled; default: 16',
 });
 
+const CLOCK_ERROR = 'a time of day such as "05:00" is needed';
+const clock = z.string({ error: CLOCK_ERROR }).regex(CLOCK_PATTERN, { error: CLOCK_ERROR });
+
+const workingHours = z
+  .strictObject({
+    from: clock,
+    to: clock.meta({ description: 'If it is not later than "from", work ends on the next day' }),
+    days: listSchema(oneOf(WEEKDAYS), WEEKDAYS.length, 1).default(WEEKDAYS.slice(0, 5)),
+  })
+  .meta({ description: 'When the employees work; default: an office day, busiest from 08:30 to 17:30' });
+
+const headCounts = z.boolean().meta({
+  description:
+    'Whether the users of services are real people; default: false, they stand for shares of a company of 200',
+});
+
 export const money = z
   .strictObject({
     ...figures,
     perHour: amountsPerHour.optional(),
     assumed: assumed.optional(),
     sizedFor: sizedFor.optional(),
+    workingHours: workingHours.optional(),
+    headCounts: headCounts.optional(),
   })
   .meta({ description: 'The figures from which the cost of downtime and of the design is calculated' });

@@ -3,7 +3,8 @@ import { z } from 'zod';
 import { CURVE_KEYS } from '../../domain/load/curves.ts';
 import { CLIENT_KINDS, type ServiceDependency } from '../../domain/services/service.ts';
 import { SERVICE_LIMITS, DEFAULT_SERVICE as DEFAULTS } from '../../domain/services/settings.ts';
-import { duration, listSchema, name, oneOf, wholeSchema } from './fields.ts';
+import { assumed } from './assumed-schema.ts';
+import { duration, listSchema, measureSchema, name, oneOf, wholeSchema } from './fields.ts';
 
 const about = <S extends z.ZodType>(schema: S, description: string) => schema.meta({ description });
 
@@ -31,11 +32,19 @@ export const needs = about(
 const machines = (description: string) =>
   about(listSchema(name, SERVICE_LIMITS.machines), description).default([]);
 
+const target = (description: string) =>
+  about(measureSchema(0, SERVICE_LIMITS.targetMinutes, 'minutes'), `${description}; default: any`).optional();
+
 const service = z.strictObject({
   name,
+  assumed,
   vms: machines('Its virtual machines'),
   guestClusters: machines('Guest clusters whose application provides it'),
   servers: machines('Domain controllers and DNS servers that provide it'),
+  parts: about(
+    listSchema(listSchema(name, SERVICE_LIMITS.machines, 1), SERVICE_LIMITS.parts, 1),
+    'Its machines in groups: it needs every group, and the machines of a group do the same job; default: one group',
+  ).optional(),
   split: about(
     z.boolean(),
     'Each machine has its own users; otherwise any machine can stand in for the others',
@@ -55,9 +64,15 @@ const service = z.strictObject({
   salesLostPercent: about(wholeSchema(0, 100), 'The part of all sales that stops without it').default(
     DEFAULTS.salesLostPercent,
   ),
+  costPerHour: about(
+    measureSchema(0, SERVICE_LIMITS.costPerHour),
+    'The cost of a working hour without it; default: what its lost work and sales cost',
+  ).optional(),
+  downtimeMinutes: target('The downtime that the company can bear'),
+  lostWorkMinutes: target('The lost work that the company can bear'),
 });
 
 export const serviceList = about(
   listSchema(service, SERVICE_LIMITS.services),
-  'What users get from the virtual machines; default: services that follow from their applications',
+  'What users get from the virtual machines, the most urgent first; default: services that follow from their applications',
 );

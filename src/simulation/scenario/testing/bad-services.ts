@@ -16,6 +16,18 @@ export const BAD_SERVICES: BadFile[] = [
     says: 'A has no machine to run on. Add "vms", "guestClusters" or "servers".',
   },
   {
+    given: 'a part with a machine that its service does not list',
+    changes: [['services', [service('A', { parts: [['SQL01'], ['DEV01']] })]]],
+    field: 'services[0].parts',
+    says: 'DEV01 is in a part of A, but is not one of its machines. Add it to "vms", "guestClusters" or "servers", or remove it from "parts".',
+  },
+  {
+    given: 'a machine in none of the parts of its service',
+    changes: [['services', [service('A', { vms: ['SQL01', 'DEV01'], parts: [['SQL01']] })]]],
+    field: 'services[0].parts',
+    says: 'DEV01 is in no part of A. Add it to one of the parts.',
+  },
+  {
     given: 'two services with one name',
     changes: [['services', [service('A'), service('A')]]],
     field: 'services[1].name',

@@ -1,16 +1,15 @@
 /** The ticket with which a drill begins: the author's story and task, and one button. */
+import type { PeopleWaiting } from '../../../../simulation/domain/services/work.ts';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useExerciseRequest } from '../../../../console/api-hooks/exercise.ts';
 import { useWork } from '../../../../console/api-hooks/impact.ts';
 import type { ShownDrill } from '../../../../simulation/domain/exercise/exercise.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
-import { sumOf } from '../../../../lib/format/numbers.ts';
 import { same } from '../../../../lib/same.ts';
 import { Button } from '../../../../console/ui/controls/button.tsx';
 import { Icon } from '../../../../console/ui/controls/icons.tsx';
 import { isDialogOpen } from '../../../../console/ui/layout/is-dialog-open.ts';
 import { useScrollStop } from '../../../../console/ui/layout/use-scroll-stop.ts';
-import { waitingShareOf } from '../../../../console/view-models/flow/service-tiles.ts';
 import { Prose } from '../../prose.tsx';
 import { BoardIcon } from './board-icon.tsx';
 
@@ -57,6 +56,15 @@ function Spotlight() {
   );
 }
 
+const waitingText = ({ staff, customers }: PeopleWaiting = { staff: 0, customers: 0 }): string | null => {
+  const who = [
+    staff > 0 && formatQuantity(staff, 'person', 'people'),
+    customers > 0 && formatQuantity(customers, 'customer'),
+  ];
+  if (staff + customers === 0) return null;
+  return `${who.filter(Boolean).join(' and ')} ${staff + customers === 1 ? 'is' : 'are'} waiting`;
+};
+
 export function TicketText({ drill: { story, task } }: { drill: ShownDrill }) {
   const text = useScrollStop<HTMLDivElement>();
   return (
@@ -69,7 +77,7 @@ export function TicketText({ drill: { story, task } }: { drill: ShownDrill }) {
 
 export function Ticket({ drill, onLeave }: { drill: ShownDrill; onLeave: () => void }) {
   const request = useExerciseRequest();
-  const waiting = sumOf(useWork()?.services ?? [], waitingShareOf);
+  const waiting = waitingText(useWork()?.waiting);
   const ticket = useRef<HTMLDivElement>(null);
   // The ticket itself takes the focus, so that a screen reader begins with the story.
   useEffect(() => {
@@ -85,15 +93,13 @@ export function Ticket({ drill, onLeave }: { drill: ShownDrill; onLeave: () => v
         aria-label="Ticket"
         tabIndex={-1}
         data-floating
-        data-urgent={waiting > 0 || undefined}
+        data-urgent={waiting !== null || undefined}
         data-long={`${drill.story} ${drill.task}`.split(/\s+/).length >= LONG || undefined}
       >
         <div className="ticket-head">
           <p>
             <BoardIcon name="phone" size={20} />
-            <b>
-              {waiting > 0 ? `${formatQuantity(waiting, 'person is', 'people are')} waiting` : 'New ticket'}
-            </b>
+            <b>{waiting ?? 'New ticket'}</b>
           </p>
           <h2>{drill.title}</h2>
         </div>

@@ -1,4 +1,5 @@
 /** The comparison table of Cost, and its assumptions. Without a recommendation, this page is the whole paper. */
+import type { CompanySettings } from '../../../../simulation/domain/business-figures/money.ts';
 import { useContext } from 'react';
 import { useAnswer } from '../../../../console/api-hooks/use-current.ts';
 import type { Designs } from '../use-designs.ts';
@@ -61,12 +62,12 @@ const TIMES: Partial<Record<FigureName, string>> = {
 };
 
 /** Returns a worked example, so that the reader can check the paper's largest amount. */
-const exampleText = ({ recommended, columns }: Recommendation): string => {
+const exampleText = ({ recommended, columns }: Recommendation, company?: CompanySettings): string => {
   const long = [recommended, ...columns]
     .map((one) => one?.cells.site)
     .find((cell) => cell?.assumed.includes('siteDestroyedMinutes') && cell.note === null);
   if (!long?.downtimeMs) return '';
-  const working = workingHoursIn(printedMs(long.downtimeMs));
+  const working = workingHoursIn(printedMs(long.downtimeMs), company);
   const others = printedMs(long.downtimeMs) / HOUR - working;
   return others > 0 && long.workingHours >= working
     ? `From a Tuesday morning, ${roundedTimeText(long.downtimeMs)} have ${formatCount(working)} working hours, and ${formatCount(others)} hours of nights and weekends at ${formatPercent((long.workingHours - working) / others)} of that rate.`
@@ -75,7 +76,8 @@ const exampleText = ({ recommended, columns }: Recommendation): string => {
 
 function Assumptions({ decision, money, designs }: ComparisonProps) {
   const { workingHour = 0, hourFrom = 'assumed', targetsAssumed } = designs;
-  const year = useAnswer('enteredMoney').data?.basis.priceYear;
+  const entered = useAnswer('enteredMoney').data;
+  const year = entered?.basis.priceYear;
   const [{ caveats: signedCaveats }] = useContext(SignedTextsContext);
   const used = assumedIn(decision.columns);
   const times = FIGURE_NAMES.filter((name) => used.includes(name)).map(
@@ -90,8 +92,8 @@ function Assumptions({ decision, money, designs }: ComparisonProps) {
       </p>
       <p hidden={workingHour === 0}>
         <b>A working hour</b> without any machine costs {amountText(workingHour, decision.currency)} (
-        {hourOriginText(workingHour, hourFrom, money)}), and less if some still run. {exampleText(decision)}{' '}
-        This does not affect the choice.
+        {hourOriginText(workingHour, hourFrom, money)}), and less if some still run.{' '}
+        {exampleText(decision, entered)} This does not affect the choice.
       </p>
       <p>
         <b>Prices</b>{' '}

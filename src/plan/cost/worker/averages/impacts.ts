@@ -2,6 +2,7 @@
  * Plays (simulates) each kind of failure once on a design, and measures its impact. The Years ahead page uses the same
  * faults.
  */
+import { partsOf } from '../../../../simulation/domain/services/parts.ts';
 import type { VmId } from '../../../../simulation/domain/ids.ts';
 import {
   averageCost,
@@ -278,7 +279,7 @@ export const serverPlays = (open: World, design: Design, measure: ImpactBasis): 
   // Machines of the same services have the same impact. Grouping them saves thousands of calculations in a large
   // datacenter.
   const servicesOf = new Map<MemberId, string>();
-  for (const [i, { machines }] of services.entries())
+  for (const [i, machines] of services.flatMap(partsOf).entries())
     for (const member of machines) servicesOf.set(member, `${servicesOf.get(member) ?? ''} ${i}`);
   const alike = Map.groupBy(vms, (vm) => `${servicesOf.get(vm)} ${amounts.get(vm)}`);
   const isOn = (array: string) => (member: MemberId) => {

@@ -2,12 +2,7 @@
 import { assumptionLinesOf } from '../../../../simulation/domain/business-figures/assumptions-text.ts';
 import type { Bill } from '../../model/table.ts';
 import type { HostId } from '../../../../simulation/domain/ids.ts';
-import {
-  costOf,
-  forAverageHour,
-  WORKING_DAY_HOURS,
-  workingCost,
-} from '../../../../simulation/domain/business-figures/cost.ts';
+import { costOf, forAverageHour, workingCost } from '../../../../simulation/domain/business-figures/cost.ts';
 import type { FailureImpact } from '../../../../simulation/domain/business-figures/design-downtime.ts';
 import type {
   DesignKey,
@@ -24,7 +19,8 @@ import {
 import type { CostAnswer, PlanProgress } from '../../../../simulation/domain/business-figures/planning.ts';
 import type { MemberId } from '../../../../simulation/domain/services/service.ts';
 import { DEFAULT_SERVICE } from '../../../../simulation/domain/services/settings.ts';
-import { HOUR } from '../../../../simulation/domain/units.ts';
+import { withMachines } from '../../../../simulation/domain/services/parts.ts';
+import { workWeekOf } from '../../../../simulation/domain/business-figures/work-week.ts';
 import {
   totalExposure,
   amountsIn,
@@ -51,8 +47,8 @@ export type DatacenterPart = DesignName & { hosts: ReadonlySet<HostId> };
 
 type Plan = CostAnswer['plan'];
 
-/** A Tuesday, from 08:30 to 17:30. */
-const WORKING_DAY = { startsAt: '2008-11-04T08:30:00', from: 0, to: WORKING_DAY_HOURS * HOUR };
+/** The start at which simulated times are those of a work week. */
+const EPOCH = '1970-01-01T00:00:00';
 
 /** Limits the services and hourly amounts to those of `workloads`, so that no other outage counts. */
 const limitedTo = (world: World, workloads: readonly DesignWorkload[]): World => {
@@ -60,7 +56,12 @@ const limitedTo = (world: World, workloads: readonly DesignWorkload[]): World =>
   for (const { id, members } of Object.values(world.guestClusters))
     if (members.every(({ vm }) => own.has(vm))) own.add(id);
   const kept = presentServices(world)
-    .map((one) => ({ ...one, machines: one.machines.filter((id) => own.has(id) || id in world.servers) }))
+    .map((one) =>
+      withMachines(
+        one,
+        one.machines.filter((id) => own.has(id) || id in world.servers),
+      ),
+    )
     .filter(({ machines }) => machines.length > 0);
   const isKept = (name: string) => kept.some((one) => one.name === name);
   const services = kept.map((one) => ({
@@ -75,7 +76,7 @@ const limitedTo = (world: World, workloads: readonly DesignWorkload[]): World =>
 const companyOf = (base: World, baseline: Baseline, { money }: ImpactBasis): Omit<Company, 'usedFigures'> => {
   const exposureOfMachines = exposuresIn(base);
   const exposureOf = (down: readonly DesignWorkload[]) => exposureOfMachines(down.map(({ id }) => id));
-  const { startsAt, ...day } = WORKING_DAY;
+  const { day } = workWeekOf(money);
   const losses = exposureOf(baseline.open.workloads).map((exposure, i) => ({
     ...exposure,
     ...day,
@@ -89,7 +90,7 @@ const companyOf = (base: World, baseline: Baseline, { money }: ImpactBasis): Omi
     exposuresOf: exposureOf,
     all: totalExposure(base, money),
     hourFrom: hourOriginIn(base),
-    lostDay: costOf(losses, forAverageHour(money), startsAt).total,
+    lostDay: costOf(losses, forAverageHour(money), EPOCH).total,
   };
 };
 

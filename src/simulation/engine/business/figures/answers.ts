@@ -1,14 +1,32 @@
 /** The answers to the queries for the entered figures, and for the cost of a predicted outage. */
 import { basisOf } from '../../../domain/business-figures/figures.ts';
-import type { EnteredMoney } from '../../../domain/business-figures/money.ts';
+import type { EnteredMoney, Money } from '../../../domain/business-figures/money.ts';
 import type { MoneyQueries } from '../../../protocol/money.ts';
 import type { World } from '../../kernel/world.ts';
-import { listedAmounts, moneyIn, versionIn } from './figures.ts';
+import { figuresIn, listedAmounts, moneyIn, versionIn } from './figures.ts';
 import { costIfDown } from './if-down.ts';
 
 export const enteredMoney = (world: World): EnteredMoney => {
-  const { perHour: _amounts, assumed: _assumed, sizedFor: _sizedFor, ...figures } = world.money ?? {};
-  return { figures, amounts: listedAmounts(world), basis: basisOf(world.money, versionIn(world)) };
+  const {
+    perHour: _amounts,
+    assumed: _assumed,
+    sizedFor: _sizedFor,
+    workingHours,
+    headCounts: _headCounts,
+    ...figures
+  } = world.money ?? {};
+  return {
+    figures,
+    amounts: listedAmounts(world),
+    basis: basisOf(world.money, versionIn(world)),
+    ...(workingHours && { workingHours }),
+  };
+};
+
+/** Returns the figures that an action can change. */
+export const changeableFigures = (world: World): Money => {
+  const { workingHours: _hours, headCounts: _headCounts, ...figures } = figuresIn(world);
+  return figures;
 };
 
 export const costForecast = (

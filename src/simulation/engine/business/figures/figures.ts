@@ -22,6 +22,7 @@ import {
 } from '../../../domain/business-figures/cost.ts';
 import { fixedExposure, exposuresOfAll } from '../../../domain/business-figures/exposure.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
+import { companySettingsOf } from '../../../domain/business-figures/money.ts';
 import type { HourOrigin, Money, OwnMoney, VmAmount } from '../../../domain/business-figures/money.ts';
 import { newestVersionOf } from '../../../domain/versions/versions.ts';
 import { rangeText } from '../../../domain/text/ranges.ts';
@@ -100,7 +101,7 @@ export const limitedFigures = (world: ReadWorld): OwnMoney | null => {
   return work > 0 && work <= 1 ? { ...world.money, dependencePercent: 100 * work } : null;
 };
 
-/** Scales work, sales and penalties, so that the working hour, or else the average one, costs what the user has entered. */
+/** Scales work, sales, penalties and the stated costs of services, so that the working hour, or else the average one, costs what the user has entered. */
 const withOwnHour = (input: Money, world: ReadWorld): Money => {
   const services = presentServices(world);
   const hourOf = (money: Money) =>
@@ -124,6 +125,7 @@ const withOwnHour = (input: Money, world: ReadWorld): Money => {
     hourOfWork: scale * hourOfWork,
     salesPerDay: scale * salesPerDay,
     penaltyPerHour: scale * penaltyPerHour,
+    statedScale: scale,
   };
 };
 
@@ -202,6 +204,7 @@ const changed = (world: World, change: ActionArgs['configureMoney']): OwnMoney =
     ...(amounts.length > 0 && { perHour: Object.fromEntries(amounts) }),
     ...(assumed && { assumed }),
     ...(sizedFor && { sizedFor }),
+    ...companySettingsOf(present),
   };
 };
 

@@ -4,6 +4,7 @@ import { costOf, type Exposure } from '../../../domain/business-figures/cost.ts'
 import { fixedExposure, exposureOf } from '../../../domain/business-figures/exposure.ts';
 import type { ReportPeriod } from '../../../domain/outages/report.ts';
 import type { MemberId, Service, ServiceInterval } from '../../../domain/services/service.ts';
+import { partsOf } from '../../../domain/services/parts.ts';
 import { intervalsWithout } from '../../../domain/services/intervals.ts';
 import { HOUR, type SimMs } from '../../../domain/units.ts';
 import type { World } from '../../kernel/world.ts';
@@ -63,7 +64,7 @@ export const exposuresIn = (
       .map(exposureFor);
   // Machines of the same services have the same exposure. Caching it saves thousands of calculations in a large datacenter.
   const kinds = new Map<MemberId, string>();
-  for (const [i, { machines }] of services.entries())
+  for (const [i, machines] of services.flatMap(partsOf).entries())
     for (const member of machines) kinds.set(member, `${kinds.get(member) ?? ''} ${i}`);
   const known = new Map<string | undefined, Exposure[]>();
   const alone = (vm: VmId): Exposure[] => {

@@ -1,5 +1,5 @@
 /** Derives a company's losses from the states of its services and the fixed hourly amounts of its machines. */
-import type { LossInterval, Exposure } from '../../../domain/business-figures/cost.ts';
+import { isCostly, type LossInterval } from '../../../domain/business-figures/cost.ts';
 import { fixedExposure, exposureOf } from '../../../domain/business-figures/exposure.ts';
 import type { ReportPeriod } from '../../../domain/outages/report.ts';
 import type { MemberId, Service, ServiceInterval } from '../../../domain/services/service.ts';
@@ -63,8 +63,6 @@ const ofMachines = (world: World, period: ReportPeriod): CausedLoss[] => {
     };
   });
 };
-
-const isCostly = ({ work, sales, perHour }: Exposure): boolean => work + sales + perHour > 0;
 
 /** Connections survive the pause of a live migration, so it costs nothing. */
 const withoutPauses = (world: World, intervals: readonly ServiceInterval[]): readonly ServiceInterval[] => {

@@ -6,6 +6,7 @@ import type { ActionArgs } from '../../../domain/actions.ts';
 import type { ServiceAction } from '../../../domain/actions/business.ts';
 import { nameKey } from '../../../domain/names.ts';
 import { cycleThrough, dependenciesOf } from '../../../domain/services/dependency-order.ts';
+import { withMachines } from '../../../domain/services/parts.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import { listsOf, SERVICE_LIMITS, DEFAULT_SERVICE } from '../../../domain/services/settings.ts';
 import { same } from '../../../../lib/same.ts';
@@ -90,7 +91,10 @@ const changed = (world: ReadWorld, before: Service, change: Change): Service => 
   const born = machines.reduce((first, id) => Math.min(first, lifeIn(world, id)?.from ?? first), world.now);
   const from = Math.max(began, born);
   const input = Object.fromEntries(Object.entries(rest).filter(([, value]) => value !== undefined));
-  return { ...service, ...input, machines, ...(from > 0 && { from }) };
+  const edited = withMachines({ ...service, ...input, ...(from > 0 && { from }) }, machines);
+  // Leaving out a deleted machine is the only way to say that the service no longer needs it.
+  const parts = vms && edited.parts?.filter((part) => !part.every((id) => Object.hasOwn(world.removed, id)));
+  return parts?.length ? { ...edited, parts } : edited;
 };
 
 const withRenamed = (service: Service, from: string, to: string): Service => ({

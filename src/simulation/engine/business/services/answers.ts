@@ -3,7 +3,8 @@ import { costByName, rateAt } from '../../../domain/business-figures/cost.ts';
 import { exposureOf } from '../../../domain/business-figures/exposure.ts';
 import { countedUnder } from '../../../domain/services/counted-under.ts';
 import type { Service, ServiceInterval } from '../../../domain/services/service.ts';
-import { sessionsAt } from '../../../domain/services/sessions.ts';
+import { withMachines } from '../../../domain/services/parts.ts';
+import { sessionsOf } from '../../../domain/services/people.ts';
 import type { ServiceStatus } from '../../../domain/services/status.ts';
 import {
   isUnavailable,
@@ -28,13 +29,18 @@ import {
   describeRun,
 } from './outages.ts';
 import { expectedIntervals } from './states.ts';
+import { workforceIn } from './workforce.ts';
 
 /**
  * Returns the cost of an hour without one service, at the current rates. Each dependent service counts from when it
  * stops.
  */
 const exposurePerHour = (world: World, services: readonly Service[], { name }: Service): number => {
-  const alone = services.map((it): Service => ({ ...it, machines: [it.name === name ? 'vm:0' : 'vm:1'] }));
+  const alone = services.map((it): Service => ({
+    ...it,
+    parts: undefined,
+    machines: [it.name === name ? 'vm:0' : 'vm:1'],
+  }));
   const lost = intervalsWithout(alone, (member) => member === 'vm:0', HOUR).filter(({ from }) => from < HOUR);
   const money = moneyIn(world);
   const exposureFor = exposureOf(services, money);
@@ -74,17 +80,16 @@ function* statuses(world: World): Sliced<ServiceQueries['services']['answer']> {
   const costs = costByName(losses, moneyIn(world), datacenter.startsAt);
   yield;
   const partOfIncident = sharesOfIncident(world, all, yield* lastIncidentIn(world, all));
+  const workforce = workforceIn(world);
+  const exists = (id: string) => [world.vms, world.guestClusters, world.servers].some((it) => id in it);
   const items = yield* mapInSlices(services, (service): ServiceStatus => {
     const { from: _, until: __, ...settings } = service;
     const own = stretches.filter((it) => it.service === service.name);
     const degraded = own.filter((it) => !isUnavailable(it));
     return {
-      ...settings,
+      ...withMachines(settings, service.machines.filter(exists)),
       ...stateOf(world, service, own, evidence),
-      machines: service.machines.filter((id) =>
-        [world.vms, world.guestClusters, world.servers].some((it) => id in it),
-      ),
-      sessions: sessionsAt(service, datacenter.startsAt, now),
+      sessions: sessionsOf(service, workforce),
       down: service.machines.filter((id) => evidence.downsOf(id, service).some(({ to }) => to > now)),
       unavailableMs: intervalsLengthOf(world, own.filter(isUnavailable)),
       degradedMs: intervalsLengthOf(world, degraded),

@@ -6,6 +6,7 @@ import {
   withDirectDatabaseUse,
   type MemberCandidate,
 } from '../../../domain/services/roles.ts';
+import { withMachines } from '../../../domain/services/parts.ts';
 import type { MemberId, Service } from '../../../domain/services/service.ts';
 import type { SimSpan } from '../../../domain/services/intervals.ts';
 import { isServing } from '../../../domain/machines/vm-status.ts';
@@ -104,7 +105,9 @@ export const editableServices = (world: ReadWorld): Service[] => servicesIn(worl
 
 /** Returns the current services without the virtual machines that a guest cluster has replaced. */
 export const presentServices = (world: ReadWorld, all: readonly Service[] = servicesIn(world)): Service[] =>
-  all.filter(isServicePresent).map((it) => ({
-    ...it,
-    machines: it.machines.filter((id) => clusteredAt(world, id) === undefined),
-  }));
+  all.filter(isServicePresent).map((it) =>
+    withMachines(
+      it,
+      it.machines.filter((id) => clusteredAt(world, id) === undefined),
+    ),
+  );

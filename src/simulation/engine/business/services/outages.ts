@@ -3,7 +3,9 @@ import { sentences } from '../../../domain/diagnosis/wording.ts';
 import type { VmId } from '../../../domain/ids.ts';
 import type { Service, ServiceInterval } from '../../../domain/services/service.ts';
 import { causesOf, causesText } from '../../../domain/services/causes-text.ts';
-import { brokenSessionsIn, sessionsAt } from '../../../domain/services/sessions.ts';
+import { partsOf } from '../../../domain/services/parts.ts';
+import { sessionsOf } from '../../../domain/services/people.ts';
+import { brokenSessionsIn } from '../../../domain/services/sessions.ts';
 import type { ServiceOutage, ServiceProblems, ProblemDescription } from '../../../domain/services/status.ts';
 import { isUnavailable, recoveryMs, runsOf } from '../../../domain/services/intervals.ts';
 import type { DownPeriod, MemberHistory, SimSpan } from '../../../domain/services/intervals.ts';
@@ -22,9 +24,10 @@ import type { World } from '../../kernel/world.ts';
 import { nameIn } from '../../checks/names.ts';
 import { isServicePresent, servicesIn } from './defined.ts';
 import { expectedIntervals } from './states.ts';
+import { workforceIn } from './workforce.ts';
 
-/** Consecutive intervals (`stretches`) of a service, with the down periods of its own `members` during them. */
-type Run = { service: Service; stretches: ServiceInterval[]; downs: DownPeriod[]; members: number };
+/** Consecutive intervals (`stretches`) of a service, with the down periods of its own machines during them. `members`: the size of each part. */
+type Run = { service: Service; stretches: ServiceInterval[]; downs: DownPeriod[]; members: number[] };
 
 const overlaps = (a: SimSpan, b: SimSpan): boolean => Math.max(a.from, b.from) < Math.min(a.to, b.to);
 const spanOf = (intervals: readonly ServiceInterval[]): SimSpan => ({
@@ -43,13 +46,17 @@ export const serviceRunsIn = (
 ): Run[] => {
   const runs = runsOf(all, (it) => it.service === service.name);
   if (runs.length === 0) return [];
-  const lives = service.machines.flatMap((id) => lifeOf(id) ?? []);
-  const changing = lives.filter(({ from, to }) => from > 0 || to < Infinity);
+  const parts = partsOf(service).map((part) => {
+    const lives = part.flatMap((id) => lifeOf(id) ?? []);
+    return { size: lives.length, changing: lives.filter(({ from, to }) => from > 0 || to < Infinity) };
+  });
   const left = service.machines.flatMap((id) => downsOf(id, service)).sort((a, b) => b.from - a.from);
   return runs.map((intervals) => {
     const span = spanOf(intervals);
     const downs = left.splice(left.findLastIndex(({ from }) => from >= span.to) + 1);
-    const members = lives.length - changing.filter((life) => !overlaps(life, span)).length;
+    const members = parts.map(
+      ({ size, changing }) => size - changing.filter((life) => !overlaps(life, span)).length,
+    );
     return { service, stretches: intervals, downs: downs.filter((down) => overlaps(down, span)), members };
   });
 };
@@ -67,16 +74,16 @@ const respondingIn = ({ servers }: World, { service, downs }: Run, span: SimSpan
  * Whether an interval affects only some machines of a service whose machines do different jobs, such as files and
  * printing.
  */
-const isUnlikePart = (
-  { vms }: World,
-  { machines }: Service,
-  { cause, lost, through }: ServiceInterval,
-): boolean =>
+const isUnlikePart = ({ vms }: World, service: Service, { cause, lost, through }: ServiceInterval): boolean =>
   cause.kind === 'down' &&
   through.length === 0 &&
   lost > 0 &&
   lost < 1 &&
-  new Set(machines.flatMap((id) => (Object.hasOwn(vms, id) ? vms[id].app : []))).size > 1;
+  partsOf(service).some(
+    (part) =>
+      part.includes(cause.member) &&
+      new Set(part.flatMap((id) => (Object.hasOwn(vms, id) ? vms[id].app : []))).size > 1,
+  );
 
 /**
  * Describes the effect of `noticed`, what remained of the service in the reported intervals (`told`), and the sessions
@@ -88,12 +95,12 @@ const noticeOf = (
   noticed: ServiceInterval,
   { told, from }: { told: ServiceInterval[]; from: SimMs },
 ) => {
-  const { now, datacenter } = world;
+  const { now } = world;
   const { service, stretches, downs, members } = run;
   const responding =
     service.role && told.every(({ lost }) => lost === 0) ? respondingIn(world, run, spanOf(told)) : [];
   const { share, since } = brokenSessionsIn(service, stretches, { downs, members, from, now });
-  const sessions = sessionsAt(service, datacenter.startsAt, since);
+  const sessions = sessionsOf(service, workforceIn(world, since));
   const sessionsLost = Math.round(sessions * share);
   const isPart =
     noticed.cause.kind === 'slow' ? told.length > 1 : told.some(({ lost }) => lost < noticed.lost);
@@ -104,7 +111,8 @@ const noticeOf = (
   // A partial loss of sessions is reported only for a service's single machine, because no effect text explains any
   // other share.
   const isCounted =
-    noticed.lost === 1 && (sessionsLost === sessions || (members === 1 && noticed.through.length === 0));
+    noticed.lost === 1 &&
+    (sessionsLost === sessions || (members.every((size) => size === 1) && noticed.through.length === 0));
   // Beside "degraded so far", the effect would read as if it were current.
   const hasEased = !isBrief && isUnavailable(noticed) && last.to > now && !isUnavailable(last);
   return {

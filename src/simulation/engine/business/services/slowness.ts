@@ -7,7 +7,8 @@ import {
   serviceSlowdown,
   type Slowdown,
 } from '../../../domain/load/contention.ts';
-import type { Service } from '../../../domain/services/service.ts';
+import { partsOf } from '../../../domain/services/parts.ts';
+import type { MemberId, Service } from '../../../domain/services/service.ts';
 import type { MemberHistory, SlowPeriod, SimSpan } from '../../../domain/services/intervals.ts';
 import { MINUTE, SECOND, type SimMs } from '../../../domain/units.ts';
 import type { Sliced } from '../../../../lib/slices.ts';
@@ -38,9 +39,9 @@ const instantsOf = (changes: readonly SimMs[], start: SimMs, from: SimMs, to: Si
 };
 
 /** A machine that does the work of a service, except while it is a passive node of a guest cluster. */
-type ServiceMachine = { vm: VmId; passive: SimSpan[] };
+type ServiceMachine = { vm: VmId; part: number; passive: SimSpan[] };
 
-const machinesOf = (world: ReadWorld, { machines }: Service): ServiceMachine[] => {
+const machinesOfPart = (world: ReadWorld, machines: readonly MemberId[], part: number): ServiceMachine[] => {
   const vms = machines.flatMap((id) =>
     Object.hasOwn(world.guestClusters, id)
       ? activeNodesOf(world, world.guestClusters[id].id).map(({ vm }) => vm)
@@ -51,9 +52,12 @@ const machinesOf = (world: ReadWorld, { machines }: Service): ServiceMachine[] =
     const cluster = world.vms[vm]?.guestCluster ?? null;
     // A service that names a node of a cluster that always existed means that machine, whether it is active or not.
     const isNode = cluster !== null && (machines.includes(cluster) || clusteredAt(world, vm) !== undefined);
-    return { vm, passive: isNode ? activeNodesOf(world, cluster).filter((it) => it.vm !== vm) : [] };
+    return { vm, part, passive: isNode ? activeNodesOf(world, cluster).filter((it) => it.vm !== vm) : [] };
   });
 };
+
+const machinesOf = (world: ReadWorld, service: Service): ServiceMachine[] =>
+  partsOf(service).flatMap((machines, part) => machinesOfPart(world, machines, part));
 
 const slowest = <S extends Slowdown>(a: S, b: S): S => (b.factor > a.factor ? b : a);
 
@@ -64,7 +68,7 @@ const continues = (last: SlowPeriod | undefined, next: SlowPeriod): boolean =>
   last?.to === next.from && last.share === next.share && last.cause.member === next.cause.member;
 
 /** A machine of a service. It can be slow from `from` until it is deleted, except while it is down. */
-type Member = { vm: VmId; from: SimMs; to: SimMs; downs: readonly SimSpan[] };
+type Member = { vm: VmId; part: number; from: SimMs; to: SimMs; downs: readonly SimSpan[] };
 type Suspect = { service: Service; own: Member[]; databases: Member[] };
 
 const isUp = (member: Member, at: SimMs): boolean =>
@@ -78,16 +82,17 @@ const tooSlowAt = (
   let database = AT_REST;
   for (const member of databases) if (isUp(member, at)) database = slowest(database, slowdownOf(member.vm));
   let worst: (Slowdown & { vm: VmId }) | null = null;
-  let [up, slow] = [0, 0];
+  const [up, slow] = [0, 0].map(() => new Map<number, number>());
+  const count = (counts: typeof up, { part }: Member) => counts.set(part, (counts.get(part) ?? 0) + 1);
   for (const member of own) {
     if (!isUp(member, at)) continue;
-    up += 1;
+    count(up, member);
     const { factor, by } = serviceSlowdown(slowdownOf(member.vm), database);
     if (factor <= DEGRADED_ABOVE) continue;
-    slow += 1;
+    count(slow, member);
     if (worst === null || factor > worst.factor) worst = { vm: member.vm, factor, by };
   }
-  return worst && { ...worst, share: slow / up };
+  return worst && { ...worst, share: Math.max(...Array.from(slow, ([part, n]) => n / up.get(part)!)) };
 };
 
 /** The services that can be too slow at some time of day. */
@@ -107,8 +112,9 @@ function* suspectsAmong(
     const mayBeSlow =
       own.some(({ vm }) => canSlow(vm, databases.length > 0 ? HARMLESS.own : DEGRADED_ABOVE)) ||
       databases.some(({ vm }) => canSlow(vm, HARMLESS.database));
-    const memberOf = ({ vm, passive }: ServiceMachine): Member => ({
+    const memberOf = ({ vm, part, passive }: ServiceMachine): Member => ({
       vm,
+      part,
       from: lifeOf(vm)?.from ?? Infinity,
       to: world.removed[vm]?.served?.to ?? Infinity,
       // Samples are cached, so they must not depend on whether frozen time is counted.

@@ -16,8 +16,8 @@ export const usedByPeople = (services: readonly Service[]): Service[] => {
   );
 };
 
-export const losesMoney = ({ users, workLostPercent, salesLostPercent }: Service): boolean =>
-  users * workLostPercent + salesLostPercent > 0;
+export const losesMoney = ({ users, workLostPercent, salesLostPercent, costPerHour = 0 }: Service): boolean =>
+  users * workLostPercent + salesLostPercent + costPerHour > 0;
 
 /** Returns the services whose outages people notice: those that they use, and those that lose work or sales. */
 export const noticedByPeople = (services: readonly Service[]): Service[] => {

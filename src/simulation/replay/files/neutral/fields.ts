@@ -4,13 +4,14 @@
  */
 import { shareServerOf, sharePath } from '../../../domain/clusters/witness-share.ts';
 import { seriesOf } from '../../../domain/hosts/processors.ts';
+import { CLOCK_PATTERN } from '../../../domain/business-figures/working-hours.ts';
 import type { Host } from '../../../domain/records/hardware.ts';
 import type { NeutralNames } from './names.ts';
 import { neutralSeed } from './seed.ts';
 
 /** Fields whose text is a choice from a list, an amount or a time. */
 const WITHOUT_NAMES = new Set(
-  `adapter afterward app application assignedMB authentication replication replicaHealth workAtRisk workLost runningCopies screen uptime pingsLost automatic balancing balancingLevel client configurationVersion controller count
+  `adapter afterward app application assignedMB assumed days authentication replication replicaHealth workAtRisk workLost runningCopies screen uptime pingsLost automatic balancing balancingLevel client configurationVersion controller count
   criticalErrorAction currency curve curves diskType do downtime edition end fabric fact fault goal guest hostsOn install kind
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
@@ -25,6 +26,8 @@ const CHOICES: Partial<Record<string, RegExp>> = {
   source: /^(library|host)$/,
   cause: /^(kerberos|port)$/,
   nodes: /^[<>=]/,
+  from: CLOCK_PATTERN,
+  to: CLOCK_PATTERN,
 };
 
 const ID =

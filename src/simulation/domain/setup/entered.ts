@@ -1,0 +1,29 @@
+/** What follows once a user has described their own datacenter in Setup. */
+import { same } from '../../../lib/same.ts';
+import { hardwareOf } from '../targets/owned.ts';
+import type { Scenario } from '../scenario.ts';
+
+/** What a user types about equipment that exists. A name counts, because it makes a proposed row the user's. */
+const equipmentOf = ({ hosts, arrays, vms }: Scenario) => [
+  hosts.map(({ name, ramMB, logicalCpus, assumed }) => [name, ramMB, logicalCpus, assumed]),
+  arrays.map(({ name, model, assumed }) => [name, model, assumed]),
+  vms.map(({ name }) => name),
+];
+
+const namesOf = ({ name, sites = [], hosts, arrays, clusters, vms, services = [] }: Scenario) =>
+  new Set([name, ...[sites, hosts, arrays, clusters, vms, services].flat().map((it) => it.name)]);
+
+/**
+ * Returns the edited datacenter as it is saved. Entered equipment is owned, unless the user has said otherwise in Cost,
+ * and entered names are real ones. Editing hardware confirms all of it, so no earlier fix remains to be bought.
+ */
+export const asEntered = (before: Scenario, edited: Scenario): Scenario => {
+  const { ownedHardware, ...after } = edited;
+  const hasOtherHardware = !same(hardwareOf(before), hardwareOf(after));
+  return {
+    ...after,
+    ...(!same(equipmentOf(before), equipmentOf(after)) && { alreadyOwned: after.alreadyOwned ?? true }),
+    ...(!namesOf(after).isSubsetOf(namesOf(before)) && { realNames: true }),
+    ...(ownedHardware && !hasOtherHardware && { ownedHardware }),
+  };
+};

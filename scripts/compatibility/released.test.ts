@@ -1,9 +1,12 @@
 /** Each of today's formats has a sample, and the samples of datacenter files and stories open. */
 import { expect, it } from 'vitest';
-import { AGENDA_FORMAT } from '../../src/learn/model/agenda.ts';
+import {
+  AGENDA_FORMAT,
+  PROGRESS_FORMAT,
+  HAND_IN_FORMAT,
+  RESULT_FORMAT,
+} from '../../src/simulation/domain/exercise/formats.ts';
 import { DRILL_FORMATS } from '../../src/learn/model/earlier-formats.ts';
-import { PROGRESS_FORMAT } from '../../src/learn/model/progress.ts';
-import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../src/learn/model/result.ts';
 import { WORLD_VERSION } from '../../src/simulation/engine/kernel/world.ts';
 import { readStory, withDatacenter } from '../../src/present/story/read.ts';
 import { STORY_FORMAT } from '../../src/simulation/scenario/file-kind.ts';

@@ -6,7 +6,7 @@ import { gunzipSync } from 'node:zlib';
 import type { ReactNode } from 'react';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { DEFAULT_HOSTS } from '../plan/assessment/model/clusters.ts';
-import { AGENDA_FORMAT } from '../learn/model/agenda.ts';
+import { AGENDA_FORMAT } from '../simulation/domain/exercise/formats.ts';
 import { NEW_DRAFT } from '../learn/model/draft.ts';
 import { resultsIn, type HandIn, type DrillResult } from '../learn/model/result.ts';
 import { isPrivate } from '../simulation/domain/import/real-names.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Analysis, FixCandidate } from '../plan/risks/model/analysis.ts';
+import type { Analysis } from '../plan/risks/model/analysis.ts';
+import type { FixCandidate } from '../simulation/domain/replay/applied-change.ts';
 import { footnotesOf } from '../plan/risks/model/footnotes.ts';
 import { originText } from '../plan/risks/model/origins.ts';
 import { questionsOf } from '../plan/inventory-facts/model/in-risks.ts';

@@ -1,6 +1,6 @@
 /** The command that started a job, if it can be reconstructed from the job. */
 import type { Job } from '../../simulation/domain/records/management.ts';
-import type { ScriptAction } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from './script-action.ts';
 
 /** The API does not show `tipWork`. */
 type JobFields = Pick<Job, 'kind' | 'vm' | 'group' | 'host' | 'target'> & Partial<Pick<Job, 'tipWork'>>;

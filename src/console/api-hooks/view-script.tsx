@@ -3,15 +3,7 @@
  * component.
  */
 import { createContext, useContext, type ReactNode } from 'react';
-import type { CommandArgs, CommandName } from '../../api/contract/commands.ts';
-import type { ResourcePolicies } from '../../simulation/domain/clusters/policies.ts';
-
-/** Arguments as in requests, where the policies are beside the other fields. */
-type Flat = Omit<CommandArgs, 'configureResource'> & {
-  configureResource: Omit<CommandArgs['configureResource'], 'policies'> & Partial<ResourcePolicies>;
-};
-export type ScriptArgs<N extends CommandName> = Flat[N];
-export type ScriptAction = { [N in CommandName]: { name: N; args: Flat[N] } }[CommandName];
+import type { ScriptAction } from '../../api/client/script-action.ts';
 
 export type ScriptProps = {
   /**

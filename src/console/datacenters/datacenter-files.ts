@@ -9,7 +9,7 @@ import { MyDatacenters, valueOrThrow } from './my-datacenters.ts';
 import { createOtherVersions } from './other-versions.ts';
 import { nextNumberedName } from './version-name.ts';
 import type { OtherVersions } from '../../simulation/domain/versions/other-versions.ts';
-import type { AppliedChange } from '../../plan/risks/model/analysis.ts';
+import type { AppliedChange } from '../../simulation/domain/replay/applied-change.ts';
 import type { Leg } from '../../simulation/domain/replay/leg.ts';
 import type { NoLink, ReportPeriod } from '../../simulation/domain/outages/report.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';

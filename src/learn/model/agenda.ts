@@ -1,7 +1,6 @@
 /** The lessons and drills that a trainer has set for a class, and what one learner has earned in them. */
 import type { DrillResult, LessonState, ScoredAttempt } from './result.ts';
-
-export const AGENDA_FORMAT = 'failover-lab-agenda/1';
+import type { AGENDA_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 
 export const LONGEST_TITLE = 100;
 

@@ -2,8 +2,7 @@
 import type { Agenda } from './agenda.ts';
 import { FULL_SCORE } from '../../simulation/domain/exercise/drill.ts';
 import type { LessonState } from './result.ts';
-
-export const PROGRESS_FORMAT = 'failover-lab-progress/1';
+import { PROGRESS_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 
 /** `resumed` has the scores that a learning platform had kept. */
 type EarlierAgenda = Pick<Agenda, 'title' | 'items' | 'attempts'> & {

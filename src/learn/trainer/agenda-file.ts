@@ -1,6 +1,7 @@
 /** Reads the agenda that a trainer sends, and gives its drills neutral names. */
 import { z } from 'zod';
-import { AGENDA_FORMAT, LONGEST_TITLE, type AgendaFile } from '../model/agenda.ts';
+import { LONGEST_TITLE, type AgendaFile } from '../model/agenda.ts';
+import { AGENDA_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import type { Drill } from '../../simulation/domain/exercise/drill.ts';
 import { ITEM_ID } from '../model/progress.ts';
 import { MAX_ITEMS } from '../model/result.ts';

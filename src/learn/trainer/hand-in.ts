@@ -1,6 +1,7 @@
 /** Writes the one file that a learner hands in for a whole agenda. */
 import type { SavedAttempt } from '../model/agenda.ts';
-import { HAND_IN_FORMAT, resultsIn, type HandedItem, type HandIn } from '../model/result.ts';
+import { resultsIn, type HandedItem, type HandIn } from '../model/result.ts';
+import { HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import { cleanLine } from '../../simulation/domain/names.ts';
 import { isPrivateDrill } from '../../simulation/domain/import/real-names.ts';
 import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';

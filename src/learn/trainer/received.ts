@@ -1,7 +1,7 @@
 /** Reads what trainers and learners send each other: drills as files or links, agendas and results. */
-import { AGENDA_FORMAT } from '../model/agenda.ts';
+import { AGENDA_FORMAT, HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import type { Drill } from '../../simulation/domain/exercise/drill.ts';
-import { HAND_IN_FORMAT, resultsIn, type HandIn, type DrillResult } from '../model/result.ts';
+import { resultsIn, type HandIn, type DrillResult } from '../model/result.ts';
 import { CONTENT_ID, dataIn } from '../../lib/one-file/format.ts';
 import type { JsonFile } from '../../simulation/scenario/json-file.ts';
 import type { ScenarioProblem } from '../../simulation/scenario/problems.ts';

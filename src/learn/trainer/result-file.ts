@@ -2,15 +2,8 @@
 import { z } from 'zod';
 import { nightNumber, FULL_SCORE } from '../../simulation/domain/exercise/drill.ts';
 import { EVIDENCE_KINDS } from '../../simulation/domain/exercise/evidence.ts';
-import {
-  HAND_IN_FORMAT,
-  LONGEST_NAME,
-  MAX_ITEMS,
-  RESULT_FORMAT,
-  SCORING,
-  type HandIn,
-  type DrillResult,
-} from '../model/result.ts';
+import { LONGEST_NAME, MAX_ITEMS, SCORING, type HandIn, type DrillResult } from '../model/result.ts';
+import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 import { cleanLine, isReadable } from '../../simulation/domain/names.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { WORLD_VERSION } from '../../simulation/engine/kernel/world.ts';

@@ -1,5 +1,5 @@
 /** A position in a text, as an editor shows it. */
-import { visible } from '../../simulation/domain/text/shown.ts';
+import { visible } from '../format/visible.ts';
 
 export type TextPosition = {
   /** Both counted from 1. */

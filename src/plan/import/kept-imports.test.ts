@@ -1,7 +1,7 @@
 /** Import again, with the real worker and My datacenters. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { PRESETS } from '../../simulation/domain/targets/targets.ts';
-import type { FixCandidate } from '../risks/model/analysis.ts';
+import type { FixCandidate } from '../../simulation/domain/replay/applied-change.ts';
 import { answer } from './inventory/tasks.ts';
 import type { ImportChoices, ImportInput } from './inventory/review.ts';
 import { createFileStore } from '../../simulation/replay/files/file-store.ts';

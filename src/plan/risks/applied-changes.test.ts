@@ -1,6 +1,6 @@
 /** Apply this change and its Undo, with the real worker and My datacenters. */
 import { afterEach, expect, it, vi } from 'vitest';
-import type { FixCandidate } from './model/analysis.ts';
+import type { FixCandidate } from '../../simulation/domain/replay/applied-change.ts';
 import { createFileStore } from '../../simulation/replay/files/file-store.ts';
 import { collected, designOf } from './worker/testing/inventories.ts';
 import { toFile } from '../../simulation/scenario/to-file.ts';

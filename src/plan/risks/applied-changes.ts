@@ -1,7 +1,7 @@
 /** Applies a fix from Risks, a new import or answers to the open datacenter. The changed design has the same history. */
 import type { Answers } from '../inventory-facts/model/fact.ts';
 import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
-import { isTried, type FixCandidate } from './model/analysis.ts';
+import { isTried, type FixCandidate } from '../../simulation/domain/replay/applied-change.ts';
 import type { ImportInput } from '../import/inventory/review.ts';
 import { formatQuantity } from '../../lib/format/format.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';

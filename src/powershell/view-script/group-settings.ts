@@ -1,5 +1,5 @@
 /** Scripts for the settings of groups and resources. Sources: TechNet, their common properties; "Cluster resource". */
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import type { HostId } from '../../simulation/domain/ids.ts';
 import { policiesOf, type ResourcePolicies } from '../../simulation/domain/clusters/policies.ts';
 import type { Group } from '../../simulation/domain/records/groups.ts';

@@ -1,6 +1,6 @@
 /** Scripts that add and remove hosts and arrange them in host groups. Source: cmdlet reference of VMM. */
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import { hostGroupPath } from '../../simulation/domain/hosts/host-groups.ts';
 import type { HostGroupId } from '../../simulation/domain/ids.ts';
 import { exactlyOne, whereIs } from '../../simulation/domain/text/powershell.ts';

@@ -4,7 +4,7 @@
  */
 import { clusterResiliencyProperties } from './resiliency.ts';
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import { HEARTBEAT_FIELDS, HEARTBEAT_SETTINGS } from '../../simulation/domain/clusters/cluster-networks.ts';
 import { DEFAULT_OS } from '../../simulation/domain/versions/cluster-os.ts';
 import { witnessKind } from '../../simulation/domain/clusters/quorum.ts';

@@ -1,5 +1,5 @@
 /** Scripts of the actions that change or delete a virtual machine. Source: cmdlet reference of VMM. */
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import type { LifecycleJob } from '../../simulation/domain/actions/lifecycle.ts';
 import type { VmId } from '../../simulation/domain/ids.ts';
 import type { IntegrationService } from '../../simulation/domain/machines/integration.ts';

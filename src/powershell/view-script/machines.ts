@@ -3,7 +3,7 @@
  * Source: cmdlet reference of VMM, where the nouns of later versions begin with SC.
  */
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import { diskNamed, nextDiskSlot, diskSlotOf } from '../../simulation/domain/machines/disk-slots.ts';
 import { guidOf } from '../../simulation/domain/text/guid.ts';
 import type { ClusterId, HostId, VmId } from '../../simulation/domain/ids.ts';

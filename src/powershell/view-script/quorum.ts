@@ -2,7 +2,7 @@
 import type { LunId, ResourceId } from '../../simulation/domain/ids.ts';
 import { can } from '../../simulation/domain/versions/versions.ts';
 import { shareServerOf, sharePath } from '../../simulation/domain/clusters/witness-share.ts';
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import { addingDisk, diskResourceName } from './resource-names.ts';
 import { inCluster, type ClusterCommandLines } from './in-cluster.ts';
 import { atPrompt, inPowerShell as quoted } from './quoting.ts';

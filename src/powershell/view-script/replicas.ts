@@ -30,7 +30,7 @@ import {
   type WriteScript,
   type ScriptWriter,
 } from './script.ts';
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import { formatMinute } from '../../lib/format/format.ts';
 
 const part = (lines: readonly (string | false)[]): ScriptPart[] => [

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { OPERATIONS, type OperationName } from '../../api/contract/operations.ts';
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
-import type { ScriptAction } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../api/client/script-action.ts';
 import type { ClusterOs } from '../../simulation/domain/versions/cluster-os.ts';
 import { TIP_NAMES } from '../../simulation/domain/load/pro.ts';
 import { guidOf } from '../../simulation/domain/text/guid.ts';

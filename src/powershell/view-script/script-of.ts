@@ -1,5 +1,5 @@
 /** The script that does the same as a command. Every command has a script, or a reason why it has none. */
-import type { ScriptAction } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../api/client/script-action.ts';
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
 import { can, newestVersionOf } from '../../simulation/domain/versions/versions.ts';
 import { withQuestionsFirst } from '../../simulation/domain/text/powershell.ts';

@@ -3,7 +3,8 @@ import { useEffect, useId, useLayoutEffect, useMemo, useRef, useState, type Reac
 import { createPortal } from 'react-dom';
 import { useUpdateForecast } from '../../console/api-hooks/forecasts.ts';
 import { useAnswer } from '../../console/api-hooks/use-current.ts';
-import type { ScriptAction, ScriptProps } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptProps } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../api/client/script-action.ts';
 import type { ActionArgs } from '../../simulation/domain/actions.ts';
 import type { HostId, VmId } from '../../simulation/domain/ids.ts';
 import { recoveryPointName } from '../../simulation/domain/terms/vmm-names.ts';

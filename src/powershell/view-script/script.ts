@@ -1,5 +1,5 @@
 /** The parts of a script, and the types of the functions that write them. */
-import type { ScriptArgs, ScriptAction } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs, ScriptAction } from '../../api/client/script-action.ts';
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
 import type { ClusterId, HostId, VmId } from '../../simulation/domain/ids.ts';
 import type { UpdateForecast } from '../../simulation/domain/hosts/updates.ts';

@@ -3,7 +3,7 @@
  * software. The scripts cover the steps on the hosts.
  */
 import type { CommandName } from '../../console/api-hooks/run-action.tsx';
-import type { ScriptArgs } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptArgs } from '../../api/client/script-action.ts';
 import { can } from '../../simulation/domain/versions/versions.ts';
 import { exactlyOne, whereIs } from '../../simulation/domain/text/powershell.ts';
 import { invented } from './invented-names.ts';

@@ -1,6 +1,6 @@
 /** The cmdlets that list, cancel and restart jobs. */
 import { actionOfJob } from '../../api/client/job-action.ts';
-import type { ScriptAction } from '../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../api/client/script-action.ts';
 import { hasJob, jobLabel } from '../../simulation/domain/actions/job-labels.ts';
 import { guidOf } from '../../simulation/domain/text/guid.ts';
 import { HOUR } from '../../simulation/domain/units.ts';

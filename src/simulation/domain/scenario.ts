@@ -15,7 +15,7 @@ import type { Customers } from './customers/customers.ts';
 import type { MemorySettings } from './machines/memory-settings.ts';
 import type { ImportEvidence } from './import/evidence.ts';
 import type { NamesInFiles } from './import/names-in-files.ts';
-import type { AppliedChange } from '../../plan/risks/model/analysis.ts';
+import type { AppliedChange } from './replay/applied-change.ts';
 import type { FaultFieldName, FaultKind } from './faults.ts';
 import type { FailbackWindow } from './clusters/failback.ts';
 import type { GuestClusterKind, GuestQuorumModel } from './clusters/guest-clusters.ts';

@@ -4,8 +4,7 @@
  */
 import { FAULT_CATALOGUE, faultFields, isTarget, type TargetKind } from '../domain/faults.ts';
 import type { Scenario, TimedAction, ScenarioRandomFault } from '../domain/scenario.ts';
-import type { SimMs } from '../domain/units.ts';
-import { YEAR_MS } from '../../plan/years/model/forecast.ts';
+import { type SimMs, YEAR_MS } from '../domain/units.ts';
 import { keyedRandom } from './kernel/random.ts';
 
 /** One draw is made per interval. The longest interval is used in which two faults are very unlikely. */

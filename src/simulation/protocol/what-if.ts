@@ -16,7 +16,8 @@ import type { DowntimeReason, Report, VmNames } from '../domain/outages/report.t
 import type { SimEvent } from '../domain/events.ts';
 import type { ExplainedOutage } from '../domain/records/outages.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { FailureCase, CaseCell, FixCandidate, RisksJob } from '../../plan/risks/model/analysis.ts';
+import type { FailureCase, CaseCell, RisksJob } from '../../plan/risks/model/analysis.ts';
+import type { FixCandidate } from '../domain/replay/applied-change.ts';
 import type { Frame, PlaybackState } from './frames.ts';
 
 /** A full frame has the ids of all records by kind, but only the records that the window lacks. */

@@ -2,10 +2,8 @@
 import { argumentsWith } from '../domain/actions.ts';
 import { DEFAULT_CROSS_SITE_HEARTBEAT } from '../domain/clusters/cluster-networks.ts';
 import type { Condition } from '../domain/replay/condition.ts';
-import { AGENDA_FORMAT } from '../../learn/model/agenda.ts';
+import { AGENDA_FORMAT, PROGRESS_FORMAT, HAND_IN_FORMAT, RESULT_FORMAT } from '../domain/exercise/formats.ts';
 import { DRILL_FORMAT_PREFIX } from '../domain/exercise/drill.ts';
-import { PROGRESS_FORMAT } from '../../learn/model/progress.ts';
-import { HAND_IN_FORMAT, RESULT_FORMAT } from '../../learn/model/result.ts';
 import type { Scenario, TimedAction } from '../domain/scenario.ts';
 import { shown } from '../domain/text/shown.ts';
 import { withoutUnit } from './schema/action-fields.ts';

@@ -1,5 +1,5 @@
 /** The content of shared files, made from what comes with the app. */
-import { AGENDA_FORMAT } from '../../../learn/model/agenda.ts';
+import { AGENDA_FORMAT } from '../../../simulation/domain/exercise/formats.ts';
 import { drillJson } from '../../../learn/drill/testing/drills.ts';
 import { packedStory } from '../../../present/story/pack.ts';
 import { datacentersOf, fileOf } from '../../../present/story/testing/files.ts';

@@ -1,9 +1,8 @@
 /** A small drawing of a design: its hosts and their storage, site by site. Hosts that only hold copies are dashed. */
-import type { DesignCandidate } from '../../../plan/cost/model/table.ts';
+import type { DesignFamily, DesignShape } from '../../../simulation/domain/business-figures/designs.ts';
 import './design-sketch.css';
 
-export type SketchedDesign = Pick<DesignCandidate, 'hosts' | 'shape'> &
-  Partial<Pick<DesignCandidate, 'family'>>;
+export type SketchedDesign = { hosts: number; shape: DesignShape; family?: DesignFamily };
 
 const [WIDTH, HEIGHT] = [138, 48];
 const STEP = 36;
@@ -14,7 +13,7 @@ const MAX_SITES = 3;
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, i) => i);
 
-type Group = { hosts: number; storage: DesignCandidate['shape']['storage']; isCopy: boolean };
+type Group = { hosts: number; storage: DesignShape['storage']; isCopy: boolean };
 
 const groupsOf = ({
   hosts,

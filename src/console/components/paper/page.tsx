@@ -1,6 +1,5 @@
 /** One sheet of the decision paper, with its header. */
 import { useState, type ReactNode } from 'react';
-import type { CostVerdict } from '../../../plan/cost/model/text.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useOnePage } from './use-one-page.ts';
 import '../../ui/print.css';
@@ -13,7 +12,13 @@ export function PaperPage({
   detail,
   list,
   children,
-}: CostVerdict & { title: string; list?: ReactNode; children: ReactNode }) {
+}: {
+  title: string;
+  headline: string;
+  detail: string;
+  list?: ReactNode;
+  children: ReactNode;
+}) {
   const name = useDatacenter(({ datacenter }) => datacenter?.name);
   const [date] = useState(today);
   return (

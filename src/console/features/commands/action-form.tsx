@@ -1,7 +1,8 @@
 /** The form of one command or fault: what it does, its fields, and each problem beside the field that it concerns. */
 import { useEffect, useLayoutEffect, useRef, type SubmitEvent } from 'react';
 import { withDefaults, type ActionForm } from '../../api-hooks/action-forms.ts';
-import { ViewScript, type ScriptAction } from '../../api-hooks/view-script.tsx';
+import { ViewScript } from '../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../api/client/script-action.ts';
 import { FAULT_CATALOGUE } from '../../../simulation/domain/faults.ts';
 import { useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/selectors/rows.ts';

@@ -1,7 +1,8 @@
 /** The frame of the LUN dialogs. It submits their action, and shows a refusal at the field that it names. */
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { useCommand } from '../../api-hooks/commands.ts';
-import { ViewScript, type ScriptAction } from '../../api-hooks/view-script.tsx';
+import { ViewScript } from '../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../api/client/script-action.ts';
 import { useReadOnly } from '../../store/selectors/rows.ts';
 import { ActionDialog } from '../../components/action-dialog.tsx';
 import { FormProblem } from '../../ui/controls/form-row.tsx';

@@ -1,7 +1,8 @@
 /** A class without a server: the agenda, the files that learners hand in, and the trainer's grid. */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { AGENDA_FORMAT, type SavedAttempt } from '../../model/agenda.ts';
+import type { SavedAttempt } from '../../model/agenda.ts';
+import { AGENDA_FORMAT } from '../../../simulation/domain/exercise/formats.ts';
 import type { Attempt } from '../../../simulation/domain/exercise/attempt.ts';
 import { summaryOf } from '../../model/class-grid.ts';
 import type { Drill } from '../../../simulation/domain/exercise/drill.ts';

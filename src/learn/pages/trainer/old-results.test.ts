@@ -6,13 +6,13 @@ import { mergedAgenda, type SavedAgenda, type SavedAttempt } from '../../model/a
 import { resultsAt, summaryOf } from '../../model/class-grid.ts';
 import { readProgress } from '../../model/progress.ts';
 import {
-  RESULT_FORMAT,
   SCORING,
   type CheckedResult,
   type DrillResult,
   type HandIn,
   type ResultCheck,
 } from '../../model/result.ts';
+import { RESULT_FORMAT } from '../../../simulation/domain/exercise/formats.ts';
 import { learnStepsOf } from '../../views/topics/steps.ts';
 import { attemptsBadgeOf, EXPORTED_COLUMNS, gridColumns } from '../../views/trainer/result-columns.ts';
 import { solutionAttemptOf } from '../../drill/judge.ts';

@@ -3,7 +3,8 @@
  * or sent again.
  */
 import { useState, type ReactNode } from 'react';
-import { AGENDA_FORMAT, LONGEST_TITLE, type AgendaFile } from '../../model/agenda.ts';
+import { LONGEST_TITLE, type AgendaFile } from '../../model/agenda.ts';
+import { AGENDA_FORMAT } from '../../../simulation/domain/exercise/formats.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { Dialog } from '../../../console/ui/layout/dialog.tsx';
 import { useStored } from '../../../console/ui/stored.ts';

@@ -1,4 +1,4 @@
-import { supportEndOf, supportEndText } from '../../cost/model/upgrade.ts';
+import { supportEndOf, supportEndText } from '../../../simulation/domain/versions/support.ts';
 import { OS_KEYS } from '../../../simulation/domain/versions/cluster-os.ts';
 import { useAll } from '../../../console/store/hooks.tsx';
 

@@ -4,7 +4,8 @@
  */
 import type { EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
 import { CHANGES, type Change, type ChangeKind } from '../../../simulation/domain/replay/changes.ts';
-import type { BrokenPart, Fix } from '../../risks/model/analysis.ts';
+import type { BrokenPart } from '../../risks/model/analysis.ts';
+import type { Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import type { RiskMarks } from './marks.ts';
 
 /**

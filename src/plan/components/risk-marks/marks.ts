@@ -7,8 +7,8 @@ import {
   type FailureCase,
   type CaseKind,
   type DownedItem,
-  type FixCandidate,
 } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { fixOf, type RiskSummary } from '../../risks/model/page/risk.ts';
 
 /**

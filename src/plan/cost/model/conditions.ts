@@ -11,7 +11,7 @@ import { ourName } from './alternatives.ts';
 import { subtractItems } from './bill-items.ts';
 import { bestOf, type DesignColumn, type Recommendation } from './recommend.ts';
 import type { Bill } from './table.ts';
-import { supportEndOf } from './upgrade.ts';
+import { supportEndOf } from '../../../simulation/domain/versions/support.ts';
 
 /** A current license also covers earlier versions, so the newest costs a buyer nothing extra. */
 const supportText = ({ os, alreadyOwned }: Recommendation): string | false => {

@@ -6,13 +6,14 @@ import {
   type Design,
   designShapeOf,
   hasSecondCopy,
+  type DesignFamily,
 } from '../../../simulation/domain/business-figures/designs.ts';
 import type { ChangeKind, Change } from '../../../simulation/domain/replay/changes.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
-import type { Fix, FixCandidate } from '../../risks/model/analysis.ts';
+import type { Fix, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { capitalizeFirst, spelled } from '../../risks/model/page/wording.ts';
 import { fixCandidateText } from '../../risks/model/risk-text.ts';
-import type { DesignCandidate, DesignFamily, Regrouping } from './table.ts';
+import type { DesignCandidate, Regrouping } from './table.ts';
 
 export type Names = Pick<DesignCandidate, 'name' | 'phrase' | 'isPlural' | 'caption' | 'purchase'>;
 

@@ -13,8 +13,8 @@ import {
   type Bill,
   type DesignCandidate,
   type DesignTable,
-  type DesignFamily,
 } from './table.ts';
+import type { DesignFamily } from '../../../simulation/domain/business-figures/designs.ts';
 import {
   TARGET_ROWS,
   TARGET_STEPS,

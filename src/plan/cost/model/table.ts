@@ -2,12 +2,17 @@
 
 import { sumOf } from '../../../lib/format/numbers.ts';
 import type { ClusterOs } from '../../../simulation/domain/versions/cluster-os.ts';
-import type { DesignName, DesignShape } from '../../../simulation/domain/business-figures/designs.ts';
+import type {
+  DesignName,
+  DesignShape,
+  DesignFamily,
+} from '../../../simulation/domain/business-figures/designs.ts';
 import type { FigureName } from '../../../simulation/domain/business-figures/money.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import type { Watch } from '../../../lib/watch.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
-import type { FailureCase, CaseCell, FixCandidate, RisksJob } from '../../risks/model/analysis.ts';
+import type { FailureCase, CaseCell, RisksJob } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { InventoryGap } from '../../risks/model/gaps.ts';
 import type { TargetRow, RetainableAsset } from '../../../simulation/domain/targets/targets.ts';
 
@@ -170,9 +175,6 @@ export const isSmaller = (source: DesignSource): boolean =>
   closesSite(source) ||
   regroupingsOf(source).length > 0 ||
   (source.kind === 'fixed' && source.trial.changes.some(({ kind }) => kind === 'oneNodeLess'));
-
-/** `standby`: hosts without a cluster, with a second copy. `replica`: a cluster with a copy in another site. */
-export type DesignFamily = 'host' | 'standby' | 'cluster' | 'replica';
 
 /** The phrases of an order. `keeps`, `retires` and the sites that it `closes` apply only to an owner. */
 export type DesignSteps = {

@@ -7,8 +7,9 @@ import { listPriceOf, type Pricing } from '../../../simulation/domain/business-f
 import { type Design, devicesOf } from '../../../simulation/domain/business-figures/designs.ts';
 import { basisOf } from '../../../simulation/domain/business-figures/figures.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import { endsInTerm, supportEndOf } from '../model/upgrade.ts';
-import type { ImportFindings, FixCandidate } from '../../risks/model/analysis.ts';
+import { endsInTerm, supportEndOf } from '../../../simulation/domain/versions/support.ts';
+import type { ImportFindings } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { figuresIn, versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';

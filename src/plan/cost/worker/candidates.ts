@@ -29,7 +29,7 @@ import {
   replacesHosts,
   type DesignSource,
 } from '../model/table.ts';
-import type { FixCandidate } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';

@@ -12,9 +12,10 @@ import { roundedTimeText } from '../model/cell-text.ts';
 import { VSPHERE_REPLICATION_MS } from '../model/platforms.ts';
 import { type ClusterRow, regroupingsOf } from '../model/table.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
-import type { ImportFindings, FixCandidate } from '../../risks/model/analysis.ts';
+import type { ImportFindings } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { someText } from '../../risks/model/evidence-text.ts';
-import { supportFor } from '../../risks/model/support.ts';
+import { supportFor, endsInTerm } from '../../../simulation/domain/versions/support.ts';
 import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { formatCount, formatQuantity } from '../../../lib/format/format.ts';
@@ -27,7 +28,6 @@ import { poolCapacityText } from './bill/vsan-drives.ts';
 import { leavingLocalDisks } from './local-machines.ts';
 import { gapsIn } from './outcomes.ts';
 import { estimatedText, oldGuestsText, sampleText } from './estimates.ts';
-import { endsInTerm } from '../model/upgrade.ts';
 
 /** `own`: the import's findings that still apply to this design. A design built from scratch has none. */
 type Proposal = BilledDesign & {

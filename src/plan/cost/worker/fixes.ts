@@ -6,7 +6,8 @@
 import type { Change } from '../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { type FailureOutcome, targetRowOf } from '../model/table.ts';
-import { staysDown, type FixCandidate, type Fix } from '../../risks/model/analysis.ts';
+import { staysDown } from '../../risks/model/analysis.ts';
+import type { FixCandidate, Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { MEMORY_SHARES, unplacedMachinesIn, settingsFor } from '../../risks/worker/candidates.ts';

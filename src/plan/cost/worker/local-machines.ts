@@ -9,7 +9,8 @@ import {
 import type { Scenario, ScenarioCluster } from '../../../simulation/domain/scenario.ts';
 import { needsSharedStorage } from '../model/names.ts';
 import type { Regrouping } from '../model/table.ts';
-import type { FixCandidate, ImportFindings } from '../../risks/model/analysis.ts';
+import type { ImportFindings } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { onLocalDisks } from './baseline.ts';
 import { spaceMB } from './sizing.ts';

@@ -4,7 +4,7 @@ import { HOST_RESERVE_MB, vmMemoryMB } from '../../../simulation/domain/hosts/me
 import { hardwareOffersFor } from '../../../simulation/domain/new-datacenter/offers.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import type { FixCandidate } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { sum } from '../../../lib/format/numbers.ts';
 import { MEMORY_SHARES } from '../../risks/worker/candidates.ts';
 import { revised } from '../../risks/worker/fixes.ts';

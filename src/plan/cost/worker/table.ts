@@ -20,7 +20,8 @@ import {
   hasPlaceholder,
   type Regrouping,
 } from '../model/table.ts';
-import type { FixCandidate, RisksJob } from '../../risks/model/analysis.ts';
+import type { RisksJob } from '../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { versionIn } from '../../../simulation/engine/business/figures/figures.ts';
 import { localDisksIn, openDesign } from '../../../simulation/engine/business/figures/open-design.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';

@@ -7,7 +7,7 @@ import type { Answers, FigureFact, OpenFact, OptionFact } from '../model/fact.ts
 import type { Assumption } from '../../../simulation/domain/import/assumptions.ts';
 import { coresOf, MIN_VMWARE_CORES } from '../../../simulation/domain/business-figures/core-licenses.ts';
 import type { NotApplicable } from '../../../simulation/domain/replay/comparison.ts';
-import type { Fix } from '../../risks/model/analysis.ts';
+import type { Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { revised } from '../../risks/worker/fixes.ts';

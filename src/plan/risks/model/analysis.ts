@@ -5,7 +5,6 @@
 import type { NamesInFiles } from '../../../simulation/domain/import/names-in-files.ts';
 import type { Assumption, AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
 import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
-import type { Change } from '../../../simulation/domain/replay/changes.ts';
 import type { SavedHistory } from '../../../simulation/domain/replay/comparison.ts';
 import type { Fault, FaultKind } from '../../../simulation/domain/faults.ts';
 import type { HostId, SiteId, VmId } from '../../../simulation/domain/ids.ts';
@@ -13,6 +12,7 @@ import type { NamedFaultFields, TimedAction } from '../../../simulation/domain/s
 import type { Watch } from '../../../lib/watch.ts';
 import type { CopyLoss } from '../../../simulation/domain/array-replication/loss.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
+import type { AppliedChange, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 
 /** In the order in which they are played and listed. */
 export const CASE_KINDS = [
@@ -113,28 +113,6 @@ export type CaseCell = {
   /** The assumptions of an import that the verdict depends on. */
   caveats: AssumptionTopic[];
 };
-
-/**
- * A change that applies only to an imported datacenter. `mend`: corrects the problem that the evidence shows. `memory`:
- * each node gets at least `gigabytes`, and the machines that did not fit are started.
- */
-export type Fix =
-  | { kind: 'mend'; evidence: ImportEvidence }
-  | { kind: 'memory'; cluster: string; gigabytes: number }
-  | { kind: 'answer'; assumption: Assumption; isYes: boolean };
-
-/**
- * Changes to try together. `repairs`: everything that is now broken, paused or shut down is first put back into
- * service.
- */
-export type FixCandidate = { repairs: boolean; changes: Change[]; fixes?: Fix[] };
-
-/** A fix candidate that was applied to a datacenter. `edited`: the datacenter file was changed by hand instead. */
-export type AppliedChange = FixCandidate & { edited?: true };
-
-/** Whether an applied change departs from the real cluster, which a mere answer does not. */
-export const isTried = ({ repairs, changes, fixes = [], edited }: AppliedChange): boolean =>
-  repairs || edited === true || changes.length > 0 || fixes.some(({ kind }) => kind !== 'answer');
 
 /** What a result follows from: the files of an import, the files and the user's answers, or also an assumption. */
 export type ResultOrigin = 'files' | 'answers' | 'assumed';

@@ -1,5 +1,6 @@
 /** The texts for the changes and answers that were applied to a datacenter. */
-import { isTried, type AppliedChange, type Survey } from './analysis.ts';
+import type { Survey } from './analysis.ts';
+import { isTried, type AppliedChange } from '../../../simulation/domain/replay/applied-change.ts';
 import { questionText } from '../../inventory-facts/model/in-risks.ts';
 import { fixCandidateText } from './risk-text.ts';
 

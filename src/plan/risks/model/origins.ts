@@ -1,15 +1,8 @@
 /** Whether the result of a failure follows from the files of an import, from the user's answers, or from an assumption. */
 import type { Assumption, AssumptionTopic } from '../../../simulation/domain/import/assumptions.ts';
 import type { ImportEvidence, EvidenceTopic } from '../../../simulation/domain/import/evidence.ts';
-import {
-  isTried,
-  type FailureCase,
-  type CaseKind,
-  type ResultOrigin,
-  type DownReason,
-  type Survey,
-  type Risk,
-} from './analysis.ts';
+import type { FailureCase, CaseKind, ResultOrigin, DownReason, Survey, Risk } from './analysis.ts';
+import { isTried } from '../../../simulation/domain/replay/applied-change.ts';
 
 /** The assumptions that can reverse the verdict on the loss of a host. The others change only the duration. */
 const OF_HOSTS: readonly AssumptionTopic[] = [

@@ -2,7 +2,8 @@
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { amountText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { termText } from '../../../simulation/domain/business-figures/plan-text.ts';
-import type { Analysis, FixCandidate, RisksJob } from './analysis.ts';
+import type { Analysis, RisksJob } from './analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { fixFor, otherWeaknesses } from './risk-text.ts';
 
 /** `alreadyOwned` can change without outdating the analysis, so it is not part of the job. */

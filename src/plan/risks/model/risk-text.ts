@@ -9,7 +9,8 @@ import {
 import { sentences } from '../../../simulation/domain/diagnosis/wording.ts';
 import { listed } from '../../../simulation/domain/text/listed.ts';
 import type { ImportEvidence } from '../../../simulation/domain/import/evidence.ts';
-import type { Analysis, FailureCase, CaseKind, Fix, Remedy, FixCandidate, Risk } from './analysis.ts';
+import type { Analysis, FailureCase, CaseKind, Remedy, Risk } from './analysis.ts';
+import type { Fix, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { isSingle } from './analysis.ts';
 import { evidenceFixText } from './evidence-text.ts';
 import { footnoteOf } from './footnotes.ts';

@@ -9,7 +9,8 @@ import {
   whereIs,
   withQuestionsFirst,
 } from '../../../simulation/domain/text/powershell.ts';
-import type { Survey, FixCandidate } from './analysis.ts';
+import type { Survey } from './analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { evidenceOf } from './origins.ts';
 
 const UNTESTED = 'Not tested on a real cluster. Check names and paths before you run it.';

@@ -1,7 +1,8 @@
 /** Applies a fix or an answer to the open datacenter, lists the applied ones, and undoes the last. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { useReplacement } from '../../../console/api-hooks/commands.ts';
-import { isTried, type Survey, type FixCandidate } from '../model/analysis.ts';
+import type { Survey } from '../model/analysis.ts';
+import { isTried, type FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { appliedLists } from '../model/applied.ts';
 import { useDatacenter } from '../../../console/store/hooks.tsx';
 import { useReadOnly } from '../../../console/store/selectors/rows.ts';

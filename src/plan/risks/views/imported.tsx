@@ -2,7 +2,8 @@
  * The details that only an imported datacenter has: a verdict for each cluster, weaknesses that no simulation shows,
  * and questions.
  */
-import type { Analysis, FixCandidate } from '../model/analysis.ts';
+import type { Analysis } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { evidenceText, evidenceFixText } from '../model/evidence-text.ts';
 import { isOverloaded } from '../model/margin.ts';
 import { questionsOf, type OpenQuestion } from '../../inventory-facts/model/in-risks.ts';

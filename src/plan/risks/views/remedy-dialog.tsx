@@ -1,6 +1,7 @@
 /** Compares the worst failure of a risk with and without the change that removes the risk. */
 import type { ReactNode } from 'react';
-import type { Remedy, FixCandidate } from '../model/analysis.ts';
+import type { Remedy } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { caseTitle } from '../model/text.ts';
 import { remedyText } from '../model/risk-text.ts';
 import { openPlayer } from '../../../console/store/compare/comparison-player.ts';

@@ -1,7 +1,8 @@
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { afterEach, expect, it } from 'vitest';
 import { ClientProvider } from '../../../console/api-hooks/client.tsx';
-import type { Analysis, FindRisks, FixCandidate } from '../model/analysis.ts';
+import type { Analysis, FindRisks } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { datacenter } from '../../../simulation/engine/testing/datacenters.ts';
 import { kill } from '../../../simulation/engine/testing/run.ts';
 import { LIVE } from '../../../simulation/protocol/frames.ts';

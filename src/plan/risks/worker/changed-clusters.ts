@@ -1,7 +1,7 @@
 /** Finds the imported clusters that applied changes have made differ from the files. */
 import { CHANGES, type Change } from '../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import type { AppliedChange, Fix } from '../model/analysis.ts';
+import type { AppliedChange, Fix } from '../../../simulation/domain/replay/applied-change.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 
 /** A change that cannot be traced to one cluster, such as one to a switch or a renamed machine, counts for all. */

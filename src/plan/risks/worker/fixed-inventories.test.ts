@@ -1,6 +1,7 @@
 /** A fix is played on the imported datacenter. Here it is made in the export instead, as its owner would, and imported again. */
 import { expect, it } from 'vitest';
-import type { Analysis, FixCandidate } from '../model/analysis.ts';
+import type { Analysis } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { fixFor, otherWeaknesses } from '../model/risk-text.ts';
 import { diceOf, type Dice } from '../../../simulation/engine/testing/dice.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';

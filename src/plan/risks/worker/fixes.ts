@@ -9,7 +9,7 @@ import { HOST_RESERVE_MB, vmMemoryMB } from '../../../simulation/domain/hosts/me
 import type { NotApplicable } from '../../../simulation/domain/replay/comparison.ts';
 import type { Scenario, ScenarioHost, ScenarioVm } from '../../../simulation/domain/scenario.ts';
 import { can } from '../../../simulation/domain/versions/versions.ts';
-import type { Fix, FixCandidate } from '../model/analysis.ts';
+import type { Fix, FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { parseScenario } from '../../../simulation/scenario/parse.ts';
 import { toFile } from '../../../simulation/scenario/to-file.ts';

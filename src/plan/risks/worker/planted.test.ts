@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import type { Analysis, FixCandidate } from '../model/analysis.ts';
+import type { Analysis } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { risksHeadlineOf } from '../model/headline.ts';
 import { questionsOf } from '../../inventory-facts/model/in-risks.ts';
 import { verdictsOf } from '../model/verdicts.ts';

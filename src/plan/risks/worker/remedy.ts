@@ -14,8 +14,8 @@ import {
   type CaseCell,
   type DownReason,
   type Remedy,
-  type FixCandidate,
 } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { named } from '../../../simulation/engine/checks/names.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import {

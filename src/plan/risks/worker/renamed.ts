@@ -1,7 +1,8 @@
 /** Evidence, assumptions and changes name virtual machines as the datacenter file does. The user may have renamed them since. */
 import { CHANGES } from '../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
-import type { ImportFindings, FixCandidate } from '../model/analysis.ts';
+import type { ImportFindings } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 
 /**

@@ -2,7 +2,8 @@
 import type { NotApplicable } from '../../../simulation/domain/replay/comparison.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { MINUTE } from '../../../simulation/domain/units.ts';
-import type { ImportFindings, FixCandidate } from '../model/analysis.ts';
+import type { ImportFindings } from '../model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { engineOn, type Engine } from '../../../simulation/engine/wiring/core.ts';
 import { copy } from '../../../simulation/engine/kernel/copy.ts';
 import type { RandomSource } from '../../../simulation/engine/kernel/kernel.ts';

@@ -4,8 +4,8 @@ import { listed } from '../../../simulation/domain/text/listed.ts';
 import { amountText, roughText } from '../../../simulation/domain/business-figures/amount-text.ts';
 import { HOUR_ORIGIN_LABELS } from '../../../simulation/domain/business-figures/hour-text.ts';
 import { RATES } from '../../../simulation/domain/business-figures/rates.ts';
-import { MINUTE } from '../../../simulation/domain/units.ts';
-import { YEAR_MS, type CauseName, type Estimate, type YearsForecast } from './forecast.ts';
+import { MINUTE, YEAR_MS } from '../../../simulation/domain/units.ts';
+import type { CauseName, Estimate, YearsForecast } from './forecast.ts';
 
 const LARGEST = 3;
 /** Our estimate of the yearly downtime from faults of guests, applications and their operators. */

@@ -2,9 +2,7 @@
 import type { HourOrigin } from '../../../simulation/domain/business-figures/money.ts';
 import { RATE_NAMES } from '../../../simulation/domain/business-figures/rates.ts';
 import type { Watch } from '../../../lib/watch.ts';
-import { DAY } from '../../../simulation/domain/units.ts';
 
-export const YEAR_MS = 365 * DAY;
 export const DEFAULT_YEARS = 1_000;
 
 /** `other`: outages that no drawn failure began, such as a LUN that fills up. */

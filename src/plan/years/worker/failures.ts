@@ -12,8 +12,7 @@ import {
   type Rates,
 } from '../../../simulation/domain/business-figures/rates.ts';
 import type { Media, ReadPool } from '../../../simulation/domain/pools/pool.ts';
-import { SECOND, type SimMs } from '../../../simulation/domain/units.ts';
-import { YEAR_MS } from '../model/forecast.ts';
+import { SECOND, type SimMs, YEAR_MS } from '../../../simulation/domain/units.ts';
 import { localDisksIn } from '../../../simulation/engine/business/figures/open-design.ts';
 import { teamOf } from '../../../simulation/engine/hardware/network.ts';
 import { keyedRandomSequence } from '../../../simulation/engine/kernel/random.ts';

@@ -5,9 +5,8 @@
 import type { FaultId, VmId } from '../../../simulation/domain/ids.ts';
 import { ratesOf } from '../../../simulation/domain/business-figures/figures.ts';
 import type { RateName } from '../../../simulation/domain/business-figures/rates.ts';
-import { DAY, HOUR, type SimMs } from '../../../simulation/domain/units.ts';
+import { DAY, HOUR, type SimMs, YEAR_MS } from '../../../simulation/domain/units.ts';
 import { isServing } from '../../../simulation/domain/machines/vm-status.ts';
-import { YEAR_MS } from '../model/forecast.ts';
 import { withSeed, type Engine } from '../../../simulation/engine/engine.ts';
 import type { World } from '../../../simulation/engine/kernel/world.ts';
 import { moneyIn } from '../../../simulation/engine/business/figures/figures.ts';

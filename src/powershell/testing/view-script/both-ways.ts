@@ -2,7 +2,7 @@
  * Runs an action on two copies of a datacenter: as its dialog does, and as a script through Run. `compared.ts` lists
  * what may differ between the results.
  */
-import type { ScriptAction } from '../../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../api/client/script-action.ts';
 import { recoveryPointName } from '../../../simulation/domain/terms/vmm-names.ts';
 import { DAY, MINUTE } from '../../../simulation/domain/units.ts';
 import { fork, type Engine } from '../../../simulation/engine/engine.ts';

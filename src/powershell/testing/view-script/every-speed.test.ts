@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { openLab } from '../../../../mocks/testing/api-lab.ts';
-import type { ScriptAction } from '../../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../api/client/script-action.ts';
 import { HOUR, MINUTE, SECOND } from '../../../simulation/domain/units.ts';
 import { answer } from '../../../simulation/engine/answers/queries.ts';
 import { fork } from '../../../simulation/engine/engine.ts';

@@ -1,10 +1,11 @@
 /** A script is safe on a real server, or there is none. `both-ways.ts` applies the same review to every script that it runs. */
 import { describe, expect, it } from 'vitest';
-import type { ScriptAction } from '../../../console/api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../api/client/script-action.ts';
 import { ACTION_NAMES } from '../../../simulation/domain/actions.ts';
 import { EVIDENCE_TOPICS } from '../../../simulation/domain/import/evidence.ts';
 import { namesInFilesOf } from '../../../simulation/domain/import/names-in-files.ts';
-import type { FixCandidate, Survey } from '../../../plan/risks/model/analysis.ts';
+import type { Survey } from '../../../plan/risks/model/analysis.ts';
+import type { FixCandidate } from '../../../simulation/domain/replay/applied-change.ts';
 import { fixScriptOf } from '../../../plan/risks/model/script.ts';
 import type { Scenario } from '../../../simulation/domain/scenario.ts';
 import { createEngine, type Engine } from '../../../simulation/engine/engine.ts';

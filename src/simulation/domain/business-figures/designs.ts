@@ -128,6 +128,9 @@ export const distributeWorkloads = <W extends Pick<DesignWorkload, 'ramMB'>>(
   return parts.map(({ own }) => own);
 };
 
+/** `standby`: hosts without a cluster, with a second copy. `replica`: a cluster with a copy in another site. */
+export type DesignFamily = 'host' | 'standby' | 'cluster' | 'replica';
+
 /** The data for a design's sketch. `ramGB`: of each host; null if they differ, or if there are none. */
 export type DesignShape = {
   ramGB: number | null;

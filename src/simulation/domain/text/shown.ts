@@ -1,15 +1,8 @@
 /** Shows values of a file or request inside an error message. */
 import { counted } from './listed.ts';
+import { visible } from '../../../lib/format/visible.ts';
 
 const LONGEST = 60;
-
-/** Replaces invisible characters, and those that change the direction of text, by their escapes. */
-export const visible = (text: string): string =>
-  text.replace(/[\p{C}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu, (character) =>
-    Array.from({ length: character.length }, (_, i) => character.charCodeAt(i))
-      .map((code) => `\\u${code.toString(16).padStart(4, '0')}`)
-      .join(''),
-  );
 
 /** Truncates a long name from the input, such as that of an unknown field. */
 export const shortened = (text: string, maxLength = LONGEST): string =>

@@ -1,6 +1,7 @@
 import { useUpgradeForecast } from '../../../api-hooks/forecasts.ts';
 import { useRunAction } from '../../../api-hooks/run-action.tsx';
-import { ViewScript, type ScriptAction } from '../../../api-hooks/view-script.tsx';
+import { ViewScript } from '../../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../../api/client/script-action.ts';
 import type { UpgradeForecast } from '../../../../simulation/domain/hosts/upgrades.ts';
 import type { ClusterId } from '../../../../simulation/domain/ids.ts';
 import { refusalText } from '../../../../simulation/domain/refusals.ts';

@@ -1,6 +1,7 @@
 /** The frame of the dialogs for a new host and a new cluster: a form that Enter submits, with its script. */
 import { useEffect, useId, useRef, type ComponentProps, type ReactNode } from 'react';
-import { ViewScript, type ScriptAction } from '../../../api-hooks/view-script.tsx';
+import { ViewScript } from '../../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../../api/client/script-action.ts';
 import { useReadOnly } from '../../../store/selectors/rows.ts';
 import { Button } from '../../../ui/controls/button.tsx';
 import { Dialog } from '../../../ui/layout/dialog.tsx';

@@ -1,7 +1,7 @@
 /** Submits the action of a dialog, and assigns a refusal to the field that it names. */
 import { useCommand } from '../../../api-hooks/commands.ts';
 import { fieldProblemText } from '../../../api-hooks/field-text.ts';
-import type { ScriptAction } from '../../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../../api/client/script-action.ts';
 import { useNotify } from '../../../ui/layout/notices.tsx';
 
 /** `fields` are the fields that the dialog shows. `title` is the title of the notice that the job has started. */

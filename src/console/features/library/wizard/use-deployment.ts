@@ -5,7 +5,7 @@ import { fieldProblemText, nameMistake } from '../../../api-hooks/field-text.ts'
 import { useRatings } from '../../../api-hooks/placement.ts';
 import type { ApiProblem } from '../../../../api/client/problem.ts';
 import { useAnswer } from '../../../api-hooks/use-current.ts';
-import type { ScriptAction } from '../../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../../api/client/script-action.ts';
 import type {
   CloneVm,
   CreateVm,

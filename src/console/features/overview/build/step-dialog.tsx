@@ -1,7 +1,8 @@
 /** The frame of a build step: a form that runs its actions as one gesture, and shows their script. */
 import { useId, useState, type ReactNode } from 'react';
 import { useRunSimultaneously } from '../../../api-hooks/simultaneous-actions.ts';
-import { ViewScript, type ScriptAction } from '../../../api-hooks/view-script.tsx';
+import { ViewScript } from '../../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../../api/client/script-action.ts';
 import { BUILD_STEPS, type BuildStep } from '../../../view-models/advice/build-steps.ts';
 import { useReadOnly } from '../../../store/selectors/rows.ts';
 import { Button } from '../../../ui/controls/button.tsx';

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useUpdateForecast, useUpgradeForecast } from '../../../api-hooks/forecasts.ts';
 import { useForecast } from '../../../api-hooks/use-current.ts';
-import { supportEndOf } from '../../../../plan/cost/model/upgrade.ts';
+import { supportEndOf } from '../../../../simulation/domain/versions/support.ts';
 import type { UpdateSettings } from '../../../../simulation/domain/hosts/updates.ts';
 import type { PlannedChange, UpgradeChoice } from '../../../../simulation/domain/hosts/upgrades.ts';
 import type { ClusterId } from '../../../../simulation/domain/ids.ts';

@@ -1,7 +1,8 @@
 /** The frame of the dialogs for replicas and copies: a button that starts several actions as one gesture, and their script. */
 import { useState, type ComponentProps } from 'react';
 import { useRunSimultaneously } from '../../../api-hooks/simultaneous-actions.ts';
-import { ViewScript, type ScriptAction } from '../../../api-hooks/view-script.tsx';
+import { ViewScript } from '../../../api-hooks/view-script.tsx';
+import type { ScriptAction } from '../../../../api/client/script-action.ts';
 import type { ReplicaJob } from '../../../../simulation/domain/replica/action-rows.ts';
 import type { VmId } from '../../../../simulation/domain/ids.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';

@@ -2,7 +2,7 @@
  * Applies a fix to a datacenter, and scales the user's price quote with the hardware. Otherwise the fix would appear to
  * be free.
  */
-import { isTried, type FixCandidate } from '../../../risks/model/analysis.ts';
+import { isTried, type FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import { engineOn } from '../../../../simulation/engine/wiring/core.ts';
 import { lazyEngineParts } from '../../../../simulation/engine/wiring/lazy-rules.ts';
 import { wiring } from '../../../../simulation/engine/wiring/wiring.ts';

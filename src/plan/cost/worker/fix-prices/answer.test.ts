@@ -7,7 +7,7 @@ import {
   type ChangeKind,
 } from '../../../../simulation/domain/replay/changes.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import type { FixCandidate } from '../../../risks/model/analysis.ts';
+import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import { poolScenario } from '../../../../testing/datacenters/pool-files.ts';
 import { productDatacenter } from '../../../../testing/datacenters/product-datacenters.ts';
 import { revised } from '../../../risks/worker/fixes.ts';

@@ -3,7 +3,7 @@
  * versions.
  */
 import { CHECKS, type Check } from '../../../../simulation/domain/import/evidence.ts';
-import { endsSoon, supportFor } from '../../../risks/model/support.ts';
+import { endsSoon, supportFor } from '../../../../simulation/domain/versions/support.ts';
 import { RVTOOLS_SHEETS } from '../forms/columns.ts';
 import type { Inventory, Platform } from '../inventory.ts';
 import { groupPlatformOf } from './groups.ts';

@@ -10,8 +10,8 @@ import {
   type CaseLoss,
   type DownReason,
   type Remedy,
-  type FixCandidate,
 } from '../analysis.ts';
+import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import { checksOf } from '../checks.ts';
 import { evidenceText, evidenceFixText } from '../evidence-text.ts';
 import { overloadOf } from '../margin.ts';

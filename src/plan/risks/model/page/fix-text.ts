@@ -2,7 +2,8 @@
 import { formatCount } from '../../../../lib/format/format.ts';
 import type { Change, ChangeKind } from '../../../../simulation/domain/replay/changes.ts';
 import { listed } from '../../../../simulation/domain/text/listed.ts';
-import type { BrokenPart, FixCandidate } from '../analysis.ts';
+import type { BrokenPart } from '../analysis.ts';
+import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import { fixCandidateText } from '../risk-text.ts';
 import { capitalizeFirst, spelled } from './wording.ts';
 

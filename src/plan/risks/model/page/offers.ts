@@ -5,7 +5,7 @@
 import { judgeOutcome, type JudgedOutcome } from '../../../cost/model/judge.ts';
 import type { Recommendation } from '../../../cost/model/recommend.ts';
 import { isSmaller, targetRowOf, type FailureKind } from '../../../cost/model/table.ts';
-import type { FixCandidate } from '../analysis.ts';
+import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 
 /** `price` is for the term. `gained`: how many more targets are met. `after`: the failure with the fix. */
 export type FixOffer = { trial: FixCandidate; price: number; gained: number; after: JudgedOutcome };

@@ -2,7 +2,7 @@
 import type { NotApplicable, RefusedAction } from '../../../../simulation/domain/replay/comparison.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/owned.ts';
-import { isTried, type FixCandidate } from '../../model/analysis.ts';
+import { isTried, type FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import type { SimMs } from '../../../../simulation/domain/units.ts';
 import { buildWorld } from '../../../../simulation/engine/build.ts';
 import { targetsIn } from '../../../../simulation/engine/business/figures/targets.ts';

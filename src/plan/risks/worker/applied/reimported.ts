@@ -1,7 +1,11 @@
 /** Moves the user's work to a new import of the same files: first the applied changes, then the actions. */
 import { hardwareOf, withRetired } from '../../../../simulation/domain/targets/owned.ts';
 import type { NotApplicable } from '../../../../simulation/domain/replay/comparison.ts';
-import { isTried, type AppliedChange, type Fix } from '../../model/analysis.ts';
+import {
+  isTried,
+  type AppliedChange,
+  type Fix,
+} from '../../../../simulation/domain/replay/applied-change.ts';
 import { triedText } from '../../model/applied.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import type { World } from '../../../../simulation/engine/kernel/world.ts';

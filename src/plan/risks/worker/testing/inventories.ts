@@ -1,6 +1,7 @@
 /** Builds small inventory exports for tests, and analyzes them. */
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
-import type { Analysis, FixCandidate } from '../../model/analysis.ts';
+import type { Analysis } from '../../model/analysis.ts';
+import type { FixCandidate } from '../../../../simulation/domain/replay/applied-change.ts';
 import { convert } from '../../../import/inventory/convert/convert.ts';
 import { sumOf } from '../../../../lib/format/numbers.ts';
 import {

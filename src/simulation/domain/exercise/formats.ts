@@ -1,0 +1,5 @@
+/** The `format` of the files that learners and trainers exchange. The reader of datacenter files recognizes them, too. */
+export const AGENDA_FORMAT = 'failover-lab-agenda/1';
+export const PROGRESS_FORMAT = 'failover-lab-progress/1';
+export const RESULT_FORMAT = 'failover-lab-result/1';
+export const HAND_IN_FORMAT = 'failover-lab-result/2';

@@ -2,7 +2,7 @@
 import { expose } from 'comlink';
 import { createService } from '../../lib/workers/service.ts';
 import { serveSimulation } from '../../simulation/worker/serve.ts';
-import { SUBJECTS } from './subjects.ts';
+import { ADDITIONS, SUBJECTS } from './subjects.ts';
 
 export const serveAs = (name: string): void =>
-  name === 'pool' ? expose(createService(SUBJECTS)) : serveSimulation();
+  name === 'pool' ? expose(createService(SUBJECTS)) : serveSimulation(ADDITIONS);

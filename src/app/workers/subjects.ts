@@ -1,6 +1,8 @@
-/** All tasks of the pool, by the name that each subject's `client.ts` uses. A worker loads a subject when it is first asked. */
+/** What the core and the parts run in workers. */
 import type { Subjects } from '../../lib/workers/service.ts';
+import type { WorkerAdditions } from '../../simulation/worker/environment.ts';
 
+/** All tasks of the pool, by the name that each subject's `client.ts` uses. A worker loads a subject when it is first asked. */
 export const SUBJECTS: Subjects = {
   files: async () => (await import('../../simulation/replay/files/tasks.ts')).fileTasks,
   neutralNames: async () => (await import('../../simulation/replay/files/neutral/tasks.ts')).neutralNameTasks,
@@ -15,4 +17,9 @@ export const SUBJECTS: Subjects = {
   assessment: async () => (await import('../../plan/assessment/worker/tasks.ts')).assessmentTasks,
   story: async () => (await import('../../present/story/tasks.ts')).storyTasks,
   trainer: async () => (await import('../../learn/trainer/tasks.ts')).trainerTasks,
+};
+
+export const ADDITIONS: WorkerAdditions = {
+  loadRepair: async () => (await import('../../plan/years/worker/at-rest.ts')).repairedForm,
+  loadDrills: () => import('../../learn/worker/drill/controller.ts'),
 };

@@ -9,6 +9,7 @@ import type { World } from '../engine/kernel/world.ts';
 import type { Impact } from '../protocol/frames.ts';
 import type { FromWorker, ToWorker } from '../protocol/messages.ts';
 import type { Answer, QueryArgs, WorldQueryName } from '../protocol/queries.ts';
+import type { Drills } from './session/drills.ts';
 
 /** Real time in milliseconds, from an arbitrary origin. `schedule` returns a function that cancels the call. */
 export type Clock = { now: () => number; schedule: (run: () => void, ms: number) => () => void };
@@ -29,7 +30,17 @@ export type Locks = {
   query: () => Promise<{ held?: { name?: string; mode?: 'exclusive' | 'shared' }[] }>;
 };
 
-export type EngineParts = {
+/** What the parts of the product add to the worker. Its entry passes them, because the simulation imports no part. */
+export type WorkerAdditions = {
+  loadDrills?: () => Promise<Drills>;
+  /**
+   * Loads the function behind the query `repairedState`. It runs here and not in a worker of Plan, because the state
+   * before the repairs would reveal a drill's faults.
+   */
+  loadRepair?: () => Promise<(engine: Engine) => { version: number }>;
+};
+
+export type EngineParts = WorkerAdditions & {
   /** Resolves once actions and queries can be answered; rejects if the code for them could not be loaded. With a
    * datacenter, it also waits for the rules that only some datacenters need. */
   ready: (scenario?: Scenario, withReplicas?: boolean) => Promise<void>;

@@ -12,7 +12,7 @@ import { createAutosaver } from './persistence/autosaver.ts';
 import { createPlayback } from './playback/playback.ts';
 import { takingTurns } from './query.ts';
 import { redactingPort } from './redacting-port.ts';
-import { drills } from './session/begin.ts';
+import { drills } from './session/drills.ts';
 import { createSession } from './session/session.ts';
 import { createWindows } from './windows.ts';
 

@@ -2,7 +2,7 @@
  * Runs the simulation in this worker. All windows share one worker if the browser supports that; otherwise each has
  * its own.
  */
-import type { Clock, Port } from './environment.ts';
+import type { Clock, Port, WorkerAdditions } from './environment.ts';
 import { createHost } from './host.ts';
 import { createJournal } from './persistence/idb-journal.ts';
 import { lazyParts } from './lazy-parts.ts';
@@ -18,14 +18,14 @@ const clock: Clock = {
   },
 };
 
-export const serveSimulation = (): void => {
+export const serveSimulation = (additions: WorkerAdditions): void => {
   const scope = globalThis as unknown as Scope;
   // The worker's name ends with the base path, so each deployment on an origin has its own datacenter. The protocol
   // version is left out, so that the next version finds what this one stored.
   const basePath = scope.name.slice(scope.name.indexOf('/'));
 
   const host = createHost({
-    parts: lazyParts,
+    parts: { ...lazyParts, ...additions },
     clock,
     locks: 'locks' in navigator ? navigator.locks : null,
     writerLock: `failover-lab writer ${basePath}`,

@@ -7,26 +7,19 @@
  * recovery from a crash, "Try again from here" and "Play the solution". Checks and the verdict come from `learn/drill`,
  * on a separate engine; `random-attempts.test.ts` tests that both engines agree.
  */
-import type { TakenAction } from '../../../simulation/domain/exercise/attempt.ts';
 import { isForbidden } from '../../../simulation/domain/exercise/drill.ts';
 import type { Exercise, DrillSession } from '../../../simulation/domain/exercise/exercise.ts';
 import { finishedSession, newDrillSession } from '../../model/drill-session.ts';
-import type { CommandName } from '../../../simulation/protocol/commands.ts';
-import type { PlaybackCommand } from '../../../simulation/protocol/frames.ts';
-import type { TimelineRequestName } from '../../../simulation/protocol/timeline.ts';
 import { createJudge } from '../../drill/judge.ts';
 import type { RunRecord } from '../../../simulation/replay/timeline/timeline.ts';
 import type { Running } from '../../../simulation/worker/session/begin.ts';
-import type { PlaybackSetting } from '../../../simulation/worker/session/datacenter.ts';
-import type { EngineParts } from '../../../simulation/worker/environment.ts';
-import type { OnAccepted } from '../../../simulation/worker/session/script.ts';
-import type { Session } from '../../../simulation/worker/session/session.ts';
 import { REDACTOR } from '../redaction/redactor.ts';
 import type { Redactor } from '../../../simulation/worker/redacting-port.ts';
 import { actionRefusal, clockRefusal, HISTORY_REFUSALS, PAUSED, renameRefusal } from './rules.ts';
 import { revealed } from './scene.ts';
 import { shownDrill } from './shown.ts';
 import { withDrill } from './steps.ts';
+import type { DrillController, DrillControllerOptions } from '../../../simulation/worker/session/drills.ts';
 
 export { runDrillRequest } from './requests.ts';
 export { catchUp, staged, takenBack } from './scene.ts';
@@ -39,20 +32,11 @@ export const again = (exercise: Exercise | undefined) =>
 export const redactorOf = (record: RunRecord | undefined): Redactor | null =>
   record?.exercise?.kind === 'drill' && record.exercise.attempt.finishedAt === null ? REDACTOR : null;
 
-type Options = Pick<Session, 'setExercise' | 'continueWith'> & {
-  parts: EngineParts;
-  /** Returns the current state of the exercise. */
-  stored: () => Exercise | undefined;
-  accepted: OnAccepted;
-};
-
-export type DrillController = NonNullable<ReturnType<typeof drillControllerOf>>;
-
 /** Creates the controller, or returns undefined if the datacenter is not a drill. */
 export const drillControllerOf = (
   { record, entries, engine }: Running,
-  { stored, setExercise, continueWith, ...stage }: Options,
-) => {
+  { stored, setExercise, continueWith, ...stage }: DrillControllerOptions,
+): DrillController | undefined => {
   const first = record.exercise;
   if (first?.kind !== 'drill') return undefined;
   const drillSession = () => stored() as DrillSession;
@@ -61,11 +45,11 @@ export const drillControllerOf = (
   return {
     engine: withDrill(engine, first, { ...stage, record, entries, drillSession }),
     shown: () => shownDrill(drillSession(), world.now, judge),
-    refusesAction: (name: CommandName, args: object) =>
+    refusesAction: (name, args) =>
       actionRefusal(drillSession(), world.now, name) ??
       renameRefusal(drillSession(), world, { at: world.now, name, args }),
-    refusesClock: (command: PlaybackCommand) => clockRefusal(drillSession(), world.now, command),
-    refusesHistory: (name: TimelineRequestName) => HISTORY_REFUSALS[name],
+    refusesClock: (command) => clockRefusal(drillSession(), world.now, command),
+    refusesHistory: (name) => HISTORY_REFUSALS[name],
     /**
      * Returns the journal entries that may be marked on the time strip. Until the attempt is finished, those that a
      * learner may not perform, such as injected faults, are left out.
@@ -78,7 +62,7 @@ export const drillControllerOf = (
      * Adds an action to the attempt, even a refused one. The exception is an action refused while the learner's site is
      * cut off: the console then shows a stand-in datacenter, and the real one might accept the action in a replay.
      */
-    note: (action: TakenAction, isAccepted: boolean) => {
+    note: (action, isAccepted) => {
       const { attempt, isCutOff } = drillSession();
       if (isCutOff && !isAccepted) return undefined;
       return setExercise({
@@ -91,7 +75,7 @@ export const drillControllerOf = (
      * the real datacenter: when the time is up, or when contact is restored and no request to advance the clock is
      * running.
      */
-    watch: (playbackSetting: PlaybackSetting, isAdvancing: boolean) => {
+    watch: (playbackSetting, isAdvancing) => {
       const { attempt, drill, isCutOff } = drillSession();
       const { mode } = playbackSetting;
       const isOver = world.now >= drill.scenario.untilMs;

@@ -1,7 +1,8 @@
 /** Makes an engine the open datacenter, and records the actions that its script, drill or recovery plan starts. */
 import type { Engine } from '../../engine/wiring/core.ts';
 import { keyInGesture } from '../../protocol/gesture.ts';
-import { drills, type Running } from './begin.ts';
+import type { Running } from './begin.ts';
+import { drills } from './drills.ts';
 import { appendAction, fullRecordOf, setExercise, setRecord } from './changes.ts';
 import type { SessionContext } from './context.ts';
 import { nextIndex, type Datacenter, type PlaybackSetting } from './datacenter.ts';

@@ -2,9 +2,9 @@ import type { SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
 import { FIRST_TREE, type Tree } from '../../replay/timeline/tree.ts';
-import type * as Drills from '../../../learn/worker/drill/controller.ts';
 import type { EngineParts } from '../environment.ts';
 import type { Stored } from '../persistence/journal.ts';
+import { loadDrillsFor } from './drills.ts';
 
 export type Running = {
   kind: 'running';
@@ -13,13 +13,6 @@ export type Running = {
   entries: StoredEntry[];
   tree: Tree;
   notice: string | null;
-};
-
-/** The lazily loaded code for drills; undefined until a datacenter needs it. */
-export let drills: typeof Drills | undefined;
-
-export const loadDrills = async ({ exercise }: Pick<RunRecord, 'exercise'>): Promise<void> => {
-  if (exercise?.kind === 'drill') drills = await import('../../../learn/worker/drill/controller.ts');
 };
 
 /** Returns a datacenter at the first position of its timeline. */
@@ -46,7 +39,13 @@ export type Resumed =
     };
 
 export const loadResume = async (parts: EngineParts, record: RunRecord) =>
-  (await Promise.all([import('./resume.ts'), loadDrills(record), parts.ready(record.scenario)]))[0];
+  (
+    await Promise.all([
+      import('./resume.ts'),
+      loadDrillsFor(parts, record.exercise),
+      parts.ready(record.scenario),
+    ])
+  )[0];
 
 /**
  * Opens the stored datacenter. The code for that is loaded only when it is needed, because a first visit has nothing to

@@ -7,7 +7,7 @@ import type { DatacenterInfo, PlaybackState } from '../../protocol/frames.ts';
 import type { Crash } from '../../protocol/messages.ts';
 import type { Checkpoint, RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
 import type { Tree } from '../../replay/timeline/tree.ts';
-import type { DrillController } from '../../../learn/worker/drill/controller.ts';
+import type { DrillController } from './drills.ts';
 import type { EngineParts } from '../environment.ts';
 import type { ClockMark } from '../persistence/journal.ts';
 import type { PlanRunner } from './planned.ts';

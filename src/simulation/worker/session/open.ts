@@ -6,7 +6,8 @@ import { WORLD_VERSION } from '../../engine/kernel/world.ts';
 import type { OpenOptions, OpenResult } from '../../protocol/messages.ts';
 import type { Saved } from '../../protocol/saved.ts';
 import { adopt } from './adopt.ts';
-import { drills, initialRun, loadDrills, type Running } from './begin.ts';
+import { initialRun, type Running } from './begin.ts';
+import { drills, loadDrillsFor } from './drills.ts';
 import { fullRecordOf } from './changes.ts';
 import { linkError, messageOf, type SessionContext } from './context.ts';
 import { rescueStored } from './load.ts';
@@ -38,7 +39,7 @@ const prepare = async (ctx: SessionContext, what: ToOpen): Promise<() => Running
   const scenario = seed === null ? what.scenario : { ...what.scenario, seed };
   const hasActions = past !== null || Boolean(exercise);
   if (hasActions || needsWholeEngine(scenario))
-    await Promise.all([parts.ready(scenario, hasActions), loadDrills({ exercise })]);
+    await Promise.all([parts.ready(scenario, hasActions), loadDrillsFor(parts, exercise)]);
   const resume = past && (await import('./resume.ts'));
   return () => {
     const record = {

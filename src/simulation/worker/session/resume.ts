@@ -11,7 +11,8 @@ import { inherited, resumedTree, treeOfFile } from '../../replay/timeline/open-t
 import type { Position, RunRecord } from '../../replay/timeline/timeline.ts';
 import { currentOf } from '../../replay/timeline/tree.ts';
 import type { EngineParts } from '../environment.ts';
-import { drills, type Resumed, type Running } from './begin.ts';
+import type { Resumed, Running } from './begin.ts';
+import { drills } from './drills.ts';
 import type { Stored } from '../persistence/journal.ts';
 
 // Re-exported to be in this chunk, which the worker preloads: the server may be gone when an error occurs.

@@ -10,7 +10,8 @@ import { cursorBefore, replaying, type Cursor, type BranchHistory } from '../../
 import type { Position, StoredEntry } from '../../replay/timeline/timeline.ts';
 import { currentOf, withBranch } from '../../replay/timeline/tree.ts';
 import { ofUser } from '../../replay/timeline/undoing.ts';
-import { drills, type Running } from './begin.ts';
+import type { Running } from './begin.ts';
+import { drills } from './drills.ts';
 import type { Datacenter } from './datacenter.ts';
 import type { Clock, EngineParts } from '../environment.ts';
 import { inSlices } from '../query.ts';

@@ -8,7 +8,7 @@ import type { DatacenterInfo } from '../../protocol/frames.ts';
 import type { CommandMessage, Crash, LinkError, OpenResult } from '../../protocol/messages.ts';
 import type { GestureStart, Checkpoint, RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
 import type { Tree } from '../../replay/timeline/tree.ts';
-import type { DrillController } from '../../../learn/worker/drill/controller.ts';
+import type { DrillController } from './drills.ts';
 import type { ClockMark } from '../persistence/journal.ts';
 import { createRecorder, type Recorder } from '../persistence/recorder.ts';
 import { continueWith } from './adopt.ts';

@@ -9,9 +9,11 @@ import { answerInSlices, hashInSlices } from '../../engine/answers/queries.ts';
 import { storedForm } from '../../engine/stored/form.ts';
 import { storedText } from '../../engine/stored/text.ts';
 import type { EngineParts } from '../environment.ts';
+import { ADDITIONS } from '../../../app/workers/subjects.ts';
 
 /** The real engine, as the worker's entry point provides it. */
 export const parts: EngineParts = {
+  ...ADDITIONS,
   ready: async () => {},
   createEngine,
   *createInSlices(scenario) {

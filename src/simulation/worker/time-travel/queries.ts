@@ -103,7 +103,8 @@ const repairedState = async (
   requestContext: RequestContext,
   view: View,
 ): Promise<Answer<'repairedState'>> => {
-  const { repairedForm } = await import('../../../plan/years/worker/at-rest.ts');
+  const repairedForm = await requestContext.parts.loadRepair?.();
+  if (!repairedForm) throw new Error('This build of Failover Lab cannot plan.');
   return repairedForm((await sessionStateAt(requestContext, view)).engine);
 };
 

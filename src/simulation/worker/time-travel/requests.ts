@@ -19,7 +19,7 @@ import {
   undoText,
   type GestureInProgress,
 } from '../../replay/timeline/undoing.ts';
-import { drills } from '../session/begin.ts';
+import { drills } from '../session/drills.ts';
 import type { PlaybackSetting } from '../session/datacenter.ts';
 import type { Port } from '../environment.ts';
 import type { Revision } from '../session/changes.ts';

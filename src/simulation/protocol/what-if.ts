@@ -1,5 +1,4 @@
 /** The requests from a window to the worker that replays histories. */
-import type { PaceLeg } from '../domain/film/pace.ts';
 import type { DatacenterForecast } from '../domain/new-datacenter/forecast.ts';
 import type { Change } from '../domain/replay/changes.ts';
 import type {
@@ -16,14 +15,10 @@ import type { DowntimeReason, Report, VmNames } from '../domain/outages/report.t
 import type { SimEvent } from '../domain/events.ts';
 import type { ExplainedOutage } from '../domain/records/outages.ts';
 import type { SimMs } from '../domain/units.ts';
-import type { FailureCase, CaseCell, RisksJob } from '../../plan/risks/model/analysis.ts';
-import type { FixCandidate } from '../domain/replay/applied-change.ts';
 import type { Frame, PlaybackState } from './frames.ts';
 
 /** A full frame has the ids of all records by kind, but only the records that the window lacks. */
 export type SideFrame = Frame & { ids?: Record<string, string[]> };
-
-type Failure = { job: RisksJob; failure: FailureCase; cell: CaseCell };
 
 /** The outage of a history that did the most harm, as *Why?* tells it. */
 export type WorstOutage = {
@@ -31,7 +26,13 @@ export type WorstOutage = {
   story: { outage: ExplainedOutage; causes: readonly SimEvent[]; recovery: readonly SimEvent[] };
 };
 
-type WhatIfQuestions = {
+/** The question that every session answers, for the player of Compare. */
+export type ShowQuestion = {
+  /** The sides of the last comparison or failure at an instant. */
+  show: { args: { at: SimMs; transport: PlaybackState }; answer: Partial<Pair<SideFrame>> };
+};
+
+type WhatIfQuestions = ShowQuestion & {
   worstOutage: { args: { history: SavedHistory; until: SimMs }; answer: WorstOutage | null };
   /** Plays some of the changes, and returns up to three. */
   offers: {
@@ -42,12 +43,6 @@ type WhatIfQuestions = {
     args: { left: SavedHistory; right: SavedHistory | Change; until: SimMs };
     answer: Comparison | NotApplicable;
   };
-  /** Runs one failure of a risk analysis. `down` counts the unavailable machines in equal intervals. Only a session of Risks answers. */
-  watch: { args: Failure; answer: { from: SimMs; until: SimMs; down: number[]; pace: PaceLeg[] } };
-  /** Compares that failure (left) with the same failure after a fix (right). */
-  remedy: { args: Failure & { trial: FixCandidate }; answer: Comparison };
-  /** The sides of the last comparison or failure at an instant. */
-  show: { args: { at: SimMs; transport: PlaybackState }; answer: Partial<Pair<SideFrame>> };
   reasons: { args: { history: SavedHistory; examined: ExaminedOutage }; answer: DowntimeReason[] };
   prove: {
     args: { history: SavedHistory; examined: ExaminedOutage; changes: readonly Change[] };
@@ -61,23 +56,20 @@ type WhatIfQuestions = {
   report: { args: { history: SavedHistory; names: VmNames }; answer: Report };
 };
 
-type WhatIfName = keyof WhatIfQuestions;
-export type WhatIfArgs<N extends WhatIfName> = WhatIfQuestions[N]['args'];
+export type Questions = Record<string, { args: object; answer: unknown }>;
 
 /** The worker's side: a function for each question, which may yield its progress before it answers. */
-export type WhatIfTasks = {
-  [N in WhatIfName]: (
-    args: WhatIfArgs<N>,
-  ) => WhatIfQuestions[N]['answer'] | Generator<number, WhatIfQuestions[N]['answer']>;
+export type WhatIfTasks<Q extends Questions = WhatIfQuestions> = {
+  [N in keyof Q]: (args: Q[N]['args']) => Q[N]['answer'] | Generator<number, Q[N]['answer']>;
 };
 
-export type WhatIf = {
+export type WhatIf<Q extends Questions = WhatIfQuestions> = {
   /** Questions are answered in order. `onProgress` gets a number from 0 to 1. */
-  ask: <N extends WhatIfName>(
+  ask: <N extends keyof Q & string>(
     name: N,
-    args: WhatIfArgs<N>,
+    args: Q[N]['args'],
     onProgress?: (fraction: number) => void,
-  ) => Promise<WhatIfQuestions[N]['answer']>;
+  ) => Promise<Q[N]['answer']>;
   /** Stops all work and releases its memory. Open questions are never answered. */
   close: () => void;
 };

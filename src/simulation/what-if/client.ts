@@ -2,12 +2,12 @@
 import type { CauseProof, OutageSelection } from '../domain/outages/contributors.ts';
 import type { SavedHistory } from '../domain/replay/comparison.ts';
 import { sharedPool } from '../../lib/workers/shared-pool.ts';
-import type { WhatIf } from '../protocol/what-if.ts';
+import type { Questions, WhatIf } from '../protocol/what-if.ts';
 
 /** Each question of `WhatIf` is a task that yields its progress. */
 type WhatIfTasks = Record<string, (args: object) => Generator<number, never>>;
 
-export const openWhatIf = (subject: string): WhatIf => {
+export const openWhatIf = <Q extends Questions>(subject: string): WhatIf<Q> => {
   const closing = new AbortController();
   const ask = sharedPool().open<WhatIfTasks>(subject, closing.signal);
   let previous: Promise<unknown> = Promise.resolve();

@@ -1,6 +1,6 @@
 /** What Compare, *Why?*, the report and a draft calculate in a worker. A session keeps its last comparison. */
 import type { SavedHistory } from '../domain/replay/comparison.ts';
-import type { WhatIfArgs, WhatIfTasks } from '../protocol/what-if.ts';
+import type { ShowQuestion, WhatIfTasks } from '../protocol/what-if.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { compareRuns } from './compare.ts';
 import { proveCauses } from './contributors.ts';
@@ -33,14 +33,14 @@ export function* inSlices<T>(work: InterruptibleWork<T>): InterruptibleWork<T> {
   }
 }
 
-export function* framesOf(sides: Sides | undefined, { at, transport }: WhatIfArgs<'show'>) {
+export function* framesOf(sides: Sides | undefined, { at, transport }: ShowQuestion['show']['args']) {
   if (!sides) throw new Error('Nothing has been compared yet.');
   const left = yield* runAsPart(sides.left.frameAt(at, transport), 0, 2);
   const right = sides.right && (yield* runAsPart(sides.right.frameAt(at, transport), 1, 2));
   return { left, right };
 }
 
-export const createWhatIfTasks = (): Omit<WhatIfTasks, 'watch' | 'remedy'> => {
+export const createWhatIfTasks = (): WhatIfTasks => {
   let sides: Sides | undefined;
   return {
     worstOutage: ({ history, until }) => inSlices(worstOutageOf(historyOf(history), until)),

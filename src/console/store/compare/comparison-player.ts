@@ -5,10 +5,13 @@ import { SIDES } from '../../../simulation/domain/replay/comparison.ts';
 import { KINDS, type Kind } from '../../../simulation/domain/records.ts';
 import type { SimMs } from '../../../simulation/domain/units.ts';
 import type { Speed, PacedPlayback } from '../../../simulation/protocol/frames.ts';
-import type { SideFrame, WhatIf } from '../../../simulation/protocol/what-if.ts';
+import type { Questions, ShowQuestion, SideFrame, WhatIf } from '../../../simulation/protocol/what-if.ts';
 import { applyFrame, createDatacenterStore, type DatacenterStore } from '../datacenter-store.ts';
 
 export type { WhatIf } from '../../../simulation/protocol/what-if.ts';
+
+/** A session that answers `Q`, and can then be played. */
+export type PlayableWhatIf<Q extends Questions = ShowQuestion> = WhatIf<Q & ShowQuestion>;
 
 export const PLAYER_SPEEDS = [1, 5, 20, 100] as const satisfies Speed[];
 const TICK_MS = 100;
@@ -44,7 +47,7 @@ type Opening = { at: SimMs; from?: SimMs; until: SimMs; pace?: readonly PaceLeg[
  * Opens a player, and resolves when both sides show `at`. Playback stops when `whatIf` is closed, because each tick
  * awaits its answer.
  */
-export const openPlayer = async (whatIf: WhatIf, { at, from = 0, until, pace }: Opening) => {
+export const openPlayer = async (whatIf: PlayableWhatIf, { at, from = 0, until, pace }: Opening) => {
   const stores = { left: createDatacenterStore(), right: createDatacenterStore() };
   const clock = createStore<Clock>(() => ({
     at,

@@ -9,10 +9,10 @@ type State<T> = { progress: number } | { value: T } | { error: Error };
 const SETTLE_MS = 200;
 
 /** Runs `work` in its own worker, which is stopped when `key` changes or the component unmounts. */
-export const useWhatIf = <T>(
-  start: StartWhatIf,
+export const useWhatIf = <Session extends Pick<WhatIf, 'close'>, T>(
+  start: () => Session,
   key: string,
-  work: (whatIf: WhatIf, onProgress: (fraction: number) => void) => Promise<T>,
+  work: (whatIf: Session, onProgress: (fraction: number) => void) => Promise<T>,
 ): State<T> & { retry: () => void } => {
   const [attempt, setAttempt] = useState(0);
   const [known, setKnown] = useState<{ id: string; state: State<T> } | null>(null);

@@ -5,20 +5,21 @@ import type { FailureCase, CaseCell, RisksJob } from '../model/analysis.ts';
 import { caveatsText } from '../model/caveats.ts';
 import { caseTitle, caseCellText, downReasonsText } from '../model/text.ts';
 import { CopyBand } from './copy-band.tsx';
-import { openPlayer } from '../../../console/store/compare/comparison-player.ts';
+import { type PlayableWhatIf, openPlayer } from '../../../console/store/compare/comparison-player.ts';
 import { DatacenterProvider } from '../../../console/store/hooks.tsx';
-import { useWhatIf, type StartWhatIf } from '../../../console/store/compare/use-what-if.ts';
+import { useWhatIf } from '../../../console/store/compare/use-what-if.ts';
 import { Button } from '../../../console/ui/controls/button.tsx';
 import { Dialog } from '../../../console/ui/layout/dialog.tsx';
 import { Pending } from '../../../console/features/compare/both-sides.tsx';
 import { FailureClock } from '../../../console/features/compare/shared-clock.tsx';
+import type { WatchQuestions } from '../model/watch-questions.ts';
 import '../../../console/features/compare/compare.css';
 
 export type FailureDialogProps = {
   job: RisksJob;
   failure: FailureCase;
   cell: CaseCell;
-  start: StartWhatIf;
+  start: () => PlayableWhatIf<WatchQuestions>;
   /** The Map, which reads the store of the nearest `DatacenterProvider`. */
   map: ReactNode;
   /** The result text when opened from a cell of Cost. It includes the repair, which is not played. */

@@ -5,7 +5,7 @@ import { filmOf } from '../../../../simulation/engine/answers/film/film.ts';
 import type { CaseCell } from '../../model/analysis.ts';
 import { runToCompletion } from '../../../../lib/slices.ts';
 import type { PlaybackState } from '../../../../simulation/protocol/frames.ts';
-import type { WhatIfArgs, WhatIfTasks } from '../../../../simulation/protocol/what-if.ts';
+import type { ShowQuestion, WhatIfTasks } from '../../../../simulation/protocol/what-if.ts';
 import { comparisonOf } from '../../../../simulation/what-if/compare.ts';
 import { measuredRun } from '../../../../simulation/what-if/measured-run.ts';
 import {
@@ -17,6 +17,7 @@ import {
 import { framesOf, inSlices, type Sides } from '../../../../simulation/what-if/tasks.ts';
 import { openForCases } from '../open.ts';
 import type { Testbed } from '../testbed.ts';
+import type { WatchQuestions } from '../../model/watch-questions.ts';
 
 /** Long enough to see the cluster notice a failure that takes nothing down. */
 const MIN_MS = 20 * SECOND;
@@ -76,7 +77,7 @@ const downOf = ({ world, outages }: ReplayRun, start: SimMs): number[] => {
   return down;
 };
 
-export function* watchFailure({ job, cell }: WhatIfArgs<'watch'>) {
+export function* watchFailure({ job, cell }: WatchQuestions['watch']['args']) {
   const { testbed } = openForCases(job.saved);
   const left = replayOf(testbed, cell);
   const [from, until] = [testbed.world.now, cell.failsAt + lengthOf(cell)];
@@ -88,7 +89,7 @@ export function* watchFailure({ job, cell }: WhatIfArgs<'watch'>) {
   };
 }
 
-function* compareRemedy({ job, failure, cell, trial }: WhatIfArgs<'remedy'>) {
+function* compareRemedy({ job, failure, cell, trial }: WatchQuestions['remedy']['args']) {
   const { testbed, variants } = openForCases(job.saved);
   const left = replayOf(testbed, cell);
   const changed = variants.testbedWith(trial, testbed.world);
@@ -114,7 +115,7 @@ function* compareRemedy({ job, failure, cell, trial }: WhatIfArgs<'remedy'>) {
   };
 }
 
-export const createWatchTasks = (): Pick<WhatIfTasks, 'watch' | 'remedy' | 'show'> => {
+export const createWatchTasks = (): WhatIfTasks<WatchQuestions & ShowQuestion> => {
   let sides: Sides | undefined;
   function* keepingSides<Answer>(work: InterruptibleWork<{ answer: Answer; replays: Sides }>) {
     const { answer, replays } = yield* inSlices(work);

@@ -1,10 +1,16 @@
 import { expect, it } from 'vitest';
 import { helpFor } from '../console/features/commands/search/help.ts';
 import { counterpartsFor } from '../console/features/glossary/glossary.ts';
-import { ITEMS } from '../learn/pages/catalog.ts';
+import { SEARCH_ITEMS } from '../learn/pages/search-items.ts';
 
 const nothing = () => {};
-const callbacks = { manualPages: [], items: ITEMS, onWord: nothing, onLearn: nothing, onEvents: nothing };
+const callbacks = {
+  manualPages: [],
+  items: SEARCH_ITEMS,
+  onWord: nothing,
+  onLearn: nothing,
+  onEvents: nothing,
+};
 
 it.each([
   ['HA', 'failover'],

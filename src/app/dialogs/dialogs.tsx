@@ -36,7 +36,7 @@ const BranchesDialog = lazyComponent(
 );
 const HelpDialog = lazyComponent(async () => (await import('./help-dialog.tsx')).HelpDialog);
 const GlossaryDialog = lazyComponent(
-  async () => (await import('../../console/features/glossary/glossary-dialog.tsx')).GlossaryDialog,
+  async () => (await import('../../learn/pages/glossary.tsx')).GlossaryWithLessons,
 );
 const StartAgainDialog = lazyComponent(
   async () => (await import('./start-again-dialog.tsx')).StartAgainDialog,

@@ -11,6 +11,7 @@ import { openConsole } from '../../console/features/faults/testing/console.tsx';
 import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
 import { Dialogs, type OpenedDialog } from './dialogs.tsx';
 import { ITEMS } from '../../learn/pages/catalog.ts';
+import { SEARCH_ITEMS } from '../../learn/pages/search-items.ts';
 
 afterEach(cleanup);
 
@@ -97,7 +98,7 @@ describe('the search', () => {
   });
 
   const callbacks = {
-    items: ITEMS,
+    items: SEARCH_ITEMS,
     manualPages: [],
     onWord: () => {},
     onLearn: () => {},

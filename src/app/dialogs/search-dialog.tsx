@@ -2,13 +2,13 @@
 import type { ComponentProps } from 'react';
 import { ActionsDialog as Search } from '../../console/features/commands/actions-dialog.tsx';
 import type { HelpCallbacks } from '../../console/features/commands/search/help.ts';
-import { ITEMS } from '../../learn/pages/catalog.ts';
 import { useOtherActions, type OtherTargets } from '../window/use-other-actions.ts';
+import { SEARCH_ITEMS } from '../../learn/pages/search-items.ts';
 
 type SearchDialogProps = Omit<ComponentProps<typeof Search>, 'help'> &
   OtherTargets & { help: Omit<HelpCallbacks, 'items'> };
 
 export function SearchDialog({ help, actions, onOpen, onPresent, ...props }: SearchDialogProps) {
   const others = useOtherActions({ goTo: props.goTo, onOpen, onPresent });
-  return <Search {...props} actions={[...actions, ...others]} help={{ ...help, items: ITEMS }} />;
+  return <Search {...props} actions={[...actions, ...others]} help={{ ...help, items: SEARCH_ITEMS }} />;
 }

@@ -18,6 +18,8 @@ import { hasCarried } from '../../console/sharing/carried.ts';
 import { createWindowPool } from '../workers/window-pool.ts';
 import { withFirstAnswers } from './first-answers.ts';
 import { FILE_HOOKS } from '../../learn/pages/file-hooks.ts';
+import { browserEnvironment } from '../../simulation/worker/client/environment.ts';
+import { startWorker } from '../workers/start-worker.ts';
 
 declare global {
   /** Lets scripts wait for the API: see docs/api.md. */
@@ -82,11 +84,14 @@ export const boot = (firstPicture: Promise<void>): Lab => {
   const queries = createQueryClient();
   const arrival = hasCarried() && import('../sharing/arrival.ts');
   if (arrival) void arrival.then(({ receiveOnce: arrive }) => arrive());
-  const link = connectLink({
-    ...(arrival && { openCarried: async (open) => (await arrival).openCarried(open) }),
-    openFirst: async () => withFirstAnswers(await loadFirst(), store, queries),
-    acted: pace.hurry,
-  });
+  const link = connectLink(
+    {
+      ...(arrival && { openCarried: async (open) => (await arrival).openCarried(open) }),
+      openFirst: async () => withFirstAnswers(await loadFirst(), store, queries),
+      acted: pace.hurry,
+    },
+    browserEnvironment(startWorker),
+  );
   const files = lazyFiles(link, store, base, FILE_HOOKS);
   const { api, load } = lazily(firstPicture, async () => {
     const { startApi } = await import('./start-api.ts');

@@ -38,3 +38,5 @@ export const LESSON_TERMS: Record<LessonId, readonly GlossaryTerm[]> = {
 };
 
 export const lessonOfTerm = (term: GlossaryTerm) => COURSE.find(({ id }) => LESSON_TERMS[id].includes(term));
+
+export const GLOSSARY_LESSONS = { ofTerm: lessonOfTerm, vsphere: 'coming-from-vsphere' satisfies LessonId };

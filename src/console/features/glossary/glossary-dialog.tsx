@@ -3,8 +3,6 @@
  * logs.
  */
 import { useState } from 'react';
-import { lessonOfTerm } from '../../../learn/model/term-lessons.ts';
-import { VSPHERE_LESSON } from '../../../simulation/domain/vmware/counterparts.ts';
 import { GLOSSARY, type GlossaryTerm } from '../../../simulation/domain/terms/glossary.ts';
 import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
@@ -14,10 +12,20 @@ import { SearchBox } from '../../ui/controls/search-box.tsx';
 import { counterpartsFor, eventsFor, wordsFor } from './glossary.ts';
 import './glossary.css';
 
-type GlossaryCallbacks = { onLesson: (id: string) => void; onEvents: (id: string) => void };
+/** The lessons to which the glossary leads: the one that teaches a term, and the id of the one about vSphere. */
+type GlossaryLessons = {
+  ofTerm: (term: GlossaryTerm) => { id: string; title: string } | undefined;
+  vsphere: string;
+};
+
+type GlossaryCallbacks = {
+  lessons?: GlossaryLessons;
+  onLesson: (id: string) => void;
+  onEvents: (id: string) => void;
+};
 type GlossaryProps = GlossaryCallbacks & { asked?: string; onClose: () => void };
 
-export function GlossaryDialog({ asked = '', onLesson, onEvents, onClose }: GlossaryProps) {
+export function GlossaryDialog({ asked = '', lessons, onLesson, onEvents, onClose }: GlossaryProps) {
   const [query, setQuery] = useState(asked);
   const [words, counterparts, events] = [wordsFor(query), counterpartsFor(query), eventsFor(query)];
   return (
@@ -34,7 +42,7 @@ export function GlossaryDialog({ asked = '', onLesson, onEvents, onClose }: Glos
         {words.length > 0 && (
           <dl>
             {words.map((word) => (
-              <Entry key={word} word={word} onLesson={onLesson} />
+              <Entry key={word} word={word} lessons={lessons} onLesson={onLesson} />
             ))}
           </dl>
         )}
@@ -51,7 +59,9 @@ export function GlossaryDialog({ asked = '', onLesson, onEvents, onClose }: Glos
                 </div>
               ))}
             </dl>
-            <LinkButton onClick={() => onLesson(VSPHERE_LESSON)}>Try these in a lesson</LinkButton>
+            {lessons && (
+              <LinkButton onClick={() => onLesson(lessons.vsphere)}>Try these in a lesson</LinkButton>
+            )}
           </>
         )}
         {events.length > 0 && (
@@ -75,9 +85,13 @@ export function GlossaryDialog({ asked = '', onLesson, onEvents, onClose }: Glos
   );
 }
 
-function Entry({ word, onLesson }: { word: GlossaryTerm } & Pick<GlossaryCallbacks, 'onLesson'>) {
+function Entry({
+  word,
+  lessons,
+  onLesson,
+}: { word: GlossaryTerm } & Pick<GlossaryCallbacks, 'lessons' | 'onLesson'>) {
   const { title, text, example, today } = GLOSSARY[word];
-  const lesson = lessonOfTerm(word);
+  const lesson = lessons?.ofTerm(word);
   return (
     <div>
       <dt>{title}</dt>

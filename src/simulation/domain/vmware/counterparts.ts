@@ -1,5 +1,4 @@
 /** The terms of vSphere, each with its counterpart in a current Hyper-V cluster. docs/vmware.md has the sources. */
-import type { LessonId } from '../../../learn/model/course.ts';
 
 export type Counterpart = {
   /** The word of vSphere, then that of Hyper-V. */
@@ -9,8 +8,6 @@ export type Counterpart = {
   /** Other words of vSphere that people search for. */
   also?: string;
 };
-
-export const VSPHERE_LESSON: LessonId = 'coming-from-vsphere';
 
 export const COUNTERPARTS: readonly Counterpart[] = [
   {

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createLocks } from '../testing/locks.ts';
 import { browserEnvironment } from './environment.ts';
+import type { StartWorker } from './worker-end.ts';
 
 it('given a page that has lost its lock in the back-forward cache, when it is shown again, then it connects with a new lock and is reloaded', async () => {
   const [window, locks, reload] = [new EventTarget(), createLocks(), vi.fn<() => void>()];
@@ -13,7 +14,7 @@ it('given a page that has lost its lock in the back-forward cache, when it is sh
   });
   const show = (persisted: boolean) =>
     window.dispatchEvent(Object.assign(new Event('pageshow'), { persisted }));
-  const page = browserEnvironment();
+  const page = browserEnvironment(vi.fn<StartWorker>());
   const connectedWith: Promise<string | null>[] = [];
   page.onThaw(() => connectedWith.push(page.lock()));
 

@@ -1,4 +1,3 @@
-import { startWorker } from '../../../app/workers/start-worker.ts';
 import { holdWindowLock } from './window-lock.ts';
 import type { StartWorker } from './worker-end.ts';
 
@@ -24,7 +23,7 @@ export type LinkEnvironment = {
   onVisibility: (run: (isVisible: boolean) => void) => void;
 };
 
-export const browserEnvironment = (): LinkEnvironment => {
+export const browserEnvironment = (startWorker: StartWorker): LinkEnvironment => {
   let lock: Promise<string | null> | null = null;
   return {
     startWorker,

@@ -20,7 +20,6 @@ import type { Answer, QueryArgs, QueryName } from '../../protocol/queries.ts';
 import { createCalls } from './calls.ts';
 import { watchHeartbeat } from './heartbeat.ts';
 import type { LinkEnvironment } from './environment.ts';
-import { browserEnvironment } from './environment.ts';
 import { readState, type Saved } from '../../protocol/saved.ts';
 import type { TimelineArgs, TimelineRequestName, TimelineValue } from '../../protocol/timeline.ts';
 import type { WorkerEnd } from './worker-end.ts';
@@ -71,10 +70,7 @@ const RETRY_MS = 3_000;
 
 const reason = (cause: unknown) => (cause instanceof Error ? cause.message : String(cause));
 
-export const connectLink = (
-  { openFirst, openCarried, acted }: LinkOptions,
-  page: LinkEnvironment = browserEnvironment(),
-): Link => {
+export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page: LinkEnvironment): Link => {
   const frameListeners = new Set<(frame: Frame) => void>();
   const statusListeners = new Set<(status: LinkStatus) => void>();
   let status: LinkStatus = { kind: 'connecting' };

@@ -1,19 +1,19 @@
 /** Searches the help: glossary terms, Learn items, manual pages and Windows event IDs. */
 import { EVENT_MEANINGS } from '../../../../simulation/domain/outages/event-meanings.ts';
 import { windowsEventsOf, type SimEvent } from '../../../../simulation/domain/events.ts';
-import { COURSE } from '../../../../learn/model/course.ts';
-import { itemKeyOf, KIND_NAMES, type LearnItem } from '../../../../learn/model/item.ts';
-import { LESSON_TERMS } from '../../../../learn/model/term-lessons.ts';
 import { COUNTERPARTS } from '../../../../simulation/domain/vmware/counterparts.ts';
 import { GLOSSARY } from '../../../../simulation/domain/terms/glossary.ts';
 import { formatQuantity } from '../../../../lib/format/format.ts';
 import type { SearchResult } from './entries.ts';
 import { matchScoreOf, splitWords, typedWord } from './matching.ts';
 
+/** A story, lesson or drill. `names` and `context` are the words that find it, and `key` starts it. */
+export type HelpItem = Omit<Topic, 'icon' | 'run'> & { key: string };
+
 export type HelpCallbacks = {
   manualPages: readonly { title: string; page: string }[];
   onWord: (title: string) => void;
-  items: readonly LearnItem[];
+  items: readonly HelpItem[];
   /** Opens Learn, or starts the item with this key. */
   onLearn: (key?: string) => void;
   onEvents: (id: string) => void;
@@ -29,14 +29,6 @@ const QUESTION = new Set(
 const KINDS = new Set(splitWords('glossary learn lesson lessons drill drills question questions'));
 
 type Topic = Omit<SearchResult, 'target'> & { names: readonly string[]; context: string; run: () => void };
-
-/** Returns the extra names that find a lesson: its number and the terms that it teaches. Other Learn items have none. */
-const otherNamesOf = ({ kind, id }: LearnItem): string[] =>
-  COURSE.flatMap((lesson, index) =>
-    kind === 'lesson' && lesson.id === id
-      ? [`lesson ${index + 1}`, ...LESSON_TERMS[lesson.id].map((word) => `${GLOSSARY[word].title} lesson`)]
-      : [],
-  );
 
 const LEARN_NAMES =
   'learn topics questions lessons drills course faq answers training tutorial practice progress';
@@ -73,15 +65,10 @@ const topicsOf = ({ items, manualPages, onWord, onLearn }: HelpCallbacks): Topic
     context: 'glossary vmware vsphere',
     run: () => onWord(title),
   })),
-  ...items.map((item): Topic => ({
-    id: `${item.kind}-${item.id}`,
+  ...items.map(({ key, ...item }): Topic => ({
+    ...item,
     icon: 'hint',
-    title: item.title,
-    summary: item.facts,
-    note: KIND_NAMES[item.kind],
-    names: [item.title, ...otherNamesOf(item)],
-    context: `${item.kind} ${item.kind}s`,
-    run: () => onLearn(itemKeyOf(item)),
+    run: () => onLearn(key),
   })),
   ...manualPages.map(({ title, page }): Topic => ({
     id: `manual-${page}`,

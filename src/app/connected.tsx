@@ -13,6 +13,7 @@ import { useNotices } from '../console/ui/layout/notices.tsx';
 import { DialogPart } from '../console/ui/loading/part.tsx';
 import { Checking } from './checking.tsx';
 import { needsCleanCopy } from '../console/store/selectors/vms/clean-copies.ts';
+import { ObjectExtrasProvider } from '../console/components/picture/object-extras.tsx';
 
 export const ContinueDialog = lazyComponent(
   async () => (await import('../console/features/time-strip/continue-dialog.tsx')).ContinueDialog,
@@ -100,7 +101,9 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
       client={{ apiFetch: api.fetch, view: { branch: 'current', asOf }, run, epoch, beforeAction, report }}
     >
       <RunActionProvider onProblem={report}>
-        <Checking>{children}</Checking>
+        <Checking>
+          <ObjectExtrasProvider>{children}</ObjectExtrasProvider>
+        </Checking>
       </RunActionProvider>
       {copyGuard.dialog}
       {waiting.length > 0 && (

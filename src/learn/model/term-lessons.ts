@@ -37,6 +37,6 @@ export const LESSON_TERMS: Record<LessonId, readonly GlossaryTerm[]> = {
   'hyper-v-replica': [],
 };
 
-export const lessonOfTerm = (term: GlossaryTerm) => COURSE.find(({ id }) => LESSON_TERMS[id].includes(term));
+const lessonOfTerm = (term: GlossaryTerm) => COURSE.find(({ id }) => LESSON_TERMS[id].includes(term));
 
 export const GLOSSARY_LESSONS = { ofTerm: lessonOfTerm, vsphere: 'coming-from-vsphere' satisfies LessonId };

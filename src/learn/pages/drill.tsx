@@ -15,6 +15,7 @@ import { saveTurn } from './items.ts';
 import { useNextStep } from './next-step.ts';
 import type { SideProps } from './side.tsx';
 import { SaveResult } from './trainer/save-result.tsx';
+import { useDrillExtras } from '../views/drill/use-drill-extras.ts';
 
 /** A drill hides what these views show, or has nothing to do with it. */
 const PLANNING_VIEWS: readonly ViewName[] = ['weak-points', 'cost', 'assessment'];
@@ -29,6 +30,7 @@ export function DrillSide({ route, go, files, onOpen, onLeave }: SideProps & { o
     if (id) saveTurn(id, turn);
   }, [id, turn]);
   const nextStep = useNextStep(onOpen, drill?.id ?? drill?.identity);
+  useDrillExtras();
   const goToTime = useGoToTime();
   const { apiFetch, report } = useClient();
   const showView = (view: ViewName) => go({ view, selected: null, tab: null, query: '', within: null });

@@ -9,7 +9,7 @@ import { StatusBadge } from '../../ui/controls/status-badge.tsx';
 import { ActionButton } from '../../ui/menus/action-list.tsx';
 import type { Action } from '../../ui/menus/action.ts';
 import { useChecked } from '../../ui/menus/checked.ts';
-import type { RequestGroup } from '../../../learn/views/drill/texts/request-actions.ts';
+import type { ExtraGroup } from './object-extras.tsx';
 import './card-view.css';
 
 /** `at`: the pointer position, used as the anchor if the object is too large to place the card beside it. */
@@ -18,7 +18,7 @@ export type OpenCard = { id: string; name: string; about: string; at: { x: numbe
 type CardProps = {
   card: OpenCard;
   /** The evidence and repairs of a drill. Such a card is high, and stands beside its object. */
-  groups?: readonly RequestGroup[];
+  groups?: readonly ExtraGroup[];
   actions: readonly Action[];
   /** The card stands above its object, so that it covers nothing below it. */
   opensUp?: boolean;

@@ -2,7 +2,6 @@
 import { useId, useState, type ReactNode } from 'react';
 import type { CommandName } from '../../api-hooks/run-action.tsx';
 import { actionForms } from '../../api-hooks/action-forms.ts';
-import { useExerciseRequest } from '../../api-hooks/exercise.ts';
 import type { AnyId } from '../../../simulation/domain/ids.ts';
 import { useConnect } from '../../store/window/connection.ts';
 import { useOpeningState } from '../../store/hooks.tsx';
@@ -11,7 +10,6 @@ import { Button } from '../../ui/controls/button.tsx';
 import { Dialog } from '../../ui/layout/dialog.tsx';
 import { useNotify, type Notice } from '../../ui/layout/notices.tsx';
 import type { ViewProps } from '../../ui/layout/view-props.ts';
-import { allMenus, useDrillOffers } from '../../../learn/views/drill/texts/request-actions.ts';
 import { ActionFormButtons, ActionFormBody, heightOfForm } from './action-form.tsx';
 import { glossaryWordOf } from './glossary-word.ts';
 import { relatedObjects, onlyOfTheirKind } from './related.ts';
@@ -24,6 +22,7 @@ import { SubjectStep } from './search/subject-step.tsx';
 import { useCanHit } from './applicable-faults.ts';
 import { fieldKeyOf, type CurrentSettings } from './start-values.ts';
 import { restartStep, stepFor, type ForecastRequest, type DialogStep } from './steps.ts';
+import { useObjectExtras } from '../../components/picture/object-extras.tsx';
 import './commands.css';
 
 export type ActionsDialogProps = Pick<ViewProps, 'goTo'> & {
@@ -52,13 +51,12 @@ const isAboutFaults = ({ target }: SearchResult): boolean =>
 const useSteps = ({ on, command, to, again, actions, help, goTo, onClose }: ActionsDialogProps) => {
   const { tables, isRedacted } = useOpeningState();
   const onConnect = useConnect();
-  const offers = useDrillOffers();
-  const request = useExerciseRequest();
+  const extras = useObjectExtras();
   const [forms] = useState(actionForms);
   // The entries and the related objects are computed when the dialog opens, so that they do not change while the user
   // is choosing.
   const [entries] = useState(() =>
-    allEntries(tables, forms, [...allMenus(offers, request, true), ...actions]).filter(
+    allEntries(tables, forms, [...(extras?.all() ?? []), ...actions]).filter(
       (entry) => !isRedacted || !isAboutFaults(entry),
     ),
   );

@@ -1,18 +1,13 @@
 /** The card of an object of the Map. In a drill, it has the object's evidence and repairs, and leads to all its actions. */
-import { useExerciseRequest } from '../../api-hooks/exercise.ts';
 import { Card, type OpenCard } from '../../components/picture/card-view.tsx';
 import type { ActionName } from '../../../simulation/domain/actions.ts';
 import { useEntity } from '../../store/hooks.tsx';
 import type { HostId } from '../../../simulation/domain/ids.ts';
 import { Part } from '../../ui/loading/part.tsx';
 import type { Action, RenderActions } from '../../ui/menus/action.ts';
-import {
-  cardGroupsOn,
-  isRequestGroup,
-  useDrillOffers,
-} from '../../../learn/views/drill/texts/request-actions.ts';
 import { cardActions, type CardTools } from '../../view-models/picture/card-actions.ts';
 import type { Card as Entries } from '../../view-models/picture/card.ts';
+import { useObjectExtras } from '../../components/picture/object-extras.tsx';
 
 type MapCardProps = {
   card: OpenCard;
@@ -43,7 +38,7 @@ const MAX_FROM_MENU = 3;
 
 /** Puts Power on the card, and the rest of the object's menu into one submenu. */
 const withMenu = (own: readonly Action[], menu: readonly Action[]): Action[] => {
-  const all = menu.filter((one) => !isRequestGroup(one) && one.id !== 'connect' && one.id !== 'details');
+  const all = menu.filter(({ id }) => id !== 'connect' && id !== 'details');
   const power = all.filter(({ id }) => id === 'power');
   const shown = own.length + power.length > 0 ? power : all.slice(0, MAX_FROM_MENU);
   const items = all
@@ -54,12 +49,11 @@ const withMenu = (own: readonly Action[], menu: readonly Action[]): Action[] => 
 };
 
 export function MapCard({ card, entries, tools, menu, onCommand, onDetails, onDone, onClose }: MapCardProps) {
-  const offers = useDrillOffers();
-  const request = useExerciseRequest();
+  const extras = useObjectExtras();
   const host = useEntity('hosts', card.id as HostId);
   const details = followedBy({ id: 'details', label: 'Show details', icon: 'info', run: onDetails }, onClose);
   const closing = (actions: readonly Action[]) => actions.map((action) => followedBy(action, onDone));
-  if (!offers)
+  if (!extras)
     return (
       entries && (
         <Card card={card} actions={[...closing(cardActions(entries, tools)), details]} onClose={onClose} />
@@ -84,15 +78,17 @@ export function MapCard({ card, entries, tools, menu, onCommand, onDetails, onDo
         ...(host.cluster ? [] : [form('createCluster', 'Create cluster…')]),
       ]
     : [];
-  const groups = cardGroupsOn(offers, card.id, request).map((group) => ({
+  const groups = extras.cardGroupsOn(card.id).map((group) => ({
     ...group,
     items: closing(group.items),
   }));
+  const others = (actions: readonly Action[]) =>
+    actions.filter(({ id }) => !groups.some((group) => group.id === id));
   const show = (actions: readonly Action[]) => (
     <Card
       card={card}
       groups={groups}
-      actions={[...closing(withMenu(own, [...actions, ...creating])), details]}
+      actions={[...closing(withMenu(own, [...others(actions), ...creating])), details]}
       onClose={onClose}
     />
   );

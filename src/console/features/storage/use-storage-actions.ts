@@ -1,10 +1,9 @@
-import { useExerciseRequest } from '../../api-hooks/exercise.ts';
 import { useAll, useDatacenter } from '../../store/hooks.tsx';
 import { useReadOnly } from '../../store/selectors/rows.ts';
 import { useLunRows } from '../../store/selectors/storage/lun-rows.ts';
 import type { Action } from '../../ui/menus/action.ts';
-import { menusOn, useDrillOffers } from '../../../learn/views/drill/texts/request-actions.ts';
 import { arrayActions, lunActions, poolActions, type LunActionCallbacks } from './lun-actions.ts';
+import { useObjectExtras } from '../../components/picture/object-extras.tsx';
 
 /** Returns a function that gives the actions of a LUN, an array or a pool. */
 export const useStorageActions = (given: Omit<LunActionCallbacks, 'readOnly' | 'isRedacted'>) => {
@@ -15,8 +14,7 @@ export const useStorageActions = (given: Omit<LunActionCallbacks, 'readOnly' | '
     readOnly: useReadOnly(),
     isRedacted: useDatacenter((state) => state.isRedacted),
   };
-  const offers = useDrillOffers();
-  const request = useExerciseRequest();
+  const extras = useObjectExtras();
   const own = (id: string): Action[] => {
     const array = arrays.find((one) => one.id === id);
     if (array) return (array.pool ? poolActions : arrayActions)(array, callbacks);
@@ -25,5 +23,5 @@ export const useStorageActions = (given: Omit<LunActionCallbacks, 'readOnly' | '
       callbacks,
     );
   };
-  return (id: string): Action[] => [...menusOn(offers, id, request), ...own(id)];
+  return (id: string): Action[] => [...(extras?.menusOn(id) ?? []), ...own(id)];
 };

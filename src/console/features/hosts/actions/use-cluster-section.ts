@@ -1,6 +1,5 @@
 /** The section of a cluster in the Actions pane. */
 
-import { useExerciseRequest } from '../../../api-hooks/exercise.ts';
 import type { CommandName } from '../../../api-hooks/run-action.tsx';
 import { offerText, type OfferedAction } from '../../../../simulation/domain/forecasts/offers.ts';
 import { useAll } from '../../../store/hooks.tsx';
@@ -9,7 +8,7 @@ import { can } from '../../../../simulation/domain/versions/versions.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import type { ViewProps } from '../../../ui/layout/view-props.ts';
 import { nextVersion } from '../../../../simulation/domain/versions/rolling-upgrade.ts';
-import { menusOn, useDrillOffers } from '../../../../learn/views/drill/texts/request-actions.ts';
+import { useObjectExtras } from '../../../components/picture/object-extras.tsx';
 
 type Section = { title: string; actions: Action[] };
 
@@ -21,8 +20,7 @@ export const useClusterSection = (
   const clusters = useAll('clusters');
   const hosts = useAll('hosts');
   const readOnly = useReadOnly();
-  const offers = useDrillOffers();
-  const request = useExerciseRequest();
+  const extras = useObjectExtras();
   return (id) => {
     const cluster = clusters.find((one) => one.id === id);
     if (!cluster) return [];
@@ -44,7 +42,7 @@ export const useClusterSection = (
       {
         title: cluster.name,
         actions: [
-          ...menusOn(offers, cluster.id, request),
+          ...(extras?.menusOn(cluster.id) ?? []),
           {
             id: 'details',
             label: 'Show cluster details',

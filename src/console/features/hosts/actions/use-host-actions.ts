@@ -1,12 +1,11 @@
-import { useExerciseRequest } from '../../../api-hooks/exercise.ts';
 import { useRunAction } from '../../../api-hooks/run-action.tsx';
 import { useAll, useDatacenter } from '../../../store/hooks.tsx';
 import { useHostRows, useReadOnly } from '../../../store/selectors/rows.ts';
 import { useTables } from '../../../store/use-tables.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import { lazyValue } from '../../../ui/loading/lazy.tsx';
-import { menusOn, useDrillOffers } from '../../../../learn/views/drill/texts/request-actions.ts';
 import type { HostActionCallbacks } from './host-actions.ts';
+import { useObjectExtras } from '../../../components/picture/object-extras.tsx';
 
 /** Loads the entries lazily, so that the grid does not wait for them. */
 const [useEntries, HostActionsMissing] = lazyValue(() => import('./host-actions.ts'));
@@ -23,8 +22,7 @@ export const useHostActions = (callbacks: HostActionCallbacks): ((id: string) =>
   const tables = useTables();
   const events = useDatacenter((state) => state.events);
   const isRedacted = useDatacenter((state) => state.isRedacted);
-  const offers = useDrillOffers();
-  const request = useExerciseRequest();
+  const extras = useObjectExtras();
   return (id) => {
     const host = rows.find((row) => row.id === id);
     if (!host) return [];
@@ -36,6 +34,6 @@ export const useHostActions = (callbacks: HostActionCallbacks): ((id: string) =>
       callbacks,
       readOnly,
     };
-    return entries && [...menusOn(offers, id, request), ...entries.hostActions(host, context)];
+    return entries && [...(extras?.menusOn(id) ?? []), ...entries.hostActions(host, context)];
   };
 };

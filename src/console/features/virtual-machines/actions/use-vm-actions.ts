@@ -1,5 +1,4 @@
 import { useClient } from '../../../api-hooks/client.tsx';
-import { useExerciseRequest } from '../../../api-hooks/exercise.ts';
 import { useRunAction } from '../../../api-hooks/run-action.tsx';
 import { useConnect } from '../../../store/window/connection.ts';
 import { useDatacenter } from '../../../store/hooks.tsx';
@@ -7,8 +6,8 @@ import { useReadOnly } from '../../../store/selectors/rows.ts';
 import { useTables } from '../../../store/use-tables.ts';
 import type { Action } from '../../../ui/menus/action.ts';
 import { lazyValue } from '../../../ui/loading/lazy.tsx';
-import { menusOn, useDrillOffers } from '../../../../learn/views/drill/texts/request-actions.ts';
 import type { VmActionCallbacks } from './selection-actions.ts';
+import { useObjectExtras } from '../../../components/picture/object-extras.tsx';
 
 /** Loads the entries lazily, so that the grid does not wait for them. */
 const [useEntries, VmActionsMissing] = lazyValue(() => import('./selection-actions.ts'));
@@ -26,12 +25,11 @@ export const useVmActions = (selection: ReadonlySet<string>, callbacks: VmAction
   const tables = useTables();
   const isRedacted = useDatacenter((state) => state.isRedacted);
   const onConnect = useConnect();
-  const offers = useDrillOffers();
-  const request = useExerciseRequest();
+  const extras = useObjectExtras();
 
   const build = (ids: ReadonlySet<string>, isMenu: boolean): Action[] | null =>
     entries && [
-      ...(ids.size === 1 ? menusOn(offers, [...ids][0], request) : []),
+      ...(ids.size === 1 ? (extras?.menusOn([...ids][0]) ?? []) : []),
       ...entries.selectionActions(ids, {
         tables,
         order: runAction,

@@ -16,11 +16,9 @@ import {
   type DrillOffers,
   type DrillRequest,
 } from './requests.ts';
+import type { ExtraGroup } from '../../../../console/components/picture/object-extras.tsx';
 
 type SendRequest = (body: DrillRequest['body']) => unknown;
-
-/** The entries under one heading. `price` is the rule that concerns all of them. */
-export type RequestGroup = Action & { items: readonly Action[]; price?: string };
 
 const MAX_ON_CARD = 4;
 const MAX_IN_MENU = 12;
@@ -42,7 +40,7 @@ const actionOf = (request: DrillRequest, send: SendRequest, label: string, price
   };
 };
 
-const groupsOf = (evidence: readonly Action[], repairs: readonly Action[], price?: number): RequestGroup[] =>
+const groupsOf = (evidence: readonly Action[], repairs: readonly Action[], price?: number): ExtraGroup[] =>
   [
     { id: 'drill-evidence', label: 'Evidence', icon: 'eye' as const, items: evidence },
     {
@@ -54,17 +52,14 @@ const groupsOf = (evidence: readonly Action[], repairs: readonly Action[], price
     },
   ].filter(({ items }) => items.length > 0);
 
-export const isRequestGroup = ({ id }: Action): boolean => id.startsWith('drill-');
-
 /** Returns the submenus Evidence and Repairs of one object. */
-export const menusOn = (offers: DrillOffers | null, id: string, send: SendRequest): RequestGroup[] => {
-  if (!offers) return [];
+export const menusOn = (offers: DrillOffers, id: string, send: SendRequest): ExtraGroup[] => {
   const { evidence, repairs } = requestsOn(offers, id);
   const entry = (one: DrillRequest) => actionOf(one, send, one.label, GUESS_PRICE);
   return groupsOf(evidence.map(entry), repairs.map(entry));
 };
 
-export const cardGroupsOn = (offers: DrillOffers, id: string, send: SendRequest): RequestGroup[] => {
+export const cardGroupsOn = (offers: DrillOffers, id: string, send: SendRequest): ExtraGroup[] => {
   const { evidence, repairs } = requestsOn(offers, id);
   const entry = (one: DrillRequest) => actionOf(one, send, one.label);
   const items = repairs.map(entry);
@@ -84,7 +79,7 @@ const inRanges = (items: readonly Action[]): readonly Action[] => {
 };
 
 /** Returns everything that the drill offers. With `isFlat`, as for the search, each entry has its whole text. */
-export const allMenus = (offers: DrillOffers | null, send: SendRequest, isFlat = false): RequestGroup[] => {
+export const allMenus = (offers: DrillOffers | null, send: SendRequest, isFlat = false): ExtraGroup[] => {
   if (!offers) return [];
   const entry = (one: DrillRequest, label = one.text) => actionOf(one, send, label, GUESS_PRICE);
   const byName = (label: string, kinds: readonly RepairObject[], of: (name: string) => DrillRequest) => {

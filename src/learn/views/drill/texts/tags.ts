@@ -6,8 +6,7 @@ import { formatDuration } from '../../../../lib/format/format.ts';
 import type { DatacenterState } from '../../../../console/store/datacenter-store.ts';
 import { lookUpId } from '../../../../console/view-models/picture/topology.ts';
 import { runningDrillIn } from './requests.ts';
-
-type AnswerTag = { text: string; kind: 'pending' | 'yes' | 'no' };
+import type { ExtraTag } from '../../../../console/components/picture/object-extras.tsx';
 
 const WORDS = {
   ping: { pending: 'Ping', yes: 'Replies', no: 'No reply' },
@@ -24,7 +23,7 @@ const changesOf = ({ phase, outage, pastOutages }: Vm): (SimMs | null | undefine
   pastOutages.at(-1)?.to,
 ];
 
-export const tagOn = (state: DatacenterState, id: string): AnswerTag | null => {
+export const tagOn = (state: DatacenterState, id: string): ExtraTag | null => {
   const drill = runningDrillIn(state);
   if (!drill || state.past) return null;
   const [vm, host] = [lookUpId(state.tables.vms, id), lookUpId(state.tables.hosts, id)];

@@ -1,12 +1,12 @@
 /** What the worker needs to run a drill. Learn implements it, and the worker's entry says how to load that code. */
 import type { TakenAction } from '../../domain/exercise/attempt.ts';
 import type { DrillAction, DrillSession, Exercise, ShownDrill } from '../../domain/exercise/exercise.ts';
-import type { Refusal } from '../../domain/refusals.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import type { SimMs } from '../../domain/units.ts';
 import type { Engine } from '../../engine/wiring/core.ts';
 import type { CommandName } from '../../protocol/commands.ts';
 import type { PlaybackCommand } from '../../protocol/frames.ts';
+import type { LinkError } from '../../protocol/messages.ts';
 import type { TimelineRequestName } from '../../protocol/timeline.ts';
 import type { RunRecord, StoredEntry } from '../../replay/timeline/timeline.ts';
 import type { EngineParts } from '../environment.ts';
@@ -22,9 +22,9 @@ export type DrillController = {
   /** The engine with the drill's own steps. */
   engine: Engine;
   shown: () => ShownDrill;
-  refusesAction: (name: CommandName, args: object) => Refusal | null;
-  refusesClock: (command: PlaybackCommand) => Refusal | null;
-  refusesHistory: (name: TimelineRequestName) => Refusal | null;
+  refusesAction: (name: CommandName, args: object) => LinkError | null;
+  refusesClock: (command: PlaybackCommand) => LinkError | null;
+  refusesHistory: (name: TimelineRequestName) => LinkError | null;
   /** Returns the journal entries that may be marked on the time strip. */
   marked: () => StoredEntry[];
   /** Adds an action to the attempt. */

@@ -2,7 +2,7 @@
 import { same } from '../../lib/same.ts';
 import type { SimMs } from '../../simulation/domain/units.ts';
 import type { Attempt } from '../../simulation/domain/exercise/attempt.ts';
-import { RESULT_FORMAT, HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
+import { RESULT_FORMAT, type HAND_IN_FORMAT } from '../../simulation/domain/exercise/formats.ts';
 
 /**
  * The number of today's scoring rules. Raise it if a change gives an attempt another score: results with a lower number

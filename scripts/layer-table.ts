@@ -46,6 +46,7 @@ export const LAYERS: Record<string, Layer> = {
   },
   play: { paths: ['simulation/replay/play'], imports: ['engine', 'protocol', 'domain'] },
   conditions: { paths: ['simulation/replay/conditions'], imports: PLAYING },
+  setup: { paths: ['simulation/replay/setup'], imports: ['scenario', 'engine', 'domain'] },
   timeline: { paths: ['simulation/replay/timeline'], imports: ['play', 'engine', 'protocol', 'domain'] },
   files: {
     paths: ['simulation/replay/files'],
@@ -55,7 +56,7 @@ export const LAYERS: Record<string, Layer> = {
   'what-if': { paths: ['simulation/what-if'], imports: ['pool', ...PLAYING] },
   worker: {
     paths: ['simulation/worker', 'learn/worker'],
-    imports: ['drill', 'files', 'timeline', 'years', 'play', 'engine', 'protocol', 'domain'],
+    imports: ['drill', 'files', 'timeline', 'setup', 'years', 'play', 'engine', 'protocol', 'domain'],
   },
   'worker/client': { paths: ['simulation/worker/client'], imports: ['protocol', 'domain'] },
 

@@ -54,6 +54,10 @@ import type { PoolHardware, VolumeLayout } from './pools/pool.ts';
 import type { VmVersion } from './machines/vm-versions.ts';
 import type { ScenarioReplica, ScenarioReplicaServer } from './replica/replica.ts';
 import type { StoredTargets } from './targets/stored-targets.ts';
+import type { CoreGroup, CoreResource, ScenarioGroup, ScenarioResource } from './clusters/own-settings.ts';
+import type { BlankStage, HostPart } from './hosts/bare.ts';
+import type { HostReserves, PlacementSettings } from './load/placement.ts';
+import type { ProAutomation } from './load/pro.ts';
 
 export type TimingProfileName = 'reference' | 'calibrated';
 
@@ -64,6 +68,8 @@ export type ScenarioNic = {
   /** The subnet of the adapter's site, if the network spans several sites. */
   subnet?: string | null;
   team?: string | null;
+  /** Left out: the iSCSI session is persistent. */
+  session?: Nic['session'];
 };
 
 export type ScenarioHost = Assumable & {
@@ -75,6 +81,13 @@ export type ScenarioHost = Assumable & {
   coreSavesMemory?: boolean | undefined;
   /** The host has only Windows and Hyper-V installed. */
   bare?: boolean | undefined;
+  /** The parts that a partly prepared host still lacks. It replaces `bare`. */
+  lacks?: HostPart[] | undefined;
+  /** Left out: the defaults of VMM. */
+  reserves?: HostReserves | undefined;
+  updateLevel?: number | undefined;
+  /** Left out: as many capacity drives as the other servers of its pool. */
+  poolDrives?: number | undefined;
   /** Left out: the version of its cluster, or else 2008. */
   os?: ClusterOs;
   /** Left out: it runs Hyper-V. */
@@ -112,6 +125,15 @@ export type ScenarioLun = {
   /** The preferred controller. Left out: A and B alternately. */
   controller?: ControllerKey | null;
   inPool?: VolumeLayout | undefined;
+  /** The cluster, host or VirtualCenter server that has it, if no virtual machine decides that. */
+  presentedTo?: string | undefined;
+  /** Left out on a bare array: blank while it is unused. */
+  prepared?:
+    | { stage: BlankStage | 'formatted'; diskNumber: number; volumeNumber?: number | undefined }
+    | undefined;
+  /** Left out: the settings of its first virtual machine. */
+  diskResource?: ScenarioResource | undefined;
+  volumeGroup?: ScenarioGroup | undefined;
 };
 
 export type ScenarioArray = Omit<
@@ -196,6 +218,8 @@ export type ScenarioVm = Assumable &
     failbackWindow?: FailbackWindow | null;
     /** For all resources of its group. A policy that is left out has the default of 2008. */
     policies?: Partial<ResourcePolicies>;
+    /** Left out: its configuration resource has the same possible owners and policies. */
+    configurationResource?: ScenarioResource | undefined;
     /** Left out: clustered where its host is a node. */
     highlyAvailable?: boolean;
     /** Left out: not started by its host. */
@@ -257,6 +281,15 @@ export type ScenarioCluster = Assumable &
      */
     randomizeOwners: boolean;
     roleSettings?: OptionalSettings<ClusterRoles>;
+    routeHistoryLength?: number | undefined;
+    /** Left out: 1. */
+    reserveNodes?: number | undefined;
+    proAutomation?: ProAutomation | undefined;
+    approvedLevel?: number | undefined;
+    /** Left out: its pool has the version of the cluster. */
+    poolOs?: ClusterOs | undefined;
+    coreGroups?: OptionalSettings<Record<CoreGroup, ScenarioGroup>> | undefined;
+    coreResources?: OptionalSettings<Record<CoreResource, ScenarioResource>> | undefined;
     /** In node-number order; the first owns the Cluster Group at the start. */
     nodes: string[];
   };
@@ -300,7 +333,14 @@ export type Scenario = StoredTargets & {
   /** Local date and time of the datacenter at t = 0, `YYYY-MM-DDTHH:MM:SS`. */
   startsAt: string;
   timing: { profile: TimingProfileName; jitter: boolean };
-  networks: { name: string; role: NetworkRole; subnet: string; purpose: Nic['purpose']; gbits?: number }[];
+  networks: {
+    name: string;
+    role: NetworkRole;
+    subnet: string;
+    purpose: Nic['purpose'];
+    gbits?: number;
+    switchName?: string | undefined;
+  }[];
   sites?: (ScenarioSite & Assumable)[];
   siteLinks?: (ScenarioSiteLink & Assumable)[];
   hosts: ScenarioHost[];
@@ -321,6 +361,10 @@ export type Scenario = StoredTargets & {
   services?: ScenarioService[];
   /** In addition to the default items. */
   library?: ScenarioLibraryItem[];
+  /** The names of default items that the library does not have. */
+  removedFromLibrary?: string[];
+  /** Left out: the defaults of VMM. */
+  placement?: PlacementSettings;
   /** Set for an imported datacenter. */
   assumptions?: Assumption[];
   evidence?: ImportEvidence[];

@@ -34,6 +34,9 @@ import { invalidateTable } from './kernel/small-tables.ts';
 import { addPools } from './build/pools.ts';
 import { storedTargets } from '../domain/targets/stored-targets.ts';
 import { blankLuns, stripHosts } from './build/bare.ts';
+import { applyOwnSettings } from './build/own-settings.ts';
+import { presentLuns } from './build/presented.ts';
+import { awaitTips } from './build/pro.ts';
 
 /** Returns a world with empty tables, the starting point for building a world or reading a stored one. */
 export const emptyWorld = (of: Pick<World, 'seed' | 'timing' | 'datacenter'>): World => ({
@@ -103,9 +106,11 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   addServers(world, scenario, names);
   addReplications(world, scenario);
   optionalParts.replicas?.(world, scenario, names);
+  presentLuns(world, scenario, names);
+  applyOwnSettings(world, scenario, names);
   stripHosts(world, scenario, names);
   blankLuns(world);
-  addLibrary(world, scenario.library);
+  addLibrary(world, scenario);
   if (scenario.services) world.services = scenario.services.map((it) => serviceByIds(world, it));
   if (scenario.money) world.money = moneyByIds(scenario.money, names);
   Object.assign(world, storedTargets(scenario));
@@ -113,11 +118,13 @@ export function* buildInSlices(scenario: Scenario, seed: string): Sliced<World> 
   if (scenario.evidence)
     world.datacenter.imported = [...openTopics(scenario), ...brokenParts(scenario, names)];
   if (scenario.customers) world.customers = scenario.customers;
+  if (scenario.placement) world.placement = scenario.placement;
   yield;
   startSeries(world);
   awaitWindows(world);
   awaitGrowth(world);
   awaitBalancing(world);
+  awaitTips(world);
   fitMemoryFiles(world);
   // The tables were filled without the kernel, so their cached lists may be incomplete.
   for (const kind of KINDS) invalidateTable(world[kind]);

@@ -352,6 +352,8 @@ type BasicQueries = {
       open: { run: number; keptAs?: number | null; revision: number; sum: string; isExercise?: true };
     };
   };
+  /** The file that starts the datacenter as it is set up now, without what has happened to it. See `setupOf`. */
+  setup: { args: { asPlaced?: boolean }; answer: Scenario };
   /** The cheap part of `state`. The hash reads every record, which takes seconds in a large datacenter. */
   summary: {
     args: Record<string, never>;
@@ -387,6 +389,13 @@ export type QueryName = keyof Queries;
 /** The queries that need only the world. */
 export type WorldQueryName = Exclude<QueryName, 'state' | 'summary' | HistoryQueryName>;
 /** The queries that need the history. */
-export type HistoryQueryName = 'saved' | 'repairedState' | 'branches' | 'outline' | 'chronicle' | 'jobAction';
+export type HistoryQueryName =
+  | 'saved'
+  | 'setup'
+  | 'repairedState'
+  | 'branches'
+  | 'outline'
+  | 'chronicle'
+  | 'jobAction';
 export type QueryArgs<N extends QueryName> = Queries[N]['args'];
 export type Answer<N extends QueryName> = Queries[N]['answer'];

@@ -151,6 +151,8 @@ const toScenario = (file: DatacenterFile): Scenario => ({
   ...storedTargets(file),
   ...(file.customers && { customers: file.customers }),
   ...(file.library && { library: file.library }),
+  ...(file.removedFromLibrary && { removedFromLibrary: file.removedFromLibrary }),
+  ...(file.placement && { placement: file.placement }),
   ...(file.assumptions && { assumptions: file.assumptions }),
   ...(file.evidence && { evidence: file.evidence }),
   ...(file.namesInFiles && { namesInFiles: file.namesInFiles }),

@@ -10,15 +10,16 @@ import {
   LAYOUTS,
   DRIVE_RATES,
 } from '../domain/pools/layouts.ts';
-import type { Scenario, ScenarioArray } from '../domain/scenario.ts';
+import type { Scenario, ScenarioArray, ScenarioLun } from '../domain/scenario.ts';
 import type { DatacenterFile, WrittenFile } from './schema/file-schema.ts';
 import type { FieldPath } from './problems.ts';
+import { sumOf } from '../../lib/format/numbers.ts';
 
 type WrittenPool = NonNullable<WrittenFile['pools']>[number];
 
 type PoolContext = {
   clusters: readonly { name: string; nodes: readonly string[] }[];
-  hosts: readonly { name: string; site?: string | undefined }[];
+  hosts: readonly { name: string; site?: string | undefined; poolDrives?: number | undefined }[];
 };
 
 const nodesOf = ({ clusters }: PoolContext, { cluster }: WrittenPool): readonly string[] =>
@@ -29,7 +30,10 @@ export const asArray = (file: PoolContext, written: WrittenPool): DatacenterFile
   const { name, volumes, repairMBs = REPAIR_MBS[written.media], ...pool } = written;
   const nodes = nodesOf(file, written);
   const site = file.hosts.find((host) => host.name === nodes[0])?.site;
-  const disks = nodes.length * pool.drives;
+  const disks = sumOf(
+    nodes,
+    (node) => file.hosts.find((host) => host.name === node)?.poolDrives ?? pool.drives,
+  );
   const fallbackResiliency = defaultResiliency(nodes.length);
   const survived = volumes.map(({ resiliency = fallbackResiliency }) => LAYOUTS[resiliency].survives);
   const { writeMBs, readMBs, iops } = DRIVE_RATES[pool.media];
@@ -85,17 +89,24 @@ export const writtenPath = ({ arrays }: DatacenterFile, path: FieldPath): FieldP
   ];
 };
 
-const asWritten = ({ name, pool, luns }: ScenarioArray) => {
+type WriteLun = (lun: Pick<ScenarioLun, 'name' | 'diskResource' | 'volumeGroup'>) => object;
+
+const asWritten = ({ name, pool, luns }: ScenarioArray, write: WriteLun) => {
   const { repairMBs, spare: _, ...settings } = pool!;
   return {
     name,
     ...settings,
     ...(repairMBs !== REPAIR_MBS[settings.media] && { repairMBs }),
-    volumes: luns.map((lun) => ({ name: lun.name, sizeMB: lun.sizeMB, resiliency: lun.inPool!.resiliency })),
+    volumes: luns.map((lun) => ({
+      ...write({ name: lun.name, diskResource: lun.diskResource, volumeGroup: lun.volumeGroup }),
+      sizeMB: lun.sizeMB,
+      resiliency: lun.inPool!.resiliency,
+    })),
   };
 };
 
-export const storageIn = ({ arrays }: Pick<Scenario, 'arrays'>) => {
-  const pools = arrays.filter(({ pool }) => pool).map(asWritten);
-  return { arrays: arrays.filter(({ pool }) => !pool), ...(pools.length > 0 && { pools }) };
+export const storageIn = ({ arrays }: Pick<Scenario, 'arrays'>, write: WriteLun = (lun) => lun) => {
+  const pools = arrays.filter(({ pool }) => pool).map((it) => asWritten(it, write));
+  const plain = arrays.flatMap((it) => (it.pool ? [] : { ...it, luns: it.luns.map(write) }));
+  return { arrays: plain, ...(pools.length > 0 && { pools }) };
 };

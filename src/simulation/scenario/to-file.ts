@@ -1,12 +1,13 @@
 /** Turns a scenario back into a datacenter file, for Save and for the form that changes a datacenter. */
 import { argumentsWith } from '../domain/actions.ts';
 import type { ResourcePolicies } from '../domain/clusters/policies.ts';
-import type { Scenario, ScenarioExpectation, TimedAction } from '../domain/scenario.ts';
+import type { Scenario, ScenarioExpectation, ScenarioLun, TimedAction } from '../domain/scenario.ts';
 import type { SimMs } from '../domain/units.ts';
 import { formatFileDuration } from './schema/duration.ts';
 import { defaultMonitoring, defaultThresholdsOf } from './schema/version-defaults.ts';
 import { storageIn } from './pools.ts';
 import { storedTargets } from '../domain/targets/stored-targets.ts';
+import type { ScenarioResource } from '../domain/clusters/own-settings.ts';
 
 type Plain = Record<string, unknown>;
 
@@ -28,6 +29,21 @@ const policiesIn = ({ retryPeriodMs, ...policies }: Partial<ResourcePolicies>): 
     retryPeriod: retryPeriodMs === null ? 'never' : formatFileDuration(retryPeriodMs),
   }),
 });
+
+const resourceIn = (own: ScenarioResource): Plain => ({ ...own, policies: policiesIn(own.policies) });
+
+const lunIn = ({
+  diskResource,
+  volumeGroup,
+  ...lun
+}: Pick<ScenarioLun, 'name' | 'diskResource' | 'volumeGroup'>): Plain => ({
+  ...lun,
+  ...(diskResource && { diskResource: resourceIn(diskResource) }),
+  ...(volumeGroup && { volumeGroup: withTimes(volumeGroup) }),
+});
+
+const eachIn = <T>(parts: Record<string, T | undefined>, write: (part: T) => Plain): Plain =>
+  Object.fromEntries(Object.entries(parts).flatMap(([key, part]) => (part ? [[key, write(part)]] : [])));
 
 const timed = <T extends { at: SimMs }>({ at, ...rest }: T) => ({ at: formatFileDuration(at), ...rest });
 
@@ -61,6 +77,8 @@ const clusterIn = (input: Scenario['clusters'][number], { vms }: Scenario): Plai
     heartbeat: beatIn(heartbeat, defaults.sameSubnet),
     crossSubnet: beatIn(crossSubnet, defaults.crossSubnet),
     ...(crossSite && { crossSite: withTimes(crossSite) }),
+    ...(cluster.coreGroups && { coreGroups: eachIn(cluster.coreGroups, withTimes) }),
+    ...(cluster.coreResources && { coreResources: eachIn(cluster.coreResources, resourceIn) }),
   };
 };
 
@@ -70,6 +88,7 @@ const vmsIn = ({ vms, clusters }: Scenario): Plain[] => {
     ...withTimes(vm),
     ...(checkHeartbeat !== isMonitored(vm) && { checkHeartbeat }),
     policies: policiesIn(policies),
+    ...(vm.configurationResource && { configurationResource: resourceIn(vm.configurationResource) }),
   }));
 };
 
@@ -88,7 +107,7 @@ export const toFile = (scenario: Scenario): Plain => ({
     withTimes(host.fabric === 'pool' ? { ...host, fabric: undefined } : host),
   ),
   ...(scenario.hostGroups && { hostGroups: scenario.hostGroups }),
-  ...storageIn(scenario),
+  ...storageIn(scenario, lunIn),
   clusters: scenario.clusters.map((cluster) => clusterIn(cluster, scenario)),
   vms: vmsIn(scenario),
   guestClusters: scenario.guestClusters ?? [],
@@ -98,6 +117,8 @@ export const toFile = (scenario: Scenario): Plain => ({
   ...storedTargets(scenario),
   ...(scenario.customers && { customers: scenario.customers }),
   ...(scenario.library && { library: scenario.library }),
+  ...(scenario.removedFromLibrary && { removedFromLibrary: scenario.removedFromLibrary }),
+  ...(scenario.placement && { placement: scenario.placement }),
   ...(scenario.assumptions && { assumptions: scenario.assumptions }),
   ...(scenario.evidence && { evidence: scenario.evidence }),
   ...(scenario.namesInFiles && { namesInFiles: scenario.namesInFiles }),

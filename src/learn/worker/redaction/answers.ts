@@ -54,6 +54,7 @@ const ANSWERS: { [N in QueryName]: Rule<N> } = {
   replicaSetup: FORECAST,
   guest: { hidden: HIDDEN.guest },
   saved: HISTORY,
+  setup: HISTORY,
   state: HISTORY,
 
   entities: (records, { kind }) => redactRecords(kind, records),

@@ -1,7 +1,8 @@
 /** Hosts and disks that are not set up yet: what they lack (R-1950 to R-1956). */
 
 /** `initiator`: the running iSCSI service. `claim`: the setting with which Multipath I/O joins the paths of iSCSI disks. */
-export type HostPart = 'clustering' | 'switch' | 'multipath' | 'initiator' | 'claim';
+export const HOST_PARTS = ['clustering', 'switch', 'multipath', 'initiator', 'claim'] as const;
+export type HostPart = (typeof HOST_PARTS)[number];
 
 export const lacks = (host: { readonly lacks?: readonly HostPart[] | undefined }, part: HostPart): boolean =>
   host.lacks?.includes(part) === true;

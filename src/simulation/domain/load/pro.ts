@@ -1,5 +1,6 @@
 /** PRO tips (Performance and Resource Optimization): what VMM recommends when a host or a virtual machine is overloaded. */
 import type { ArrayId, ClusterId, HostId, JobId, VmId } from '../ids.ts';
+import { MINUTE } from '../units.ts';
 
 export type TipKind =
   | 'hostCpu'
@@ -69,3 +70,6 @@ export const isTipOpen = ({ state }: Pick<ProTip, 'state'>): boolean =>
 
 /** The state of a job that implements or dismisses a tip. `child`: the job that runs its current step. */
 export type TipWork = { finding: ProFinding; child: JobId | null };
+
+/** The time between two samples of the load. */
+export const SAMPLE_EVERY_MS = MINUTE;

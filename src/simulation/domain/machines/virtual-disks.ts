@@ -73,6 +73,10 @@ export const passThroughLuns = <Lun>(vm: {
   readonly disks: readonly { type: DiskType; lun: Lun }[];
 }): Lun[] => vm.disks.filter(({ type }) => type === 'pass-through').map(({ lun }) => lun);
 
+/** Whether every disk states its LUN and size, so that the disks need not follow the order of the LUNs. */
+export const hasListedDisks = ({ disks = [] }: Pick<Planned, 'disks'>): boolean =>
+  disks.at(0)?.lun !== undefined && disks[0].sizeMB !== undefined;
+
 /**
  * Returns the machine's LUNs that each have a disk. If it boots from a pass-through disk, the first LUN holds only the
  * configuration and is left out (R-634).
@@ -86,7 +90,7 @@ export const diskLuns = ({ luns, disks = [] }: Pick<Planned, 'luns' | 'disks'>):
  */
 export const layDisks = (planned: Planned, sizeOf: (lun: string) => number): LaidOutDisk[] => {
   const { diskMB, disks = [] } = planned;
-  const luns = diskLuns(planned);
+  const luns = hasListedDisks(planned) ? [] : diskLuns(planned);
   const ofLuns = luns.map((_, i): DiskPlan => disks[i] ?? { type: 'fixed' });
   const files = ofLuns.filter(({ type }) => type !== 'pass-through').length;
   const plans = [...ofLuns, ...disks.slice(luns.length)];

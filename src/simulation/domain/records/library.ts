@@ -76,6 +76,9 @@ export type ScenarioLibraryItem = {
   diskMB?: number;
   /** The file size of a dynamic disk or an ISO image. If left out for a disk, that of a fresh installation of its guest. */
   fileMB?: number;
+  /** All disks of an item that was made from a virtual machine, in place of the one that the fields above describe. */
+  disks?: LibraryDisk[] | undefined;
+  options?: CopiedVmOptions | undefined;
 };
 
 /** The files of a new virtual machine are copied or written (`deploy`), and then its guest is set up (`setup`). */

@@ -25,7 +25,11 @@ type Own = Omit<Service, 'machines' | 'parts' | 'from' | 'until'>;
 export type ServiceSettings = Own & MachineLists;
 export type ScenarioService = Own &
   MachineLists<string, string, string> &
-  Assumable & { parts?: string[][] | undefined };
+  Assumable & {
+    parts?: string[][] | undefined;
+    /** All of its machines were deleted. */
+    hasNoMachines?: boolean | undefined;
+  };
 
 export const DEFAULT_SERVICE: Omit<Own, 'name'> = {
   split: false,

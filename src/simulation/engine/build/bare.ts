@@ -8,7 +8,7 @@ import { newLun } from '../records/hardware.ts';
 import { requireByName, type IdsByName } from './names.ts';
 
 export const stripHosts = (world: World, scenario: Scenario, names: IdsByName): void => {
-  for (const { name } of scenario.hosts.filter(({ bare }) => bare)) {
+  for (const { name } of scenario.hosts.filter(({ bare, lacks }) => bare && !lacks)) {
     const host = world.hosts[requireByName(names.host, name)];
     if (host.node !== null || host.esx || host.replicaServer || scenario.vms.some(({ on }) => on === name))
       continue;
@@ -28,15 +28,17 @@ export const blankLuns = (world: World): void => {
     ...Object.values(world.guestClusters).map(({ lun }) => lun),
     ...luns.map(({ mountedUnder }) => mountedUnder),
   ]);
+  const last = Math.max(0, ...luns.map(({ diskNumber = 0 }) => diskNumber));
   luns
     .filter(
       (lun) =>
         lun.kind === 'plain' &&
+        !lun.diskNumber &&
         (lun.cluster ?? lun.reservedBy ?? lun.mountedUnder) === null &&
         !inUse.has(lun.id),
     )
     .forEach(
       (lun, i) =>
-        (world.luns[lun.id] = newLun({ ...lun, letter: null, diskNumber: i + 1, blank: 'offline' })),
+        (world.luns[lun.id] = newLun({ ...lun, letter: null, diskNumber: last + i + 1, blank: 'offline' })),
     );
 };

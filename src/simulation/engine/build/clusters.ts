@@ -76,6 +76,11 @@ export const buildCluster = (world: World, design: ClusterDesign): ClusterId => 
     crossSite: design.crossSite ? { ...design.crossSite } : null,
     roleSettings: design.roleSettings && ({ ...design.roleSettings } as Cluster['roleSettings']),
     randomizeOwners: design.randomizeOwners,
+    routeHistoryLength: design.routeHistoryLength,
+    reserveNodes: design.reserveNodes,
+    proAutomation: design.proAutomation,
+    approvedLevel: design.approvedLevel,
+    poolOs: design.poolOs,
     resiliency: definedSettingsOf(CLUSTER_RESILIENCY, design),
     component,
   });

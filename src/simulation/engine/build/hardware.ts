@@ -29,6 +29,9 @@ export const buildHost = (world: World, { power, nics, esx, ...host }: HostDesig
     ...host,
     id,
     replicaServer: undefined,
+    guestNetwork: !host.lacks?.includes('switch'),
+    lacks: host.lacks?.slice(),
+    reserves: host.reserves && { ...host.reserves },
     shutdownGraceMs: host.shutdownGraceMs ?? defaultShutdownMs(host.ramMB, null),
     shutdownGraceIsSet: host.shutdownGraceMs !== undefined,
     power: power === 'on' ? { kind: 'on', since } : { kind: 'off', since, because: 0 },
@@ -72,8 +75,20 @@ export const addArrays = (world: World, scenario: Scenario, names: IdsByName): v
       names.lun.set(lun.name, lunId);
       const controller = lun.controller ?? CONTROLLERS[place % made.controllers];
       // `mountedUnder` is set in a second pass, because that LUN may come later in the file.
+      const prepared = lun.prepared && {
+        ...lun.prepared,
+        blank: lun.prepared.stage === 'formatted' ? null : lun.prepared.stage,
+      };
       const inPool = lun.inPool && { ...lun.inPool, state: 'healthy' as const };
-      world.luns[lunId] = newLun({ ...lun, id: lunId, array: id, controller, mountedUnder: null, inPool });
+      world.luns[lunId] = newLun({
+        ...lun,
+        id: lunId,
+        array: id,
+        controller,
+        mountedUnder: null,
+        inPool,
+        ...prepared,
+      });
       made.luns.push(lunId);
     }
     addArrayLinks(world, id);

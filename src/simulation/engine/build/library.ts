@@ -6,6 +6,7 @@ import type { LibraryDisk, LibraryItem, ScenarioLibraryItem } from '../../domain
 import { newestVersion } from '../hardware/version.ts';
 import type { World } from '../kernel/world.ts';
 import { newLibraryItem } from '../records/library.ts';
+import type { Scenario } from '../../domain/scenario.ts';
 
 /** A disk with a fresh installation of a guest, unless the size of its file is given. */
 export const installedDisk = (
@@ -19,12 +20,14 @@ export const installedDisk = (
 
 const itemOf = (item: ScenarioLibraryItem, i: number): LibraryItem => {
   const { kind, guest, app = 'none', ramMB, vcpus = 1, highlyAvailable = true } = item;
+  const { disks, options } = structuredClone({ disks: item.disks, options: item.options });
   return newLibraryItem({
     ...item,
     id: `libraryItem:${i + 1}`,
     hardware: ramMB === undefined ? null : { ramMB, vcpus, highlyAvailable },
     system: guest && { guest, app },
-    disks: guest && kind !== 'guestProfile' ? [installedDisk(guest, item)] : [],
+    options,
+    disks: disks ?? (guest && kind !== 'guestProfile' ? [installedDisk(guest, item)] : []),
     filesMB: kind === 'iso' ? item.fileMB : null,
   });
 };
@@ -39,11 +42,15 @@ export const libraryOf = (own: readonly ScenarioLibraryItem[] = []): LibraryItem
  */
 const NEWER_VERSION_IDS = 9_000;
 
-export const addLibrary = (world: World, own?: readonly ScenarioLibraryItem[]): void => {
+export const addLibrary = (
+  world: World,
+  { library: own, removedFromLibrary = [] }: Pick<Scenario, 'library' | 'removedFromLibrary'> = {},
+): void => {
+  const removed = new Set(removedFromLibrary).difference(new Set(own?.map(({ name }) => name)));
   const items = libraryOf(own);
   const newerItems = laterLibrary(newestVersion(world))
     .filter(({ name }) => items.every((item) => nameKey(item.name) !== nameKey(name)))
     .map((item, i) => itemOf(item, NEWER_VERSION_IDS + i));
-  for (const item of [...items, ...newerItems]) world.library[item.id] = item;
+  for (const item of [...items, ...newerItems]) if (!removed.has(item.name)) world.library[item.id] = item;
   world.nextId.libraryItem = items.length;
 };

@@ -6,7 +6,7 @@ import type { DynamicMemory } from '../../domain/machines/memory-settings.ts';
 import type { Vm, VmPhase } from '../../domain/records/virtual-machines.ts';
 import type { ScenarioVm } from '../../domain/scenario.ts';
 import { SECOND } from '../../domain/units.ts';
-import { diskLuns, layDisks } from '../../domain/machines/virtual-disks.ts';
+import { diskLuns, hasListedDisks, layDisks } from '../../domain/machines/virtual-disks.ts';
 import { guestSubnetsOn } from '../hardware/network.ts';
 import { withDemand } from '../hyperv/memory.ts';
 import type { World } from '../kernel/world.ts';
@@ -44,7 +44,7 @@ export const buildMachine = (
     const parent = settings.disks?.[i]?.parent ?? null;
     return newDisk({ ...disk, lun: lunOf(disk.lun), parent: parent === null ? null : lunOf(parent) });
   });
-  const { length: first } = diskLuns(settings);
+  const first = hasListedDisks(settings) ? 0 : diskLuns(settings).length;
   const firstMB = disks.slice(0, first).some(({ type }) => type !== 'pass-through') ? settings.diskMB : 0;
   return newVm({
     id,
@@ -72,7 +72,9 @@ export const buildMachine = (
     load: settings.load ? { ...settings.load } : null,
     guest: settings.guest,
     vcpus: settings.vcpus,
-    diskMB: firstMB + disks.slice(first).reduce((sum, { sizeMB }) => sum + sizeMB, 0),
+    diskMB:
+      firstMB +
+      disks.slice(first).reduce((sum, { type, sizeMB }) => (type === 'pass-through' ? sum : sum + sizeMB), 0),
     changesMBh: settings.changesMBPerHour,
     cpuCompatibility: settings.cpuCompatibility,
     startsWithHost: settings.startsWithHost,

@@ -7,13 +7,16 @@ import { newPool, newPoolServer } from '../records/hardware.ts';
 import { requireByName, type IdsByName } from './names.ts';
 import { share } from './virtual-machines.ts';
 
-export const addPools = (world: World, { arrays }: Scenario, names: IdsByName): void =>
+export const addPools = (world: World, { arrays, hosts }: Scenario, names: IdsByName): void =>
   Object.values(world.arrays).forEach((array, i) => {
     const { pool } = arrays[i];
     if (!pool) return;
     const cluster = requireByName(names.cluster, pool.cluster);
     const servers = world.clusters[cluster].nodes.map((it) =>
-      newPoolServer(world.nodes[it].host, pool.drives),
+      newPoolServer(
+        world.nodes[it].host,
+        hosts.find(({ name }) => name === world.nodes[it].name)!.poolDrives ?? pool.drives,
+      ),
     );
     array.pool = newPool({ ...pool, cluster, servers });
     if (isOverThreshold(array.pool, volumesIn(world, array.id))) array.pool.isOverThreshold = true;

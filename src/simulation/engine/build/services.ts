@@ -9,7 +9,15 @@ const idsOf = <Id>(table: Record<string, { id: Id; name: string }>, names: reado
 
 export const serviceByIds = (
   world: World,
-  { vms, guestClusters, servers, parts, assumed: _assumed, ...service }: ScenarioService,
+  {
+    vms,
+    guestClusters,
+    servers,
+    parts,
+    assumed: _assumed,
+    hasNoMachines: _hasNoMachines,
+    ...service
+  }: ScenarioService,
 ): Service => {
   const membersAmong = (part?: readonly string[]): MemberId[] => {
     const inPart = new Set(part);

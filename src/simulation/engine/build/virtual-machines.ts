@@ -16,6 +16,7 @@ import { attach } from './hardware.ts';
 import { buildMachine } from './machine.ts';
 import { requireByName, newNumber, type IdsByName } from './names.ts';
 import { HOUR } from '../../domain/units.ts';
+import { clusterDiskName } from '../../domain/clusters/resource-names.ts';
 
 const startPhase = (scenario: ScenarioVm, host: HostId, lun: LunId, world: World): VmPhase => {
   const guest: GuestPhase = { kind: 'ready', since: 0 };
@@ -94,10 +95,14 @@ const groupFor = (
 const diskFor = (world: World, group: Group, lun: LunId, own: () => Partial<Resource>): ResourceId => {
   const known = group.resources.find((id) => world.resources[id].lun === lun);
   if (known !== undefined) return known;
-  const { name, mountedUnder } = world.luns[lun];
+  const { mountedUnder } = world.luns[lun];
   const dependsOn: ResourceId[] = [];
   if (mountedUnder !== null) dependsOn.push(diskFor(world, group, mountedUnder, own));
-  return addResource(world, group, 'Physical Disk', `Disk ${name}`, true, { lun, ...own(), dependsOn });
+  return addResource(world, group, 'Physical Disk', clusterDiskName(world.luns[lun]), true, {
+    lun,
+    ...own(),
+    dependsOn,
+  });
 };
 
 /** Assigns a LUN to a cluster, if any, and attaches it to the host unless it is already reserved. */
@@ -127,7 +132,7 @@ const coordinate = (world: World, { id, name, cluster, access }: World['luns'][s
   const turn = volumes.filter((it) => world.luns[it].kind === 'csv').length - 1;
   const { host } = (can(os, 'balancedVolumes') && access[turn % access.length]) || access[0];
   const group = addGroup(world, cluster!, 'csv', volumeName(name), world.hosts[host].node);
-  addResource(world, group, 'Physical Disk', `Disk ${name}`, true, { lun: id });
+  addResource(world, group, 'Physical Disk', clusterDiskName(world.luns[id]), true, { lun: id });
   attach(world, id, host);
 };
 

@@ -2,16 +2,19 @@
 import { diskName, DVD_SLOT, hasDiskSlot, diskSlotOf } from '../../domain/machines/disk-slots.ts';
 import { counted } from '../../domain/text/listed.ts';
 import { nameKey } from '../../domain/names.ts';
-import { canGrow, diskLuns, layDisks } from '../../domain/machines/virtual-disks.ts';
+import { canGrow, diskLuns, hasListedDisks, layDisks } from '../../domain/machines/virtual-disks.ts';
 import type { FileIndex, ReportProblem } from './check.ts';
 import type { DatacenterFile } from '../schema/file-schema.ts';
 
 type Vm = DatacenterFile['vms'][number];
 type Disk = Vm['disks'][number];
 
+const lunOfDisk = (vm: Vm, n: number): string =>
+  (hasListedDisks(vm) ? undefined : diskLuns(vm).at(n)) ?? vm.disks[n].lun ?? vm.luns[0];
+
 /** Why a disk cannot be pass-through: it needs a whole LUN. */
 const passThrough = (vm: Vm, n: number, index: FileIndex): string | null => {
-  const lun = diskLuns(vm)[n];
+  const lun = lunOfDisk(vm, n);
   const other = index.users.get(lun)?.find((name) => name !== vm.name);
   if (other !== undefined) return `${other} also uses ${lun}, and a pass-through disk needs a whole LUN.`;
   const { mountedUnder, letter, kind } = index.luns.get(lun) ?? {};
@@ -24,7 +27,7 @@ type Wrong = { field: string; reason: string; next: string };
 
 /** Checks a disk that is listed after the first disks of the LUNs. */
 const wrongWithOther = ({ sizeMB, lun, type }: Disk, vm: Vm): Wrong | null => {
-  if (type === 'pass-through')
+  if (type === 'pass-through' && !(hasListedDisks(vm) && lun))
     return {
       field: 'type',
       reason: `${vm.name} has no LUN at this position in "luns", and a pass-through disk needs a whole LUN.`,
@@ -43,7 +46,8 @@ const wrongWithOther = ({ sizeMB, lun, type }: Disk, vm: Vm): Wrong | null => {
       reason: `${lun} is not a LUN of ${vm.name}, so another node could own it.`,
       next: `Add ${lun} to the "luns" of this virtual machine, so that they are in the same group.`,
     };
-  return vm.disks[diskLuns(vm).indexOf(on)]?.type === 'pass-through'
+  return type !== 'pass-through' &&
+    vm.disks.some((it, n) => it.type === 'pass-through' && lunOfDisk(vm, n) === on)
     ? {
         field: 'lun',
         reason: `${lun} is used as a pass-through disk and cannot contain files.`,
@@ -105,7 +109,8 @@ const wrongWithLun = ({ sizeMB, lun }: Disk, vm: Vm, n: number): Wrong | null =>
       };
 
 const wrongWith = (disk: Disk, vm: Vm, n: number, index: FileIndex): Wrong | null => {
-  const misplaced = n < diskLuns(vm).length ? wrongWithLun(disk, vm, n) : wrongWithOther(disk, vm);
+  const misplaced =
+    n < diskLuns(vm).length && !hasListedDisks(vm) ? wrongWithLun(disk, vm, n) : wrongWithOther(disk, vm);
   if (misplaced !== null) return misplaced;
   const { type, parent, growMBPerHour, usedMB } = disk;
   if (type === 'pass-through') {
@@ -149,7 +154,7 @@ export const checkDisks = (vm: Vm, i: number, index: FileIndex, report: ReportPr
       `${vm.luns[0]} must hold the configuration and saved state of ${vm.name}, and a pass-through disk cannot contain files.`,
       'List two LUNs in "luns": first one for the configuration, then the one to boot from.',
     );
-  if (vm.disks.length > 0 && vm.disks.length < length)
+  if (!hasListedDisks(vm) && vm.disks.length > 0 && vm.disks.length < length)
     return report(
       ['vms', i, 'disks'],
       `${vm.name} has ${counted(vm.disks.length, 'disk')} for ${length} LUNs.`,

@@ -16,7 +16,7 @@ export const serviceNames = ({ services }: Pick<DatacenterFile, 'services'>): Ma
   new Map((services?.map(({ name }) => name) ?? ROLE_SERVICES).map((name) => [name, true]));
 
 const checkMachines = (service: Service, path: FieldPath, index: FileIndex, report: ReportProblem): void => {
-  if (LISTS.every((list) => service[list].length === 0))
+  if (!service.hasNoMachines && LISTS.every((list) => service[list].length === 0))
     report(
       [...path, 'vms'],
       `${service.name} has no machine to run on.`,

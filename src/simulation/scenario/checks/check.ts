@@ -28,6 +28,7 @@ import { fieldOf, type FieldPath, type ScenarioProblem } from '../problems.ts';
 import { checkPools } from './check-pools.ts';
 import { writtenPath } from '../pools.ts';
 import { checkReplicas } from './check-replicas.ts';
+import { checkOwnSettings } from './check-own-settings.ts';
 
 export type ReportProblem = (path: FieldPath, reason: string, next: string) => void;
 
@@ -91,7 +92,12 @@ export const indexOf = (file: DatacenterFile): FileIndex => {
     guestClusters: byName(file.guestClusters),
     servers: byName(file.servers),
     services: serviceNames(file),
-    library: byName([...(file.library ?? []), ...DEFAULT_LIBRARY, ...laterLibrary(newest)]),
+    library: byName([
+      ...(file.library ?? []),
+      ...[...DEFAULT_LIBRARY, ...laterLibrary(newest)].filter(
+        ({ name }) => !file.removedFromLibrary?.includes(name),
+      ),
+    ]),
     clusterOf: new Map(
       file.clusters.toReversed().flatMap(({ name, nodes }) => nodes.map((node) => [node, name] as const)),
     ),
@@ -131,6 +137,7 @@ export const checkFile = (file: DatacenterFile): ScenarioProblem[] => {
   checkReplication(file, index, report);
   checkReplicas(file, report);
   checkLibrary(file, report);
+  checkOwnSettings(file, index, report);
   file.assumptions?.forEach(({ cluster }, i) => {
     if (cluster !== undefined)
       checkKnown(cluster, index.clusters, 'cluster', ['assumptions', i, 'cluster'], report);

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { DEFAULT_OS, OS_KEYS } from '../../domain/versions/cluster-os.ts';
 import { MAX_DISKS } from '../../domain/machines/disk-slots.ts';
 import { FABRIC_KEYS } from '../../domain/storage/fabric-names.ts';
-import { LARGEST_DISK_MB, DEFAULT_CHANGES_MB } from '../../domain/machines/virtual-disks.ts';
+import { LARGEST_DISK_MB } from '../../domain/machines/virtual-disks.ts';
 import { APPS, GUESTS, type AppKey, type GuestKey } from '../../domain/machines/guests.ts';
 import { MPIO_POLICIES } from '../../domain/storage/mpio.ts';
 import { POWER_PLANS } from '../../domain/hosts/power.ts';
@@ -28,7 +28,7 @@ import { hostGroup } from './host-group-schema.ts';
 import { LIMITS } from '../limits.ts';
 import { vmDevices } from './device-schema.ts';
 import { load } from './load-schema.ts';
-import { memorySettings, ramMB } from './memory.ts';
+import { ramMB } from './memory.ts';
 import { expectation } from './condition-schema.ts';
 import { serviceList } from './service-schema.ts';
 import { backupAgeHours, replication, keepBackups } from './replication-schema.ts';
@@ -44,8 +44,15 @@ import { voteFields } from './vote-schema.ts';
 import { esx } from './vmware-schema.ts';
 import { pool } from './pool-schema.ts';
 import type { ScenarioArray, ScenarioHost, ScenarioLun } from '../../domain/scenario.ts';
-import { VM_VERSIONS } from '../../domain/machines/vm-versions.ts';
+import { copiedVmFields } from './copied-vm-schema.ts';
 import { replica, replicaBroker, replicaServer } from './replica-schema.ts';
+import {
+  clusterManagementFields,
+  hostManagementFields,
+  lunManagementFields,
+  placement,
+} from './management-schema.ts';
+import { coreSettingFields, diskSettingFields, ownResource } from './own-settings-schema.ts';
 
 const GIGANTIC_MB = 1_048_576;
 const keysOf = <K extends string>(table: Record<K, unknown>) => Object.keys(table) as [K, ...K[]];
@@ -70,6 +77,9 @@ const network = z.strictObject({
     description:
       'Speed of its ports, for live migration, redirected I/O and the traffic of guests; default: 1',
   }),
+  switchName: name
+    .optional()
+    .meta({ description: 'Name of the virtual switch on it; default: that of the network' }),
 });
 
 const port = z.strictObject({
@@ -87,6 +97,9 @@ const port = z.strictObject({
     description:
       'The subnet at the site of this host, if the network spans several sites; null: the subnet of the network. A virtual machine has a static address on the subnet of the first port for guests of its first host, and cannot be reached on a host without that subnet',
   }),
+  session: oneOf(['none', 'temporary'])
+    .optional()
+    .meta({ description: 'The iSCSI session of a port of a partly prepared host; default: persistent' }),
 });
 
 const host = z.strictObject({
@@ -157,6 +170,7 @@ const host = z.strictObject({
     description:
       'How long a shutdown waits for the virtual machines to stop before it turns off the host; default: 20 minutes, or for a node with 2008 R2 or later 100 minutes per 64 GB of memory if that is longer',
   }),
+  ...hostManagementFields,
   replicaServer,
 });
 
@@ -185,6 +199,8 @@ const lun = z.strictObject({
   controller: oneOf(['A', 'B']).nullable().default(null).meta({
     description: 'Preferred controller of the LUN; null: alternates between A and B in the order of the LUNs',
   }),
+  ...lunManagementFields,
+  ...diskSettingFields,
 });
 
 const array = z.strictObject({
@@ -273,6 +289,8 @@ const cluster = z.strictObject({
     .meta({ description: 'Heartbeats between nodes in different sites; needs 2016' }),
   ...clusterResiliencyFields,
   roleSettings,
+  ...clusterManagementFields,
+  ...coreSettingFields,
   randomizeOwners: z.boolean().default(true).meta({
     description:
       'After the loss of a node, groups without preferred owners fail over to a random node, and virtual machines from 2012 R2 on to the one with the most free memory; false: in the order of the nodes',
@@ -309,15 +327,6 @@ const disk = z.strictObject({
   }),
 });
 
-const on = z.boolean().default(true);
-const services = z.strictObject({
-  shutdown: on,
-  timeSync: on,
-  dataExchange: on,
-  heartbeat: on,
-  backup: on,
-});
-
 const vm = z.strictObject({
   name,
   assumed,
@@ -325,23 +334,8 @@ const vm = z.strictObject({
   app: oneOf(keysOf<AppKey>(APPS)).default('none'),
   load,
   ramMB: ramMB.meta({ description: 'Memory or, with Dynamic Memory, startup RAM, MiB' }),
-  dynamicMemory: z
-    .strictObject({
-      ...memorySettings,
-      demandMB: wholeSchema(1, LARGEST.vmMB, 'MB').nullable().default(null).meta({
-        description: 'Average memory that the guest needs; null: a typical value for its application',
-      }),
-    })
-    .nullable()
-    .default(null)
-    .meta({
-      description:
-        'Dynamic Memory, which adjusts memory to the needs of the guest; needs 2008 R2 or later; null: static memory',
-    }),
-  usedMB: wholeSchema(1, LARGEST.vmMB, 'MB').nullable().default(null).meta({
-    description:
-      'Memory in use, which is written to disk when the state is saved; null: a typical value for the guest',
-  }),
+  dynamicMemory: copiedVmFields.dynamicMemory,
+  usedMB: copiedVmFields.usedMB,
   vcpus: wholeSchema(1, LARGEST.vmCpus).default(1),
   diskMB: wholeSchema(1, LARGEST_DISK_MB, 'MB')
     .default(40_960)
@@ -352,44 +346,25 @@ const vm = z.strictObject({
   }),
   disks: listSchema(disk, MAX_DISKS).default([]).meta({
     description:
-      'One disk for each LUN, in the same order, then any others; empty: one fixed disk on each LUN. If the first disk is pass-through, the first LUN holds only the configuration, and the disks begin with the second LUN',
+      'One disk for each LUN, in the same order, then any others; empty: one fixed disk on each LUN. If the first disk is pass-through, the first LUN holds only the configuration, and the disks begin with the second LUN. If the first disk has lun and sizeMB, every disk states its own, in any order',
   }),
-  changesMBPerHour: wholeSchema(0, 20_000, 'MB')
-    .default(DEFAULT_CHANGES_MB)
-    .meta({ description: 'Data that the guest changes on each disk per hour; makes checkpoints grow' }),
+  changesMBPerHour: copiedVmFields.changesMBPerHour,
   on: name.meta({ description: 'The host of the virtual machine at the start' }),
   state: oneOf(['running', 'off', 'saved']).default('running'),
-  checkHeartbeat: z.boolean().optional().meta({
-    description:
-      'Treat a guest without a heartbeat for one minute as failed; needs 2008 R2 or later; default: true from 2012 R2, otherwise false',
-  }),
+  checkHeartbeat: copiedVmFields.checkHeartbeat,
   generation: z.literal([1, 2]).optional().meta({
     description:
       'Generation 2 has no IDE controller and boots from SCSI; it needs a host and a guest of 2012 R2 or later; default: 1',
   }),
-  configurationVersion: z
-    .literal(VM_VERSIONS, { error: 'a version in quotes, such as "8.0", is needed' })
-    .optional()
-    .meta({
-      description:
-        'Its host must run this version; needs 2012 R2 or later; default: the newest that its host runs',
-    }),
+  configurationVersion: copiedVmFields.configurationVersion,
   liveMigration: z.boolean().optional().meta({
     description: 'false: the virtual machine cannot be live migrated, as with a GPU; default: true',
   }),
-  cpuCompatibility: z.boolean().default(false).meta({
-    description:
-      'Processor compatibility mode: use only features that all processors of the vendor have; needs 2008 R2 or later',
-  }),
-  offlineAction: oneOf(['turnOff', 'save', 'shutDown', 'shutDownForced']).default('save'),
+  cpuCompatibility: copiedVmFields.cpuCompatibility,
+  offlineAction: copiedVmFields.offlineAction,
   backupAgeHours,
   keepBackups,
-  integrationServices: z
-    .union([z.boolean(), services], {
-      error: 'true, false or an object with true or false for each service is needed',
-    })
-    .default(true)
-    .meta({ description: 'Integration services: true or false for all of them, or a value for each' }),
+  integrationServices: copiedVmFields.integrationServices,
   preferredOwners: listSchema(name, LIMITS.nodes).default([]),
   possibleOwners: listSchema(name, LIMITS.nodes)
     .default([])
@@ -416,6 +391,9 @@ const vm = z.strictObject({
     .meta({ description: 'Move back automatically when a more preferred owner is available again' }),
   failbackWindow: failbackWindow.default(null),
   policies: policies.default({}).meta({ description: 'Policies for the resources of its group' }),
+  configurationResource: ownResource.meta({
+    description: 'Possible owners and policies of its configuration resource; default: those above',
+  }),
   highlyAvailable: z.boolean().default(true).meta({
     description:
       'true: clustered if its host is a cluster node, or restarted by VMware HA; false: the virtual machine and its LUNs belong to this host only',
@@ -564,6 +542,10 @@ export const datacenterFile = z.strictObject({
     description:
       'Templates, profiles, disks, ISO images and stored virtual machines, besides those that every datacenter has',
   }),
+  removedFromLibrary: listSchema(name, LIMITS.library)
+    .optional()
+    .meta({ description: 'The names of default items that the library does not have' }),
+  placement: placement.optional(),
   orders: listSchema(timedAction, LIMITS.orders)
     .default([])
     .meta({ description: 'Actions that start at a given time' }),

@@ -4,13 +4,19 @@ import { POOL_DRIVES, RESILIENCIES } from '../../domain/pools/layouts.ts';
 import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
 import { listSchema, measureSchema, name, oneOf, wholeSchema } from './fields.ts';
 import { LIMITS } from '../limits.ts';
+import { diskSettingFields } from './own-settings-schema.ts';
 
 const resiliency = oneOf(RESILIENCIES).optional().meta({
   description:
     'For a volume of a pool; default: twoWayMirror with 2 servers, otherwise threeWayMirror. Parity needs 4 servers; the nested kinds need exactly 2, and 2019',
 });
 
-const volume = z.strictObject({ name, sizeMB: wholeSchema(LUN_SIZES.min, LUN_SIZES.max, 'MB'), resiliency });
+const volume = z.strictObject({
+  name,
+  sizeMB: wholeSchema(LUN_SIZES.min, LUN_SIZES.max, 'MB'),
+  resiliency,
+  ...diskSettingFields,
+});
 
 export const pool = z.strictObject({
   name,

@@ -11,6 +11,7 @@ import { TEXTS } from './action-fields.ts';
 import { listSchema, name, oneOf, wholeSchema } from './fields.ts';
 
 const port = wholeSchema(1, 65_535, '');
+const minuteOfDay = wholeSchema(0, 1_439, 'minutes').optional();
 const address = TEXTS.address({}).nullable();
 const excludedDisks = listSchema(z.string().max(260), 64)
   .default([])
@@ -43,6 +44,10 @@ export const replica = z
     failoverAddress: address
       .default(null)
       .meta({ description: 'The IP address of the guest after a failover' }),
+    resyncFromMinute: minuteOfDay.meta({
+      description: 'When an automatic resynchronization may begin, in minutes after midnight; default: 1110',
+    }),
+    resyncToMinute: minuteOfDay.meta({ description: 'The end of that window; default: 360' }),
     excludedDisks,
     state: oneOf(STARTING_STATES).default('Replicating'),
     lastCopyAgeMinutes: wholeSchema(0, 527_040, 'minutes')

@@ -41,6 +41,7 @@ const service = z.strictObject({
   vms: machines('Its virtual machines'),
   guestClusters: machines('Guest clusters whose application provides it'),
   servers: machines('Domain controllers and DNS servers that provide it'),
+  hasNoMachines: about(z.boolean(), 'All of its machines were deleted, so it is Unavailable').optional(),
   parts: about(
     listSchema(listSchema(name, SERVICE_LIMITS.machines, 1), SERVICE_LIMITS.parts, 1),
     'Its machines in groups: it needs every group, and the machines of a group do the same job; default: one group',

@@ -116,6 +116,7 @@ export const handleQuery = async (host: HostContext, port: Port, message: QueryM
     asOf === 'live' && [LIVE.branch, currentOf(state?.tree ?? FIRST_TREE).id].includes(branch);
   return !isPresent ||
     message.name === 'saved' ||
+    message.name === 'setup' ||
     message.name === 'branches' ||
     message.name === 'outline' ||
     message.name === 'chronicle' ||

@@ -108,6 +108,16 @@ const repairedState = async (
   return repairedForm((await sessionStateAt(requestContext, view)).engine);
 };
 
+const setup = async (
+  requestContext: RequestContext,
+  view: View,
+  args: QueryArgs<'setup'>,
+): Promise<Answer<'setup'>> => {
+  const { setupOf } = await import('../../replay/setup/setup-of.ts');
+  const { engine, record } = await sessionStateAt(requestContext, view);
+  return setupOf(engine.world, record.scenario, args);
+};
+
 const outageChart = async (requestContext: RequestContext, view: View): Promise<Answer<'chronicle'>> => {
   const { presentOutageChart } = await import('../../engine/answers/outage-chart.ts');
   const { engine } = await sessionStateAt(requestContext, view);
@@ -203,6 +213,8 @@ export const answerInView = async (
       return jobAction(requestContext, view, message.args.job);
     case 'repairedState':
       return repairedState(requestContext, view);
+    case 'setup':
+      return setup(requestContext, view, message.args);
     case 'saved':
       return saved(requestContext, view, message.args);
     default: {

@@ -10,7 +10,7 @@ import { accept, refuse, type CommandRule } from '../../checks/command-rule.ts';
 import { hostsOf } from '../updates/readiness.ts';
 import { completeStep } from '../../vmm/job.ts';
 import { acceptFor, beginImplementing } from './implement.ts';
-import { SAMPLE_EVERY_MS } from './samples.ts';
+import { SAMPLE_EVERY_MS } from '../../../domain/load/pro.ts';
 import { tipsOf } from './tips.ts';
 
 const findingOf = ({ state: _state, job: _job, error: _error, ...finding }: ProTip): ProFinding => finding;

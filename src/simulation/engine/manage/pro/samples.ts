@@ -3,15 +3,14 @@
  * on demand and need no timer.
  */
 import type { HostId, VmId } from '../../../domain/ids.ts';
-import { MINUTE, type SimMs } from '../../../domain/units.ts';
+import { SAMPLE_EVERY_MS } from '../../../domain/load/pro.ts';
+import type { SimMs } from '../../../domain/units.ts';
 import { addLoad, NO_LOAD, PARENT_LOAD, workingLoad, type Load } from '../../../domain/load/utilization.ts';
 import type { ReadWorld } from '../../kernel/context.ts';
 import { memoizeById } from '../../kernel/memoize-by-id.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { momentsIn } from '../../load/present.ts';
 import { speedOf } from '../../../domain/load/speed.ts';
-
-export const SAMPLE_EVERY_MS = MINUTE;
 
 export type ProSample = {
   at: SimMs;

@@ -7,7 +7,8 @@ import type { ReadWorld } from '../../kernel/context.ts';
 import { eventOf } from '../../kernel/history.ts';
 import { allOf } from '../../kernel/small-tables.ts';
 import { proFindingsOf } from './conditions.ts';
-import { monitorOf, SAMPLE_EVERY_MS, type ProMonitor } from './samples.ts';
+import { SAMPLE_EVERY_MS } from '../../../domain/load/pro.ts';
+import { monitorOf, type ProMonitor } from './samples.ts';
 
 type Job = ReadWorld['jobs'][string];
 

@@ -16,7 +16,9 @@ const WITHOUT_NAMES = new Set(
   letter longest lostMemory macType machines media memoryStatus moveType mpio newLunKind node obtained offlineAction os outage parked path paths place
   plan power powerPlan priority profile purpose quorumModel raid readyWhen refused resiliency resiliencyLevel restartAction restarted
   result role roles failedTests functionalLevel spareVotes stage startAction startsAt state test times tip topic transfer transport type unavailable updates used
-  vendor version votes watts when checked notChecked notInFiles product`.split(/\s+/),
+  lacks poolOs proAutomation removedFromLibrary session vendor version votes watts when checked notChecked notInFiles product`.split(
+    /\s+/,
+  ),
 );
 
 /** Fields that have a choice or an amount in some objects, and a name in others. */

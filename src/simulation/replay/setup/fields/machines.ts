@@ -1,0 +1,165 @@
+/** The settings and conditions of virtual machines, their replicas, and the items of the library. */
+import type { DynamicMemory } from '../../../domain/machines/memory-settings.ts';
+import type { Dvd, VmAdapter } from '../../../domain/machines/vm-devices.ts';
+import type { LibraryItem } from '../../../domain/records/library.ts';
+import type { Vm, VmDisk } from '../../../domain/records/virtual-machines.ts';
+import type { Replica } from '../../../domain/replica/replica.ts';
+import type { EsxVm } from '../../../domain/vmware/esx.ts';
+import type { Fields } from './field.ts';
+
+const DISK_FIELDS = {
+  type: 'setting',
+  name: 'setting',
+  place: 'setting',
+  lun: 'setting',
+  sizeMB: 'setting',
+  growMBh: 'setting',
+  parent: 'setting',
+  usedMB: 'condition',
+  rateMBh: 'condition',
+} as const satisfies Fields<VmDisk>;
+
+export const ADAPTER_FIELDS = {
+  macType: 'copied',
+  dhcpReservation: 'copied',
+  connected: 'copied',
+  mac: 'setting',
+  guestMac: 'condition',
+} as const satisfies Fields<VmAdapter>;
+
+const DVD_FIELDS = {
+  iso: 'setting',
+  host: 'derived',
+} as const satisfies Fields<Dvd>;
+
+export const MEMORY_FIELDS = {
+  maximumMB: 'copied',
+  bufferPercent: 'copied',
+  weight: 'copied',
+  demandMB: 'derived',
+} as const satisfies Fields<DynamicMemory>;
+
+const ESX_VM_FIELDS = {
+  restarts: 'setting',
+  restart: 'condition',
+} as const satisfies Fields<EsxVm>;
+
+export const REPLICA_FIELDS = {
+  frequencySeconds: 'copied',
+  recoveryPoints: 'copied',
+  autoResynchronize: 'copied',
+  connected: 'copied',
+  failoverAddress: 'copied',
+  resyncFromMinute: 'copied',
+  resyncToMinute: 'copied',
+  cluster: 'setting',
+  machine: 'derived',
+  mode: 'condition',
+  state: 'condition',
+  health: 'condition',
+  trouble: 'condition',
+  host: 'condition',
+  role: 'condition',
+  stage: 'condition',
+  paused: 'condition',
+  removedAt: 'condition',
+  waiting: 'condition',
+  isAway: 'condition',
+  firstCopy: 'condition',
+  obstacle: 'condition',
+  log: 'condition',
+  pointsFrom: 'condition',
+  test: 'condition',
+  work: 'condition',
+  lastFailover: 'condition',
+  former: 'condition',
+  address: 'condition',
+  addressAt: 'condition',
+  lookAt: 'condition',
+  because: 'condition',
+} as const satisfies Fields<Replica>;
+
+export const VM_FIELDS = {
+  name: 'copied',
+  guest: 'copied',
+  app: 'copied',
+  load: 'copied',
+  ramMB: 'copied',
+  vcpus: 'copied',
+  generation: 'copied',
+  configurationVersion: 'copied',
+  liveMigration: 'copied',
+  checkHeartbeat: 'copied',
+  cpuCompatibility: 'copied',
+  offlineAction: 'copied',
+  startsWithHost: 'copied',
+  keepBackups: 'copied',
+  usedMB: 'setting',
+  dynamicMemory: MEMORY_FIELDS,
+  luns: 'setting',
+  disks: DISK_FIELDS,
+  changesMBh: 'setting',
+  esx: ESX_VM_FIELDS,
+  adapters: ADAPTER_FIELDS,
+  dvd: DVD_FIELDS,
+  integrationServices: 'setting',
+  integration: 'setting',
+  startsIfRunning: 'setting',
+  startDelayMs: 'setting',
+  replica: REPLICA_FIELDS,
+  id: 'derived',
+  diskMB: 'derived',
+  group: 'derived',
+  resource: 'derived',
+  guestCluster: 'derived',
+  surge: 'condition',
+  heldMB: 'condition',
+  memoryFileMB: 'condition',
+  memoryFileGrows: 'condition',
+  checkpoints: 'condition',
+  checkpoint: 'condition',
+  fileWork: 'condition',
+  connected: 'condition',
+  subnet: 'condition',
+  cpuUses: 'condition',
+  startedOn: 'condition',
+  silentSince: 'condition',
+  frozenSince: 'condition',
+  clockBehindMs: 'condition',
+  wasRunning: 'condition',
+  phase: 'condition',
+  lastHost: 'condition',
+  memoryLost: 'condition',
+  coldBootAt: 'condition',
+  bootedAt: 'condition',
+  ranMs: 'condition',
+  stopErrorAt: 'condition',
+  pingChanges: 'condition',
+  note: 'condition',
+  migration: 'condition',
+  move: 'condition',
+  queued: 'condition',
+  backupWork: 'condition',
+  lastBackup: 'condition',
+  earlierBackups: 'condition',
+  lastRestore: 'condition',
+  job: 'condition',
+  outage: 'condition',
+  pastOutages: 'condition',
+  lastFact: 'condition',
+  timer: 'condition',
+  testOf: 'condition',
+} as const satisfies Fields<Vm>;
+
+export const LIBRARY_FIELDS = {
+  name: 'copied',
+  kind: 'copied',
+  description: 'copied',
+  options: 'copied',
+  hardware: 'setting',
+  system: 'setting',
+  disks: 'setting',
+  filesMB: 'setting',
+  id: 'derived',
+  note: 'condition',
+} as const satisfies Fields<LibraryItem>;

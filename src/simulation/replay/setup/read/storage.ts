@@ -1,0 +1,77 @@
+/** Reads the settings of arrays and LUNs. The LUNs of an array that failed over are back on their first array. */
+import type { ArrayId, LunId } from '../../../domain/ids.ts';
+import type { Lun, StorageArray } from '../../../domain/records/hardware.ts';
+import { isAwayFromHome } from '../../../domain/array-replication/replication.ts';
+import type { ScenarioArray, ScenarioLun } from '../../../domain/scenario.ts';
+import { ownerName, ownerOfLun } from '../../../engine/cluster/storage/presentation.ts';
+import type { World } from '../../../engine/kernel/world.ts';
+import { copied } from '../fields/field.ts';
+import { ARRAY_FIELDS, LUN_FIELDS, POOL_FIELDS, REPLICATION_FIELDS } from '../fields/storage.ts';
+import { nameIn, recordIn, type Row, type Source } from './source.ts';
+
+const isAway = ({ sites }: World, { replication, site }: StorageArray): boolean =>
+  replication !== null && isAwayFromHome(replication, site && sites[site].failover);
+
+/** Returns the array that a LUN is on when no site has failed over. */
+export const homeArrayOf = (world: World, { id, array, witness }: Lun): ArrayId => {
+  const { replication } = world.arrays[array];
+  return isAway(world, world.arrays[array]) && !witness && !replication!.skipped.includes(id)
+    ? replication!.to
+    : array;
+};
+
+const readReplication = ({ world, first }: Source, id: ArrayId, luns: readonly Lun[]) => {
+  const holder = Object.values(world.arrays).find((it) =>
+    isAway(world, it) ? it.replication!.to === id : it.id === id,
+  );
+  if (!holder?.replication) return undefined;
+  const { replication } = holder;
+  const own = luns.filter((lun) => !lun.witness && homeArrayOf(world, lun) === id);
+  const copiedLuns = own.filter((lun) => !replication.skipped.includes(lun.id));
+  const hasNeverRun = replication.takenOver === null && recordIn(first.arrays, id)?.replication?.suspended;
+  return {
+    ...copied(replication, REPLICATION_FIELDS),
+    to: holder.id === id ? world.arrays[replication.to].name : holder.name,
+    luns: copiedLuns.length < own.length ? copiedLuns.map(({ name }) => name) : undefined,
+    suspended: (replication.suspended && hasNeverRun) || undefined,
+  };
+};
+
+export const readArray = (source: Source, array: StorageArray, luns: readonly Lun[]): Row<ScenarioArray> => {
+  const { world, first } = source;
+  const { id, site, pool } = array;
+  return {
+    ...copied(array, ARRAY_FIELDS),
+    site: nameIn(world.sites, site),
+    // Only a fault changes this.
+    persistentReservations: recordIn(first.arrays, id)?.persistentReservations ?? true,
+    replication: readReplication(source, id, luns),
+    pool: pool && { ...copied(pool, POOL_FIELDS), cluster: world.clusters[pool.cluster].name },
+  };
+};
+
+/** A LUN with the name of its array, because a scenario nests them. */
+export type FlatLun = ScenarioLun & { array: string };
+
+const presentedTo = (world: World, { id, inPool, kind, witness, virtualCenter }: Lun): string | undefined => {
+  if (kind === 'vmfs') return virtualCenter ?? undefined;
+  const owner = inPool || witness ? null : ownerOfLun(world, id);
+  return owner ? ownerName(world, owner) : undefined;
+};
+
+/** `inUse`: the LUNs whose owner follows from the virtual machines on them. */
+export const readLun = ({ world, first }: Source, lun: Lun, inUse: ReadonlySet<LunId>): Row<FlatLun> => {
+  const { id, diskNumber, blank, volumeNumber, inPool } = lun;
+  const array = world.arrays[homeArrayOf(world, lun)];
+  // Only a failover to another array changes the controller that a LUN prefers.
+  const controller = (recordIn(first.luns, id) ?? lun).preferredController;
+  return {
+    ...copied(lun, LUN_FIELDS),
+    array: array.name,
+    controller: array.controllers === 1 ? undefined : controller,
+    mountedUnder: nameIn(world.luns, lun.mountedUnder),
+    inPool: inPool && { resiliency: inPool.resiliency },
+    presentedTo: inUse.has(id) ? undefined : presentedTo(world, lun),
+    prepared: diskNumber && { stage: blank ?? 'formatted', diskNumber, volumeNumber },
+  };
+};

@@ -1,0 +1,70 @@
+/**
+ * Lists the settings of a world by the tables of fields alone, with names in place of ids. It shares no code with the
+ * readers of `setupOf`, so it notices a setting that they miss.
+ */
+import { same } from '../../lib/same.ts';
+import { adaptersOf } from '../../simulation/domain/machines/mac-addresses.ts';
+import { KINDS } from '../../simulation/domain/records.ts';
+import type { Group, Resource } from '../../simulation/domain/records/groups.ts';
+import { presentServices } from '../../simulation/engine/business/services/defined.ts';
+import type { World } from '../../simulation/engine/kernel/world.ts';
+import { WORLD_FIELDS } from '../../simulation/replay/setup/fields/world.ts';
+
+type Table = { [field: string]: string | Table };
+
+const ID = /^[a-zA-Z]+:\d+$/;
+
+/** Lists whose order follows the history, and has no effect. */
+const UNORDERED = new Set(['machines', 'skipped', 'nodesWithoutVote', 'possibleOwners', 'parts', 'servers']);
+
+/** Groups and resources get their names from whoever created them, so they go by what they hold. */
+const namesIn = (world: World): Map<string, string> => {
+  const names = new Map<string, string>();
+  for (const kind of KINDS)
+    for (const record of Object.values<{ id: string; name?: string }>(world[kind]))
+      if (record.name) names.set(record.id, record.name);
+  const groupName = ({ kind, cluster, resources }: Group) => {
+    const own = resources.map((id) => world.resources[id]);
+    const held = own.flatMap(({ vm, lun }) => names.get((kind === 'csv' ? lun : vm) ?? '') ?? []);
+    return `${kind} ${held.toSorted().at(0) ?? names.get(cluster)}`;
+  };
+  const resourceName = ({ type, vm, lun, group }: Resource) =>
+    `${type} ${names.get(vm ?? lun ?? world.groups[group].cluster)}`;
+  for (const group of Object.values(world.groups)) names.set(group.id, groupName(group));
+  for (const resource of Object.values(world.resources)) names.set(resource.id, resourceName(resource));
+  return names;
+};
+
+/** Returns each setting as text, by its path, such as `hosts/NODE1/ramMB`. */
+export const settingsByName = (world: World): Map<string, string> => {
+  const names = namesIn(world);
+  const settings = new Map<string, string>();
+  const named = (value: unknown, isUnordered: boolean): unknown => {
+    if (typeof value === 'string') return ID.test(value) ? names.get(value) : value;
+    if (typeof value !== 'object' || value === null) return value ?? undefined;
+    if (Array.isArray(value)) {
+      const items = value
+        .map((one) => named(one, isUnordered))
+        .filter((one) => !same(one, []) && one !== undefined);
+      return isUnordered ? items.toSorted((a, b) => String(a).localeCompare(String(b))) : items;
+    }
+    const fields = Object.entries(value)
+      .map(([key, one]) => [named(key, false), named(one, false)])
+      .filter(([key, one]) => key !== undefined && one !== undefined && !same(one, {}));
+    return Object.fromEntries(fields.toSorted(([a], [b]) => String(a).localeCompare(String(b))));
+  };
+  const visit = (path: string, value: unknown, role: string | Table, field: string): void => {
+    if (role === 'condition' || role === 'derived' || value === null || value === undefined) return;
+    if (typeof role === 'string') {
+      const text = JSON.stringify(named(value, UNORDERED.has(field)));
+      if (text !== undefined && text !== '{}') settings.set(path, text);
+    } else if (Array.isArray(value) || KINDS.some((kind) => path === `/${kind}`))
+      Object.values<{ id?: string }>(value as object[]).forEach((one, i) =>
+        visit(`${path}/${names.get(one.id ?? '') ?? i}`, one, role, ''),
+      );
+    else for (const key in role) visit(`${path}/${key}`, Reflect.get(value, key), role[key], key);
+  };
+  const vms = Object.values(world.vms).map((vm) => ({ ...vm, adapters: adaptersOf(vm) }));
+  visit('', { ...world, vms, services: world.services && presentServices(world) }, WORLD_FIELDS, '');
+  return settings;
+};

@@ -18,6 +18,13 @@ export const FOLDERS: Record<string, readonly string[]> = {
   cli: [...CORE, ...PARTS, 'mocks'],
 };
 
+/** The only files of `app` that import a part: for the page, for the workers, and for the loader of the one file. */
+export const JOINING_FILES = [
+  'src/app/parts.tsx',
+  'src/app/workers/subjects.ts',
+  'src/app/one-file/loader/files.ts',
+];
+
 type Layer = {
   /** Its folders in `src`, or `mocks`. `*` stands for any one name. A file belongs to the longest path that it has. */
   paths: readonly string[];

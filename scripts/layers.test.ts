@@ -20,58 +20,9 @@ const cases = readdirSync(fixtures, { withFileTypes: true, recursive: true })
     return { file, breaks: first.match(/^\/\/ breaks: (.+)$/)?.[1] };
   });
 
-/** Files whose imports still run the wrong way between folders. The list only shrinks. */
-const EXCEPTIONS = [
-  'src/api/client/job-action.ts',
-  'src/console/components/design-sketch/design-sketch.tsx',
-  'src/console/components/paper/page.tsx',
-  'src/console/components/picture/card-view.tsx',
-  'src/console/datacenters/bundled.ts',
-  'src/console/datacenters/datacenter-files.ts',
-  'src/console/datacenters/incoming.ts',
-  'src/console/datacenters/lazy-files.ts',
-  'src/console/datacenters/my-datacenters.ts',
-  'src/console/datacenters/open-dialog.tsx',
-  'src/console/datacenters/saved-list.tsx',
-  'src/console/datacenters/unfinished-exercise.ts',
-  'src/console/features/commands/actions-dialog.tsx',
-  'src/console/features/commands/search/help.ts',
-  'src/console/features/glossary/glossary-dialog.tsx',
-  'src/console/features/hosts/actions/use-cluster-section.ts',
-  'src/console/features/hosts/actions/use-host-actions.ts',
-  'src/console/features/map/answer-tag.tsx',
-  'src/console/features/map/map-card.tsx',
-  'src/console/features/report/change/section.tsx',
-  'src/console/features/storage/use-storage-actions.ts',
-  'src/console/features/virtual-machines/actions/use-vm-actions.ts',
-  'src/console/sharing/write.ts',
-  'src/learn/pages/learn.tsx',
-  'src/learn/pages/next-step.ts',
-  'src/learn/pages/side.tsx',
-  'src/learn/pages/trainer/use-trainer-actions.ts',
-  'src/learn/questions/answer.tsx',
-  'src/lib/parsing/text-position.ts',
-
-  'src/present/present.tsx',
-  'src/simulation/domain/scenario.ts',
-  'src/simulation/domain/vmware/counterparts.ts',
-  'src/simulation/engine/random-faults.ts',
-  'src/simulation/protocol/what-if.ts',
-  'src/simulation/scenario/parse.ts',
-  'src/simulation/worker/client/environment.ts',
-  'src/simulation/worker/session/begin.ts',
-  'src/simulation/worker/session/datacenter.ts',
-  'src/simulation/worker/session/session.ts',
-  'src/simulation/worker/time-travel/queries.ts',
-];
-
 describe('the layers', () => {
   it('given the sources, when their imports are read, then every arrow is one of the table', () => {
-    expect(
-      violations(root)
-        .filter(({ file }) => !EXCEPTIONS.includes(file))
-        .map(({ file, line, because }) => `${file}:${line} ${because}`),
-    ).toEqual([]);
+    expect(violations(root).map(({ file, line, because }) => `${file}:${line} ${because}`)).toEqual([]);
   });
 });
 

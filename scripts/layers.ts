@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { parseSync, Visitor } from 'vite';
-import { FOLDERS, LAYERS, LEVELS, TOP_FOLDERS } from './layer-table.ts';
+import { FOLDERS, JOINING_FILES, LAYERS, LEVELS, PARTS, TOP_FOLDERS } from './layer-table.ts';
 
 /** Functions whose last bit may differ between browsers, and one whose every bit does. */
 const inexact = /^(random|exp|expm1|log|log1p|log2|log10|pow|a?(sin|cos|tan)h?|atan2|hypot|cbrt)$/;
@@ -93,6 +93,10 @@ function refusePackage(layer: string, wanted: string): string | undefined {
 
 function refuseFolder(file: string, target: string): string | undefined {
   const [from, to] = [folderOf(file), folderOf(target)];
+  if (PARTS.includes(to) && target === `src/${to}/index.tsx` && file !== 'src/app/parts.tsx')
+    return `only app/parts.tsx may import ${to}/index.tsx`;
+  if (from === 'app' && PARTS.includes(to) && !JOINING_FILES.includes(file))
+    return `app may import ${to} only through app/parts.tsx`;
   return from === to || FOLDERS[from].includes(to) ? undefined : `the folder ${from} may not import ${to}`;
 }
 

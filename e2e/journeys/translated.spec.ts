@@ -1,6 +1,6 @@
 /** Two windows do the same on a paused clock, and the browser translates one of them. */
 import { expect, test, type Page } from '@playwright/test';
-import { VIEWS } from '../../src/console/routing/routing.ts';
+import { VIEWS } from '../../src/console/ui/layout/views.ts';
 import { MINUTE, SECOND } from '../../src/simulation/domain/units.ts';
 import { sampleSize } from '../../src/testing/sample-size.ts';
 import { Lab } from '../console.ts';

@@ -11,7 +11,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openLab, type ApiLab, type Sent } from '../../mocks/testing/api-lab.ts';
 import { hostRows, machineRows, sheetOf } from '../../src/plan/cost/worker/testing/exports.ts';
-import { dialogFor } from '../../src/console/datacenters/incoming.ts';
+import { dialogFor } from '../../src/app/routing/dialog-address.ts';
 import { ITEMS } from '../../src/learn/pages/catalog.ts';
 import { isUnknownView, parseRoute } from '../../src/console/routing/routing.ts';
 import { runLab } from '../../src/cli/testing/outside.ts';

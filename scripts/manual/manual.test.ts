@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { VIEWS } from '../../src/console/routing/routing.ts';
+import { VIEWS } from '../../src/console/ui/layout/views.ts';
 import { actionForms } from '../../src/console/api-hooks/action-forms.ts';
 import { find, queryWordsOf, type Passage } from '../../src/app/manual/find.ts';
 import { MANUAL_PAGES, manualPageOf } from '../../src/console/ui/manual-pages.ts';
@@ -127,7 +127,12 @@ describe('the links of the console', () => {
 
   it('lead to pages and headings that exist', () => {
     const written = [...sources.matchAll(/['"]manual\/([^'"]*)['"]/g)].map(([, page]) => page);
-    const links = [...Object.keys(MANUAL_PAGES), ...titlesOf(manual).map(({ page }) => page), ...written];
+    const links = [
+      ...Object.keys(MANUAL_PAGES),
+      ...VIEWS.map((view) => view.manual),
+      ...titlesOf(manual).map(({ page }) => page),
+      ...written,
+    ];
     expect(links.filter((link) => isDead(built, 'manual/', link))).toEqual([]);
   });
 

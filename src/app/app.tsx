@@ -8,19 +8,20 @@ import { ScriptProvider, type ScriptProps } from '../console/api-hooks/view-scri
 import { DatacenterProvider } from '../console/store/hooks.tsx';
 import { NoticesProvider } from '../console/ui/layout/notices.tsx';
 import type { Lab } from './startup/boot.ts';
-import { lazyComponent } from '../console/ui/loading/lazy.tsx';
 import { Part } from '../console/ui/loading/part.tsx';
 import { Connected } from './connected.tsx';
 import { ErrorBoundary } from './errors/error-boundary.tsx';
 import { Gate } from './startup/gate.tsx';
 import { Window } from './window/window.tsx';
+import { SLOTS } from './parts.tsx';
 
-const Script = lazyComponent(async () => (await import('../powershell/view-script/script-view.tsx')).Script);
-const renderLazyScript = (props: ScriptProps) => (
-  <Part name="View Script" look="line" loading={null}>
-    <Script {...props} />
-  </Part>
-);
+const { Script } = SLOTS;
+const renderLazyScript = (props: ScriptProps) =>
+  Script && (
+    <Part name="View Script" look="line" loading={null}>
+      <Script {...props} />
+    </Part>
+  );
 
 export function App({ lab }: { lab: Lab }) {
   'use no memo'; // Skips the React Compiler: this component renders once, and startup waits for its code.

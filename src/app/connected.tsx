@@ -14,6 +14,7 @@ import { DialogPart } from '../console/ui/loading/part.tsx';
 import { Checking } from './checking.tsx';
 import { needsCleanCopy } from '../console/store/selectors/vms/clean-copies.ts';
 import { ObjectExtrasProvider } from '../console/components/picture/object-extras.tsx';
+import { SLOTS } from './parts.tsx';
 
 export const ContinueDialog = lazyComponent(
   async () => (await import('../console/features/time-strip/continue-dialog.tsx')).ContinueDialog,
@@ -84,8 +85,7 @@ export function Connected({ api, children }: { api: Api; children: ReactNode }) 
       new Promise<boolean>((resolve) => setWaiting((others) => [...others, resolve]));
     if (store.getState().past && !(await askToContinue())) throw DECLINED;
     if (!action) return;
-    if (store.getState().isRedacted)
-      await (await import('../learn/views/drill/board/guard.tsx')).guardInDrill(store.getState(), action);
+    await SLOTS.guardAction?.(store.getState(), action);
     await copyGuard.guard(action);
   };
   const answer = (hasContinued: boolean) => {

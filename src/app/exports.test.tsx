@@ -252,9 +252,7 @@ const finishedAgenda: ExportSetup = async () => {
 const showStage = (decision?: DecisionToPresent) => {
   if (!document.getElementById('root'))
     document.body.append(Object.assign(document.createElement('div'), { id: 'root' }));
-  return show(
-    <Present files={lab.later} decision={decision} selected={null} onOpen={nothing} onClose={nothing} />,
-  );
+  return show(<Present files={lab.later} decision={decision} selected={null} onClose={nothing} />);
 };
 
 const talk =

@@ -1,9 +1,7 @@
 /** The presentation, with the stories that it can show. */
 import { use, useEffect, useEffectEvent, useState } from 'react';
 import { useClient } from '../console/api-hooks/client.tsx';
-import { TOPICS } from '../learn/model/topics.ts';
 import type { Scenario } from '../simulation/domain/scenario.ts';
-import { recordWatched } from '../learn/views/progress-store.ts';
 import { Presentation } from './views/presentation.tsx';
 import type { PresentationProps } from './views/use-presentation.ts';
 import type { StoryLibrary } from './views/use-story.ts';
@@ -11,7 +9,6 @@ import { LEADING_STORIES, STORIES, STORY_ALIASES } from './story/catalog.ts';
 import { useStore } from '../console/store/hooks.tsx';
 import { lazyComponent } from '../console/ui/loading/lazy.tsx';
 import type { LazyFiles } from '../console/datacenters/lazy-files.ts';
-import type { OpenedDialog } from '../app/dialogs/dialogs.tsx';
 import { isFromLearn } from './story-address.ts';
 import { hasCarried, readCarried } from '../console/sharing/carried.ts';
 import { withSharedStory } from './shared-story.ts';
@@ -55,18 +52,16 @@ const NOT_SAVED_ERROR = {
     'This browser cannot store the open datacenter, so it was not replaced. Choose Play freely instead.',
 } as const;
 
-const stories = TOPICS.flatMap(({ title: topic, story = [] }) =>
-  story.map((id) => ({ ...STORIES.find((one) => one.id === id)!, topic })),
-);
+const ALL_STORIES = STORIES.map((story) => ({ ...story, topic: 'Stories' }));
 
-const onWatched = (id: string) => recordWatched('story', id);
+export type PresentProps = Omit<PresentationProps, 'library'> &
+  Partial<Pick<StoryLibrary, 'stories' | 'onWatched'>> & {
+    files: LazyFiles;
+    /** Called at the end of a story that Learn started. */
+    onLearn?: () => void;
+  };
 
-type PresentProps = Omit<PresentationProps, 'library'> & {
-  files: LazyFiles;
-  onOpen: (dialog: OpenedDialog) => void;
-};
-
-export function Present({ files, onOpen, ...props }: PresentProps) {
+export function Present({ files, stories = ALL_STORIES, onWatched, onLearn, ...props }: PresentProps) {
   const [leadsToLearn] = useState(isFromLearn);
   const carried = hasCarried() ? use(readCarried()) : null;
   useEffect(() => {
@@ -87,7 +82,7 @@ export function Present({ files, onOpen, ...props }: PresentProps) {
   );
   const toLearn = () => {
     props.onClose();
-    onOpen({ kind: 'learn' });
+    onLearn?.();
   };
   const toCost = () => {
     props.onClose();

@@ -1,24 +1,21 @@
 /** The dialogs that open from anywhere in the window, one at a time. Each is a lazily loaded chunk. */
 import { useEffect, useState } from 'react';
 import manualPages from 'virtual:manual-titles';
-import type { CommandName } from '../../api/contract/commands.ts';
-import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
-import type { PlannedChange } from '../../simulation/domain/hosts/upgrades.ts';
-import type { HostId, JobId, VmId } from '../../simulation/domain/ids.ts';
+import type { JobId } from '../../simulation/domain/ids.ts';
 import type { ForecastRequest } from '../../console/features/commands/steps.ts';
-import type { ReportSection } from '../../console/features/report/sections.ts';
-import type { ReplicaDialogOf } from '../../console/features/virtual-machines/replica/entries.ts';
 import type { Action } from '../../console/ui/menus/action.ts';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { ContinueDialog } from '../connected.tsx';
-import type { IncomingSource } from '../../console/datacenters/datacenter-files.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { CopyDialog, FaultDialog, ForecastDialog, MigrateDialog, ReplicaDialog } from './forecast-dialog.tsx';
 import { useRoute } from '../../console/routing/routing.ts';
 import { HiddenDialog, whyHidden } from './hidden-dialog.tsx';
 import { useDatacenter } from '../../console/store/hooks.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
+import type { ConsoleDialog } from '../../console/routing/console-dialog.ts';
+import type { DialogRow } from '../../console/routing/slots.ts';
+import { PART_DIALOGS, SLOTS, type OpenedDialog } from '../parts.tsx';
 
 const FaultsPanel = lazyComponent(
   async () => (await import('../../console/features/faults/faults-panel.tsx')).FaultsPanel,
@@ -29,15 +26,23 @@ const RestartDialog = lazyComponent(
 const BreakDialog = lazyComponent(
   async () => (await import('../../console/features/commands/break/break-dialog.tsx')).BreakDialog,
 );
-const SearchDialog = lazyComponent(async () => (await import('./search-dialog.tsx')).SearchDialog);
+const SearchDialog = lazyComponent(async () => {
+  const [{ searchWith }, items = []] = await Promise.all([
+    import('./search-dialog.tsx'),
+    SLOTS.searchItems?.(),
+  ]);
+  return searchWith(items);
+});
 const Compare = lazyComponent(async () => (await import('./compare.tsx')).Compare);
 const BranchesDialog = lazyComponent(
   async () => (await import('../../console/features/time-strip/branches-dialog.tsx')).BranchesDialog,
 );
 const HelpDialog = lazyComponent(async () => (await import('./help-dialog.tsx')).HelpDialog);
-const GlossaryDialog = lazyComponent(
-  async () => (await import('../../learn/pages/glossary.tsx')).GlossaryWithLessons,
-);
+const GlossaryDialog =
+  SLOTS.Glossary ??
+  lazyComponent(
+    async () => (await import('../../console/features/glossary/glossary-dialog.tsx')).GlossaryDialog,
+  );
 const StartAgainDialog = lazyComponent(
   async () => (await import('./start-again-dialog.tsx')).StartAgainDialog,
 );
@@ -51,58 +56,13 @@ const NewDialog = lazyComponent(
 const ChangeDialog = lazyComponent(
   async () => (await import('../../console/datacenters/change-dialog.tsx')).ChangeDialog,
 );
-const Import = lazyComponent(async () => (await import('../../plan/import/import.tsx')).Import);
 const Report = lazyComponent(async () => (await import('./report.tsx')).ConsoleReport);
-const OnCall = lazyComponent(async () => (await import('../../learn/pages/on-call.tsx')).OnCall);
-const NewAgenda = lazyComponent(
-  async () => (await import('../../learn/pages/agenda/new-agenda.tsx')).NewAgenda,
-);
-const Results = lazyComponent(async () => (await import('../../learn/pages/trainer/results.tsx')).Results);
-const Learn = lazyComponent(async () => (await import('../../learn/pages/learn.tsx')).Learn);
 const ShareDialog = lazyComponent(
   async () => (await import('../../console/datacenters/share-dialog.tsx')).ShareDialog,
 );
 const IncomingDialog = lazyComponent(async () => (await import('./incoming-dialog.tsx')).IncomingDialog);
 
-export type OpenedDialog =
-  /** `host` is the host that loses power; if null, the dialog asks. */
-  | { kind: 'kill'; host: HostId | null }
-  /**
-   * The search for actions. `on` is the object that it was opened on. `command` opens that form immediately; on a job,
-   * to restart it.
-   */
-  | { kind: 'orders'; on: string | null; command?: CommandName; to?: string }
-  /** `on` is the object that the dialog was opened on. */
-  | { kind: 'break'; on: string | null }
-  | { kind: 'migrate'; vms: readonly VmId[]; to?: HostId }
-  | { kind: 'copy'; vm: VmId; copy: string }
-  | ({ kind: 'replicas' } & ReplicaDialogOf)
-  | { kind: 'faults' }
-  /** These two dialogs only explain why the command is unavailable during a drill. */
-  | { kind: 'present' }
-  | { kind: 'save' }
-  | ({ kind: 'compare' } & CompareRequest)
-  | { kind: 'help'; about: 'keys' | 'about' | 'file' }
-  | { kind: 'glossary'; asked?: string }
-  | { kind: 'continue' }
-  | { kind: 'branches' }
-  | { kind: 'start-again' }
-  | { kind: 'open' }
-  | { kind: 'new' }
-  /** The New datacenter form, filled in from the open datacenter. */
-  | { kind: 'change' }
-  | { kind: 'import'; given?: File[]; isAgain?: true }
-  | { kind: 'share' }
-  | { kind: 'report'; section?: ReportSection; change?: PlannedChange }
-  /** `asked` is the key of an item to start immediately. */
-  | { kind: 'learn'; asked?: string }
-  | { kind: 'on-call' }
-  | { kind: 'agenda' }
-  | { kind: 'results' }
-  /** A datacenter, a drill, an agenda or a result that came in a file or in a link. `others` came with that file. */
-  | { kind: 'read'; from: IncomingSource; others?: File[] };
-
-const TITLES: Record<OpenedDialog['kind'], string> = {
+const TITLES: Record<ConsoleDialog['kind'], string> = {
   kill: 'Kill a node',
   orders: 'Commands and faults',
   break: 'Break something',
@@ -121,13 +81,8 @@ const TITLES: Record<OpenedDialog['kind'], string> = {
   open: 'Open',
   new: 'New datacenter',
   change: 'Change datacenter',
-  import: 'Import',
   share: 'Share',
   report: 'Report',
-  learn: 'Learn',
-  'on-call': 'On call',
-  agenda: 'Agenda for a class',
-  results: 'Results',
   read: 'Open datacenter',
 };
 
@@ -156,22 +111,46 @@ const useFocusReturned = () => {
   );
 };
 
+const isOfConsole = (opened: OpenedDialog): opened is ConsoleDialog => opened.kind in TITLES;
+
+/** Each row takes only its own kind, which the compiler cannot follow through the lookup. */
+const rowOf = ({ kind }: OpenedDialog) =>
+  (PART_DIALOGS as Record<string, unknown>)[kind] as DialogRow<OpenedDialog, OpenedDialog>;
+
 export function Dialogs({ opened, ...props }: DialogsProps) {
   useFocusReturned();
+  const { files, goTo, onOpen } = props;
+  const onClose = () => onOpen(null);
   return (
-    <DialogPart key={opened.kind} title={TITLES[opened.kind]} onClose={() => props.onOpen(null)}>
-      <Chosen {...props} opened={opened} />
+    <DialogPart
+      key={opened.kind}
+      title={isOfConsole(opened) ? TITLES[opened.kind] : rowOf(opened).title}
+      onClose={onClose}
+    >
+      {isOfConsole(opened) ? (
+        <Chosen {...props} opened={opened} />
+      ) : (
+        rowOf(opened).render(opened, { files, goTo, onOpen, onClose })
+      )}
     </DialogPart>
   );
 }
 
-function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: DialogsProps) {
+function Chosen({
+  opened,
+  onOpen,
+  apiMode,
+  files,
+  goTo,
+  onPresent,
+  actions,
+}: DialogsProps & { opened: ConsoleDialog }) {
   const onClose = () => onOpen(null);
   const { go } = useRoute();
   const help = {
     manualPages,
     onWord: (asked: string) => onOpen({ kind: 'glossary', asked }),
-    onLearn: (asked?: string) => onOpen({ kind: 'learn', asked }),
+    onLearn: (asked?: string) => onOpen(SLOTS.learnDialog?.(asked) ?? null),
     onEvents: (query: string) => {
       onClose();
       go({ view: 'events', selected: null, tab: null, within: null, query });
@@ -235,10 +214,6 @@ function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: Di
       return <NewDialog files={files} onClose={onClose} />;
     case 'change':
       return <ChangeDialog files={files} onClose={onClose} />;
-    case 'import':
-      return (
-        <Import files={files} given={opened.given} isAgain={opened.isAgain} goTo={goTo} onClose={onClose} />
-      );
     case 'share':
       return <ShareDialog files={files} onClose={onClose} />;
     case 'report':
@@ -251,17 +226,7 @@ function Chosen({ opened, onOpen, apiMode, files, goTo, onPresent, actions }: Di
           onClose={onClose}
         />
       );
-    case 'on-call':
-      return <OnCall files={files} onClose={onClose} />;
-    case 'learn':
-      return <Learn key={opened.asked} asked={opened.asked} files={files} goTo={goTo} onOpen={onOpen} />;
-    case 'agenda':
-      return <NewAgenda onClose={onClose} />;
-    case 'results':
-      return <Results files={files} onClose={onClose} />;
     case 'read':
-      return (
-        <IncomingDialog files={files} {...opened} goTo={goTo} onLearn={help.onLearn} onClose={onClose} />
-      );
+      return <IncomingDialog {...opened} {...{ files, goTo, onOpen, onClose }} />;
   }
 }

@@ -9,7 +9,8 @@ import { kill } from '../../simulation/engine/testing/run.ts';
 import { helpFor } from '../../console/features/commands/search/help.ts';
 import { openConsole } from '../../console/features/faults/testing/console.tsx';
 import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
-import { Dialogs, type OpenedDialog } from './dialogs.tsx';
+import { Dialogs } from './dialogs.tsx';
+import type { OpenedDialog } from '../parts.tsx';
 import { ITEMS } from '../../learn/pages/catalog.ts';
 import { SEARCH_ITEMS } from '../../learn/pages/search-items.ts';
 

@@ -2,12 +2,12 @@
 import { HIDDEN } from '../../simulation/domain/terms/hidden.ts';
 import { Button } from '../../console/ui/controls/button.tsx';
 import { Dialog } from '../../console/ui/layout/dialog.tsx';
-import type { OpenedDialog } from './dialogs.tsx';
+import type { ConsoleDialog } from '../../console/routing/console-dialog.ts';
 
 const NO_FAULTS = 'During a drill, its faults are hidden, and you cannot add or heal any.';
 const REPAIRS = 'To have something repaired, order a repair in the panel of the drill.';
 
-const REASONS: Partial<Record<OpenedDialog['kind'], string>> = {
+const REASONS: Partial<Record<ConsoleDialog['kind'], string>> = {
   kill: NO_FAULTS,
   break: NO_FAULTS,
   faults: `${NO_FAULTS} ${REPAIRS}`,
@@ -19,7 +19,7 @@ const REASONS: Partial<Record<OpenedDialog['kind'], string>> = {
 };
 
 /** Returns why a drill hides this dialog, or undefined if it does not. */
-export const whyHidden = (opened: OpenedDialog): string | undefined => {
+export const whyHidden = (opened: ConsoleDialog): string | undefined => {
   if (opened.kind === 'report')
     return opened.section === 'validation' || opened.section === 'cost' ? undefined : HIDDEN.history;
   return REASONS[opened.kind];

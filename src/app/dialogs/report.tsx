@@ -10,12 +10,11 @@ import { requestForm } from '../../console/store/window/requested-form.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
+import { SLOTS } from '../parts.tsx';
 
-const Risks = lazyComponent(async () => (await import('../../plan/risks/risks.tsx')).RisksInReport);
 const Validation = lazyComponent(
   async () => (await import('../../console/features/validation/validation.tsx')).ValidationSection,
 );
-const Decision = lazyComponent(async () => (await import('../../plan/cost/decision.tsx')).DecisionView);
 const ChangePlan = lazyComponent(
   async () => (await import('../../console/features/report/change/section.tsx')).ChangePlanSection,
 );
@@ -35,8 +34,8 @@ export function ConsoleReport({ files, goTo, onCompare, change, ...props }: Repo
     goTo(...args);
   };
   const draw: DrawSection = (id, onReady) => {
-    if (id === 'risks') return <Risks goTo={leaveFor} onReady={onReady} />;
-    if (id === 'cost') return <Decision files={files} onReady={onReady} />;
+    const Section = SLOTS.reportSections?.[id];
+    if (Section) return <Section files={files} goTo={leaveFor} onReady={onReady} />;
     if (id === 'change') return <ChangePlan initial={change} onReady={onReady} />;
     return <Validation goTo={leaveFor} onReady={onReady} onShow={(practice) => onCompare({ practice })} />;
   };

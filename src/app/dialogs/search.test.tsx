@@ -22,7 +22,8 @@ import { eachNth } from '../../testing/sample-size.ts';
 import type { Action } from '../../console/ui/menus/action.ts';
 import { NoticesProvider } from '../../console/ui/layout/notices.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
-import { Dialogs, type OpenedDialog } from './dialogs.tsx';
+import { Dialogs } from './dialogs.tsx';
+import type { OpenedDialog } from '../parts.tsx';
 import { useMenus } from '../window/use-menus.ts';
 import { useOtherActions } from '../window/use-other-actions.ts';
 

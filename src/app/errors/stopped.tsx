@@ -4,7 +4,7 @@ import type { BeforeError, Crash } from '../../simulation/protocol/messages.ts';
 import { useClockText } from '../../console/store/clock.ts';
 import { Button } from '../../console/ui/controls/button.tsx';
 import { StatusBadge } from '../../console/ui/controls/status-badge.tsx';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import type { OpenedDialog } from '../parts.tsx';
 import { StepsToReproduce } from './steps-to-reproduce.tsx';
 import { useHistoryActions } from '../window/use-history-actions.ts';
 import './stopped.css';

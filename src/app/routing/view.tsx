@@ -1,54 +1,23 @@
 /** Renders the current view. Each view but the Overview is a separate chunk. */
-import type { CommandName } from '../../api/contract/commands.ts';
-import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
+import type { FC } from 'react';
 import type { LoadSubject } from '../../simulation/domain/load/history.ts';
-import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
 import type { ArrayId, ClusterId, HostId, VmId } from '../../simulation/domain/ids.ts';
-import type { ReportSection } from '../../console/features/report/sections.ts';
 import { useDatacenter } from '../../console/store/hooks.tsx';
-import type { ViewName, ViewProps } from '../../console/ui/layout/view-props.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart, Part } from '../../console/ui/loading/part.tsx';
 import { ViewTabsContext, type ViewTab } from '../../console/ui/layout/view-tabs.tsx';
-import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { Overview } from '../views/overview.tsx';
-import { tabsOf, VIEWS } from '../../console/routing/routing.ts';
+import { tabsOf } from '../../console/routing/routing.ts';
+import type { ViewContext } from '../../console/routing/slots.ts';
+import { viewRowOf, type ViewName } from '../../console/ui/layout/views.ts';
+import { SLOTS, type OpenedDialog } from '../parts.tsx';
 
-const HostsView = lazyComponent(async () => (await import('../views/hosts.tsx')).Hosts);
-const VirtualMachinesView = lazyComponent(
-  async () =>
-    (await import('../../console/features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
-);
 const MigrateDialog = lazyComponent(
   async () =>
     (await import('../../console/features/virtual-machines/migrate/migrate-dialog.tsx')).MigrateDialog,
 );
-const SitesView = lazyComponent(async () => (await import('../views/sites.tsx')).Sites);
-const StorageView = lazyComponent(
-  async () => (await import('../../console/features/storage/storage-view.tsx')).StorageView,
-);
-const LibraryView = lazyComponent(
-  async () => (await import('../../console/features/library/library-view.tsx')).LibraryView,
-);
-const JobsView = lazyComponent(
-  async () => (await import('../../console/features/jobs/jobs-view.tsx')).JobsView,
-);
 const ValidationTab = lazyComponent(
   async () => (await import('../../console/features/validation/validation.tsx')).ValidationTab,
-);
-const Risks = lazyComponent(async () => (await import('../../plan/risks/risks.tsx')).Risks);
-const CostView = lazyComponent(async () => (await import('../../plan/cost/cost.tsx')).Cost);
-const AssessmentView = lazyComponent(
-  async () => (await import('../../plan/assessment/assessment.tsx')).Assessment,
-);
-const ServicesView = lazyComponent(
-  async () => (await import('../../console/features/services/services-view.tsx')).ServicesView,
-);
-const EventsView = lazyComponent(
-  async () => (await import('../../console/features/events/events-view.tsx')).EventsView,
-);
-const OutagesView = lazyComponent(
-  async () => (await import('../../console/features/outages/outages-view.tsx')).OutagesView,
 );
 const EventsOf = lazyComponent(
   async () => (await import('../../console/features/events/events-of.tsx')).EventsOf,
@@ -65,48 +34,6 @@ const HistoryCount = lazyComponent(async () => (await import('../views/history-c
 const ReplicationPart = lazyComponent(
   async () => (await import('../../console/features/performance/replication-part.tsx')).ReplicationPart,
 );
-
-const VIEW_PARTS = {
-  hosts: HostsView,
-  sites: SitesView,
-  'virtual-machines': VirtualMachinesView,
-  storage: StorageView,
-  library: LibraryView,
-  jobs: JobsView,
-  services: ServicesView,
-  'weak-points': Risks,
-  cost: CostView,
-  assessment: AssessmentView,
-  events: EventsView,
-  outages: OutagesView,
-} satisfies Record<Exclude<ViewName, 'overview'>, unknown>;
-
-/** Preloads a view that is about to be shown. A failure is ignored here, because rendering the view reports it. */
-export const loadView = async (name: ViewName): Promise<void> => {
-  if (name !== 'overview') await VIEW_PARTS[name].load().catch(() => {});
-};
-
-/** Callbacks for the dialogs and actions that belong to the window rather than to one view. */
-type ViewCallbacks = {
-  onKill: (host: HostId | null) => void;
-  onHeal: (host: HostId) => void;
-  /** Resumes a node, then offers to bring back the virtual machines that left it. */
-  onResume: (host: HostId) => void;
-  /** Opens the faults that can be injected into an object, or all faults. */
-  onInject: (on: string | null) => void;
-  /** Opens the form of a command, prefilled from the object `on`. */
-  onCommand: (name: CommandName, on: string | null) => void;
-  onFaults: () => void;
-  onImport: (...files: File[]) => void;
-  onImportAgain: () => void;
-  onReport: () => void;
-  /** Opens the Report with this section. */
-  onPrint: (section: ReportSection) => void;
-  onCompare: (request: CompareRequest) => void;
-  onPresent: (decision: DecisionToPresent) => void;
-};
-
-type ViewSwitchProps = { name: ViewName; props: ViewProps; callbacks: ViewCallbacks; files: LazyFiles };
 
 const performance = (of: string) => (
   <Part name="The charts">
@@ -142,28 +69,20 @@ const countedTabsOf = (view: ViewName): ViewTab[] | null =>
     ),
   })) ?? null;
 
-export function View(props: ViewSwitchProps) {
-  const hasTabs = useDatacenter(({ tables }) => props.name !== 'hosts' || tables.sites.size > 0);
-  return (
-    <Part key={props.name} name={`The ${VIEWS.find(({ name }) => name === props.name)!.title} view`}>
-      <ViewTabsContext value={hasTabs ? countedTabsOf(props.name) : null}>
-        <Chosen {...props} />
-      </ViewTabsContext>
-    </Part>
-  );
-}
+type Context = ViewContext<OpenedDialog>;
 
-function Chosen({ name, props, callbacks, files }: ViewSwitchProps) {
-  const { onInject, onCommand } = callbacks;
+/** What one feature draws inside another. Each view takes the pieces that it needs. */
+const piecesFor = (context: Context) => {
+  const { goTo, onCompare, onPrint } = context;
   const why = (vm: VmId, from?: number) => (
     <Part name="The explanation">
       <WhyPane
         vm={vm}
         from={from}
-        goTo={props.goTo}
+        goTo={goTo}
         proofs={(examined, changes) => (
           <Part name="The advice" look="line">
-            <ProvedAdvice examined={examined} changes={changes} onCompare={callbacks.onCompare} />
+            <ProvedAdvice examined={examined} changes={changes} onCompare={onCompare} />
           </Part>
         )}
       />
@@ -171,56 +90,64 @@ function Chosen({ name, props, callbacks, files }: ViewSwitchProps) {
   );
   const events = (about: string) => (
     <Part name="The list of events">
-      <EventsOf about={about} goTo={props.goTo} />
+      <EventsOf about={about} goTo={goTo} />
     </Part>
   );
   const validation = (cluster: ClusterId) => (
     <ValidationTab
-      {...props}
+      {...context}
       cluster={cluster}
-      onShow={(practice) => callbacks.onCompare({ practice })}
-      onReport={() => callbacks.onPrint('validation')}
+      onShow={(practice) => onCompare({ practice })}
+      onReport={() => onPrint('validation')}
     />
   );
-  const slots = { charts, performance, events };
-  switch (name) {
-    case 'overview':
-      return <Overview {...props} {...callbacks} />;
-    case 'hosts':
-      return <HostsView {...props} {...callbacks} slots={{ ...slots, migrate, validation }} />;
-    case 'virtual-machines':
-      return (
-        <VirtualMachinesView {...props} onInject={onInject} onCommand={onCommand} slots={{ ...slots, why }} />
-      );
-    case 'sites':
-      return <SitesView {...props} {...callbacks} replication={replication} />;
-    case 'storage':
-      return (
-        <StorageView {...props} slots={{ ...slots, replication }} onInject={onInject} onCommand={onCommand} />
-      );
-    case 'library':
-      return <LibraryView {...props} onCommand={onCommand} />;
-    case 'jobs':
-      return <JobsView {...props} onCommand={onCommand} />;
-    case 'services':
-      return <ServicesView {...props} />;
-    case 'weak-points':
-      return <Risks {...props} {...callbacks} files={files} />;
-    case 'cost':
-      return (
-        <CostView
-          goTo={props.goTo}
-          files={files}
-          onReport={() => callbacks.onPrint('cost')}
-          onImportAgain={callbacks.onImportAgain}
-          onPresent={callbacks.onPresent}
-        />
-      );
-    case 'assessment':
-      return <AssessmentView {...props} files={files} onImport={callbacks.onImport} />;
-    case 'events':
-      return <EventsView {...props} onKill={callbacks.onKill} />;
-    case 'outages':
-      return <OutagesView {...props} onReport={callbacks.onReport} onKill={callbacks.onKill} why={why} />;
-  }
+  return { why, replication, slots: { charts, performance, events, migrate, validation, why, replication } };
+};
+
+type ViewComponent = FC<Context & ReturnType<typeof piecesFor>> & {
+  load?: () => Promise<unknown>;
+};
+
+const COMPONENTS: Partial<Record<ViewName, ViewComponent>> = {
+  overview: Overview,
+  hosts: lazyComponent(async () => (await import('../views/hosts.tsx')).Hosts),
+  sites: lazyComponent(async () => (await import('../views/sites.tsx')).Sites),
+  'virtual-machines': lazyComponent(
+    async () =>
+      (await import('../../console/features/virtual-machines/virtual-machines-view.tsx')).VirtualMachinesView,
+  ),
+  storage: lazyComponent(
+    async () => (await import('../../console/features/storage/storage-view.tsx')).StorageView,
+  ),
+  library: lazyComponent(
+    async () => (await import('../../console/features/library/library-view.tsx')).LibraryView,
+  ),
+  jobs: lazyComponent(async () => (await import('../../console/features/jobs/jobs-view.tsx')).JobsView),
+  services: lazyComponent(
+    async () => (await import('../../console/features/services/services-view.tsx')).ServicesView,
+  ),
+  events: lazyComponent(
+    async () => (await import('../../console/features/events/events-view.tsx')).EventsView,
+  ),
+  outages: lazyComponent(
+    async () => (await import('../../console/features/outages/outages-view.tsx')).OutagesView,
+  ),
+  ...SLOTS.views,
+};
+
+/** Preloads a view that is about to be shown. A failure is ignored here, because rendering the view reports it. */
+export const loadView = async (name: ViewName): Promise<void> => {
+  await COMPONENTS[name]?.load?.().catch(() => {});
+};
+
+export function View({ name, context }: { name: ViewName; context: Context }) {
+  const hasTabs = useDatacenter(({ tables }) => name !== 'hosts' || tables.sites.size > 0);
+  const Chosen = COMPONENTS[name];
+  return (
+    <Part key={name} name={`The ${viewRowOf(name).title} view`}>
+      <ViewTabsContext value={hasTabs ? countedTabsOf(name) : null}>
+        {Chosen && <Chosen {...context} {...piecesFor(context)} />}
+      </ViewTabsContext>
+    </Part>
+  );
 }

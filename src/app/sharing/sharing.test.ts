@@ -24,6 +24,7 @@ import { receiveShared } from './receive.ts';
 import { withSharedStory } from '../../present/shared-story.ts';
 import { contentOfPage, TEMPLATE } from './testing/pages.ts';
 import { sharedAgenda, sharedDrill, sharedStory } from './testing/samples.ts';
+import { receiveAgenda } from '../../learn/pages/shared-course.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -125,8 +126,8 @@ it.each(eachNth(16, DRILLS))(
 
 const courseIn = async (content: string) => {
   emptyProfile();
-  const received = await receiveShared(await readShared(content));
-  return received.ok && received.course;
+  const read = await readShared(content);
+  return read.ok && receiveAgenda(read.file);
 };
 
 it('given an agenda of all lessons and drills, then all of them arrive', async () => {

@@ -17,9 +17,9 @@ import { lazyFiles, type LazyFiles } from '../../console/datacenters/lazy-files.
 import { hasCarried } from '../../console/sharing/carried.ts';
 import { createWindowPool } from '../workers/window-pool.ts';
 import { withFirstAnswers } from './first-answers.ts';
-import { FILE_HOOKS } from '../../learn/pages/file-hooks.ts';
 import { browserEnvironment } from '../../simulation/worker/client/environment.ts';
 import { startWorker } from '../workers/start-worker.ts';
+import { SLOTS } from '../parts.tsx';
 
 declare global {
   /** Lets scripts wait for the API: see docs/api.md. */
@@ -92,7 +92,7 @@ export const boot = (firstPicture: Promise<void>): Lab => {
     },
     browserEnvironment(startWorker),
   );
-  const files = lazyFiles(link, store, base, FILE_HOOKS);
+  const files = lazyFiles(link, store, base, SLOTS.fileHooks);
   const { api, load } = lazily(firstPicture, async () => {
     const { startApi } = await import('./start-api.ts');
     return startApi(link, { base, files, store });

@@ -8,6 +8,7 @@ import { makeOfflineCopy } from './offline-copy.ts';
 import { openOtherWith } from './open-other.ts';
 import { prepareAnswers } from './prepare-answers.ts';
 import { persistAfterFirstAction } from './persistent-storage.ts';
+import { SLOTS } from '../parts.tsx';
 
 const NOT_SAVED_ERROR = {
   ok: false,
@@ -40,7 +41,7 @@ export const startApi = async (link: Link, { base, files, store }: ApiContext): 
     openOther: openOtherWith(files),
     savedFile: async (...saved) =>
       (await import('../../simulation/replay/files/to-saved-file.ts')).savedFile(...saved),
-    planCost: async (state) => (await import('../../plan/cost/worker/client.ts')).planCost(state),
+    planCost: SLOTS.planCost!,
     proveCauses: async (...args) =>
       (await import('../../simulation/what-if/client.ts')).causesOfSaved(...args),
     openApi: async () =>

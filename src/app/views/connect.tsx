@@ -6,7 +6,8 @@ import { ProblemList } from '../../console/features/overview/problem-list.tsx';
 import { useProblems } from '../../console/features/overview/problems.ts';
 import { disconnect } from '../../console/store/window/connection.ts';
 import { useIsColumn } from '../../console/ui/layout/column.ts';
-import type { ViewName, ViewProps } from '../../console/ui/layout/view-props.ts';
+import type { ViewProps } from '../../console/ui/layout/view-props.ts';
+import type { ViewName } from '../../console/ui/layout/views.ts';
 import '../../console/features/overview/overview.css';
 
 type ConnectProps = Omit<ConnectPaneProps, 'problem'> &

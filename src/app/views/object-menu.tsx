@@ -18,7 +18,7 @@ import { useDatacenter } from '../../console/store/hooks.tsx';
 import { routeOf } from '../../console/ui/layout/route-of.ts';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import type { Action } from '../../console/ui/menus/action.ts';
-import { VIEWS } from '../../console/routing/routing.ts';
+import { VIEWS } from '../../console/ui/layout/views.ts';
 import type { ObjectDialogOf } from './object-dialog.tsx';
 
 export type ObjectMenuCallbacks = Pick<ViewProps, 'goTo'> & {

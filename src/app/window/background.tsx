@@ -1,13 +1,10 @@
 /** The window's background hooks and secondary parts. Startup does not wait for them. */
-import { useLostReview } from '../../plan/import/views/lost-review.ts';
 import { useRequestedForm, type RequestedForm } from '../../console/store/window/requested-form.ts';
 import { useDatacenter } from '../../console/store/hooks.tsx';
 import { useCutInput } from '../../console/ui/input/cut-input.ts';
 import { useCutText } from '../../console/ui/text/cut-text.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { Part } from '../../console/ui/loading/part.tsx';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import type { Route } from '../../console/routing/routing.ts';
 import { useViewFocus } from '../routing/use-view-focus.ts';
 import { hasCarried } from '../../console/sharing/carried.ts';
@@ -17,8 +14,9 @@ import { useJumped } from '../routing/use-jumped.ts';
 import { usePasted } from './use-pasted.ts';
 import { useReplaced } from '../routing/use-replaced.ts';
 import { useUnknownRoute } from '../routing/use-unknown-route.ts';
+import type { WindowTools } from '../../console/routing/slots.ts';
+import { PARTS, type OpenedDialog } from '../parts.tsx';
 
-const Answer = lazyComponent(async () => (await import('../../learn/questions/answer.tsx')).Answer);
 const ConsoleFilm = lazyComponent(
   async () => (await import('../../console/features/time-strip/console-film.tsx')).ConsoleFilm,
 );
@@ -34,15 +32,14 @@ const dialogOf = (form: RequestedForm): OpenedDialog => {
   return form.command === 'migrate' ? { kind: 'migrate', ...form } : { kind: 'replicas', ...form };
 };
 
-type BackgroundProps = {
+type BackgroundProps = WindowTools<OpenedDialog> & {
   route: Route;
   go: (next: Partial<Route>) => void;
-  files: LazyFiles;
-  onOpen: (dialog: OpenedDialog) => void;
   onSave: () => void;
 };
 
-export function Background({ route, go, files, onOpen, onSave }: BackgroundProps) {
+export function Background({ route, go, onSave, ...tools }: BackgroundProps) {
+  const { onOpen } = tools;
   // Must come first, or it would dismiss the notice that the datacenter was replaced.
   useTrueNotices(go);
   useReplaced(route, go);
@@ -54,7 +51,6 @@ export function Background({ route, go, files, onOpen, onSave }: BackgroundProps
   useTimeAway();
   useCutText();
   useCutInput();
-  useLostReview(() => onOpen({ kind: 'import' }));
   const status = useDatacenter((state) => state.status);
   return (
     <>
@@ -68,9 +64,14 @@ export function Background({ route, go, files, onOpen, onSave }: BackgroundProps
           <Welcome onOpen={onOpen} />
         </Part>
       )}
-      <Part name="The answer" look="line" loading={null}>
-        <Answer files={files} onOpen={onOpen} />
-      </Part>
+      {PARTS.map(
+        ({ Background: OfPart }, i) =>
+          OfPart && (
+            <Part key={i} name="A notice" look="line" loading={null}>
+              <OfPart {...tools} />
+            </Part>
+          ),
+      )}
       <Part name="Film speed" look="line" loading={null}>
         <ConsoleFilm view={route.view} />
       </Part>

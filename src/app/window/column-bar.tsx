@@ -11,7 +11,8 @@ import { DialogPart } from '../../console/ui/loading/part.tsx';
 import { routeOf } from '../../console/ui/layout/route-of.ts';
 import { Tree } from '../../console/ui/controls/tree.tsx';
 import { EVERYTHING, useTree } from './navigation.tsx';
-import { VIEWS, type Route } from '../../console/routing/routing.ts';
+import type { Route } from '../../console/routing/routing.ts';
+import { VIEWS } from '../../console/ui/layout/views.ts';
 
 const Sheet = lazyComponent(async () => (await import('../../console/ui/layout/sheet.tsx')).Sheet);
 

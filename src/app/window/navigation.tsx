@@ -15,9 +15,10 @@ import { routeOf } from '../../console/ui/layout/route-of.ts';
 import type { Status } from '../../console/ui/controls/status-badge.tsx';
 import { ToolButton } from '../../console/ui/controls/tool-button.tsx';
 import { Tree, type TreeItem } from '../../console/ui/controls/tree.tsx';
-import type { ViewName } from '../../console/ui/layout/view-props.ts';
+import type { ViewName } from '../../console/ui/layout/views.ts';
 import { clusterStatus } from './cluster-notes.ts';
 import { VIEW_BAR, type Route } from '../../console/routing/routing.ts';
+import { viewRowOf } from '../../console/ui/layout/views.ts';
 
 export const EVERYTHING = 'all';
 const SHAPES: Record<HostRow['status'], Status> = {
@@ -98,19 +99,7 @@ export const useTree = (): readonly TreeItem[] => {
  */
 const viewFor = (id: string, view: ViewName): ViewName => {
   if (id.startsWith('array:')) return 'storage';
-  return [
-    'overview',
-    'sites',
-    'jobs',
-    'library',
-    'storage',
-    'weak-points',
-    'cost',
-    'assessment',
-    'services',
-  ].includes(view)
-    ? 'hosts'
-    : view;
+  return viewRowOf(view).followsTree ? view : 'hosts';
 };
 
 type TreeProps = {

@@ -4,8 +4,8 @@ import { usePlaybackControl } from '../../console/api-hooks/commands.ts';
 import { toggleDrawer } from '../../console/store/window/drawer.ts';
 import { useStore } from '../../console/store/hooks.tsx';
 import { isDialogOpen } from '../../console/ui/layout/is-dialog-open.ts';
-import type { ViewName } from '../../console/ui/layout/view-props.ts';
-import { VIEWS } from '../../console/routing/routing.ts';
+import type { ViewName } from '../../console/ui/layout/views.ts';
+import { VIEWS } from '../../console/ui/layout/views.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 import { useStep } from './use-step.ts';
 

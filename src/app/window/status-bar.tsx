@@ -15,7 +15,7 @@ import { Part } from '../../console/ui/loading/part.tsx';
 import { StatusBadge, type Status } from '../../console/ui/controls/status-badge.tsx';
 import { ClockBar } from './clock-bar.tsx';
 import { clusterNotes } from './cluster-notes.ts';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import type { OpenedDialog } from '../parts.tsx';
 import { useHistoryActions } from './use-history-actions.ts';
 import '../../console/ui/text/explained.css';
 import './status-bar.css';

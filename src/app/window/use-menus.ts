@@ -6,7 +6,7 @@ import { useNotOwner } from '../../console/store/selectors/rows.ts';
 import type { Action } from '../../console/ui/menus/action.ts';
 import type { BarMenu } from '../../console/ui/menus/menu.tsx';
 import { getTheme, setTheme, themes, themeTitles } from '../../console/ui/theme.ts';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import { SLOTS, type OpenedDialog } from '../parts.tsx';
 
 type MenuTargets = {
   onOpen: (dialog: OpenedDialog) => void;
@@ -23,7 +23,12 @@ export function useMenus({ onOpen, onSave, panes }: MenuTargets): BarMenu[] {
   const file: Action[] = [
     { id: 'new', label: 'New…', icon: 'add', disabled: readOnly, run: () => onOpen({ kind: 'new' }) },
     { id: 'open', label: 'Open…', icon: 'folder', disabled: readOnly, run: () => onOpen({ kind: 'open' }) },
-    { id: 'import', label: 'Import…', disabled: readOnly, run: () => onOpen({ kind: 'import' }) },
+    {
+      id: 'import',
+      label: 'Import…',
+      disabled: readOnly,
+      run: () => SLOTS.importDialog && onOpen(SLOTS.importDialog),
+    },
     {
       id: 'change',
       label: 'Change this datacenter…',

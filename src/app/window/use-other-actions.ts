@@ -1,8 +1,8 @@
 import { useNotOwner } from '../../console/store/selectors/rows.ts';
 import type { Action } from '../../console/ui/menus/action.ts';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
-import { VIEWS } from '../../console/routing/routing.ts';
+import type { OpenedDialog } from '../parts.tsx';
+import { VIEWS } from '../../console/ui/layout/views.ts';
 import { useClockActions } from './use-clock-actions.ts';
 import { useHistoryActions } from './use-history-actions.ts';
 

@@ -2,7 +2,7 @@
 import { useEffect, useEffectEvent } from 'react';
 import { isDialogOpen } from '../../console/ui/layout/is-dialog-open.ts';
 import { pastedIn } from '../../console/ui/input/pasted.ts';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
+import type { OpenedDialog } from '../parts.tsx';
 import type { Route } from '../../console/routing/routing.ts';
 
 export const usePasted = ({ view }: Route, onOpen: (dialog: OpenedDialog) => void): void => {

@@ -1,7 +1,6 @@
 /** The console's window: title bar, views, navigation, status bar. */
 import { useMemo, useState, type FocusEvent } from 'react';
 import { takesPower } from '../../simulation/domain/faults/power.ts';
-import type { DecisionToPresent } from '../../plan/cost/model/to-present.ts';
 import type { CommandName } from '../../api/contract/commands.ts';
 import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
 import type { HostId } from '../../simulation/domain/ids.ts';
@@ -28,7 +27,6 @@ import { AboutProvider, DialogPart, Part } from '../../console/ui/loading/part.t
 import { ColumnBar } from './column-bar.tsx';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { useDroppedFile, useOpenedLink } from '../../console/datacenters/incoming.ts';
-import type { OpenedDialog } from '../dialogs/dialogs.tsx';
 import { Navigation } from './navigation.tsx';
 import { VALIDATION, useRoute, formatRoute } from '../../console/routing/routing.ts';
 import { StatusBar } from './status-bar.tsx';
@@ -36,15 +34,16 @@ import { useShortcuts } from './shortcuts.ts';
 import { TopBar } from './top-bar.tsx';
 import { useMenus } from './use-menus.ts';
 import { View } from '../routing/view.tsx';
+import { SLOTS, type OpenedDialog } from '../parts.tsx';
+import { dialogFor } from '../routing/dialog-address.ts';
 import './window.css';
 
 const Dialogs = lazyComponent(async () => (await import('../dialogs/dialogs.tsx')).Dialogs);
 const Background = lazyComponent(async () => (await import('./background.tsx')).Background);
-const Present = lazyComponent(async () => (await import('../../present/present.tsx')).Present);
-const Side = lazyComponent(async () => (await import('../../learn/pages/side.tsx')).LearnSide);
-const Drawer = lazyComponent(async () => (await import('../../powershell/views/drawer.tsx')).Drawer);
 const Connect = lazyComponent(async () => (await import('../views/connect.tsx')).Connect);
 const Announcer = lazyComponent(async () => (await import('./announcer.tsx')).Announcer);
+
+const { Drawer, Side, Stage, importDialog, learnDialog } = SLOTS;
 
 const EVERYTHING: Extract<OpenedDialog, { kind: 'orders' }> = {
   kind: 'orders',
@@ -79,7 +78,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
   const read = (bytes: File, ...others: File[]) =>
     open({ kind: 'read', from: { type: 'read', bytes }, others });
   // Must not move to a lazy part: the first click would replace the link in the URL before that part had read it.
-  useOpenedLink(open);
+  useOpenedLink(dialogFor, open);
   useDroppedFile(read);
   useShortcuts({
     goTo: (view) => go({ view, selected: null, tab: null, query: '' }),
@@ -121,9 +120,10 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
       go({ view, selected, tab, query: '', within }),
   };
 
-  /** The stage is open, and begins with the talk about a decision if it has one. */
-  const [presenting, setPresenting] = useState<{ decision?: DecisionToPresent } | null>(null);
+  /** The stage is open, with these further props, such as the decision that it presents. */
+  const [presenting, setPresenting] = useState<object | null>(null);
   const isPresenting = presenting !== null;
+  const tools = { files, goTo: props.goTo, onOpen: open };
   const callbacks = {
     onKill: (host: HostId | null) => open({ kind: 'kill', host }),
     onHeal: heal,
@@ -131,12 +131,11 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
     onInject: inject,
     onCommand: (command: CommandName, on: string | null) => open({ ...EVERYTHING, on, command }),
     onFaults: showFaults,
-    onImport: (...chosenFiles: File[]) => open({ kind: 'import', given: chosenFiles }),
-    onImportAgain: () => open({ kind: 'import', isAgain: true }),
+    onImport: () => open(importDialog ?? null),
     onReport: () => open({ kind: 'report' }),
     onPrint: (section: ReportSection) => open({ kind: 'report', section }),
     onCompare: (request: CompareRequest) => open({ kind: 'compare', ...request }),
-    onPresent: (decision: DecisionToPresent) => setPresenting({ decision }),
+    onPresent: setPresenting,
   };
   const isInStory = /[?&]story=/.test(location.hash);
   if (isInStory && !isPresenting) setPresenting({});
@@ -176,11 +175,12 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
       />
     </Part>
   );
-  const drawer = useDrawer().isOpen ? (
-    <Part name="PowerShell" loading={null}>
-      <Drawer />
-    </Part>
-  ) : null;
+  const drawer =
+    useDrawer().isOpen && Drawer ? (
+      <Part name="PowerShell" loading={null}>
+        <Drawer />
+      </Part>
+    ) : null;
   return (
     <AboutProvider value={formatRoute(route)}>
       <ActionsSheetContext value={actionsSheet}>
@@ -198,7 +198,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
                 menus={menus}
                 present={present}
                 onSearch={() => open(EVERYTHING)}
-                onLearn={() => open({ kind: 'learn' })}
+                onLearn={() => open(learnDialog?.() ?? null)}
               />
             </Part>
             {hasSheets && (
@@ -230,13 +230,7 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
                     <PaneEntriesContext value={setPanes}>
                       <ActionsDockContext value={connection ? dock : undefined}>
                         <FiltersDockContext value={filtersDock}>
-                          <View
-                            key={run}
-                            name={route.view}
-                            props={props}
-                            callbacks={callbacks}
-                            files={files}
-                          />
+                          <View key={run} name={route.view} context={{ ...props, ...callbacks, ...tools }} />
                         </FiltersDockContext>
                       </ActionsDockContext>
                     </PaneEntriesContext>
@@ -258,22 +252,21 @@ export function Window({ apiMode, files }: { apiMode: () => string; files: LazyF
                   </main>
                 </Panes>
                 <Part name="The panel of Learn" look="line" loading={null}>
-                  <Side route={route} go={go} files={files} onOpen={open} />
+                  {Side && <Side route={route} go={go} {...tools} />}
                 </Part>
               </div>
             </Panes>
           </CrowdedContext>
           <div>
             <Part name="Background tasks" look="line" loading={null}>
-              <Background route={route} go={go} files={files} onOpen={open} onSave={onSave} />
+              <Background route={route} go={go} {...tools} onSave={onSave} />
             </Part>
-            {isPresenting && (
+            {isPresenting && Stage && (
               <DialogPart title="The stage" onClose={present.run}>
-                <Present
+                <Stage
                   {...presenting}
-                  files={files}
+                  {...tools}
                   selected={route.selected ?? route.within}
-                  onOpen={open}
                   onClose={present.run}
                 />
               </DialogPart>

@@ -1,7 +1,7 @@
 /** Hooks that receive a file dropped onto the window, and a link that was opened. */
 import { useEffect, useEffectEvent } from 'react';
-import { isLink, QUESTION_START } from '../../simulation/replay/files/link-start.ts';
-import type { OpenedDialog } from '../../app/dialogs/dialogs.tsx';
+import { isLink } from '../../simulation/replay/files/link-start.ts';
+import type { ConsoleDialog } from '../routing/console-dialog.ts';
 
 const filesIn = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') === true;
 
@@ -23,16 +23,15 @@ export const useDroppedFile = (take: (...files: File[]) => void): void => {
   }, []);
 };
 
-/** Returns the dialog that an address opens, or null for the address of a view. */
-export const dialogFor = (hash: string): OpenedDialog | null => {
-  if (isLink(hash)) return { kind: 'read', from: { type: 'link', hash } };
-  if (hash.startsWith('#/learn')) return { kind: 'learn', asked: hash.split(/[^\w-]+/)[2] || undefined };
-  if (!hash.startsWith(QUESTION_START)) return null;
-  // Forums often include the punctuation after a link in its address.
-  return { kind: 'learn', asked: `question-${hash.slice(QUESTION_START.length).split(/[^\w-]/, 1)[0]}` };
-};
+/** Returns the dialog that the link to a datacenter opens, or null for any other address. */
+export const linkDialogAt = (hash: string): ConsoleDialog | null =>
+  isLink(hash) ? { kind: 'read', from: { type: 'link', hash } } : null;
 
-export const useOpenedLink = (take: (dialog: OpenedDialog) => void): void => {
+/** `dialogFor` returns null for the address of a view. */
+export const useOpenedLink = <Dialog>(
+  dialogFor: (hash: string) => Dialog | null,
+  take: (dialog: Dialog) => void,
+): void => {
   const checkLink = useEffectEvent(() => {
     const dialog = dialogFor(location.hash);
     if (dialog === null) return;

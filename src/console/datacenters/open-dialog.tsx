@@ -6,7 +6,7 @@ import { useOpening } from '../api-hooks/opening.ts';
 import { loadAdvice } from '../../lib/browser/load-advice.ts';
 import { Button } from '../ui/controls/button.tsx';
 import { Dialog } from '../ui/layout/dialog.tsx';
-import type { OpenedDialog } from '../../app/dialogs/dialogs.tsx';
+import type { ConsoleDialog } from '../routing/console-dialog.ts';
 import { chooseFile } from './choose-file.ts';
 import { DATACENTERS, fetchSample } from './datacenters.ts';
 import type { LazyFiles } from './lazy-files.ts';
@@ -17,7 +17,7 @@ import './open-dialog.css';
 
 const SAVED_NOTICE = 'When you open another datacenter, the current one is kept here, in this browser.';
 
-type OpenDialogProps = { files: LazyFiles; onOpen: (next: OpenedDialog | null) => void };
+type OpenDialogProps = { files: LazyFiles; onOpen: (next: ConsoleDialog | null) => void };
 
 export function OpenDialog({ files: load, onOpen }: OpenDialogProps) {
   const { openFile, mine } = use(load());

@@ -1,50 +1,23 @@
 /** Hash routing. A route holds the view, the selection, the tab and the search text. */
 import { useEffect, useState } from 'react';
-import type { IconName } from '../ui/controls/icons.tsx';
-import { LONGEST_FILTER, type ViewName } from '../ui/layout/view-props.ts';
+import { LONGEST_FILTER } from '../ui/layout/view-props.ts';
+import { VIEWS, viewRowOf, type ViewName } from '../ui/layout/views.ts';
 
-export const VIEWS: readonly { name: ViewName; title: string; key: string; icon: IconName }[] = [
-  { name: 'overview', title: 'Overview', key: '1', icon: 'overview' },
-  { name: 'hosts', title: 'Hosts', key: '2', icon: 'host' },
-  { name: 'sites', title: 'Sites', key: 'T', icon: 'network' },
-  { name: 'virtual-machines', title: 'Virtual Machines', key: '3', icon: 'vm' },
-  { name: 'storage', title: 'Storage', key: '4', icon: 'array' },
-  { name: 'services', title: 'Services', key: 'S', icon: 'user' },
-  { name: 'library', title: 'Library', key: '0', icon: 'library' },
-  { name: 'jobs', title: 'Jobs', key: '6', icon: 'jobs' },
-  { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart' },
-  { name: 'cost', title: 'Cost', key: 'C', icon: 'chart' },
-  { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns' },
-  { name: 'events', title: 'Events', key: '8', icon: 'book' },
-  { name: 'outages', title: 'Outages', key: '9', icon: 'clock' },
-];
-
-/** Views that share one entry of the view bar. The entry opens the first. */
-const SHARED: readonly { title: string; views: readonly ViewName[] }[] = [
-  { title: 'Hosts', views: ['hosts', 'sites'] },
-  { title: 'Jobs and Events', views: ['jobs', 'events', 'outages'] },
-  { title: 'Plan', views: ['weak-points', 'cost'] },
-];
-
-const sharedBy = (view: ViewName) => SHARED.find(({ views }) => views.includes(view));
+const ENTRIES = Map.groupBy(VIEWS, ({ entry, title }) => entry ?? title);
 
 /** The assessment is a page of File, Import, and has no entry. */
-export const VIEW_BAR = VIEWS.map((view) => ({ ...view, views: [view.name], ...sharedBy(view.name) })).filter(
-  ({ name, views }) => name === views[0] && name !== 'assessment',
-);
+export const VIEW_BAR = [...ENTRIES]
+  .map(([title, views]) => ({ ...views[0], title, views: views.map(({ name }) => name) }))
+  .filter(({ name }) => name !== 'assessment');
 
 const TABS = new Map(
-  SHARED.map((entry) => [
+  [...ENTRIES].map(([entry, views]) => [
     entry,
-    VIEWS.filter(({ name }) => entry.views.includes(name)).map(({ name, title }) => ({
-      name,
-      title,
-      href: `#/${name}`,
-    })),
+    views.map(({ name, title }) => ({ name, title, href: `#/${name}` })),
   ]),
 );
 
-export const tabsOf = (view: ViewName) => TABS.get(sharedBy(view)!) ?? null;
+export const tabsOf = (view: ViewName) => TABS.get(viewRowOf(view).entry ?? '') ?? null;
 
 export type Route = {
   view: ViewName;

@@ -1,9 +1,10 @@
+import { VIEWS, type ViewTitle } from './layout/views.ts';
+
 /**
- * The manual page for each view and dialog, by title. A dialog whose title contains an object's name passes a `topic`
+ * The manual page for each dialog, by title. A dialog whose title contains an object's name passes a `topic`
  * instead.
  */
 export const MANUAL_PAGES = {
-  'assessment.html': ['Assessment'],
   'best-practices.html': ['Validation'],
   'best-practices.html#show-me': ['Show me'],
   'classroom.html#send-an-agenda': ['Agenda', 'Agenda for a class'],
@@ -32,9 +33,7 @@ export const MANUAL_PAGES = {
   ],
   'console.html#search': ['Search'],
   'console.html#the-recovery-plan': ['Recovery plan'],
-  'console.html#views': ['Jobs', 'Events', 'Outages'],
   'console.html#your-own-datacenters': ['New datacenter', 'Change datacenter', 'Open', 'Start over'],
-  'cost.html': ['Cost'],
   'prices.html': ['Change all figures', 'Change the amounts'],
   'customers.html': ['Change the number of customers'],
   'going-back.html#branches': ['Branches', 'Continue from here'],
@@ -79,9 +78,6 @@ export const MANUAL_PAGES = {
     'Eject ISO image',
     'Repair network connection',
   ],
-  'dashboard.html#hosts': ['Hosts'],
-  'dashboard.html#storage': ['Storage'],
-  'dashboard.html#virtual-machines': ['Virtual Machines'],
   'managing/hosts-and-clusters.html#adding-and-removing-a-host': ['Add host', 'Remove host'],
   'managing/hosts-and-clusters.html#creating-a-cluster': ['Create cluster'],
   'managing/hosts-and-clusters.html#host-groups': [
@@ -94,7 +90,6 @@ export const MANUAL_PAGES = {
   'managing/load-and-placement.html': ['Placement settings', 'Host reserves', 'Cluster reserve'],
   'managing/new-machines.html': ['New virtual machine', 'Clone virtual machine', 'Deploy virtual machine'],
   'managing/new-machines.html#the-library': [
-    'Library',
     'Store in library',
     'New template',
     'New hardware profile',
@@ -118,7 +113,6 @@ export const MANUAL_PAGES = {
     'Dismiss PRO tip',
   ],
   'managing/updates-and-tips.html#updating-a-cluster': ['Update cluster'],
-  'map.html': ['Overview'],
   'neutral-names.html': ['Save'],
   'one-file.html': ['Download as one file'],
   'reports.html': ['Report'],
@@ -150,25 +144,23 @@ export const MANUAL_PAGES = {
     'Expand virtual hard disk',
   ],
   'rules/virtual-machines.html': ['Change memory', 'Save virtual machine state', 'Discard saved state'],
-  'services.html': ['Services'],
   'services.html#changing-services': ['Add service', 'Change service', 'Remove service'],
   'tables.html': ['Paste cells'],
-  'two-sites.html': ['Sites'],
   'two-sites.html#building-a-second-site': ['Add site'],
   'two-sites.html#failing-over': ['Fail over site', 'Update addresses and DNS'],
   'upgrading.html': ['Upgrade cluster', 'Upgrade Windows', 'Update functional level', 'Update storage pool'],
   'vmware.html': ['Add VMware VirtualCenter server', 'Enter credentials', 'Migrate with VMotion'],
   'vmware.html#converting-to-hyper-v': ['Convert to Hyper-V'],
-  'weak-points.html': ['Risks'],
 } as const;
 
-export type ManualTopic = (typeof MANUAL_PAGES)[keyof typeof MANUAL_PAGES][number];
+export type ManualTopic = (typeof MANUAL_PAGES)[keyof typeof MANUAL_PAGES][number] | ViewTitle;
 
 /**
  * Returns the manual page for a title. In a title such as "Compare: HVNODE02 fails", only the part before the colon
  * counts.
  */
 export const manualPageOf = (title: string): string | undefined =>
+  VIEWS.find((view) => view.title === title)?.manual ??
   Object.entries<readonly string[]>(MANUAL_PAGES).find(([, titles]) =>
     titles.includes(title.split(':')[0]),
   )?.[0];

@@ -5,7 +5,7 @@ import type { AnyId } from '../../simulation/domain/ids.ts';
 import type { EntityOf, IdOf, Kind } from '../../simulation/domain/records.ts';
 import type { Tables } from '../store/datacenter-store.ts';
 import { routeOf } from '../ui/layout/route-of.ts';
-import type { ViewName } from '../ui/layout/view-props.ts';
+import type { ViewName } from '../ui/layout/views.ts';
 
 export type EventDestination = { id: AnyId; view: ViewName; selected: string | null };
 

@@ -8,7 +8,7 @@ import type { SimMs } from '../../simulation/domain/units.ts';
 import { DrillPanel } from '../views/drill/drill-panel.tsx';
 import { NEXT_NIGHT } from '../views/on-call/next-night.ts';
 import { useDatacenter } from '../../console/store/hooks.tsx';
-import type { ViewName } from '../../console/ui/layout/view-props.ts';
+import type { ViewName } from '../../console/ui/layout/views.ts';
 import { OpenItemFollower } from './agenda/learner.tsx';
 import { ResultNote } from './agenda/result-note.tsx';
 import { saveTurn } from './items.ts';

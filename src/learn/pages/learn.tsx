@@ -5,7 +5,7 @@ import { useDatacenter } from '../../console/store/hooks.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
 import { chooseFile } from '../../console/datacenters/choose-file.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
-import type { OpenedDialog } from '../../app/dialogs/dialogs.tsx';
+import type { OpenedDialog } from './learn-dialog.ts';
 import {
   chooseAgenda,
   isOfAnotherLearner,

@@ -2,7 +2,7 @@
 import { itemKeyOf } from '../model/item.ts';
 import { useProgress } from '../views/progress-store.ts';
 import { nextOf, learnStepsOf } from '../views/topics/steps.ts';
-import type { OpenedDialog } from '../../app/dialogs/dialogs.tsx';
+import type { OpenedDialog } from './learn-dialog.ts';
 import { useAgenda } from './agenda/agenda-store.ts';
 import { itemsWith } from './agenda/offers.ts';
 import { useOwnDrills } from './trainer/use-own-drills.ts';

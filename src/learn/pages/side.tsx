@@ -7,7 +7,7 @@ import { useDatacenter } from '../../console/store/hooks.tsx';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { useNotify } from '../../console/ui/layout/notices.tsx';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
-import type { OpenedDialog } from '../../app/dialogs/dialogs.tsx';
+import type { OpenedDialog } from './learn-dialog.ts';
 import type { Route } from '../../console/routing/routing.ts';
 
 const EditorSide = lazyComponent(async () => (await import('./trainer/editor.tsx')).EditorSide);

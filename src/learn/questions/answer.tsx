@@ -7,7 +7,7 @@ import { recordWatched } from '../views/progress-store.ts';
 import { QuestionBand } from './question-band.tsx';
 import { questionNamed } from './questions.ts';
 import { useDatacenter } from '../../console/store/hooks.tsx';
-import type { OpenedDialog } from '../../app/dialogs/dialogs.tsx';
+import type { OpenedDialog } from '../pages/learn-dialog.ts';
 import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 
 export function Answer({ files, onOpen }: { files: LazyFiles; onOpen: (dialog: OpenedDialog) => void }) {

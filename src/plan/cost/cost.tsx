@@ -12,10 +12,10 @@ import { jobOfDesign, planCost, playDesigns } from './worker/client.ts';
 import { playYears } from '../years/worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
-import type { ViewProps } from '../../console/ui/layout/view-props.ts';
-import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
 import { changeDesign } from '../risks/change-design.ts';
+import type { ViewContext } from '../../console/routing/slots.ts';
+import type { PlanDialog } from '../import/import-dialog.ts';
 
 const DesignFailure = lazyComponent(async () => (await import('./design-failure.tsx')).DesignFailure);
 
@@ -30,14 +30,13 @@ const drawFailure = (shown: ShownFailure) => (
   </DialogPart>
 );
 
-type CostProps = Pick<ViewProps, 'goTo'> & {
-  files: LazyFiles;
-  onReport: () => void;
-  onImportAgain: () => void;
-  onPresent: (decision: DecisionToPresent) => void;
-};
-
-export function Cost({ files, ...props }: CostProps) {
+export function Cost({ goTo, files, onOpen, onPrint, onPresent }: ViewContext<PlanDialog>) {
+  const props = {
+    goTo,
+    onReport: () => onPrint('cost'),
+    onImportAgain: () => onOpen({ kind: 'import', isAgain: true }),
+    onPresent: (decision: DecisionToPresent) => onPresent({ decision }),
+  };
   const openDesign: OpenDesign = (source) =>
     changeDesign(files, ({ apply, open }) =>
       source.kind === 'fixed' && !source.scenario ? apply(source.trial) : open(source.scenario!),

@@ -1,7 +1,6 @@
 /** Connects Risks, as a view and as a section of the Report, to its workers, the Map and Compare. */
 import { useDesigns } from '../cost/views/use-designs.ts';
 import { ImportAnswers } from './views/import-answers.tsx';
-import type { CompareRequest } from '../../simulation/domain/replay/comparison.ts';
 import { MarkedMap } from './views/marked-map/marked-map.tsx';
 import type { FixCallbacks } from './views/applying.tsx';
 import { RisksSection } from './views/risks-section.tsx';
@@ -12,9 +11,10 @@ import { findRisks } from './worker/client.ts';
 import { lazyComponent } from '../../console/ui/loading/lazy.tsx';
 import { DialogPart } from '../../console/ui/loading/part.tsx';
 import type { ViewProps } from '../../console/ui/layout/view-props.ts';
-import type { LazyFiles } from '../../console/datacenters/lazy-files.ts';
 import { answeringToolsOf } from '../inventory-facts/answering-tools.ts';
 import { changeDesign } from './change-design.ts';
+import type { ViewContext } from '../../console/routing/slots.ts';
+import type { PlanDialog } from '../import/import-dialog.ts';
 
 const WatchedFailure = lazyComponent(async () => (await import('./watched-failure.tsx')).WatchedFailure);
 
@@ -28,14 +28,8 @@ const dialog = (watched: WatchedFailureProps) => (
   </DialogPart>
 );
 
-type RisksProps = Pick<ViewProps, 'goTo'> & {
-  files: LazyFiles;
-  onPrint: (section: 'cost') => void;
-  onImportAgain: () => void;
-  onCompare: (request: CompareRequest) => void;
-};
-
-export function Risks({ files, goTo, onPrint, onImportAgain, onCompare }: RisksProps) {
+export function Risks({ files, goTo, onPrint, onOpen, onCompare }: ViewContext<PlanDialog>) {
+  const onImportAgain = () => onOpen({ kind: 'import', isAgain: true });
   const designs = useDesigns(playDesigns, { onlyWithTargets: true });
   const opened = async () => (await files()).designs;
   const changes: FixCallbacks = {

@@ -116,7 +116,7 @@ export const usePresentation = ({
   const { onWatched } = library;
   const watched = isInLastBeat(talk, position) ? story.id : null;
   useEffect(() => {
-    if (watched !== null) onWatched(watched);
+    if (watched !== null) onWatched?.(watched);
   }, [watched, onWatched]);
 
   const isRunning = position?.isPlaying && cover === null && !story.isLoading;

@@ -71,7 +71,7 @@ export type StoryLibrary = {
   /** Opens a scenario at its end, and keeps the datacenter that was open. */
   toConsole: (scenario: Scenario) => Promise<void>;
   /** Called when a listed story reaches its last beat. */
-  onWatched: (id: string) => void;
+  onWatched?: (id: string) => void;
   /** Returns a learner to Learn: after the last beat, instead of opening the menu, and on Leave. */
   onEnd?: () => void;
 };

@@ -23,7 +23,7 @@ type GlossaryCallbacks = {
   onLesson: (id: string) => void;
   onEvents: (id: string) => void;
 };
-type GlossaryProps = GlossaryCallbacks & { asked?: string; onClose: () => void };
+export type GlossaryProps = GlossaryCallbacks & { asked?: string; onClose: () => void };
 
 export function GlossaryDialog({ asked = '', lessons, onLesson, onEvents, onClose }: GlossaryProps) {
   const [query, setQuery] = useState(asked);

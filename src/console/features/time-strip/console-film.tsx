@@ -13,7 +13,7 @@ import { paceOf, type PaceLeg } from '../../../simulation/domain/film/pace.ts';
 import { useDatacenter, useStableValue, useStore } from '../../store/hooks.tsx';
 import { film, type FilmStart } from '../../store/window/film.ts';
 import { openDialogs } from '../../ui/layout/open-dialogs.ts';
-import type { ViewName } from '../../ui/layout/view-props.ts';
+import type { ViewName } from '../../ui/layout/views.ts';
 
 /** The views that draw what happens. In the others, a person is reading. */
 const PLAYING_VIEWS: ReadonlySet<ViewName> = new Set<ViewName>([

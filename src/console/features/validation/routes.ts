@@ -1,7 +1,7 @@
 /** Finds the view that shows the object of a finding. */
 import type { AnyId, ClusterId } from '../../../simulation/domain/ids.ts';
 import { routeOf } from '../../ui/layout/route-of.ts';
-import type { ViewName } from '../../ui/layout/view-props.ts';
+import type { ViewName } from '../../ui/layout/views.ts';
 
 type FindingRoute = { view: ViewName; selected: AnyId; tab?: string };
 

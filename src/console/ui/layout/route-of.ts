@@ -1,4 +1,4 @@
-import type { ViewName } from './view-props.ts';
+import type { ViewName } from './views.ts';
 
 const VIEW_OF: Record<string, ViewName | undefined> = {
   vm: 'virtual-machines',

@@ -1,18 +1,5 @@
 /** The props that every view gets from the window: its part of the URL, and callbacks for navigation. */
-export type ViewName =
-  | 'overview'
-  | 'services'
-  | 'hosts'
-  | 'sites'
-  | 'virtual-machines'
-  | 'storage'
-  | 'library'
-  | 'jobs'
-  | 'weak-points'
-  | 'cost'
-  | 'assessment'
-  | 'events'
-  | 'outages';
+import type { ViewName } from './views.ts';
 
 /** The maximum length of a filter, and of any other value in the URL. */
 export const LONGEST_FILTER = 200;

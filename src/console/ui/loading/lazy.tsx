@@ -1,5 +1,5 @@
 /** Parts that have their own chunks, which are imported when they are first shown. */
-import { lazy, useState, useSyncExternalStore, type ComponentType } from 'react';
+import { lazy, useState, useSyncExternalStore, type ComponentType, type FC } from 'react';
 import { createStore } from 'zustand/vanilla';
 
 /** A part could not be loaded. Unlike other errors of a part, it may be resolved by calling `load` again. */
@@ -30,7 +30,7 @@ export const holdParts = (picture: Promise<void>): void => {
   void picture.then(() => (firstPicture = null));
 };
 
-type LazyComponent<P> = ComponentType<P> & {
+export type LazyComponent<P> = FC<P> & {
   /** Preloads the component. */
   load: () => Promise<unknown>;
 };

@@ -3,7 +3,7 @@ import { NEW_DRAFT } from '../../model/draft.ts';
 import { openDraft, useDrillDraft } from '../../views/trainer/draft-store.ts';
 import type { Action } from '../../../console/ui/menus/action.ts';
 import { chooseFile } from '../../../console/datacenters/choose-file.ts';
-import type { OpenedDialog } from '../../../app/dialogs/dialogs.tsx';
+import type { OpenedDialog } from '../learn-dialog.ts';
 import type { Exercises } from '../../../console/datacenters/exercises.ts';
 
 /**

@@ -61,7 +61,7 @@ function ViewAt({ address, files }: { address: string; files: LazyFiles }) {
   const [tab, onTab] = useState(route.tab);
   const [query, onQuery] = useState(route.query);
   const given = { ...AROUND, ...route, query, onQuery, selected, onSelect, tab, onTab };
-  return <View name={route.view} props={given} callbacks={given} files={files} />;
+  return <View name={route.view} context={{ ...given, files }} />;
 }
 
 const fieldsIn = (words: string[]) => JSON.parse(words.join(' ')) as never;

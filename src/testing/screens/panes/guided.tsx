@@ -1,8 +1,9 @@
 /** Panes of stories, lessons and drills, and of importing or creating a datacenter. */
 import { useEffect, type ReactNode } from 'react';
 import { Import } from '../../../plan/import/import.tsx';
-import { Dialogs, type OpenedDialog } from '../../../app/dialogs/dialogs.tsx';
-import { Present } from '../../../present/present.tsx';
+import { Dialogs } from '../../../app/dialogs/dialogs.tsx';
+import type { OpenedDialog } from '../../../app/parts.tsx';
+import { StageWithTopics } from '../../../learn/pages/stage.tsx';
 import { LearnSide } from '../../../learn/pages/side.tsx';
 import { parseRoute } from '../../../console/routing/routing.ts';
 import { Assessment } from '../../../plan/assessment/assessment.tsx';
@@ -40,7 +41,7 @@ const withProgress =
   (...given) => <Learner>{pane(...given)}</Learner>;
 
 export const GUIDED_PANES: Record<string, Pane> = {
-  presentation: (_, __, files) => <Present {...AROUND} files={files} />,
+  presentation: (_, __, files) => <StageWithTopics {...AROUND} files={files} />,
   exercise: (_, __, files) => (
     <LearnSide {...AROUND} files={files} route={parseRoute('/overview')} go={noted('go')} />
   ),

@@ -1,0 +1,83 @@
+/** The views. Their names are addresses that people keep, so those of the parts are listed here, too. */
+import type { IconName } from '../controls/icons.tsx';
+
+type ViewRow = {
+  name: string;
+  title: string;
+  /** Opens the view together with Alt. */
+  key: string;
+  icon: IconName;
+  /** Its page of the manual. */
+  manual: string;
+  /** The entry of the view bar, if views share one as its tabs. The entry opens the first. */
+  entry?: string;
+  /** A choice in the tree stays in this view and narrows it, instead of opening Hosts. */
+  followsTree?: true;
+};
+
+const ROWS = [
+  { name: 'overview', title: 'Overview', key: '1', icon: 'overview', manual: 'map.html' },
+  {
+    name: 'hosts',
+    title: 'Hosts',
+    key: '2',
+    icon: 'host',
+    manual: 'dashboard.html#hosts',
+    entry: 'Hosts',
+    followsTree: true,
+  },
+  { name: 'sites', title: 'Sites', key: 'T', icon: 'network', manual: 'two-sites.html', entry: 'Hosts' },
+  {
+    name: 'virtual-machines',
+    title: 'Virtual Machines',
+    key: '3',
+    icon: 'vm',
+    manual: 'dashboard.html#virtual-machines',
+    followsTree: true,
+  },
+  { name: 'storage', title: 'Storage', key: '4', icon: 'array', manual: 'dashboard.html#storage' },
+  { name: 'services', title: 'Services', key: 'S', icon: 'user', manual: 'services.html' },
+  {
+    name: 'library',
+    title: 'Library',
+    key: '0',
+    icon: 'library',
+    manual: 'managing/new-machines.html#the-library',
+  },
+  {
+    name: 'jobs',
+    title: 'Jobs',
+    key: '6',
+    icon: 'jobs',
+    manual: 'console.html#views',
+    entry: 'Jobs and Events',
+  },
+  { name: 'weak-points', title: 'Risks', key: 'W', icon: 'chart', manual: 'weak-points.html', entry: 'Plan' },
+  { name: 'cost', title: 'Cost', key: 'C', icon: 'chart', manual: 'cost.html', entry: 'Plan' },
+  { name: 'assessment', title: 'Assessment', key: 'A', icon: 'columns', manual: 'assessment.html' },
+  {
+    name: 'events',
+    title: 'Events',
+    key: '8',
+    icon: 'book',
+    manual: 'console.html#views',
+    entry: 'Jobs and Events',
+    followsTree: true,
+  },
+  {
+    name: 'outages',
+    title: 'Outages',
+    key: '9',
+    icon: 'clock',
+    manual: 'console.html#views',
+    entry: 'Jobs and Events',
+    followsTree: true,
+  },
+] as const satisfies readonly ViewRow[];
+
+export type ViewName = (typeof ROWS)[number]['name'];
+export type ViewTitle = (typeof ROWS)[number]['title'];
+
+export const VIEWS: readonly (ViewRow & { name: ViewName })[] = ROWS;
+
+export const viewRowOf = (view: ViewName) => VIEWS.find(({ name }) => name === view)!;

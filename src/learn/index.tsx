@@ -1,0 +1,40 @@
+/** What Learn adds to the window. Each piece is loaded when it is first needed. */
+import type { DialogRows, Slots } from '../console/routing/slots.ts';
+import { lazyComponent } from '../console/ui/loading/lazy.tsx';
+import { FILE_HOOKS } from './pages/file-hooks.ts';
+import { learnDialogAt, type LearnDialog } from './pages/learn-dialog.ts';
+
+export type { LearnDialog };
+
+const Learn = lazyComponent(async () => (await import('./pages/learn.tsx')).Learn);
+const OnCall = lazyComponent(async () => (await import('./pages/on-call.tsx')).OnCall);
+const NewAgenda = lazyComponent(async () => (await import('./pages/agenda/new-agenda.tsx')).NewAgenda);
+const Results = lazyComponent(async () => (await import('./pages/trainer/results.tsx')).Results);
+
+export const learnDialogs: DialogRows<LearnDialog> = {
+  learn: { title: 'Learn', render: ({ asked }, tools) => <Learn key={asked} asked={asked} {...tools} /> },
+  'on-call': { title: 'On call', render: (_, tools) => <OnCall {...tools} /> },
+  agenda: { title: 'Agenda for a class', render: (_, tools) => <NewAgenda {...tools} /> },
+  results: { title: 'Results', render: (_, tools) => <Results {...tools} /> },
+};
+
+const sharedCourse = () => import('./pages/shared-course.ts');
+
+export const learn: Slots<LearnDialog> = {
+  dialogAt: learnDialogAt,
+  learnDialog: (asked) => ({ kind: 'learn', asked }),
+  searchItems: async () => (await import('./pages/search-items.ts')).SEARCH_ITEMS,
+  Glossary: lazyComponent(async () => (await import('./pages/glossary.tsx')).GlossaryWithLessons),
+  Background: lazyComponent(async () => (await import('./questions/answer.tsx')).Answer),
+  Side: lazyComponent(async () => (await import('./pages/side.tsx')).LearnSide),
+  Stage: lazyComponent(async () => (await import('./pages/stage.tsx')).StageWithTopics),
+  guardAction: async (state, action) => {
+    if (state.isRedacted) await (await import('./views/drill/board/guard.tsx')).guardInDrill(state, action);
+  },
+  fileHooks: FILE_HOOKS,
+  readContent: async (content) => (await import('./pages/incoming.tsx')).readLearnContent(content),
+  sharedKinds: {
+    drill: async () => (await sharedCourse()).sharedDrill,
+    agenda: async () => (await sharedCourse()).sharedAgenda,
+  },
+};

@@ -1,0 +1,22 @@
+/** The stage of Present, whose stories are sorted by the topics of Learn, and count as progress there. */
+import type { DialogTools } from '../../console/routing/slots.ts';
+import { Present, type PresentProps } from '../../present/present.tsx';
+import { STORIES } from '../../present/story/catalog.ts';
+import { TOPICS } from '../model/topics.ts';
+import { recordWatched } from '../views/progress-store.ts';
+import type { LearnDialog } from './learn-dialog.ts';
+
+const stories = TOPICS.flatMap(({ title: topic, story = [] }) =>
+  story.map((id) => ({ ...STORIES.find((one) => one.id === id)!, topic })),
+);
+
+const onWatched = (id: string) => recordWatched('story', id);
+
+export function StageWithTopics({
+  onOpen,
+  ...props
+}: PresentProps & Pick<DialogTools<LearnDialog>, 'onOpen'>) {
+  return (
+    <Present {...props} stories={stories} onWatched={onWatched} onLearn={() => onOpen({ kind: 'learn' })} />
+  );
+}

@@ -2,15 +2,17 @@
  * The worst diagnosis warning for each object, shown in its row, its Summary and the tree. A drill redacts the
  * diagnosis before it reaches the window, so an alert gives nothing away.
  */
-import { warningLine, type Severity } from '../../../simulation/domain/diagnosis/warning-text.ts';
-import { objectOf, type Warning } from '../../../simulation/domain/diagnosis/warnings.ts';
+import { warningLine } from '../../../simulation/domain/diagnosis/warning-text.ts';
+import type { Severity } from '../../../simulation/domain/diagnosis/warning-kinds/row.ts';
+import { objectOf, warningRowOf, type Warning } from '../../../simulation/domain/diagnosis/warnings.ts';
 import { capitalized } from '../../../simulation/domain/diagnosis/wording.ts';
-import type { AnyId, ArrayId, LunId } from '../../../simulation/domain/ids.ts';
+import type { AnyId } from '../../../simulation/domain/ids.ts';
 import { momentText } from '../clock.ts';
-import type { DatacenterState, Tables } from '../datacenter-store.ts';
+import type { DatacenterState } from '../datacenter-store.ts';
 import { nameOfIn } from '../name-of.ts';
 import { useDerived } from './rows.ts';
 import { stableValue } from '../memo/stable-rows.ts';
+import { copiedLuns } from '../../../simulation/domain/diagnosis/warning-kinds/storage.ts';
 
 export type Alert = { status: 'error' | 'warning' | 'info'; text: string };
 export type Alerts = Readonly<Partial<Record<string, Alert>>>;
@@ -28,39 +30,6 @@ export const alertIfWorse = (shown: string | undefined, alert: Alert | undefined
 const subjectsOf = (it: Warning): readonly AnyId[] => {
   if (it.kind === 'replica') return it.vms;
   return 'luns' in it ? it.luns : it.kind === 'noLink' ? it.hosts : [objectOf(it)];
-};
-
-const copiedLuns = (id: ArrayId, { arrays, luns }: Tables): LunId[] => {
-  const { luns: own = [], replication } = arrays.get(id) ?? {};
-  return own.filter((lun) => !luns.get(lun)?.witness && !replication?.skipped.includes(lun));
-};
-
-/**
- * Returns related objects that show the warning, too. The tree has no LUNs, and Storage no rows for arrays, so each
- * represents the other.
- */
-const nearTo = (it: Warning, tables: Tables): readonly (AnyId | undefined)[] => {
-  const { arrays, luns, vms } = tables;
-  switch (it.kind) {
-    case 'array':
-    case 'slowArray':
-      return arrays.get(it.array)?.luns ?? [];
-    case 'noCopy':
-      return copiedLuns(it.array, tables);
-    case 'pool':
-      return [...it.volumes, ...it.hosts];
-    case 'lunAccess':
-    case 'volumesLost':
-      return [...it.luns.map((id) => luns.get(id)?.array), ...('hosts' in it ? it.hosts : [])];
-    case 'replica':
-      return it.why === 'twoCopies' ? it.vms.map((id) => vms.get(id)?.replica?.host) : [];
-    case 'drainFailed':
-      return it.vms;
-    case 'witnessHasReplicas':
-      return it.replicas;
-    default:
-      return [];
-  }
 };
 
 export const alertsIn = (state: DatacenterState): Alerts => {
@@ -81,7 +50,10 @@ export const alertsIn = (state: DatacenterState): Alerts => {
   for (const { warning, alert } of described) raise(subjectsOf(warning), alert);
   // Red means down, so related objects get at most a warning.
   for (const { warning, alert } of described)
-    raise(nearTo(warning, state.tables), alert.status === 'error' ? { ...alert, status: 'warning' } : alert);
+    raise(
+      warningRowOf(warning).alsoMarks?.(warning, state.tables) ?? [],
+      alert.status === 'error' ? { ...alert, status: 'warning' } : alert,
+    );
   // A copy that falls behind can still be used, so only the array reports it.
   for (const { id, name, replication } of state.tables.arrays.values())
     if (replication?.interrupted)

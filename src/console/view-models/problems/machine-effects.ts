@@ -10,7 +10,7 @@ import { formatMB } from '../../../lib/format/format.ts';
 import type { FaultEffects } from './problem.ts';
 import { withDetail } from '../../../simulation/domain/diagnosis/predicate.ts';
 import type { QuietFaults } from '../../../simulation/domain/faults/quiet-faults.ts';
-import { quietPredicate } from '../../../simulation/domain/diagnosis/warning-text.ts';
+import { quietPredicate } from '../../../simulation/domain/diagnosis/warning-kinds/quiet.ts';
 
 /** Whether the cluster is monitoring the guest's heartbeat (from 2008 R2 on). */
 const isWatched = (vm: Vm | undefined): boolean => vm?.checkHeartbeat === true && vm.silentSince !== null;

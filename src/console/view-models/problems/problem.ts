@@ -1,7 +1,7 @@
 /** The types for problems: anything that is currently wrong or unusual. */
 import type { BlockedClaim } from '../../../simulation/domain/diagnosis/machine-text.ts';
 import type { ProblemPredicate } from '../../../simulation/domain/diagnosis/predicate.ts';
-import type { Severity } from '../../../simulation/domain/diagnosis/warning-text.ts';
+import type { Severity } from '../../../simulation/domain/diagnosis/warning-kinds/row.ts';
 import type { WarningAction } from '../../../simulation/domain/diagnosis/warnings.ts';
 import type { NameOf } from '../../../simulation/domain/outages/event-text.ts';
 import type { FaultKind, FaultOf } from '../../../simulation/domain/faults.ts';

@@ -7,7 +7,7 @@ import { FOR_ALL_REPLICAS, type ProblemRemedy, type DatacenterProblem } from './
 import { textContextOf } from '../text-context.ts';
 import { HOUR } from '../../../simulation/domain/units.ts';
 import { isStuck } from '../outages/down.ts';
-import type { PoolFinding } from '../../../simulation/domain/pools/diagnosis-text.ts';
+import type { PoolFinding } from '../../../simulation/domain/diagnosis/warning-kinds/pools.ts';
 import type { ReplicaFinding } from '../../../simulation/domain/replica/diagnosis-text.ts';
 
 /**

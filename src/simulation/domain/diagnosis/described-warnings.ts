@@ -2,7 +2,8 @@
 import type { AnyId } from '../ids.ts';
 import type { SimMs } from '../units.ts';
 import { warningActionText, repairText } from './plan-text.ts';
-import { warningLine, warningText, bySeverity, type Severity } from './warning-text.ts';
+import { warningLine, warningText, bySeverity } from './warning-text.ts';
+import type { Severity } from './warning-kinds/row.ts';
 import { idOf, lacksDirectory, objectOf, type Warning } from './warnings.ts';
 import { lowered, sentences, type TextContext } from './wording.ts';
 

@@ -1,6 +1,6 @@
 /** The contents of a report: values and rows from the records of a history, and the lists of the Overview. */
 import type { Blocker, ClusterDiagnosis } from '../diagnosis.ts';
-import type { Severity } from '../diagnosis/warning-text.ts';
+import type { Severity } from '../diagnosis/warning-kinds/row.ts';
 import type { VmId } from '../ids.ts';
 import type { CopyLoss } from '../array-replication/loss.ts';
 import type { Scenario } from '../scenario.ts';

@@ -26,24 +26,18 @@ export type PoolObstacle = {
   evicted: HostId[];
 };
 
-export type PoolFinding =
-  /** `hosts` lack data of `volumes`. `spare`: how many more servers may fail. `until`: when all is repaired. */
-  | {
-      kind: 'pool';
-      array: ArrayId;
-      why: 'noQuorum' | 'detached' | 'suspended' | 'degraded' | 'stale' | 'rebuilding' | 'lastCopy';
-      hosts: HostId[];
-      volumes: LunId[];
-      spare: number;
-      until: SimMs | null;
-      /** The last copy is on a node that the cluster is about to remove. */
-      isCutOff?: true;
-    }
-  | { kind: 'volumesLost'; luns: LunId[] }
-  | { kind: 'poolFull'; array: ArrayId }
-  /** `count` drives of the host have failed or were pulled, whether their data is rebuilt or not. */
-  | { kind: 'drivesOut'; host: HostId; count: number }
-  | { kind: 'storageMaintenance' | 'evicted'; host: HostId };
+/** `hosts` lack data of `volumes`. `spare`: how many more servers may fail. `until`: when all is repaired. */
+export type PoolHealthFinding = {
+  kind: 'pool';
+  array: ArrayId;
+  why: 'noQuorum' | 'detached' | 'suspended' | 'degraded' | 'stale' | 'rebuilding' | 'lastCopy';
+  hosts: HostId[];
+  volumes: LunId[];
+  spare: number;
+  until: SimMs | null;
+  /** The last copy is on a node that the cluster is about to remove. */
+  isCutOff?: true;
+};
 
 export const explainPool = (it: PoolObstacle & { luns?: LunId[] }, textContext: TextContext): Explanation => {
   const { array, lun, luns = [lun], why, behind, evicted } = it;
@@ -80,10 +74,7 @@ export const explainPool = (it: PoolObstacle & { luns?: LunId[] }, textContext: 
  * Returns the severity and text of a pool's warning, and the name that it begins with. `isIntended`: all missing drives
  * are in maintenance.
  */
-export const poolLine = (
-  it: Extract<PoolFinding, { kind: 'pool' }> & { isIntended?: boolean },
-  textContext: TextContext,
-) => {
+export const poolLine = (it: PoolHealthFinding & { isIntended?: boolean }, textContext: TextContext) => {
   const [pool, hosts, volumes] = [[it.array], it.hosts, it.volumes].map((ids) => namesOf(ids, textContext));
   const [h, v] = [it.hosts.length, it.volumes.length].map((count) => verbsFor(count, {}).is);
   const { until } = it;

@@ -1,6 +1,7 @@
 /** Warnings about hosts that are off or out of service, and nodes that are not working members of their cluster. */
 import { updateStageOn } from '../../../../domain/terms/console-status.ts';
-import type { HostState, JoinObstacle, Warning } from '../../../../domain/diagnosis/warnings.ts';
+import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
+import type { HostState, JoinObstacle } from '../../../../domain/diagnosis/warning-kinds/host-states.ts';
 import { takesPower } from '../../../../domain/faults/power.ts';
 import type { HostId, VmId } from '../../../../domain/ids.ts';
 import type { Cluster, Node } from '../../../../domain/records/failover-cluster.ts';

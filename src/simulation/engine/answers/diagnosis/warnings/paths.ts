@@ -1,5 +1,6 @@
 /** Warnings about lost paths: to storage, to a network, through a controller, and to single LUNs. */
-import type { LunProblem, Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
+import type { Warning, WarningAction } from '../../../../domain/diagnosis/warnings.ts';
+import type { LunProblem } from '../../../../domain/diagnosis/warning-kinds/storage.ts';
 import type { Fault } from '../../../../domain/faults.ts';
 import type { SimEventId, HostId, LunId } from '../../../../domain/ids.ts';
 import { pathsOf } from '../../../../domain/storage/fabrics.ts';

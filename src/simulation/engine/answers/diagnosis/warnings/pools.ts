@@ -1,5 +1,5 @@
 /** Warnings about a storage pool: one for each problem with its data, its space or a server. */
-import type { PoolFinding } from '../../../../domain/pools/diagnosis-text.ts';
+import type { PoolFinding } from '../../../../domain/diagnosis/warning-kinds/pools.ts';
 import type { Warning } from '../../../../domain/diagnosis/warnings.ts';
 import type { Fault } from '../../../../domain/faults.ts';
 import type { HostId } from '../../../../domain/ids.ts';

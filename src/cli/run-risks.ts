@@ -11,7 +11,7 @@ import { workersOf } from './run-years.ts';
 import { caseJson, summaryJson, riskLines } from './risks-lines.ts';
 import { withThreads } from './threads.ts';
 
-const CANNOT_TELL = 4;
+const UNDETERMINED = 4;
 const CANCELED = 130;
 
 /** Returns a function that reports the progress and, as JSON, prints the newly finished cases in order. */
@@ -32,7 +32,7 @@ const exitCodeOf = (analysis: Analysis): number => {
     ({ kind }, index) => kind === 'host' && analysis.cells[index]?.verdict === 'unknown',
   );
   if (isUnknown) return NO_ANSWER;
-  return survives ? 0 : CANNOT_TELL;
+  return survives ? 0 : UNDETERMINED;
 };
 
 const find = async (

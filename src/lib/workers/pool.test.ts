@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { inThisThread } from '../../testing/pool.ts';
-import { GRACE_MS, Pool, type Ask } from './pool.ts';
+import { GRACE_MS, Pool, type RunTask } from './pool.ts';
 import { NOT_LOADED } from './service.ts';
 import { shareOut, type Piece } from './share-out.ts';
 
@@ -38,7 +38,7 @@ const openPool = (size = 2) => {
   return { pool, ask: pool.asking<ReturnType<typeof createTasks>>('test'), played, held, workers, running };
 };
 
-type TestTasks = ReturnType<typeof openPool>['ask'] extends Ask<infer T> ? T : never;
+type TestTasks = ReturnType<typeof openPool>['ask'] extends RunTask<infer T> ? T : never;
 
 /** A viewer who looks at the work until `leave`, and again from `come`. */
 const viewer = () => {

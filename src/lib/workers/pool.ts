@@ -27,7 +27,7 @@ type ResultOf<T extends Task> =
   ReturnType<T> extends Steps<unknown, infer Result> ? Result : Awaited<ReturnType<T>>;
 
 /** Runs a task in a worker. Rejects with an `AbortError` once it is canceled. */
-export type Ask<T extends Tasks> = <Name extends keyof T & string>(
+export type RunTask<T extends Tasks> = <Name extends keyof T & string>(
   task: Name,
   args: Parameters<T[Name]>,
   watch?: Watch<ProgressOf<T[Name]>>,
@@ -117,7 +117,7 @@ export class Pool {
   }
 
   /** Opens a session, whose tasks run in one worker and share their state until `signal` aborts. */
-  open<T extends Tasks>(subject: string, signal: Signal): Ask<T> {
+  open<T extends Tasks>(subject: string, signal: Signal): RunTask<T> {
     let worker: PoolWorker | undefined;
     const waiting = new Set<(error: Error) => void>();
     const close = () => {
@@ -145,7 +145,7 @@ export class Pool {
   }
 
   /** Returns a function that runs each task in its own session. */
-  asking<T extends Tasks>(subject: string): Ask<T> {
+  asking<T extends Tasks>(subject: string): RunTask<T> {
     return (task, args, watch) =>
       untilAborted([watch?.signal], (signal) => this.open<T>(subject, signal)(task, args, watch));
   }

@@ -1,9 +1,9 @@
 /** Distributes the pieces of one job over the workers of a pool. */
 import type { Watch } from '../watch.ts';
-import { untilAborted, type Ask, type Pool, type Tasks } from './pool.ts';
+import { untilAborted, type RunTask, type Pool, type Tasks } from './pool.ts';
 
 /** Asks for a part of the job, and records the answer. A piece that a pause interrupts is run again. */
-export type Piece<T extends Tasks> = (ask: Ask<T>) => Promise<void>;
+export type Piece<T extends Tasks> = (ask: RunTask<T>) => Promise<void>;
 
 type SharedJob<T extends Tasks> = {
   subject: string;
@@ -27,7 +27,7 @@ const work = <T extends Tasks>(
     if (signal.aborted) return resolve(false);
     const interrupted = [...unfinished];
     /** A worker is listed once for each further piece that it can take. */
-    const free: Ask<T>[] = [];
+    const free: RunTask<T>[] = [];
     const handOut = () => {
       while (free.length > 0 && !signal.aborted) {
         const piece = interrupted.shift() ?? next();
@@ -35,7 +35,7 @@ const work = <T extends Tasks>(
         run(piece, free.shift()!).catch(reject);
       }
     };
-    const run = async (piece: Piece<T>, ask: Ask<T>) => {
+    const run = async (piece: Piece<T>, ask: RunTask<T>) => {
       unfinished.add(piece);
       await piece(ask);
       unfinished.delete(piece);
@@ -80,7 +80,7 @@ export const forEachIn = <T extends Tasks, Item>(
   pool: Pool,
   subject: string,
   items: Iterable<Item>,
-  each: (ask: Ask<T>, item: Item) => Promise<void>,
+  each: (ask: RunTask<T>, item: Item) => Promise<void>,
 ): Promise<void> => {
   const waiting = items[Symbol.iterator]();
   const next = (): Piece<T> | undefined => {

@@ -1,5 +1,5 @@
 /** The pool that all subjects of a window use. The app provides it, because only the app knows all tasks. */
-import type { Ask, Pool, Tasks } from './pool.ts';
+import type { RunTask, Pool, Tasks } from './pool.ts';
 
 let shared: Pool;
 
@@ -9,6 +9,6 @@ export const sharedPool = (): Pool => shared;
 
 /** Returns the function that runs the tasks of a subject, which `app/workers/subjects.ts` lists. */
 export const asking =
-  <T extends Tasks>(subject: string): Ask<T> =>
+  <T extends Tasks>(subject: string): RunTask<T> =>
   (task, args, watch) =>
     shared.asking<T>(subject)(task, args, watch);

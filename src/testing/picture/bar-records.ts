@@ -172,14 +172,14 @@ const ofWork = (world: World, film: Film): Witness[] => {
   ];
 };
 
-const namesOfHindrance = ({ interval }: Disruption): RegExp => {
+const namesOfDisruption = ({ interval }: Disruption): RegExp => {
   const others = 'Planned moves|Other machines first|(Earlier|Later) outages?';
   if (interval?.cause.kind === 'slow') return new RegExp(`^(Slow|${others})$`);
   return new RegExp(`^(${others}${interval?.recovering ? '|Reconnect to .+' : ''})$`);
 };
 
 /** Only the work among the causes of what happened to the awaited machine can be a part of its wait. */
-const ofWait = (world: World, { machine }: FilmEnding, hindrances: readonly Disruption[]): Witness[] => {
+const ofWait = (world: World, { machine }: FilmEnding, disruptions: readonly Disruption[]): Witness[] => {
   const events = allEvents(world.history);
   const outage = machineOutages(world).find(({ vm, from }) => vm === machine?.vm && from === machine.from);
   const group = outage && world.vms[outage.vm].group;
@@ -190,15 +190,15 @@ const ofWait = (world: World, { machine }: FilmEnding, hindrances: readonly Disr
   const causes = new Set(about.flatMap(({ id }) => chainOf(world.history, id).map((it) => it.id)));
   const phases = outage
     ? ofPhases(world, outage)
-    : hindrances.map(({ from, to }) => ({ names: WAITING, from, to }));
+    : disruptions.map(({ from, to }) => ({ names: WAITING, from, to }));
   return [
     ...phases,
     ...ofActions(phases, events),
     ...ofPairs(world, events),
     ...ofJobs(world, (id) => causes.has(id)),
-    ...hindrances.map((it) => ({ names: namesOfHindrance(it), from: it.from, to: it.to })),
+    ...disruptions.map((it) => ({ names: namesOfDisruption(it), from: it.from, to: it.to })),
     // A service begins to reconnect when its machine is back, also if its people still wait for another one.
-    ...hindrances.flatMap(({ interval, to }) =>
+    ...disruptions.flatMap(({ interval, to }) =>
       interval?.recovering && outage?.to ? { names: /^Reconnect to /, from: outage.to, to } : [],
     ),
   ];
@@ -235,11 +235,11 @@ export const unrecordedParts = (engine: Engine, film: Film): string[] => {
   copy.runUntil(Math.max(copy.world.now, film.to + 10 * SECOND));
   const { world } = copy;
   const isWait = outcome === 'worksAgain';
-  const hindrances = (isWait ? runToCompletion(incidentsSince(world, servicesIn(world), ending.from)) : [])
+  const disruptions = (isWait ? runToCompletion(incidentsSince(world, servicesIn(world), ending.from)) : [])
     .filter(({ from }) => from >= ending.from && from < ending.at)
     .flatMap((it) => it.hindrances);
-  const witnesses = isWait ? ofWait(world, ending, hindrances) : ofWork(world, film);
-  const timeline = unionOf(isWait ? hindrances : [{ from: film.from, to: ending.at }]);
+  const witnesses = isWait ? ofWait(world, ending, disruptions) : ofWork(world, film);
+  const timeline = unionOf(isWait ? disruptions : [{ from: film.from, to: ending.at }]);
   const wrong = ending.parts.flatMap(({ label, ms }) => {
     const time = take(timeline, ms);
     const recorded = overlapOf(time, unionOf(witnesses.filter(({ names }) => names.test(label))));

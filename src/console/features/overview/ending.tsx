@@ -10,13 +10,13 @@ import '../../components/ending-parts.css';
 import './ending.css';
 
 /** The width of the bar in a window of 1280 px. */
-const USUAL_WIDTH = 808;
+const DEFAULT_WIDTH = 808;
 
 const HIDDEN = 'ui-visually-hidden';
 
 export function Ending({ goTo }: Pick<ViewProps, 'goTo'>) {
   const { ending } = useHeadline(...useHeadlineAnswers());
-  const [width, ref] = useWidth(USUAL_WIDTH);
+  const [width, ref] = useWidth(DEFAULT_WIDTH);
   if (!ending) return null;
   const { machine } = ending;
   const lengths = addingUp(ending.parts, false);

@@ -59,10 +59,10 @@ const lostBy = ({ because }: Job, { events }: DatacenterState): SimMs =>
 /** Until a former primary is given up, it still has the work that its failover lost. */
 const givenUpIn = (state: DatacenterState, since: SimMs): LostWork | null => {
   const losses = givingUp(state).flatMap((job) => (job.startedAt >= since ? lostBy(job, state) : []));
-  const most = Math.max(0, ...losses);
-  if (Number.isNaN(most))
+  const longestMs = Math.max(0, ...losses);
+  if (Number.isNaN(longestMs))
     return lost([`the last work of the former ${losses.length > 1 ? 'primaries' : 'primary'}`]);
-  return most === 0 ? null : lost([lostTime(most, losses.length)]);
+  return longestMs === 0 ? null : lost([lostTime(longestMs, losses.length)]);
 };
 
 /** Returns null if no saved work was lost since an instant. */

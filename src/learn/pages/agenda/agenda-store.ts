@@ -192,14 +192,14 @@ export type OpenItem = {
 export const isBegunHere = ({ owner, chosen }: Agendas, { item, turn }: Pick<OpenItem, 'item' | 'turn'>) =>
   owner !== undefined && owner.agenda === chosen && owner.item === item && owner.turn === turn;
 
-type Begun = Pick<OpenItem, 'item' | 'turn'>;
+type StartedAttempt = Pick<OpenItem, 'item' | 'turn'>;
 
 /** Returns the agenda on which an attempt at a drill was begun. */
-const agendaOfAttempt = ({ agendas }: Agendas, { item, turn }: Begun) =>
+const agendaOfAttempt = ({ agendas }: Agendas, { item, turn }: StartedAttempt) =>
   agendas.find(({ turns }) => markIn(turns, item) === turn);
 
 /** Whether an attempt at a drill belongs to another learner at this computer, to whom it must be left. */
-export const isOfAnotherLearner = (state: Agendas, attempt: Begun): boolean => {
+export const isOfAnotherLearner = (state: Agendas, attempt: StartedAttempt): boolean => {
   const agenda = agendaOfAttempt(state, attempt);
   return !isOnPlatform() && state.chosen !== undefined && agenda !== undefined && agenda.id !== state.chosen;
 };
@@ -212,7 +212,7 @@ const isResumed = (open: OpenItem): boolean =>
   agendaOfAttempt(getState(), open) === chosenAgenda();
 
 /** Notes whose an attempt at a drill is. Another learner may have left the same turn at its briefing. */
-const claimAttempt = (open: Begun, agenda: SavedAgenda | undefined): void => {
+const claimAttempt = (open: StartedAttempt, agenda: SavedAgenda | undefined): void => {
   // All starts of a lesson have the same turn.
   if (COURSE.some(({ id }) => id === open.item)) return;
   const before = agendaOfAttempt(getState(), open);

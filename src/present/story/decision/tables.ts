@@ -107,11 +107,11 @@ export const remainingTable = (outline: Outline): Table => {
   });
   const rows = harmful.map((row) => {
     const cell = cells[row]!;
-    const [loss, isTold] = [outageLossText(cell, outline), harmful.length <= MAX_DESCRIBED];
+    const [loss, isDescribed] = [outageLossText(cell, outline), harmful.length <= MAX_DESCRIBED];
     const parts = [
       `${spokenDowntime(cell)} down`,
-      loss && (isTold ? `${loss} each time` : loss),
-      cell.lostWorkMs > 0 && isTold && `${roundedTimeText(cell.lostWorkMs)} of work lost`,
+      loss && (isDescribed ? `${loss} each time` : loss),
+      cell.lostWorkMs > 0 && isDescribed && `${roundedTimeText(cell.lostWorkMs)} of work lost`,
     ];
     const detail = cell.downtimeMs === null ? 'Unknown' : parts.filter(Boolean).join(', ');
     return { label: TARGET_ROW_LABELS[row], detail };

@@ -93,8 +93,8 @@ export const lossesText = (stages: readonly RecoveryStage[]): string => {
     stages.flatMap(({ steps }) => steps.flatMap((it) => (it.name === 'failOverVm' ? it.args.vm : []))),
   );
   // Giving up a former primary only makes the loss of its failover final.
-  const isTold = (it: RecoveryStep) => it.name === 'markAsReplica' && failedOver.has(it.args.vm);
-  const risky = stages.filter(({ risk, steps }) => risk !== null && !steps.every(isTold));
+  const isAlreadyDescribed = (it: RecoveryStep) => it.name === 'markAsReplica' && failedOver.has(it.args.vm);
+  const risky = stages.filter(({ risk, steps }) => risk !== null && !steps.every(isAlreadyDescribed));
   const losses = Map.groupBy(risky, ({ risk }) => risk!);
   return sentences(
     ...Array.from(losses, ([loss, own]) =>

@@ -14,7 +14,7 @@ import {
 } from './replica.ts';
 
 type Window = Readonly<Pick<Replica, 'resyncFromMinute' | 'resyncToMinute'>>;
-type Judged = LoggedReplica &
+type ReplicaStatusInput = LoggedReplica &
   Readonly<Pick<Replica, 'former' | 'autoResynchronize' | 'removedAt' | 'firstCopy'>> &
   Window;
 
@@ -46,7 +46,7 @@ const lagOf = (replica: LoggedReplica, clock: Clock): ReplicaProblem | null => {
   return missed > MAX_MISSED_SHARE * cyclesOf(replica, clock) + 1e-9 ? 'missed' : null;
 };
 
-const problemOf = (replica: Judged, clock: Clock): ReplicaProblem | null => {
+const problemOf = (replica: ReplicaStatusInput, clock: Clock): ReplicaProblem | null => {
   const { former, stage, paused, obstacle, log } = replica;
   if (former !== null && former.runsSince !== null) return 'twoCopies';
   if (replica.removedAt) return 'removed';
@@ -82,9 +82,12 @@ const IN_ERROR: readonly (ReplicaProblem | null)[] = [
   'removed',
 ];
 
-const stateOf = ({ stage, log, former }: Judged, trouble: ReplicaProblem | null): ReplicaState => {
-  if (former === null && !isLocked({ stage }) && IN_ERROR.includes(trouble)) return 'Error';
-  if (trouble === 'suspended')
+const stateOf = (
+  { stage, log, former }: ReplicaStatusInput,
+  problem: ReplicaProblem | null,
+): ReplicaState => {
+  if (former === null && !isLocked({ stage }) && IN_ERROR.includes(problem)) return 'Error';
+  if (problem === 'suspended')
     return log.lastCopyAt !== null && STATES[stage] === 'Resynchronizing'
       ? 'ResynchronizeSuspended'
       : 'Suspended';
@@ -94,15 +97,15 @@ const stateOf = ({ stage, log, former }: Judged, trouble: ReplicaProblem | null)
 };
 
 export const replicaStatusOf = (
-  replica: Judged,
+  replica: ReplicaStatusInput,
   clock: Clock,
 ): Pick<Replica, 'mode' | 'state' | 'health' | 'trouble'> => {
-  const trouble = problemOf(replica, clock);
+  const problem = problemOf(replica, clock);
   return {
     mode: replica.former === null ? 'Primary' : 'Replica',
-    state: stateOf(replica, trouble),
-    health: trouble === null ? 'Normal' : HEALTHS[trouble],
-    trouble,
+    state: stateOf(replica, problem),
+    health: problem === null ? 'Normal' : HEALTHS[problem],
+    trouble: problem,
   };
 };
 
@@ -174,11 +177,15 @@ type Lookahead = { disksMB: number; cycles: number };
  * Plays the logs ahead for some cycles to find the next change. If the link is too slow for the peak, the end of those
  * cycles is returned for another check.
  */
-const logsChangeAt = (replica: Judged, clock: Clock, { disksMB, cycles }: Lookahead): SimMs | null => {
+const logsChangeAt = (
+  replica: ReplicaStatusInput,
+  clock: Clock,
+  { disksMB, cycles }: Lookahead,
+): SimMs | null => {
   const { log: start, frequencySeconds } = replica;
-  const trouble = problemOf(replica, clock);
+  const problem = problemOf(replica, clock);
   const isCalm = (log: ReplicaLog) =>
-    trouble === null &&
+    problem === null &&
     peakMBs(log.load) * frequencySeconds < disksMB / 4 &&
     keepsUp({ ...replica, log }, clock);
   const until = start.at + cycles * frequencySeconds * SECOND;
@@ -189,7 +196,7 @@ const logsChangeAt = (replica: Judged, clock: Clock, { disksMB, cycles }: Lookah
   }
   let before = { at: start.at, megabytes: backlogMB(start) };
   const end = logAt(replica, clock, until, (log) => {
-    if (isOverflowing(log, disksMB) || problemOf({ ...replica, log }, clock) !== trouble) return true;
+    if (isOverflowing(log, disksMB) || problemOf({ ...replica, log }, clock) !== problem) return true;
     before = { at: log.at, megabytes: backlogMB(log) };
     return isCalm(log);
   });
@@ -199,7 +206,7 @@ const logsChangeAt = (replica: Judged, clock: Clock, { disksMB, cycles }: Lookah
 };
 
 /** Returns the next instant at which the stage, state or health may change with no other event; null if there is none. */
-export const changesAt = (replica: Judged, clock: Clock, lookahead: Lookahead): SimMs | null => {
+export const changesAt = (replica: ReplicaStatusInput, clock: Clock, lookahead: Lookahead): SimMs | null => {
   const { stage, paused, obstacle, autoResynchronize, log, firstCopy } = replica;
   const resyncs = stage === 'waiting' && autoResynchronize && paused === null && obstacle === null;
   const instants = [

@@ -23,8 +23,8 @@ const ENDS: Record<Product, [endsOn: string, source: string]> = {
 // prettier-ignore
 const MONTHS = ['January', 'February', 'March', 'April', 'May', 'June', 'July', 'August', 'September', 'October', 'November', 'December'];
 
-/** Whether support ends before a fixed day, since an import has no clock. The import names these versions. */
-export const endsSoon = (product: Product): boolean => ENDS[product][0] < '2028-01-01';
+/** Whether an import names the version. The limit is a fixed day, since an import has no clock. */
+export const endsBefore2028 = (product: Product): boolean => ENDS[product][0] < '2028-01-01';
 
 export const supportFor = (product: Product) => {
   const [endsOn, source] = ENDS[product];

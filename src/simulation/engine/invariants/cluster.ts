@@ -29,7 +29,9 @@ export const membership: InvariantCheck = (world) =>
     const decided = views.filter(({ id, phase }) => phase.kind === 'stable' && id !== cluster.forced);
     if (decided.length > 1) wrong.push(`I-10 ${cluster.name} has ${decided.length} memberships with quorum`);
     if (decided.length === 1 && cluster.forced !== null && cluster.component === cluster.forced)
-      wrong.push(`I-30 ${cluster.name} runs by force with the disks of those who have quorum`);
+      wrong.push(
+        `I-30 ${cluster.name} has nodes with forced quorum that own the disks of the nodes with quorum`,
+      );
     else if (decided.length === 1 && cluster.component !== decided[0].id)
       wrong.push(`R-35 ${cluster.name} does not show the membership that has quorum`);
     if (cluster.component === null && views.length > 0)

@@ -128,7 +128,7 @@ export const MEMBER_BREACHES: readonly Breach[] = [
   ),
   breach(
     'I-30',
-    'who is forced takes the disks of those who have quorum',
+    'nodes with forced quorum take the disks of the nodes with quorum',
     ['cluster/membership/meeting.ts', 'watchForced'],
     () => (ctx, id) => {
       const cluster = (ctx as Ctx).edit('clusters', id as ClusterId);

@@ -113,7 +113,7 @@ const PLACING: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns the machines that somebody has given another host than that of the file. */
-const placedAnew = (world: World, { journal }: History): ((vm: VmId) => boolean) => {
+const reassignedIn = (world: World, { journal }: History): ((vm: VmId) => boolean) => {
   const events = allEvents(world.history);
   const isAnyPlaced =
     events.some(({ kind }) => PLACING.has(kind)) ||
@@ -142,14 +142,14 @@ const canMove = (world: World, vm: VmId, to: HostId): boolean =>
 
 /** A machine must end on the host that the file gave it, unless that host cannot take it. */
 const awayAtEnd = ({ world }: Engine, history: History): string[] => {
-  const isPlacedAnew = placedAnew(world, history);
+  const isReassigned = reassignedIn(world, history);
   const wasUpdated = history.journal.some(
     ({ name }) => name === 'updateCluster' || name === 'upgradeCluster',
   );
   return Object.values(createEngine(history.scenario).world.vms).flatMap((first) => {
     const [{ id, name, lastHost: home }, vm] = [first, world.vms[first.id]];
     if (!vm || !isServing(first) || !isServing(vm)) return [];
-    if (isPlacedAnew(id)) return skipped('its host was chosen anew');
+    if (isReassigned(id)) return skipped('its host was chosen anew');
     if (vm.lastHost !== home && !canMove(world, id, home)) return skipped('its host cannot take it');
     const away = `away: ${name} ends on ${world.hosts[vm.lastHost].name}, not on ${world.hosts[home].name}`;
     return judged(wasUpdated ? 'home after an update' : 'home', vm.lastHost === home ? [] : [away]);

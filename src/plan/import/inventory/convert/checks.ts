@@ -3,7 +3,7 @@
  * versions.
  */
 import { CHECKS, type Check } from '../../../../simulation/domain/import/evidence.ts';
-import { endsSoon, supportFor } from '../../../../simulation/domain/versions/support.ts';
+import { endsBefore2028, supportFor } from '../../../../simulation/domain/versions/support.ts';
 import { RVTOOLS_SHEETS } from '../forms/columns.ts';
 import type { Inventory, Platform } from '../inventory.ts';
 import { groupPlatformOf } from './groups.ts';
@@ -119,7 +119,7 @@ const showProducts = ({ name: cluster, hosts }: DatacenterPart, { notes }: Conve
   for (const [product, own] of Map.groupBy(hosts, ({ source }) => source?.product)) {
     if (!product) continue;
     notes.show({ topic: 'product', cluster, product, hosts: own.map(({ name }) => name) });
-    if (endsSoon(product)) ending.push(supportFor(product).text);
+    if (endsBefore2028(product)) ending.push(supportFor(product).text);
   }
   if (ending.length > 0) notes.find('support', `${cluster}: ${ending.join(' ')}`);
 };

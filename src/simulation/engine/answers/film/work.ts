@@ -69,16 +69,16 @@ const phaseSpansOf = (world: World, outages: readonly EndedOutage[]): StageSpan[
     });
 };
 
-/** Closes the gaps that nobody could see, and returns the stretches of work between the others. */
-const stretchesOf = (spans: readonly StageSpan[], from: SimMs): StageSpan[][] => {
-  const stretches: (SimSpan & { marks: StageMark[] })[] = [{ from, to: from, marks: [] }];
+/** Closes the gaps that nobody could see, and returns the intervals of work between the others. */
+const workIntervalsOf = (spans: readonly StageSpan[], from: SimMs): StageSpan[][] => {
+  const intervals: (SimSpan & { marks: StageMark[] })[] = [{ from, to: from, marks: [] }];
   for (const { from: at, to, ...stage } of spans) {
-    if (at - stretches.at(-1)!.to > MIN_STAGE_MS) stretches.push({ from: at, to: at, marks: [] });
-    const last = stretches.at(-1)!;
+    if (at - intervals.at(-1)!.to > MIN_STAGE_MS) intervals.push({ from: at, to: at, marks: [] });
+    const last = intervals.at(-1)!;
     last.marks.push({ ...stage, at: last.to });
     last.to = to;
   }
-  return stretches.map(({ marks, to }) => spansOf(withoutDetail(marks, to), to));
+  return intervals.map(({ marks, to }) => spansOf(withoutDetail(marks, to), to));
 };
 
 /** "Finished" would be untrue while a job or a migration goes on, or a machine that has failed is still to come back. */
@@ -119,8 +119,8 @@ export const workOf = (
   ];
   if (!recorded.some(({ from, to }) => from < to)) return { spans: [], isWhole: false };
   const betweenSteps = { ...NEXT_STEP, from: period.from, to: actions.at(-1)!.at };
-  const stretches = stretchesOf(overlaid([...recorded, betweenSteps], period), period.from);
-  const spans = stretches.flat().map(({ label, kind, from, to }): StageSpan => {
+  const intervals = workIntervalsOf(overlaid([...recorded, betweenSteps], period), period.from);
+  const spans = intervals.flat().map(({ label, kind, from, to }): StageSpan => {
     const count = label === MANY_MOVES.label && migrations.filter((it) => it.to > from && it.to <= to).length;
     return {
       label: count && count > 1 ? `Move ${count} machines` : label,
@@ -131,5 +131,5 @@ export const workOf = (
   });
   const failures = outages.filter(({ planned }) => !planned);
   const end = spans.at(-1)?.to;
-  return { spans, isWhole: stretches.length === 1 && end !== undefined && isAtRest(world, end, failures) };
+  return { spans, isWhole: intervals.length === 1 && end !== undefined && isAtRest(world, end, failures) };
 };

@@ -17,7 +17,7 @@ import { runInSlices, waitForRest } from './waits.ts';
 import { describeWayBack } from './way-back.ts';
 
 /** Longer than the cluster's long timers: it retries a failed role after an hour, and ends a quarantine after two. */
-const PATIENCE_MS = 2.5 * HOUR;
+const UNATTENDED_TIMEOUT_MS = 2.5 * HOUR;
 
 const blockedIn = (world: World): VmId[] =>
   diagnoseAmong(world, { clusters: [], vms: unavailableIn(world), luns: [] })
@@ -47,7 +47,7 @@ function* unattendedIn(world: World): Sliced<Unattended> {
   const { world: end } = play;
   yield* settle(play);
   if (blockedIn(end).length > 0) {
-    yield* runInSlices(play, world.now + PATIENCE_MS);
+    yield* runInSlices(play, world.now + UNATTENDED_TIMEOUT_MS);
     yield* settle(play);
   }
   const left = new Set(troublesIn(end));

@@ -32,12 +32,12 @@ const awaitsOnlyReplicas = (world: World): boolean => {
   return awaited.length > 0 && awaited.every(({ kind }) => kind === 'replica');
 };
 
-/** Waits until the warnings about anything but replicas have ended, which a plan predicts for `mendedAt`. */
-export function* waitForProtection(play: Rehearsal, mendedAt: SimMs): Sliced<void> {
-  while (play.world.now < mendedAt && !awaitsOnlyReplicas(play.world))
+/** Waits until the warnings about anything but replicas have ended, which a plan predicts for `clearedAt`. */
+export function* waitForProtection(play: Rehearsal, clearedAt: SimMs): Sliced<void> {
+  while (play.world.now < clearedAt && !awaitsOnlyReplicas(play.world))
     yield* runInSlices(
       play,
-      Math.min(mendedAt, Math.max(play.world.now + MINUTE, play.nextAt() ?? mendedAt)),
+      Math.min(clearedAt, Math.max(play.world.now + MINUTE, play.nextAt() ?? clearedAt)),
     );
 }
 

@@ -27,7 +27,7 @@ const nodesOf = ({ clusters }: PoolContext, { cluster }: WrittenPool): readonly 
 
 /** Converts a pool to an array. RAID level and controllers are meaningless for a pool, but every array must have them. */
 export const asArray = (file: PoolContext, written: WrittenPool): DatacenterFile['arrays'][number] => {
-  const { name, volumes, repairMBs = REPAIR_MBS[written.media], ...pool } = written;
+  const { name, assumed, volumes, repairMBs = REPAIR_MBS[written.media], ...pool } = written;
   const nodes = nodesOf(file, written);
   const site = file.hosts.find((host) => host.name === nodes[0])?.site;
   const disks = sumOf(
@@ -39,6 +39,7 @@ export const asArray = (file: PoolContext, written: WrittenPool): DatacenterFile
   const { writeMBs, readMBs, iops } = DRIVE_RATES[pool.media];
   return {
     name,
+    ...(assumed && { assumed }),
     ...(site !== undefined && { site }),
     model: 'Storage Spaces Direct',
     disks,
@@ -91,10 +92,11 @@ export const writtenPath = ({ arrays }: DatacenterFile, path: FieldPath): FieldP
 
 type WriteLun = (lun: Pick<ScenarioLun, 'name' | 'diskResource' | 'volumeGroup'>) => object;
 
-const asWritten = ({ name, pool, luns }: ScenarioArray, write: WriteLun) => {
+const asWritten = ({ name, assumed, pool, luns }: ScenarioArray, write: WriteLun) => {
   const { repairMBs, spare: _, ...settings } = pool!;
   return {
     name,
+    ...(assumed && { assumed }),
     ...settings,
     ...(repairMBs !== REPAIR_MBS[settings.media] && { repairMBs }),
     volumes: luns.map((lun) => ({

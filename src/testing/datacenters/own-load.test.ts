@@ -100,7 +100,7 @@ it('given 40 machines on 2008, then one array would be slow, and all that they g
 it('given a sized datacenter, or one with a single array, then each opens in the form as it is', () => {
   const large = after(
     { hosts: 8, secondSite: 'synchronous' },
-    { storage: 'iscsi', machines: typicalMix(300) },
+    { storage: 'hybridIscsi', machines: typicalMix(300) },
   );
   expect(large.linkGbits).toBeGreaterThan(1);
   for (const values of [FORTY, { ...FORTY, arrayUnits: undefined }, large])

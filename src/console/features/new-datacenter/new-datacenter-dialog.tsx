@@ -76,6 +76,7 @@ const ARRAYS = {
   sas: 'SAS array',
   iscsi: 'iSCSI array',
   fibreChannel: 'Fibre Channel array',
+  hybridIscsi: 'iSCSI array',
   flashIscsi: 'flash array',
   flashFibreChannel: 'flash array',
 };

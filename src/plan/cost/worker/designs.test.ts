@@ -17,14 +17,14 @@ import { designOf } from '../../risks/worker/testing/inventories.ts';
 import { alike, measured, type MeasuredCluster } from '../../risks/worker/testing/measured.ts';
 import { jobOf } from './open.ts';
 import { DesignComparison, designTableIn, designTableOf } from './table.ts';
-import { listedIn, pricedIn } from './testing/tables.ts';
+import { listedIn, pricedIn, withOneSwitch } from './testing/tables.ts';
 import { proposalFor } from './testing/exports.ts';
 
 const { standard, critical } = PRESETS;
 
 const threeHosts = (): Scenario => {
   const read = parseScenario(
-    newDatacenterFileOf(withAnswer(INITIAL_ANSWERS, { machines: typicalMix(6) }).values),
+    withOneSwitch(newDatacenterFileOf(withAnswer(INITIAL_ANSWERS, { machines: typicalMix(6) }).values)),
   );
   if (!read.ok) throw new Error(read.problems[0].reason);
   return read.scenario;

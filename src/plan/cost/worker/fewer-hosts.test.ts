@@ -20,7 +20,7 @@ import { alike, measured } from '../../risks/worker/testing/measured.ts';
 import { applyChange } from '../../../simulation/what-if/changes/apply.ts';
 import { jobOf } from './open.ts';
 import { DesignComparison, designTableIn } from './table.ts';
-import { pricedIn, decidedIn } from './testing/tables.ts';
+import { pricedIn, decidedIn, withOneSwitch } from './testing/tables.ts';
 import { sumOf } from '../../../lib/format/numbers.ts';
 import { amountOf } from '../model/bill-items.ts';
 import { orderIn, proposalFor } from './testing/exports.ts';
@@ -32,7 +32,9 @@ const read = (file: unknown): Scenario => {
 };
 
 const FOUR = read({
-  ...newDatacenterFileOf(withAnswer(INITIAL_ANSWERS, { hosts: 4, machines: typicalMix(3) }).values),
+  ...withOneSwitch(
+    newDatacenterFileOf(withAnswer(INITIAL_ANSWERS, { hosts: 4, machines: typicalMix(3) }).values),
+  ),
   alreadyOwned: true,
 });
 const table = designTableIn(FOUR)!;

@@ -8,6 +8,9 @@ import { placedMachinesOf, twoDigits, type PlacedMachine } from './machines.ts';
 import { lunPathsOf } from './mount-points.ts';
 import { arrayKindOf, sizedArrayOf } from './peak-load.ts';
 import { volumesOfPool, type PoolValues } from './pool.ts';
+import { asProposal, serversFor } from './proposal.ts';
+import { withSwitches } from '../setup/switches.ts';
+import { LOCAL_DISKS } from '../storage/local-disks.ts';
 import { hardwareOffersFor } from './offers.ts';
 import {
   NO_MACHINES,
@@ -204,12 +207,7 @@ const twoSitesOf = ({ linkGbits = 1 }: FormValues) => ({
   ],
 });
 
-const SERVERS_OF_SITES = [
-  { name: 'DC-A', site: DEFAULT_SITE.firstSite },
-  { name: 'DC-B', site: DEFAULT_SITE.name },
-];
-
-/** Adds a standby site with the same hosts, array and domain controller, and no virtual machines. */
+/** Adds a standby site with the same hosts and array, and no virtual machines. */
 const withSecondSite = (file: ReturnType<typeof inOneSite>, values: FormValues) => {
   const { hosts: count, secondSite: kind } = values;
   const { firstSite: first, name: second } = DEFAULT_SITE;
@@ -229,7 +227,6 @@ const withSecondSite = (file: ReturnType<typeof inOneSite>, values: FormValues) 
       { ...array, name: copy, site: second, capacityMB, luns: [] },
     ],
     clusters: [{ ...file.clusters[0], nodes: hosts.map(({ name }) => name) }],
-    servers: SERVERS_OF_SITES,
   };
 };
 
@@ -256,7 +253,7 @@ const replicaHostGB = (values: FormValues): number => {
   return memoryGB.find((gigabytes) => gigabytes >= needGB) ?? memoryGB.at(-1)!;
 };
 
-/** Builds the replica site, which always has an array. */
+/** Builds the replica site. A cluster there has an array, and a single host has its own disks. */
 const replicaSide = (values: FormValues, machines: readonly Sized[]) => {
   const isCluster = values.secondSite === 'replicaCluster';
   const [{ fabric }, array] = [STORAGE[arrayKindOf(values)], sizedArrayOf(values)];
@@ -268,7 +265,13 @@ const replicaSide = (values: FormValues, machines: readonly Sized[]) => {
       name: `HVREPLICA${twoDigits(index)}`,
       site,
       fabric,
-      ...(!isCluster && { os: values.os, ramMB: replicaHostGB(values) * GB, replicaServer: {} }),
+      ...(!isCluster && {
+        os: values.os,
+        ramMB: replicaHostGB(values) * GB,
+        fabric: STORAGE.sas.fabric,
+        nics: host.nics.filter(({ purpose }) => purpose === 'parent' || purpose === 'guest'),
+        replicaServer: {},
+      }),
     }));
   const shared = sharedLuns(machines, { volumes: 'csv', os: values.os });
   const renamed = (name: string) => name.replace('Volume', 'Replicas');
@@ -292,7 +295,7 @@ const replicaSide = (values: FormValues, machines: readonly Sized[]) => {
     hosts,
     array: {
       ...array,
-      name: `${array.name}-B`,
+      ...(isCluster ? { name: `${array.name}-B` } : { name: `${to}-DISKS`, model: LOCAL_DISKS }),
       raid: 'RAID-10',
       site,
       luns: isCluster ? [witness, ...luns] : luns,
@@ -312,7 +315,6 @@ const withReplicaSite = (file: ReturnType<typeof inOneSite | typeof withPool>, v
     arrays: [...file.arrays.map(inFirst), array],
     clusters: [{ ...file.clusters[0], replicaBroker: 'HVBROKER01', replicaServer: {} }, ...clusters],
     vms: file.vms.map((vm, i) => ({ ...vm, replica: replicas[i] })),
-    servers: SERVERS_OF_SITES,
   };
 };
 
@@ -331,10 +333,17 @@ const bareFile = (values: FormValues) => {
   };
 };
 
-export const newDatacenterFileOf = (values: FormValues) => {
-  if (values.bare) return bareFile(values);
+const designOf = (values: FormValues) => {
   const file = inOneSite(values);
   if (siteCount(values) > 1 && !values.pool) return withSecondSite(file, values);
   const own = values.pool ? withPool(file, values, values.pool) : file;
   return hasReplicaSite(values) ? withReplicaSite(own, values) : own;
+};
+
+/** A cluster gets two switches, as in the designs of Cost. */
+export const newDatacenterFileOf = (values: FormValues) => {
+  if (values.bare) return asProposal(bareFile(values));
+  const file = designOf(values);
+  const nodes = file.clusters.flatMap((cluster) => cluster.nodes);
+  return asProposal({ ...withSwitches(file, nodes, 2), servers: serversFor(values, file.vms) });
 };

@@ -17,7 +17,7 @@ const OFFERS = {
   later: {
     memoryGB: [32, 64, 128, 256, 384, 512, 768, 1_024, 2_048],
     processors: [32, 64, 128],
-    storage: ['iscsi', 'flashIscsi', 'flashFibreChannel'],
+    storage: ['hybridIscsi', 'flashIscsi', 'flashFibreChannel'],
     defaultValue: { memoryGB: 256, processors: 64, storage: 'flashIscsi', volumes: 'csv' },
     vmGB: [2, 4, 6, 8, 12, 16, 24, 32, 64, 128, 256],
     vcpus: [1, 2, 4, 8, 12, 16, 24, 32],

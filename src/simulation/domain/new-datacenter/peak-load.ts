@@ -3,7 +3,8 @@ import { addLoad, loadMomentsOf, NO_LOAD, workingLoad, type Load } from '../load
 import { DRIVE_RATES } from '../pools/layouts.ts';
 import { payloadMBs, writesMBs } from '../array-replication/backlog.ts';
 import { DEFAULT_SITE } from '../sites/new-site.ts';
-import { planned, type PlacedMachine } from './machines.ts';
+import type { ScenarioVm } from '../scenario.ts';
+import { planned } from './machines.ts';
 import type { PoolValues } from './pool.ts';
 import { STORAGE, type FormValues, type StorageKind } from './values.ts';
 
@@ -11,15 +12,15 @@ import { STORAGE, type FormValues, type StorageKind } from './values.ts';
 const BUSIEST = loadMomentsOf({ startsAt: '2008-06-30T10:30:00', seed: '', timing: { jitter: false } })(0);
 
 /** Our assumption for an array or link: waiting times grow quickly above this, and the load varies by a tenth. */
-const MAX_USE = 0.6;
+export const MAX_USE = 0.6;
 
 /** The limit of a datacenter file. */
 const MAX_DISKS = 960;
 
-export const peakLoadOf = (machines: readonly Pick<PlacedMachine, 'app' | 'vcpus' | 'ramMB'>[]): Load =>
+export const peakLoadOf = (machines: readonly Pick<ScenarioVm, 'app' | 'vcpus' | 'ramMB' | 'load'>[]): Load =>
   machines
-    .map(({ app, vcpus, ramMB }) =>
-      workingLoad({ id: 'vm:1', app, vcpus, ramMB, load: null, surge: null }, BUSIEST),
+    .map(({ app, vcpus, ramMB, load = null }) =>
+      workingLoad({ id: 'vm:1', app, vcpus, ramMB, load, surge: null }, BUSIEST),
     )
     .reduce(addLoad, NO_LOAD);
 
@@ -44,8 +45,7 @@ export const carriersFor = (values: FormValues): Pick<FormValues, 'arrayUnits' |
 };
 
 /** Several arrays work as one, as in a group of iSCSI arrays. */
-export const sizedArrayOf = (values: FormValues) => {
-  const [{ array }, units] = [STORAGE[arrayKindOf(values)], values.arrayUnits];
+export const inUnits = (array: (typeof STORAGE)[StorageKind]['array'], units: number | undefined) => {
   if (units === undefined) return array;
   return {
     name: array.name,
@@ -56,3 +56,6 @@ export const sizedArrayOf = (values: FormValues) => {
     iops: units * array.iops,
   };
 };
+
+export const sizedArrayOf = (values: FormValues) =>
+  inUnits(STORAGE[arrayKindOf(values)].array, values.arrayUnits);

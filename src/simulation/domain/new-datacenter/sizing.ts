@@ -21,7 +21,7 @@ export const INITIAL_ANSWERS: FormAnswers = {
 };
 
 /** Our assumption of how many virtual processors may share a logical one. */
-const VCPUS_PER_PROCESSOR = 4;
+export const VCPUS_PER_PROCESSOR = 4;
 
 /** Returns the smallest sufficient offer from `minimum` up, or else the largest, about which the preview then warns. */
 const smallest = <T extends number>(offers: readonly T[], minimum: number, isEnough: (it: T) => boolean): T =>

@@ -39,6 +39,16 @@ const FLASH = {
   iops: 300_000,
 };
 
+/** Our estimate of a small array of hard disks with a flash cache. */
+const HYBRID = {
+  name: 'SAN01',
+  model: 'Hybrid array',
+  disks: 24,
+  writeMBs: 1_000,
+  readMBs: 2_000,
+  iops: 20_000,
+};
+
 export const STORAGE = {
   sas: {
     label: 'Shared SAS array',
@@ -79,6 +89,12 @@ export const STORAGE = {
       readMBs: 500,
       iops: 4_500,
     },
+  },
+  hybridIscsi: {
+    label: 'Hard disks, iSCSI',
+    meaning: 'Hard disks with a flash cache over Ethernet, with 2 ports of 10 Gbit/s in each host.',
+    fabric: 'iscsi-10g',
+    array: HYBRID,
   },
   flashIscsi: {
     label: 'Flash, iSCSI',

@@ -2,6 +2,8 @@
 import { same } from '../../../lib/same.ts';
 import { hardwareOf } from '../targets/owned.ts';
 import type { Scenario } from '../scenario.ts';
+import { carryingLoad } from './carry-load.ts';
+import { serviceRowsOf, withServiceRows } from './service-rows.ts';
 
 /** What a user types about equipment that exists. A name counts, because it makes a proposed row the user's. */
 const equipmentOf = ({ hosts, arrays, vms }: Scenario) => [
@@ -13,16 +15,27 @@ const equipmentOf = ({ hosts, arrays, vms }: Scenario) => [
 const namesOf = ({ name, sites = [], hosts, arrays, clusters, vms, services = [] }: Scenario) =>
   new Set([name, ...[sites, hosts, arrays, clusters, vms, services].flat().map((it) => it.name)]);
 
+const companyIn = ({ vms, money }: Scenario) => [vms.map(({ name, app }) => [name, app]), money?.employees];
+
+/**
+ * Once machines or people change, the file lists the services that Setup proposed. The engine's own would let all
+ * business applications replace each other, and count the users of a company of 200.
+ */
+const withShownServices = (before: Scenario, after: Scenario): Scenario =>
+  same(companyIn(before), companyIn(after)) || after.vms.length === 0
+    ? after
+    : withServiceRows(after, serviceRowsOf(after));
+
 /**
  * Returns the edited datacenter as it is saved. Entered equipment is owned, unless the user has said otherwise in Cost,
  * and entered names are real ones. Editing hardware confirms all of it, so no earlier fix remains to be bought.
  */
 export const asEntered = (before: Scenario, edited: Scenario): Scenario => {
-  const { ownedHardware, ...after } = edited;
+  const { ownedHardware, ...after } = withShownServices(before, carryingLoad(edited));
   const hasOtherHardware = !same(hardwareOf(before), hardwareOf(after));
   return {
     ...after,
-    ...(!same(equipmentOf(before), equipmentOf(after)) && { alreadyOwned: after.alreadyOwned ?? true }),
+    ...(!same(equipmentOf(before), equipmentOf(edited)) && { alreadyOwned: after.alreadyOwned ?? true }),
     ...(!namesOf(after).isSubsetOf(namesOf(before)) && { realNames: true }),
     ...(ownedHardware && !hasOtherHardware && { ownedHardware }),
   };

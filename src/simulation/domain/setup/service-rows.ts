@@ -1,11 +1,13 @@
 /** The services as Setup lists them: what people do, without the directory and DNS on which all of it rests. */
-import { staffOf } from '../business-figures/exposure.ts';
+import { workingCost } from '../business-figures/cost.ts';
+import { exposureOf, staffOf } from '../business-figures/exposure.ts';
 import { moneyOf } from '../business-figures/figures.ts';
 import { nameKey } from '../names.ts';
 import type { Scenario } from '../scenario.ts';
 import { isForStaff } from '../services/people.ts';
 import { LOGONS } from '../services/roles.ts';
 import { DEFAULT_SERVICE, type ScenarioService } from '../services/settings.ts';
+import { newestVersionOf } from '../versions/versions.ts';
 import { isAssumed } from './assumed.ts';
 import { companyOf, scaledUsers } from './company.ts';
 import { proposedServicesOf, roleServicesOf } from './proposed-services.ts';
@@ -25,6 +27,13 @@ const servicesOf = (scenario: Scenario): ScenarioService[] =>
 /** Returns the services that the file lists, or else our proposals. Their users are people. */
 export const serviceRowsOf = (scenario: Scenario): ScenarioService[] =>
   servicesOf(scenario).filter(({ role }) => !role);
+
+/** Returns what a working hour without a service costs unless the user states it: its people's lost work, and lost sales. */
+export const assumedCostOf = ({ money, clusters, hosts }: Scenario, row: ScenarioService): number => {
+  const figures = moneyOf({ ...money, headCounts: true }, newestVersionOf([...clusters, ...hosts]));
+  const service = { ...row, machines: [], parts: undefined, costPerHour: undefined };
+  return workingCost([exposureOf([service], figures)({ service: row.name, lost: 1 })], figures).total;
+};
 
 /** Our assumptions for a service that someone cared to name: a quarter of the people use it, and mostly stop without it. */
 const NEW_ROW = { shareOfPeople: 0.25, workLostPercent: 60 };

@@ -28,4 +28,4 @@ export const allocatedMB = (luns: readonly { sizeMB: number }[]): number =>
 
 /** A model such as "3 x PowerVault MD3000i" stands for several arrays that work as one. */
 export const unitsInModel = (model: string): number =>
-  Number(/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash)/.exec(model)?.[1] ?? 1);
+  Number(/^([1-9]\d{0,2}) x (?=PowerVault|EMC|All-flash|Hybrid)/.exec(model)?.[1] ?? 1);

@@ -1,4 +1,5 @@
 /** Schema of a pool of Storage Spaces Direct. */
+import { assumed } from './assumed-schema.ts';
 import { z } from 'zod';
 import { POOL_DRIVES, RESILIENCIES } from '../../domain/pools/layouts.ts';
 import { LUN_SIZES } from '../../domain/storage/volume-limits.ts';
@@ -20,6 +21,7 @@ const volume = z.strictObject({
 
 export const pool = z.strictObject({
   name,
+  assumed,
   cluster: name.meta({ description: 'Its nodes bring the drives; needs 2016, and 2 to 16 nodes' }),
   media: oneOf(['flash', 'hardDisks']).default('flash').meta({ description: 'The kind of capacity drives' }),
   drives: wholeSchema(POOL_DRIVES.min, POOL_DRIVES.max).meta({

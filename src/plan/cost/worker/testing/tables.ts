@@ -2,6 +2,8 @@
  * Design tables for the tests of bills and sizes. They skip most failure simulations, which would dominate the test
  * time.
  */
+import type { newDatacenterFileOf } from '../../../../simulation/domain/new-datacenter/file.ts';
+import { withSwitches } from '../../../../simulation/domain/setup/switches.ts';
 import type { Scenario } from '../../../../simulation/domain/scenario.ts';
 import { runToCompletion } from '../../../../lib/slices.ts';
 import type { Requirements } from '../../model/recommend.ts';
@@ -10,6 +12,16 @@ import type { RisksJob } from '../../../risks/model/analysis.ts';
 import { savedAtStart } from '../../../risks/worker/job.ts';
 import { decide, outcomeOf } from '../search.ts';
 import { DesignComparison } from '../table.ts';
+
+/** Gives a new datacenter a single switch, and the default domain controller on a separate computer. */
+export const withOneSwitch = (file: ReturnType<typeof newDatacenterFileOf>) => ({
+  ...withSwitches<Parameters<typeof withSwitches>[0]>(
+    file,
+    file.hosts.map(({ name }) => name),
+    1,
+  ),
+  servers: undefined,
+});
 
 /** Prices the open datacenter and the new designs without simulating any failure. */
 export const pricedIn = (scenario: Scenario): DesignTable =>

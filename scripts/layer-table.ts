@@ -1,6 +1,6 @@
 /** The only tables of who may import whom. They list what is allowed, so that a folder without a row is refused, too. */
 
-const CORE = ['lib', 'simulation', 'api', 'console'];
+export const CORE = ['lib', 'simulation', 'api', 'console'];
 export const PARTS = ['plan', 'present', 'learn', 'powershell'];
 
 /** What each folder of `src`, and `mocks`, may import besides itself. */

@@ -5,9 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { runCase } from '../../src/simulation/replay/conditions/run-case.ts';
 import { parseScenarioText } from '../../src/simulation/scenario/parse.ts';
+import { CORE, PARTS } from '../layer-table.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
+
+const WITH_README = [...CORE, ...PARTS];
 
 const pages = [
   'README.md',
@@ -15,7 +18,8 @@ const pages = [
   'CONTRIBUTING.md',
   'CHANGELOG.md',
   'released/README.md',
-  'src/README.md',
+  ...WITH_README.map((folder) => `src/${folder}/README.md`),
+  'src/testing/README.md',
   'src/principles.md',
   'src/recipes.md',
   'src/simulation/domain/glossary.md',
@@ -91,6 +95,22 @@ describe.each(pages)('%s', (page) => {
   it('names no command that the project lacks', () => {
     const named = [...text.matchAll(/npm run (?:-s )?([\w:-]+)/g)].map(([, name]) => name!);
     expect(named.filter((name) => !Object.hasOwn(scripts, name))).toEqual([]);
+  });
+});
+
+describe.each(WITH_README)('the README of src/%s', (folder) => {
+  const text = read(`src/${folder}/README.md`);
+
+  it('has at most 300 words', () => {
+    expect(text.split(/\s+/).filter((word) => /\w/.test(word)).length).toBeLessThanOrEqual(300);
+  });
+
+  it('names each subfolder, and the architecture links to it', () => {
+    const subfolders = readdirSync(join(root, 'src', folder), { withFileTypes: true })
+      .filter((entry) => entry.isDirectory() && entry.name !== 'testing')
+      .map(({ name }) => name);
+    expect(subfolders.filter((name) => !text.includes(`\`${name}/\``))).toEqual([]);
+    expect(read('ARCHITECTURE.md')).toContain(`](src/${folder}/README.md)`);
   });
 });
 

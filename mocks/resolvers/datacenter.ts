@@ -2,6 +2,7 @@
 import { etagOf, matches } from '../http/etag.ts';
 import { changed, problem } from '../http/problem.ts';
 import type { Call, Resolvers } from '../http/resolver.ts';
+import { reproductionOf } from '../../src/simulation/protocol/saved.ts';
 
 /** The ETag of the clock. The measured speed is left out, because it changes all the time. */
 export const playbackTag = (playback: { mode: string; speed: string | number }): string =>
@@ -25,6 +26,13 @@ export const datacenter = {
     const saved = await ask('saved', { withState: query.state === 'with' });
     return savedFile(saved.scenario, saved.past);
   },
+  setup: async ({ ask, query, savedFile }) => {
+    const setup = await ask('setup', { asPlaced: query.hosts === 'present' });
+    return (await savedFile(setup, reproductionOf({ commands: [] }, 0))).datacenter as Record<
+      string,
+      unknown
+    >;
+  },
   transport: async ({ ask }) => (await ask('summary', {})).transport,
   orderTransport: async (call) => {
     await checkIfMatch(call, 'transport');
@@ -32,7 +40,7 @@ export const datacenter = {
   },
   startAgain: async (call) => {
     await checkIfMatch(call, 'datacenter');
-    return call.resultOf(call.link.startAgain());
+    return call.resultOf(call.link.startAgain(call.body.keepSetup));
   },
   openDatacenter: async (call) => {
     await checkIfMatch(call, 'datacenter');

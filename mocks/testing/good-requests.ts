@@ -343,6 +343,7 @@ const GOOD: { [N in Exclude<OperationName, Listed>]: Asked } = {
   datacenter: { path: '/datacenter' },
   reproduction: { path: '/datacenter/reproduction' },
   savedDatacenter: { path: '/datacenter/saved' },
+  setup: { path: '/datacenter/setup' },
   transport: { path: '/transport' },
   openapi: { path: '/openapi.json' },
   orderTransport: { path: '/transport', body: { kind: 'speed', speed: 20 } },

@@ -313,6 +313,18 @@ const reads = {
     query: z.strictObject({ state: stateChoice }),
     answer: { status: 200, schema: z.record(z.string(), z.unknown()) },
   }),
+  setup: operation({
+    method: 'GET',
+    path: '/datacenter/setup',
+    tag: 'Datacenter',
+    summary: 'The datacenter as it is set up now, as a datacenter file without its history',
+    query: z.strictObject({
+      hosts: z.enum(['file', 'present']).default('file').meta({
+        description: 'Where virtual machines start, and whether they run: as in the file, or as they do now',
+      }),
+    }),
+    answer: { status: 200, schema: z.record(z.string(), z.unknown()) },
+  }),
   transport: operation({
     method: 'GET',
     path: '/transport',
@@ -383,7 +395,12 @@ const lab = {
     path: '/datacenter/start-again',
     tag: 'Datacenter',
     summary: 'Start over: this datacenter starts from the beginning',
-    body: nothing,
+    body: z.strictObject({
+      keepSetup: z.boolean().optional().meta({
+        description:
+          'Start from the present setup instead of the file; ignored in a lesson or a drill. Default: false',
+      }),
+    }),
     answer: { status: 200, schema: runSchema },
     ifMatch: 'the datacenter',
   }),

@@ -27,10 +27,10 @@ const holdPrivateWork = (store: DatacenterStore, writes: HeldWrites): void => {
 
 export const startApi = async (link: Link, { base, files, store }: ApiContext): Promise<StartedApi> => {
   if (globalThis.heldWrites) holdPrivateWork(store, globalThis.heldWrites);
-  const startAgain: Link['startAgain'] = async () => {
-    if (store.getState().status.kind !== 'crashed') return link.startAgain();
+  const startAgain: Link['startAgain'] = async (keepSetup) => {
+    if (store.getState().status.kind !== 'crashed') return link.startAgain(keepSetup);
     return files()
-      .then(({ mine }) => mine.startAgainAndKeep())
+      .then(({ mine }) => mine.startAgainAndKeep(keepSetup))
       .catch(() => NOT_SAVED_ERROR);
   };
   const api = await startHandlers({

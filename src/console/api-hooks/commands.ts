@@ -88,7 +88,8 @@ export const clockOperationOf = ({ asOf }: Client['view']) => (asOf === 'live' ?
 export const usePlaybackControl = () =>
   useLabMutation(clockOperationOf(useClient().view), (body: PlaybackCommand) => ({ body }));
 
-export const useStartAgain = () => useLabMutation('startAgain', () => ({}));
+export const useStartAgain = () =>
+  useLabMutation('startAgain', (body: { keepSetup?: boolean }) => ({ body }));
 
 /** Wraps a function that opens another datacenter without the API in a mutation, so that `isOwnRun` sees it. */
 export const useReplacement = <Input, Answer>(open: (input: Input) => Promise<Answer>) =>

@@ -76,8 +76,8 @@ export const useOpenOnVersion = (notify: Notify): ((request: VersionRequest) => 
     else if (opened.actionsLeft > 0 && keep)
       notify({
         kind: 'info',
-        title: `Opened on ${on}, as it started`,
-        text: `${opened.figures ? `${opened.figures} Your other` : 'Your'} actions were not repeated. The datacenter that you left is kept with its history.`,
+        title: `Opened on ${on}, with your setup`,
+        text: `Failures and other actions were not repeated. The datacenter that you left is kept with its history.${opened.figures ? ` ${opened.figures}` : ''}`,
         next: 'Choose its version in the top bar to return.',
       });
     else if (opened.figures) notify({ kind: 'info', title: `Opened on ${on}`, text: opened.figures });

@@ -28,6 +28,7 @@ import type { DatacenterStore } from '../store/datacenter-store.ts';
 import { createDesignChanges, type DesignChanges } from './design-changes.ts';
 import type { FileHooks } from './file-hooks.ts';
 import type { KeptImport } from './kept-imports.ts';
+import { trackChange } from './lazy-files.ts';
 
 /** The source of a datacenter: a file that the user chose, or a link. */
 export type IncomingSource = { type: 'read'; bytes: Blob } | { type: 'link'; hash: string };
@@ -54,6 +55,10 @@ export type DatacenterFiles = {
   nameTable: () => Promise<NameTable>;
   /** Returns the file that the open datacenter started from, renamed to distinguish a changed version from the original. */
   changedFile: () => Promise<object>;
+  /** Returns the open datacenter as it is set up now. Rejects in a drill. */
+  setup: () => Promise<Scenario>;
+  /** Opens an edited setup in the same entry of My datacenters. Undo brings back the earlier file and its history. */
+  saveSetup: DesignChanges['saveSetup'];
   /** A link that opens the datacenter in any browser or replays a period of it, or the reason why none can. */
   link: (replay?: ReportPeriod) => Promise<string | NoLink>;
   /** Whether the open datacenter started as one that ships with the app. */
@@ -168,7 +173,7 @@ export const createDatacenterFiles = (
       return { ...table, currencies: hasEnteredMoney(sources) ? [...currenciesIn(sources)] : [] };
     },
     changedFile: async () => {
-      const [scenario, kept] = await Promise.all([openScenario(), mine.list().catch(() => [])]);
+      const [scenario, kept] = await Promise.all([files.setup(), mine.list().catch(() => [])]);
       const name = nextNumberedName(
         scenario.name,
         kept.map((one) => one.name),
@@ -178,25 +183,15 @@ export const createDatacenterFiles = (
       const { assumptions, applied = [] } = scenario;
       // Marks an import as edited, because it will differ from the cluster in its source files.
       const edited = assumptions && !applied.at(-1)?.edited && { applied: [...applied, EDITED] };
-      // Actions are not carried over, but the changed design must meet the same targets.
-      const { targets, targetsAssumed, alreadyOwned, keepsStorage, keepsPlatform } = valueOrThrow(
-        await link.ask('targets', {}),
-      );
-      const carriedTargets = targets && {
-        targets,
-        targetsAssumed,
-        alreadyOwned,
-        keepsStorage: keepsStorage ?? undefined,
-        keepsPlatform,
-      };
       return (await import('../../simulation/scenario/to-file.ts')).toFile({
         ...scenario,
         name,
-        ...carriedTargets,
         ...marked,
         ...edited,
       });
     },
+    setup: async () => valueOrThrow(await link.ask('setup', {})),
+    saveSetup: (edited) => trackChange(files.designs.saveSetup(edited)),
     isBundled: async () => (await import('./bundled.ts')).isBundled(await openScenario(), base, hooks),
     link: async (replay) => {
       const saved = await savedOf({ withState: false, testsActions: true }, endOf(replay));

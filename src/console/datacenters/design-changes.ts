@@ -5,18 +5,18 @@
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import type { LinkError } from '../../simulation/protocol/messages.ts';
 import type { Answer } from '../../simulation/protocol/queries.ts';
-import type { Saved } from '../../simulation/protocol/saved.ts';
+import { hasRealNames } from '../../simulation/domain/import/real-names.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import { writeStored } from '../ui/stored.ts';
 import type { KeptImport } from './kept-imports.ts';
 import { appliedKey, readApplied } from './lazy-files.ts';
-import { ownActions, valueOrThrow, type MyDatacenters, type Next } from './my-datacenters.ts';
-
-type Changed = Next & { past: Saved };
+import { ownActions, valueOrThrow, type Changed, type MyDatacenters } from './my-datacenters.ts';
 
 export type DesignChanges = {
   /** Opens what `make` returns for the open datacenter, and returns the new run. Rejects if nothing was changed. */
   change: (make: (open: Answer<'saved'>) => Promise<Changed>, input?: KeptImport) => Promise<{ run: number }>;
+  /** Replaces the file of the open datacenter by an edited setup, which starts at time zero. */
+  saveSetup: (edited: Scenario) => Promise<{ run: number }>;
   /** Opens a design as a separate datacenter. */
   open: (design: Scenario) => Promise<{ run: number }>;
   /** Reverts the last change, even if the user has acted since. */
@@ -28,7 +28,19 @@ export type DesignChanges = {
 
 const IN_EXERCISE = 'A lesson or a drill cannot be changed. Leave it first.';
 const NOT_SAVED_MESSAGE =
-  'This browser cannot store the open datacenter, so the change could not be undone. Use File, Change this datacenter.';
+  'This browser cannot store the open datacenter, so the change could not be undone. Delete some datacenters under File, Open, and try again.';
+
+/** Risks says when a design departs from an import or from its listed changes, so those get a row for the edit. */
+const asEdit = (before: Scenario, edited: Scenario): Scenario => {
+  const { applied = [] } = edited;
+  const isListed = (edited.assumptions !== undefined || applied.length > 0) && !applied.at(-1)?.edited;
+  return {
+    ...edited,
+    // The mark can follow from the name or the assumptions, which an edit may have removed.
+    ...(hasRealNames(before) && { realNames: true }),
+    ...(isListed && { applied: [...applied, { repairs: false, changes: [], edited: true }] }),
+  };
+};
 
 export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL): DesignChanges => {
   const present = async () => valueOrThrow(await link.ask('saved', { withState: false }));
@@ -51,16 +63,20 @@ export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL):
     return note(steps.slice(0, -1));
   };
 
+  const change: DesignChanges['change'] = async (make, input) => {
+    const saved = await changeable();
+    const next = await make(saved);
+    const opened = await mine
+      .openChanged(next, input)
+      .catch(() => ({ ok: false, message: NOT_SAVED_MESSAGE }) as const);
+    if (!opened.ok) throw new Error(opened.message);
+    return note([...stepsOf(saved.open.run), { actions: ownActions(next.past) }]);
+  };
+
   return {
-    change: async (make, input) => {
-      const saved = await changeable();
-      const next = await make(saved);
-      const opened = await mine
-        .openChanged(next, input)
-        .catch(() => ({ ok: false, message: NOT_SAVED_MESSAGE }) as const);
-      if (!opened.ok) throw new Error(opened.message);
-      return note([...stepsOf(saved.open.run), { actions: ownActions(next.past) }]);
-    },
+    change,
+    saveSetup: (edited) =>
+      change(async ({ scenario }) => ({ scenario: asEdit(scenario, edited), past: null, isEntered: true })),
     open: async (design) => {
       const { open } = await changeable();
       return note([...stepsOf(open.run), { actions: 0, before: await mine.openBeside(design) }]);
@@ -71,9 +87,9 @@ export const createDesignChanges = (link: Link, mine: MyDatacenters, base: URL):
       const { past, open } = await present();
       const steps = stepsOf(open.run);
       const last = steps.at(-1);
-      if (last?.actions !== ownActions(past)) return null;
-      if (last.before !== undefined) return back(steps, await mine.openKept(last.before));
-      return (await mine.hasEarlier()) ? back(steps, await mine.openEarlier()) : null;
+      if (last?.before !== undefined)
+        return last.actions === ownActions(past) ? back(steps, await mine.openKept(last.before)) : null;
+      return !open.isExercise && (await mine.isJustChanged()) ? back(steps, await mine.openEarlier()) : null;
     },
   };
 };

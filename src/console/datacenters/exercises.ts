@@ -102,13 +102,11 @@ export const createExercises = ({ link, store, base, mine }: Parts) => {
     },
     /** Returns to the parked datacenter, or to a sample if that cannot be opened. */
     leave: (): Promise<StartResult> => mine.discardingExercise(leave),
-    /** Returns the design of the user's own datacenter, even while it is parked. */
+    /** Returns the setup of the user's own datacenter, even while it is parked. */
     ownScenario: async (): Promise<Scenario> => {
-      if (!(await mine.isExerciseOpen()))
-        return valueOrThrow(await link.ask('saved', { withState: false })).scenario;
+      if (!(await mine.isExerciseOpen())) return valueOrThrow(await link.ask('setup', {}));
       const parked = await parkedStore.get();
-      const read = parked && (await askFiles('read', [parked.bytes]));
-      return read?.ok ? read.scenario : firstDatacenter();
+      return (parked && (await askFiles('setup', [parked.bytes]))) || firstDatacenter();
     },
     /** For the lesson guide, which observes the open datacenter and acts in it. */
     link: link as Pick<Link, 'ask' | 'send' | 'transport' | 'timeline'>,

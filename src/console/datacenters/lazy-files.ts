@@ -50,10 +50,11 @@ export const lazyFiles = (
   currentExportSource.isReal = () => store.getState().isPrivate;
   currentExportSource.table = async () => (await getFiles()).nameTable();
   lastChange.undo = async () => {
-    // The first frame of the changed datacenter can arrive after the change has ended.
-    const isChanged =
-      Boolean(await changing) || readApplied(base)?.run === (store.getState().datacenter?.run ?? -1);
-    return isChanged ? (await getFiles()).designs.undo() : null;
+    await changing;
+    const [noted, { datacenter, status }] = [readApplied(base), store.getState()];
+    // A change can be undone in a later run too, such as after a drill, unless that run has no state to ask about.
+    const mayBeChanged = noted && (status.kind !== 'crashed' || noted.run === datacenter?.run);
+    return mayBeChanged ? (await getFiles()).designs.undo() : null;
   };
   return getFiles;
 };

@@ -44,11 +44,24 @@ export type Next = {
   exercise?: Exercise;
   notice?: string;
 };
+/** `isEntered`: the user entered the change by hand, so Undo keeps its result as a copy. */
+export type Changed = Next & { isEntered?: true };
 /** The entry of the open datacenter, and the revision that can be replaced without loss. */
 type Safe = { id: number | null; revision?: number; isExercise?: true };
 
-/** The datacenter of entry `of` before change number `place`. `actions` is the number of user actions at that point. */
-type Earlier = FileEntry & { of: number; place: number; actions: number };
+/**
+ * The datacenter of entry `of` before a change. The rest describes the result of that change: the number of its applied
+ * changes and of its user actions, its name, and the checksum of its design. Earlier versions did not store the last two.
+ 
+ */
+type Earlier = FileEntry & {
+  of: number;
+  place: number;
+  actions: number;
+  nextName?: string;
+  sum?: string;
+  isEntered?: true | undefined;
+};
 
 /** The maximum number of attempts to store the open datacenter while another window keeps changing it. */
 const MAX_TRIES = 5;
@@ -75,8 +88,14 @@ const withSuffix = (name: string, suffix: string): string =>
     .join('')
     .trim()} ${suffix}`;
 
-export const ownActions = ({ actions }: Pick<Saved, 'actions'>): number =>
-  actions.filter(({ order }) => order === undefined).length;
+const copyName = (name: string): string => withSuffix(name, '(copy)');
+
+export const ownActions = (past: Pick<Saved, 'actions'> | null): number =>
+  past?.actions.filter(({ order }) => order === undefined).length ?? 0;
+
+/** Whether a datacenter is still as a change left it. Start over can have moved actions into its design. */
+const isAsChanged = ({ actions, sum }: Earlier, scenario: Scenario, past: Saved): boolean =>
+  ownActions(past) === actions && (sum === undefined || sum === designSum(scenario));
 
 const appliedCountOf = ({ applied = [] }: Scenario): number => applied.length;
 
@@ -207,11 +226,18 @@ export class MyDatacenters {
    * Opens a changed version of the open datacenter in the same entry. The earlier version stays in a hidden store until
    * it is reopened or the entry is deleted. `imported`: the files and choices that the new version was made from.
    */
-  openChanged(next: Next & { past: Saved }, imported?: KeptImport): Promise<OpenResult> {
+  openChanged({ isEntered, ...next }: Changed, imported?: KeptImport): Promise<OpenResult> {
     return this.#change(async (safe) => {
       if (!safe || safe.id === null) return this.#replace(next, safe);
       const { entry, bytes } = await this.#entry(safe.id);
-      const about = { of: entry.id, place: appliedCountOf(next.scenario), actions: ownActions(next.past) };
+      const about = {
+        of: entry.id,
+        place: appliedCountOf(next.scenario),
+        actions: ownActions(next.past),
+        nextName: next.scenario.name,
+        sum: designSum(next.scenario),
+        isEntered,
+      };
       const id = await this.#earlier.add({ ...about, name: entry.name, keptAt: entry.keptAt }, bytes);
       const replaced = await this.#replaceIn(entry.id, next, safe);
       if (!replaced.ok) await this.#earlier.remove(id);
@@ -226,6 +252,13 @@ export class MyDatacenters {
     return (await this.#earlierOfOpen()) !== undefined;
   }
 
+  /** Whether the user has done nothing in the open datacenter since it was changed, except to undo. */
+  async isJustChanged(): Promise<boolean> {
+    const earlier = await this.#earlierOfOpen();
+    const { scenario, past } = valueOrThrow(await this.#link.ask('saved', { withState: false }));
+    return earlier !== undefined && isAsChanged(earlier, scenario, past);
+  }
+
   /** Reopens the version before the last change in the same entry. Work done since that change gets its own entry. */
   openEarlier(): Promise<OpenResult> {
     return this.#change(async (safe) => {
@@ -234,17 +267,21 @@ export class MyDatacenters {
       const file = earlier && (await this.#earlier.fileOf(earlier.id));
       if (!file) throw new Error(NO_EARLIER);
       const { entry, bytes } = await this.#entry(earlier.of);
-      const name = entry.name === changedName(earlier.name) ? earlier.name : entry.name;
+      const name = entry.name === (earlier.nextName ?? changedName(earlier.name)) ? earlier.name : entry.name;
       // A changed datacenter begins with one branch.
-      const hasWork = ownActions(past) !== earlier.actions || past.branches !== undefined;
+      const hasWork =
+        earlier.isEntered || !isAsChanged(earlier, scenario, past) || past.branches !== undefined;
       const before = { ...earlier, name: withSuffix(earlier.name, '(before a change)'), bytes: file };
       const replaced = await openStored(
         before,
         async (read) => {
           const copy = hasWork ? await this.#addCopy(entry, bytes) : null;
+          const notice =
+            earlier.isEntered &&
+            `The setup that you had saved is kept under File, Open, as "${copyName(entry.name)}".`;
           const done = await this.#replaceIn(
             entry.id,
-            { ...read, scenario: { ...read.scenario, name } },
+            { ...read, scenario: { ...read.scenario, name }, notice },
             safe,
           );
           if (!done.ok && copy !== null) await this.remove(copy);
@@ -282,8 +319,8 @@ export class MyDatacenters {
   }
 
   /** Starts over after an internal error. The history is stored first, because the user did not choose to end it. */
-  startAgainAndKeep(): Promise<OpenResult> {
-    return this.#afterKeeping(() => this.#link.startAgain(), []);
+  startAgainAndKeep(keepSetup?: boolean): Promise<OpenResult> {
+    return this.#afterKeeping(() => this.#link.startAgain(keepSetup), []);
   }
 
   async duplicate({ id }: DatacenterEntry): Promise<void> {
@@ -327,7 +364,7 @@ export class MyDatacenters {
   }
 
   async #addCopy({ id, name, keptAt, state, work }: DatacenterEntry, bytes: Blob): Promise<number> {
-    const copy = await this.#shelf.add({ name: withSuffix(name, '(copy)'), keptAt, state, work }, bytes);
+    const copy = await this.#shelf.add({ name: copyName(name), keptAt, state, work }, bytes);
     // The copy is of use without the files, for which the disk may have no room.
     await this.#imports.copy(id, copy).catch(() => {});
     return copy;
@@ -440,12 +477,13 @@ export class MyDatacenters {
     if (!own && !movesTo && (isKept || (isRepeatable && (await this.#isExpendable(scenario, past)))))
       return { id: null, revision };
     const entry = own ?? twin;
+    const setup = await this.#setupOf(scenario, past);
     const about = {
       name: entry?.name ?? scenario.name,
       keptAt: new Date().toISOString(),
       state: this.#stateLine(),
       work,
-      design: designOf(scenario, past, movesTo?.length ? movesTo : movesOf(entry, scenario)),
+      design: setup && designOf(setup, past, movesTo?.length ? movesTo : movesOf(entry, setup)),
     };
     const bytes = await askFiles('write', [scenario, past]);
     if (entry && !(await this.#shelf.replace(entry, about, bytes))) return null;
@@ -453,6 +491,13 @@ export class MyDatacenters {
     // Links the datacenter to this entry, in case it stays open after all.
     if (!own) await this.#link.timeline('label', { run, keptAs: id });
     return { id, revision };
+  }
+
+  /** Returns nothing if the setup cannot be read, which must not keep the datacenter from being stored. */
+  async #setupOf(scenario: Scenario, past: Saved): Promise<Scenario | undefined> {
+    if (past.exact && past.actions.length === 0) return scenario;
+    const setup = await this.#link.ask('setup', {});
+    return setup.ok ? setup.value : undefined;
   }
 
   async #isRepeatable(): Promise<boolean> {

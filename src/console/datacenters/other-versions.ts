@@ -1,9 +1,9 @@
 /**
- * Opens the same datacenter on another version, from its initial design. Actions are not replayed, because many mean
- * something else or nothing on another version; Compare does that. Only cost figures and targets carry over.
+ * Opens the setup of a datacenter on another version. Other actions are not replayed, because many mean something else
+ * or nothing there; Compare does that.
  *
- * Each version is a separate entry in My datacenters. An existing entry is reopened rather than recreated, so that
- * switching back and forth loses nothing and makes no copies.
+ * Each version is a separate entry in My datacenters. An entry with the same setup is reopened rather than recreated, so
+ * that switching back and forth loses nothing and makes no copies.
  */
 import {
   fullName,
@@ -14,18 +14,19 @@ import {
   type OtherVersions,
   type DatacenterVersion,
 } from '../../simulation/domain/versions/other-versions.ts';
-import type { Fault } from '../../simulation/domain/faults.ts';
+import { faultValues, isTarget, type Fault } from '../../simulation/domain/faults.ts';
 import { refusalText } from '../../simulation/domain/refusals.ts';
 import type { Scenario } from '../../simulation/domain/scenario.ts';
 import { SECOND } from '../../simulation/domain/units.ts';
 import type { Link } from '../../simulation/worker/client/link.ts';
 import { designSum, type Moved } from '../../simulation/replay/files/designs.ts';
 import { askFiles } from '../../simulation/replay/files/client.ts';
-import type { DatacenterStore } from '../store/datacenter-store.ts';
+import type { DatacenterState, DatacenterStore } from '../store/datacenter-store.ts';
 import { film } from '../store/window/film.ts';
-import { carryFigures, carryTargets } from './carried-figures.ts';
 import { valueOrThrow, type MyDatacenters } from './my-datacenters.ts';
 import { nameOnVersion } from './version-name.ts';
+import { changesSetup } from '../../simulation/domain/actions/changes-setup.ts';
+import { KINDS } from '../../simulation/domain/records.ts';
 
 /** The failure always happens at this time, so that My datacenters recognizes a repetition and stores it only once. */
 const FAILS_AT = 4 * SECOND;
@@ -33,8 +34,34 @@ const FAILS_AT = 4 * SECOND;
 const IN_EXERCISE = 'A lesson or a drill stays on its version. Leave it first.';
 const GONE = 'The datacenter on this version is no longer under My datacenters.';
 
-const startedOn = (version: DatacenterVersion) =>
-  `This datacenter already started on ${fullName(version)}. To return to its start, choose File, Start over.`;
+const setUpOn = (version: DatacenterVersion) =>
+  `This datacenter is already set up on ${fullName(version)}. To return to its start, choose File, Start over.`;
+
+const pricesLeftText = (list: number | undefined): string | undefined =>
+  list === undefined
+    ? undefined
+    : `A quote and prices of hardware or licenses stay behind: they belong to the price list of ${list}.`;
+
+/** Finds the targets of a fault by name, because a setup numbers its objects again if one was deleted. */
+const sameFaultIn = (
+  after: DatacenterState['tables'],
+  before: DatacenterState['tables'],
+  fault: Fault,
+): Fault => {
+  const counterpart = (id: string) => {
+    const kind = KINDS.find((it) => `${id.split(':')[0]}s` === it);
+    const recordsIn = (tables: typeof after) =>
+      (kind ? [...tables[kind].values()] : []) as { id: string; name?: string }[];
+    const name = recordsIn(before).find((it) => it.id === id)?.name;
+    return recordsIn(after).find((it) => name !== undefined && it.name === name)?.id ?? id;
+  };
+  const targets = faultValues(fault).flatMap(([key, field, value]) =>
+    isTarget(field)
+      ? [[key, Array.isArray(value) ? value.map(counterpart) : counterpart(String(value))]]
+      : [],
+  );
+  return { ...fault, ...Object.fromEntries(targets) } as Fault;
+};
 
 /** Records the move as a change, because on another version an import differs from the cluster in its source files. */
 const asChange = (
@@ -52,36 +79,43 @@ export const createOtherVersions = (
   store: DatacenterStore,
   mine: MyDatacenters,
 ): OtherVersions => {
-  let known: { sum: string; moved: Moved[] } | undefined;
+  let known: { key: string; moved: Moved[] } | undefined;
 
-  /** Finds the open datacenter's counterpart on each version: an entry, or else its converted design. */
+  /** Finds the counterpart of the present setup on each version: an entry, or else its converted design. */
   const survey = async () => {
-    const { scenario, past, open } = valueOrThrow(await link.ask('saved', { withState: false }));
-    const sum = designSum(scenario);
-    const { moved } = (known =
-      known?.sum === sum ? known : { sum, moved: await askFiles('move', [scenario, OFFERED]) });
-    const movesTo = moved.flatMap((one) => ('sum' in one ? one.sum : []));
+    const { scenario: file, past, open } = valueOrThrow(await link.ask('saved', { withState: false }));
+    const scenario = valueOrThrow(await link.ask('setup', {}));
+    const [sum, fileSum] = [designSum(scenario), designSum(file)];
     const own = versionAtStart(scenario);
     // The latest entry comes first: the one that the user has just left. The list is empty if browser storage fails.
-    const kept = (await mine.list().catch(() => [])).filter(
-      ({ design }) =>
-        design && design.version !== own && (movesTo.includes(design.sum) || design.movesTo.includes(sum)),
+    const others = (await mine.list().catch(() => [])).flatMap(({ design, ...entry }) =>
+      design && design.version !== own && !entry.isOpen ? { ...entry, design } : [],
     );
+    // The version that the user came from stays on offer after the setup has changed.
+    const cameFrom = others.filter(({ design }) => design.movesTo.includes(fileSum));
+    const targets = [...new Set([...OFFERED, ...cameFrom.map(({ design }) => design.version)])].filter(
+      (version) => version !== 'mixed',
+    );
+    const key = JSON.stringify([sum, scenario.applied, scenario.ownedHardware, targets]);
+    const { moved } = (known =
+      known?.key === key ? known : { key, moved: await askFiles('move', [scenario, targets]) });
+    const movesTo = moved.flatMap((one) => ('sum' in one ? one.sum : []));
+    const kept = others.filter(({ design }) => movesTo.includes(design.sum) || design.movesTo.includes(sum));
     const wayTo = (version: DatacenterVersion) => {
-      const entry = kept.find(({ design }) => design!.version === version);
-      const design = moved.find(({ os }) => os === version);
-      const fresh = design && 'scenario' in design ? design.scenario : undefined;
-      const refused = design && 'reason' in design ? design.reason : GONE;
       if (open.isExercise) return { reason: IN_EXERCISE };
-      return version === own ? { reason: startedOn(own) } : { entry, fresh, reason: refused };
+      if (version === own) return { reason: setUpOn(own) };
+      const design = moved.find(({ os }) => os === version);
+      return {
+        entry: kept.find((entry) => entry.design.version === version),
+        fresh: design && 'scenario' in design ? design : undefined,
+        reason: design && 'reason' in design ? design.reason : GONE,
+      };
     };
-    const versions = new Set([...OFFERED, ...kept.map(({ design }) => design!.version)]);
-    const userActions = past.actions.filter(({ order }) => order === undefined);
-    const [figures, targets] = ['configureMoney', 'setTargets'].map(
-      (it) => userActions.filter(({ name }) => name === it).length,
-    );
-    const actions = userActions.length - figures - targets;
-    return { scenario, movesTo, versions, wayTo, actions, hasFigures: figures > 0, hasTargets: targets > 0 };
+    const versions = new Set([...targets, ...kept.map(({ design }) => design.version)]);
+    const actions = past.actions.filter(
+      ({ name, order }) => order === undefined && !changesSetup(name),
+    ).length;
+    return { scenario, movesTo, versions, wayTo, actions };
   };
 
   /** Resolves once the window has left this run. A notice shown sooner would be dismissed with the old datacenter. */
@@ -122,16 +156,8 @@ export const createOtherVersions = (
       });
     },
     open: async ({ version, fault }, keep) => {
-      const { scenario, movesTo, wayTo, actions, hasFigures, hasTargets } = await survey();
-      const entered = hasFigures ? valueOrThrow(await link.ask('enteredMoney', {})) : undefined;
-      const presentTargets = hasTargets ? valueOrThrow(await link.ask('targets', {})) : undefined;
-      const carry = async () =>
-        [
-          entered && (await carryFigures(link, store, entered, scenario)),
-          presentTargets && (await carryTargets(link, presentTargets)),
-        ]
-          .filter(Boolean)
-          .join(' ') || undefined;
+      const { scenario, movesTo, wayTo, actions } = await survey();
+      const { tables } = store.getState();
       const { entry, fresh, reason } = wayTo(version);
       const replace = async (next: Parameters<MyDatacenters['openVersion']>[0]) => {
         const run = store.getState().datacenter?.run;
@@ -145,23 +171,24 @@ export const createOtherVersions = (
       };
       if (entry && !fault) {
         const opened = await replace(entry.id);
-        return opened.ok ? { ok: true, actionsLeft: 0, figures: await carry() } : opened;
+        return opened.ok ? { ok: true, actionsLeft: 0 } : opened;
       }
       if (!fresh) return { ok: false, message: reason };
       // An entry without actions has nothing to lose.
-      const reused = entry?.design!.isUntouched ? entry : undefined;
+      const reused = entry?.design.isUntouched ? entry : undefined;
       const name = reused?.name ?? nameOnVersion(scenario.name, shortVersionName(version));
       const next = {
-        scenario: { ...fresh, name, ...asChange(fresh, version) },
+        scenario: { ...fresh.scenario, name, ...asChange(fresh.scenario, version) },
         past: null,
         keptAs: reused?.id,
       };
       const opened = await replace(next);
       if (!opened.ok) return opened;
-      if (!fault) return { ok: true, actionsLeft: actions, figures: await carry() };
+      const figures = pricesLeftText(fresh.leftInList);
+      if (!fault) return { ok: true, actionsLeft: actions, figures };
       await advanceToFailure();
-      const figures = await carry();
-      return { ok: true, actionsLeft: Math.max(0, actions - 1), figures, refused: await play(fault) };
+      const repeated = sameFaultIn(store.getState().tables, tables, fault);
+      return { ok: true, actionsLeft: Math.max(0, actions - 1), figures, refused: await play(repeated) };
     },
   };
 };

@@ -9,7 +9,7 @@ import type { Saved } from './saved.ts';
 import type { TimelineArgs, TimelineRequestName, TimelineValue } from './timeline.ts';
 
 /** Increment with every change of these messages. The stored format has its own version. */
-export const PROTOCOL_VERSION = 9;
+export const PROTOCOL_VERSION = 10;
 
 /**
  * The name of the Web Lock that each open window holds. Locks are shared across the origin, so it includes the app's
@@ -75,8 +75,8 @@ export type ToWorker =
       seed: string | null;
       past: Saved | null;
     } & OpenOptions)
-  /** Restart the current datacenter from its beginning. */
-  | { type: 'startAgain'; call: number }
+  /** Restart the current datacenter from its file or, with `keepSetup`, from its present setup. */
+  | { type: 'startAgain'; call: number; keepSetup?: boolean | undefined }
   /** A frame was missed: send a full one. */
   | { type: 'resync' }
   | { type: 'pong' }

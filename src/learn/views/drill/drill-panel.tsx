@@ -42,9 +42,12 @@ export function DrillPanel({ drill, onShow, next, onLeave, notice, children }: D
   const confirmed = {
     finish: () => void runAction({ kind: 'finish' }),
     again: () =>
-      restart.mutate(undefined, {
-        onError: ({ title, detail, next }) => notify({ kind: 'error', title, text: detail, next }),
-      }),
+      restart.mutate(
+        {},
+        {
+          onError: ({ title, detail, next }) => notify({ kind: 'error', title, text: detail, next }),
+        },
+      ),
     leave: onLeave,
   };
   const kicker = (): string => {

@@ -63,7 +63,7 @@ export function OnCallDialog({ datacenters, begin, share, onClose }: OnCallDialo
           submit();
         }}
       >
-        <FormRow label="Datacenter" hint="The night uses it as it started, without later changes.">
+        <FormRow label="Datacenter">
           {(control) => (
             <select {...control} value={datacenter} onChange={(event) => setDatacenter(event.target.value)}>
               {datacenters.map(({ id, name }) => (

@@ -51,7 +51,7 @@ export type VersionOpened =
       ok: true;
       /** How many of the user's actions in the previous datacenter the new one has not repeated. */
       actionsLeft: number;
-      /** What happened to the cost figures that the user had entered, in sentences. */
+      /** Which of the entered cost figures stayed behind, as a sentence. */
       figures?: string;
       /** Why the failure could not be played. */
       refused?: string;

@@ -3,8 +3,13 @@ import type { ClusterOs } from '../../domain/versions/cluster-os.ts';
 import { hasRealNames } from '../../domain/import/real-names.ts';
 import type { Scenario } from '../../domain/scenario.ts';
 import { FNV_START, fold, mix } from '../../domain/text/text-hash.ts';
+import type { PriceYear } from '../../domain/business-figures/money.ts';
 
-export type Moved = { os: ClusterOs } & ({ scenario: Scenario; sum: string } | { reason: string });
+/** `leftInList`: the price list whose entered prices the moved datacenter lacks. */
+export type Moved = { os: ClusterOs } & (
+  | { scenario: Scenario; sum: string; leftInList: PriceYear | undefined }
+  | { reason: string }
+);
 
 /**
  * Returns the checksum of a design. It omits fields that do not affect the simulation, so that a renamed datacenter is

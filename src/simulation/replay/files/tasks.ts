@@ -10,6 +10,7 @@ import { readBlob, writeBytes } from './file-bytes.ts';
 import { contentOfLink, replayIn } from './link-text.ts';
 import { readFile, type ReadFile } from './saved-file.ts';
 import { savedFile } from './to-saved-file.ts';
+import { moneyOnVersion } from '../../domain/business-figures/on-version.ts';
 
 /**
  * Returns a refusal if the file is a drill, an agenda or a learner's result, which have their own parsers. Otherwise
@@ -53,8 +54,23 @@ const readLink = async (hash: string): Promise<ReadFile> => {
 };
 
 const move = (original: Scenario, os: ClusterOs): Moved => {
-  const scenario = onVersion(original, os);
-  return 'reason' in scenario ? { os, ...scenario } : { os, scenario, sum: designSum(scenario) };
+  const moved = onVersion(original, os);
+  if ('reason' in moved) return { os, ...moved };
+  const { money, leftInList } = moneyOnVersion(original, os);
+  const scenario = money ? { ...moved, money } : moved;
+  return { os, scenario, sum: designSum(scenario), leftInList };
+};
+
+const setupIn = async (bytes: Blob): Promise<Scenario | null> => {
+  const read = await readContent(await readBlob(bytes));
+  if (!read.ok) return null;
+  const { scenario, past } = read;
+  if (!past?.state) return scenario;
+  const [{ setupOf }, { readWorld }] = await Promise.all([
+    import('../setup/setup-of.ts'),
+    import('../../engine/stored/read.ts'),
+  ]);
+  return setupOf(readWorld(past.state, scenario), scenario);
 };
 
 export const fileTasks = {
@@ -65,6 +81,8 @@ export const fileTasks = {
   /** Reads a datacenter from the hash of a URL. */
   readLink,
   write: (scenario: Scenario, past: Saved) => writeBytes(savedFile(scenario, past)),
+  /** Returns the setup of a datacenter that was saved with its state, or null if it cannot be read. */
+  setup: setupIn,
   /** Converts a datacenter to each of these versions. */
   move: (scenario: Scenario, to: readonly ClusterOs[]) => to.map((os) => move(scenario, os)),
 };

@@ -4,6 +4,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { positionOf, type Cursor, type BranchHistory } from './replay.ts';
 import { exactFromHere, snapshotOf, snapshotsUntil, withSnapshot } from './snapshots.ts';
 import { mayDiffer, withBranch, type Branch, type Tree } from './tree.ts';
+import { ofUser } from './undoing.ts';
 
 /** The current branch at its end. */
 export type CurrentBranch = BranchHistory & { tree: Tree; world: World };
@@ -49,6 +50,20 @@ const contains = ({ parked: other }: Branch, { entries, end }: CurrentBranch): b
   other.end.at >= end.at &&
   entries.every(({ entry }, index) => JSON.stringify(entry) === JSON.stringify(other.entries[index]?.entry));
 
+/** Counts the user's actions that only a parked branch has. */
+const actionsOnlyIn = ({ parked: other }: Branch, { entries }: CurrentBranch): number => {
+  const forkedAt = other!.entries.findIndex(
+    ({ entry }, index) => JSON.stringify(entry) !== JSON.stringify(entries[index]?.entry),
+  );
+  return forkedAt < 0 ? 0 : ofUser(other!.entries.slice(forkedAt)).length;
+};
+
+/** Returns the branch of an earlier Undo that the next one extends or replaces. One with several actions is work, and stays. */
+export const reusedByUndo = (present: CurrentBranch): Branch | undefined =>
+  present.tree.branches.find(
+    (it) => it.isUndone && (contains(it, present) || actionsOnlyIn(it, present) <= 1),
+  );
+
 /**
  * Cuts the current branch back. The removed part is saved as a single other branch, even if Undo is used several times
  * in a row.
@@ -56,13 +71,13 @@ const contains = ({ parked: other }: Branch, { entries, end }: CurrentBranch): b
 export const undone = (present: CurrentBranch, to: Cursor): Tree => {
   const tree = withBranch(present.tree, cutAt(present.branch, to));
   const forkedAt = to.engine.world.now;
-  const earlier = tree.branches.find(({ isUndone }) => isUndone);
+  const earlier = reusedByUndo(present);
   if (earlier && contains(earlier, present)) return withBranch(tree, { ...earlier, forkedAt });
-  const others = withoutBranch(tree, earlier?.id);
-  return added(others, {
-    ...parked(present),
-    name: freeBranchName('Before Undo', others.branches),
-    forkedAt,
-    isUndone: true,
-  });
+  const branches = withoutBranch(tree, earlier?.id).branches.map((it) =>
+    it.isUndone ? { ...it, isUndone: false } : it,
+  );
+  return added(
+    { ...tree, branches },
+    { ...parked(present), name: freeBranchName('Before Undo', branches), forkedAt, isUndone: true },
+  );
 };

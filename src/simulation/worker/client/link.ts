@@ -42,7 +42,7 @@ export type Link = {
     past?: Saved | null,
     openOptions?: OpenOptions,
   ) => Promise<OpenResult>;
-  startAgain: () => Promise<OpenResult>;
+  startAgain: (keepSetup?: boolean) => Promise<OpenResult>;
   /**
    * Both return a function that removes the listener. A new listener gets a full frame and the current status at once.
    */
@@ -264,9 +264,9 @@ export const connectLink = ({ openFirst, openCarried, acted }: LinkOptions, page
       await settled();
       return open(...what);
     },
-    startAgain: async () => {
+    startAgain: async (keepSetup) => {
       await settled();
-      return calls.make((call) => ({ type: 'startAgain', call }));
+      return calls.make((call) => ({ type: 'startAgain', call, keepSetup }));
     },
     onFrame: (listener) => {
       frameListeners.add(listener);

@@ -133,7 +133,9 @@ export const handleOpen = async (
   const { owner, windows, session } = host;
   if (!owner) return READ_ONLY;
   windows.broadcast({ type: 'busy' });
-  const opened = await (message.type === 'open' ? session.open(message) : session.startAgain());
+  const opened = await (message.type === 'open'
+    ? session.open(message)
+    : session.startAgain(message.keepSetup));
   // Actions that came without a state were replayed unchecked, and those that reproduce a bug end in a broken state.
   if (message.type === 'open' && message.past?.state === null) checkHealth(host);
   greetAgain(host);

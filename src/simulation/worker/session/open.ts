@@ -12,6 +12,7 @@ import { fullRecordOf } from './changes.ts';
 import { linkError, messageOf, type SessionContext } from './context.ts';
 import { rescueStored } from './load.ts';
 import { hasScript } from './script.ts';
+import { timedActionIndexIn } from '../../replay/timeline/timed-action-key.ts';
 
 export type ToOpen = { scenario: Scenario; seed: string | null; past: Saved | null } & OpenOptions;
 
@@ -88,11 +89,31 @@ const begin = async (ctx: SessionContext, what: ToOpen): Promise<OpenResult> => 
 export const openDatacenter = (ctx: SessionContext, what: ToOpen): Promise<OpenResult> =>
   ctx.current ? ctx.gate.during(() => begin(ctx, what)) : begin(ctx, what);
 
+/**
+ * Returns the file to start over from. A lesson or a drill always has its own, and so has a run without actions of the
+ * user, whose timed actions would otherwise be replaced by their result.
+ */
+const keptSetup = async ({
+  engine,
+  record,
+  entries,
+}: NonNullable<SessionContext['current']>): Promise<Scenario> => {
+  const isOfFile = record.exact && entries.every(({ key }) => timedActionIndexIn(key) !== null);
+  if (!engine || record.exercise || isOfFile) return record.scenario;
+  return (await import('../../replay/setup/setup-of.ts')).setupOf(engine.world, record.scenario);
+};
+
 /** Reopens the current datacenter at its beginning. */
-export const startAgain = async (ctx: SessionContext): Promise<OpenResult> => {
+export const startAgain = async (ctx: SessionContext, keepSetup = false): Promise<OpenResult> => {
   if (!ctx.current) return linkError('no-datacenter', 'No datacenter is open.');
   const { crash, record } = ctx.current;
-  const { scenario, keptAs, exercise } = record;
+  const { keptAs, exercise } = record;
+  let { scenario } = record;
+  try {
+    if (keepSetup) scenario = await keptSetup(ctx.current);
+  } catch (cause) {
+    return linkError('crashed', `The setup could not be kept, so nothing was changed: ${messageOf(cause)}`);
+  }
   return ctx.gate.during(() =>
     begin(ctx, {
       scenario,

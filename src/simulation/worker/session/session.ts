@@ -50,7 +50,7 @@ export type Session = {
    */
   load: (owner: boolean, again: () => void) => Promise<void>;
   open: (what: ToOpen) => Promise<OpenResult>;
-  startAgain: () => Promise<OpenResult>;
+  startAgain: (keepSetup?: boolean) => Promise<OpenResult>;
   command: (message: CommandMessage) => Promise<Reply<CommandName> | LinkError>;
   /** Replaces the steps that are to come, and takes those that are due now. */
   plan: (steps: RecoveryStep[], by?: GestureStart) => Promise<void>;
@@ -120,7 +120,7 @@ export const createSession = (options: SessionOptions): Session => {
     recorder: ctx.recorder,
     load: (owner, again) => loadStored(ctx, owner, again),
     open: (what) => openDatacenter(ctx, what),
-    startAgain: () => startAgain(ctx),
+    startAgain: (keepSetup) => startAgain(ctx, keepSetup),
     command: (message) => ctx.replies.once(message.idempotencyKey, () => runCommand(ctx, message)),
     plan: (steps, by) => ctx.gate.during(() => setPlan(ctx, steps, by)),
     undone: ctx.undone,

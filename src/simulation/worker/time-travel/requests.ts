@@ -5,7 +5,7 @@ import { branchNameProblem, MAX_BRANCHES } from '../../domain/replay/timeline.ts
 import { runToCompletion } from '../../../lib/slices.ts';
 import { nameIn } from '../../engine/checks/names.ts';
 import type { TimelineArgs, TimelineRequestName, TimelineValue } from '../../protocol/timeline.ts';
-import { forked, switched, undone, withoutBranch } from '../../replay/timeline/branching.ts';
+import { forked, reusedByUndo, switched, undone, withoutBranch } from '../../replay/timeline/branching.ts';
 import { marksIn } from '../../replay/timeline/marks.ts';
 import { positionAt, positionOf, type Cursor, type BranchHistory } from '../../replay/timeline/replay.ts';
 import { thinned } from '../../replay/timeline/snapshots.ts';
@@ -144,7 +144,8 @@ const undo = async (requestContext: RequestContext): Promise<TimelineValue<'undo
       'There is no action to undo on this branch.',
       'Drag the time strip to look at an earlier time.',
     );
-  checkBranchLimit(line.tree.branches.filter(({ isUndone }) => !isUndone));
+  const reused = reusedByUndo(line);
+  checkBranchLimit(line.tree.branches.filter((branch) => branch !== reused));
   let described!: ReturnType<typeof undoText>;
   /** Requests that arrive during the replay are still accepted, so what is lost is known only after it. */
   const treeAt = (cursor: Cursor) => {

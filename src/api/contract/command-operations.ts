@@ -7,7 +7,7 @@ import {
   type ObjectOf,
 } from '../../simulation/domain/actions.ts';
 import { RESOURCE_SETTINGS } from '../../simulation/domain/actions/clusters.ts';
-import { allOptional, type ObjectKind } from '../../simulation/domain/actions/field.ts';
+import { allOptional, mapValues, type ObjectKind } from '../../simulation/domain/actions/field.ts';
 import { hasJob, type JobKind } from '../../simulation/domain/actions/job-labels.ts';
 import type { FieldValues } from '../../simulation/domain/actions/values.ts';
 import {
@@ -24,6 +24,7 @@ import { operation, type Operation, type SettingsOperationName } from './operati
 import { z } from './schema.ts';
 
 const nothing = z.strictObject({});
+const PARAMS = mapValues(OBJECT_IDS, (id, kind) => z.strictObject({ [kind]: id }));
 
 /** Overrides for the operations that cannot be derived from their catalog row alone. */
 const IRREGULAR = {
@@ -73,25 +74,13 @@ const operationOf = (name: CommandName): Operation => {
     path: collection + (on === null ? '' : `/{${on}}`) + (path === null ? '' : `/${path}`),
     tag: tag ?? defaultTag,
     summary,
+    params: on ? PARAMS[on] : nothing,
+    body: z.strictObject(fieldSchemasOf(Object.fromEntries(sent))),
     answer: hasJob(name) ? accepted : done,
     ifMatch,
     present: ROWS[name].present ?? null,
   });
-  const irregular = (IRREGULAR as { [N in CommandName]?: Partial<Operation> })[name] ?? {};
-  let params: Operation['params'] | undefined;
-  let body = irregular.body;
-  return {
-    ...regular,
-    ...irregular,
-    // Built on first use: the schemas of all actions together would block the page at its start.
-    get params() {
-      return (params ??= on ? z.strictObject({ [on]: OBJECT_IDS[on] }) : nothing);
-    },
-    get body() {
-      if (body === undefined) body = z.strictObject(fieldSchemasOf(Object.fromEntries(sent)));
-      return body;
-    },
-  };
+  return { ...regular, ...(IRREGULAR as { [N in CommandName]?: Partial<Operation> })[name] };
 };
 
 type Regular<N extends CommandName> = Omit<Operation, 'params' | 'query' | 'body' | 'answer'> & {

@@ -76,6 +76,13 @@ type SchemaOf<F> = F extends { defaultValue: unknown } | { orNull: string | true
     ? z.ZodOptional<Bare<F>>
     : Bare<F>;
 
-/** Returns a schema for each field. The cast is needed because the field types are lost in `valueSchemaOf`. */
+/**
+ * Returns a schema for each field, as getters, which Zod calls when it first uses an object. A visit uses few of
+ * them, and building all would double the time in which the contract blocks the page. The cast is needed because the
+ * field types are lost in `valueSchemaOf`.
+ */
 export const fieldSchemasOf = <G extends ActionFields>(fields: G) =>
-  mapValues(fields, schemaOf) as { -readonly [K in keyof G]: SchemaOf<G[K]> };
+  Object.defineProperties(
+    {},
+    mapValues(fields, (field) => ({ enumerable: true, get: () => schemaOf(field) })),
+  ) as { -readonly [K in keyof G]: SchemaOf<G[K]> };

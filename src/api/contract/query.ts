@@ -26,37 +26,50 @@ export const instant = queryNumber(0, Number.MAX_SAFE_INTEGER).optional();
 const MAX_PAGE = 1000;
 const DEFAULT_PAGE = 200;
 
-/** Filter, search, sort order and page of a collection whose items have these fields. */
+const search = z
+  .string()
+  .min(1)
+  .max(100)
+  .optional()
+  .meta({ description: 'Text to find in any of these fields' });
+const limit = queryNumber(1, MAX_PAGE)
+  .default(DEFAULT_PAGE)
+  .meta({ description: 'Maximum number of items in the response' });
+const after = z
+  .string()
+  .min(1)
+  .max(40)
+  .optional()
+  .meta({ description: 'Continue after this item: `next` of the previous page' });
+
+/** Filter, search, sort order and page of a collection whose items have these fields. Zod calls getters on first use. */
 export const listQuery = <F extends string>(fields: readonly [F, ...F[]]) =>
   z.strictObject({
-    filter: z
-      .array(
-        z
-          .string()
-          .max(200)
-          .regex(new RegExp(`^(${fields.join('|')}):`), {
-            error: `field:value, with one of the fields ${fields.join(', ')}`,
-          }),
-      )
-      .max(5, { error: 'at most 5 filters' })
-      .optional()
-      .meta({
-        description: `\`field:value\`. If repeated, items must match all filters. Fields: ${fields.join(', ')}`,
-      }),
-    q: z.string().min(1).max(100).optional().meta({ description: 'Text to find in any of these fields' }),
-    sort: z
-      .enum([...fields, ...fields.map((field) => `-${field}` as const)])
-      .optional()
-      .meta({ description: 'Field to sort by, with `-` in front for descending order. Default: by id' }),
-    limit: queryNumber(1, MAX_PAGE)
-      .default(DEFAULT_PAGE)
-      .meta({ description: 'Maximum number of items in the response' }),
-    after: z
-      .string()
-      .min(1)
-      .max(40)
-      .optional()
-      .meta({ description: 'Continue after this item: `next` of the previous page' }),
+    get filter() {
+      return z
+        .array(
+          z
+            .string()
+            .max(200)
+            .regex(new RegExp(`^(${fields.join('|')}):`), {
+              error: `field:value, with one of the fields ${fields.join(', ')}`,
+            }),
+        )
+        .max(5, { error: 'at most 5 filters' })
+        .optional()
+        .meta({
+          description: `\`field:value\`. If repeated, items must match all filters. Fields: ${fields.join(', ')}`,
+        });
+    },
+    q: search,
+    get sort() {
+      return z
+        .enum([...fields, ...fields.map((field) => `-${field}` as const)])
+        .optional()
+        .meta({ description: 'Field to sort by, with `-` in front for descending order. Default: by id' });
+    },
+    limit,
+    after,
   });
 export type ListQuery = { filter?: string[]; q?: string; sort?: string; limit: number; after?: string };
 

@@ -1,6 +1,6 @@
 /** Builds and sends the request of a route. It needs none of the contract's schemas, so a worker can use it. */
 import type { OperationName } from '../contract/operations.ts';
-import { problemSchema } from '../contract/problem.ts';
+import type { ProblemDocument } from '../contract/problem.ts';
 import type { View } from '../contract/query.ts';
 import type { Route } from './routes.ts';
 import type { ApiFetch, CallOptions, QueryValue } from './call.ts';
@@ -39,10 +39,12 @@ export const unexpectedResponse = (status: number): ApiProblem =>
     next: 'Reload the page.',
   });
 
-/** Creates the problem from a response that reports an error. */
+/** Creates the problem from a response that reports an error. Another server may have sent anything. */
 const problemFrom = async (response: Response): Promise<ApiProblem> => {
-  const read = problemSchema.safeParse(await response.json().catch(() => null));
-  return read.success ? new ApiProblem(read.data) : unexpectedResponse(response.status);
+  const body = (await response.json().catch(() => null)) as ProblemDocument | null;
+  return String(body?.type).startsWith('/problems/')
+    ? new ApiProblem(body!)
+    : unexpectedResponse(response.status);
 };
 
 /** Returns a successful response. Throws the `ApiProblem` of any other. */

@@ -39,10 +39,8 @@ export const prepareAnswers = async (link: Link, store: DatacenterStore): Promis
   const worker = idle().then(() => prepareWorker(link, store));
   const steps = [
     () => import('../dialogs/dialogs.tsx'),
-    () => import('../dialogs/search-dialog.tsx'),
     () => import('../../console/features/faults/fault-dialog.tsx'),
     () => loadView('weak-points'),
-    () => loadView('virtual-machines'),
     () => rehearseForecast(link, store),
   ];
   const page = async () => {
